@@ -5,6 +5,9 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
   'label.type': 'Item',
   'history.field.type': 'name: {before} → {after}',
   'file.column.name': 'Item',
+  'doubt.js.priceInName': 'The name seems to contain a price.',
+  'doubt.js.amountInName': 'The name seems to contain a quantity, or another item.',
+  'doubt.js.longName': 'The name was too long, so the rest is in the note.',
 
   'label.quantity': 'Quantity',
   'history.field.amount': 'quantity: {before} → {after}',

@@ -5,6 +5,9 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
   'label.type': 'Artículo',
   'history.field.type': 'nombre: {before} → {after}',
   'file.column.name': 'Artículo',
+  'doubt.js.priceInName': 'Parece que el nombre incluye un precio.',
+  'doubt.js.amountInName': 'Parece que el nombre incluye una cantidad u otro artículo.',
+  'doubt.js.longName': 'El nombre era demasiado largo, así que el resto está en la nota.',
 
   'label.quantity': 'Cantidad',
   'history.field.amount': 'cantidad: {before} → {after}',

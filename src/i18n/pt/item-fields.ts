@@ -3,6 +3,9 @@ export const itemFieldTexts = {
   'label.type': 'Artigo',
   'history.field.type': 'nome: {before} → {after}',
   'file.column.name': 'Artigo',
+  'doubt.js.priceInName': 'O nome parece incluir um preço.',
+  'doubt.js.amountInName': 'O nome parece incluir uma quantidade ou outro artigo.',
+  'doubt.js.longName': 'O nome era demasiado longo, por isso o resto ficou na nota.',
 
   'label.quantity': 'Quantidade',
   'history.field.amount': 'quantidade: {before} → {after}',

@@ -163,9 +163,9 @@ const UNIT_ALIASES: Readonly<Record<string, string>> = {
   ml: 'mililitro mililitros millilitre millilitres milliliter milliliters',
   '': 'x un und unid unids unidade unidades unit units ud uds unidad unidades'
 }
-const unitsByAlias = new Map<string, string>()
+export const UNITS_BY_ALIAS = new Map<string, string>()
 for (const unit of Object.keys(UNIT_ALIASES)) {
-  for (const name of [unit, ...(UNIT_ALIASES[unit] ?? '').split(' ')]) unitsByAlias.set(name, unit)
+  for (const name of [unit, ...(UNIT_ALIASES[unit] ?? '').split(' ')]) UNITS_BY_ALIAS.set(name, unit)
 }
 
 /**
@@ -173,7 +173,7 @@ for (const unit of Object.keys(UNIT_ALIASES)) {
  * for any other word.
  */
 export const findStandardUnit = (word: string): string | undefined =>
-  unitsByAlias.get(foldCaseAndAccents(word).replace(/\.$/, ''))
+  UNITS_BY_ALIAS.get(foldCaseAndAccents(word).replace(/\.$/, ''))
 
 /**
  * Parses and validates a unit from a form or JSON value. Standard units are normalised; a custom unit stays as entered.

@@ -1,27 +1,28 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import {
   findStandardUnit,
+  inflectUnit,
   parseQuantityToThousandths,
   parseThousandthsWithUnitHint,
   QUANTITY_REGEX_SOURCE,
-  QUANTITY_SCALE
+  QUANTITY_SCALE,
+  toUnitComparisonKey
 } from '../items/quantity.ts'
-import { parseRecipeMeasure } from './recipes.ts'
-import type { QuantityWithUnit } from './units.ts'
+import { isDescription } from './descriptions.ts'
+import { NUMBERS_BY_WORD, toDigits } from './number-words.ts'
+import { mayBeTableware, parseRecipeMeasure } from './recipes.ts'
+import { MIN_PACK_SIZE } from './sizes.ts'
 import {
-  AND_WORDS,
-  COUNT_BY_MULTIPLIER_WORD,
-  ITEMS_SOLD_IN_PAIRS,
-  NAME_WORDS_AFTER_NUMBER,
-  NAME_WORDS_AFTER_SPELLED_NUMBER,
-  OF_WORDS,
-  PACKAGING_UNIT_WORDS,
-  PACKAGING_UNITS_NEEDING_OF,
-  PREPOSITIONS,
-  PRODUCT_WORDS_BEFORE_NUMBER,
-  THOUSANDTHS_BY_NUMBER_WORD,
-  UNITS_ONLY_BEFORE_NAME
-} from './words.ts'
+  ALL_UNIT_WORDS,
+  isContainer,
+  isKitchenMeasure,
+  isWeightOrVolume,
+  type QuantityWithUnit,
+  UNITS_BY_SHORTHAND
+} from './units.ts'
+import { ITEM_WORDS } from './words/items.ts'
+import { UNIT_WORDS } from './words/units.ts'
+import { AND_WORDS, PREPOSITIONS, UNITS_ONLY_BEFORE_NAME } from './words.ts'
 
 /** The notations for an amount. Each parser looks for the quantity and unit in one position; the rest is the name. */
 
@@ -76,118 +77,53 @@ export function parseTrailingMultiplier(text: string): NamedAmount | undefined {
   return { name, thousandths, unit: '' }
 }
 
+/** Matches what follows a unit: an optional `e meio` (and a half), an optional `de`, and the name. */
+const AFTER_UNIT = /^((?:e mei|y medi)[oa](?: |$))?((?:de|of)(?: |$))?(.*)$/i
+
+/** Parses a unit before the name: `2 kg de batatas`, `1 caixa ovos`. Dozens and pairs become pieces. */
 export function parseLeadingUnit(text: string): NamedAmount | undefined {
   const [, number = '', word = '', rest = ''] = UNIT_PATTERNS.before.exec(text) ?? []
-  if (number === '') return undefined
-  const words = rest.split(' ')
-  const unit = UNITS_ONLY_BEFORE_NAME.includes(foldCaseAndAccents(word))
-    ? foldCaseAndAccents(word)
-    : (findUnitAfterNumber(word, number) ?? findContainerUnit(word, words))
-  const thousandths = parseThousandthsWithUnitHint(number, unit)
-  return unit === undefined || thousandths === undefined ? undefined : parseAfterUnit(words, { thousandths, unit })
+  const [, half, ofWord, name = ''] = AFTER_UNIT.exec(rest) ?? []
+  if (name === '') return undefined
+  const folded = foldCaseAndAccents(word)
+  const isTwo =
+    /^(?:par|couple)$/.test(folded) && !ITEM_WORDS.soldInPairs.has(foldCaseAndAccents(rest.split(' ')[1] ?? ''))
+  const multiple = !text.startsWith(`${number} ${word} `) ? 1 : UNIT_WORDS.dozens.has(folded) ? 12 : isTwo ? 2 : 1
+  const other = UNITS_ONLY_BEFORE_NAME.includes(folded) ? folded : isContainer(word, !!ofWord) ? word : undefined
+  const unit = multiple > 1 ? '' : (findUnitAfterNumber(word, number) ?? other)
+  const count = parseThousandthsWithUnitHint(number, unit)
+  if (unit === undefined || count === undefined) return undefined
+  return { name, thousandths: (count + (half ? QUANTITY_SCALE / 2 : 0)) * multiple, unit }
 }
 
-/** Returns the word unchanged if it is a container unit when followed by these words. */
-const findContainerUnit = (word: string, rest: readonly string[]): string | undefined =>
-  PACKAGING_UNIT_WORDS.has(foldCaseAndAccents(word)) ||
-  (PACKAGING_UNITS_NEEDING_OF.has(foldCaseAndAccents(word)) && OF_WORDS.has(foldCaseAndAccents(rest[0] ?? '')))
-    ? word
-    : undefined
-
-/** Parses the words after a unit: an optional `e meio` (and a half), an optional `de`, and the name. */
-function parseAfterUnit(
-  words: string[],
-  { thousandths, unit }: QuantityWithUnit,
-  requiresOfWord = false
-): NamedAmount | undefined {
-  const [first = '', second = ''] = words.slice(0, 2).map(foldCaseAndAccents)
-  const isHalf = (first === 'e' && /^mei[oa]$/.test(second)) || (first === 'y' && /^medi[oa]$/.test(second))
-  const rest = isHalf ? words.slice(2) : words
-  const hasOfWord = OF_WORDS.has(foldCaseAndAccents(rest[0] ?? ''))
-  const name = rest.slice(hasOfWord ? 1 : 0).join(' ')
-  if (name === '' || (requiresOfWord && !hasOfWord)) return undefined
-  return { name, thousandths: thousandths + (isHalf ? QUANTITY_SCALE / 2 : 0), unit }
+/** Parses an abbreviated unit, or an English half after the unit: `2 dz ovos`, `1 kilo and a half of rice`. */
+export function parseShorthand(text: string): NamedAmount | undefined {
+  const [, number = '', word = '', rest = ''] = UNIT_PATTERNS.before.exec(text) ?? []
+  if (rest.startsWith('and a half ')) return parseLeadingUnit(`${number} ½ ${word}${rest.slice('and a half'.length)}`)
+  const unit = UNITS_BY_SHORTHAND.get(foldCaseAndAccents(word).replace('.', ''))
+  // In `2 PC games` and `2 DOC Douro`, the abbreviation is another one.
+  if (unit === undefined || /^(?:PC|DOC)$/.test(word)) return undefined
+  const isCount = UNIT_WORDS.dozens.has(foldCaseAndAccents(unit)) || findStandardUnit(unit) === ''
+  const parsed = parseLeadingUnit(`${number} ${isCount ? unit : 'packs'} ${rest}`)
+  const [first = ''] = foldCaseAndAccents(parsed?.name ?? '').split(' ')
+  if (!parsed || UNIT_WORDS.productsAfterOf.has(first) || isDescription(foldCaseAndAccents(parsed.name)))
+    return undefined
+  return { ...parsed, unit: isCount ? '' : inflectUnit(parsed.thousandths, unit) }
 }
 
 export function parseTrailingUnit(text: string): NamedAmount | undefined {
   const [, name = '', number = '', word = ''] = UNIT_PATTERNS.after.exec(text) ?? []
   if (name === '' || endsIncomplete(name) || hasEarlierCount(name)) return undefined
-  const unit =
-    findUnitAfterNumber(word, number) ?? (PACKAGING_UNIT_WORDS.has(foldCaseAndAccents(word)) ? word : undefined)
+  const unit = findUnitAfterNumber(word, number) ?? (isContainer(word) ? word : undefined)
   const thousandths = parseThousandthsWithUnitHint(number, unit)
   return unit === undefined || thousandths === undefined ? undefined : { name, thousandths, unit }
-}
-
-/**
- * Parses an amount with spelled-out words: `meio quilo de fiambre`, `uma dúzia de ovos`, `2 dúzias de ovos`, `litro e
- * meio de leite`.
- */
-export function parseAmountInWords(text: string): NamedAmount | undefined {
-  const words = text.split(' ')
-  const folded = words.slice(0, 3).map(foldCaseAndAccents)
-  const digits = /^\d/.test(text) ? (words[0] ?? '') : ''
-  const spelledNumber = THOUSANDTHS_BY_NUMBER_WORD[folded[0] ?? '']
-  const isNumbered = spelledNumber !== undefined || parseQuantityToThousandths(digits) !== undefined
-  const isHalfA = folded[0] === 'half' && folded[1] === 'a'
-  const unitIndex = !isNumbered ? 0 : isHalfA ? 2 : 1
-  const word = folded[unitIndex] ?? ''
-  const rest = words.slice(unitIndex + 1)
-  // Accept only spelled-out units, because a name could start with an abbreviation by chance.
-  const unit = word.length >= 4 && (isNumbered || findStandardUnit(word)) ? findStandardUnit(word) : undefined
-  const thousandths = isNumbered ? (spelledNumber ?? parseThousandthsWithUnitHint(digits, unit)) : QUANTITY_SCALE
-  if (thousandths === undefined) return undefined
-  const multiple = COUNT_BY_MULTIPLIER_WORD.get(word)
-  const isPairOneItem = multiple === 2 && ITEMS_SOLD_IN_PAIRS.has(foldCaseAndAccents(rest[1] ?? ''))
-  if (multiple !== undefined && !isPairOneItem) {
-    const named = parseAfterUnit(rest, { thousandths, unit: '' }, word !== 'dozen' && !/^\d/.test(text))
-    return named && { ...named, thousandths: named.thousandths * multiple }
-  }
-  if (isNumbered && (PACKAGING_UNIT_WORDS.has(word) || PACKAGING_UNITS_NEEDING_OF.has(word))) {
-    return parseAfterUnit(rest, { thousandths, unit: words[unitIndex] ?? '' }, true)
-  }
-  return unit === undefined ? undefined : parseAfterUnit(rest, { thousandths, unit }, true)
-}
-
-const QUARTERS = /^(um|una?|a|tr[eê]s|three) (?:quartos?|cuartos?|quarters?) (?:de |of an? |of )?(\p{L}+ .+)$/iu
-
-/**
- * Parses quarters of a unit: `um quarto de quilo de fiambre`, `a quarter of a pound of ham`. `um quarto de frango` is a
- * name.
- */
-export function parseQuarters(text: string): NamedAmount | undefined {
-  const [, number = '', rest = ''] = QUARTERS.exec(text) ?? []
-  const plain = `${/^t/i.test(number) ? '0,75' : '0,25'} ${rest}`
-  return rest === '' ? undefined : (parseLeadingUnit(plain) ?? parseRecipeMeasure(plain))
-}
-
-/** Parses a spelled-out count: `dois pães`, `two lemons`. `Dos Equis` and `quatro queijos` are names. */
-export function parseCountInWords(text: string): NamedAmount | undefined {
-  const [, first = '', name = '', second = ''] = /^(\p{L}+) ((\p{Ll}[\p{L}\p{M}'’]+).*)$/u.exec(text) ?? []
-  const thousandths = THOUSANDTHS_BY_NUMBER_WORD[foldCaseAndAccents(first)] ?? 0
-  const word = foldCaseAndAccents(second)
-  const isExcluded = [
-    NAME_WORDS_AFTER_NUMBER,
-    NAME_WORDS_AFTER_SPELLED_NUMBER,
-    AND_WORDS,
-    PACKAGING_UNIT_WORDS,
-    PACKAGING_UNITS_NEEDING_OF,
-    PREPOSITIONS
-  ].some(wordSet => wordSet.has(word))
-  if (
-    thousandths <= QUANTITY_SCALE ||
-    isExcluded ||
-    UNITS_ONLY_BEFORE_NAME.includes(word) ||
-    findStandardUnit(word) !== undefined
-  )
-    return undefined
-  return { name, thousandths, unit: '' }
 }
 
 /**
  * The highest number after a name that is read as a quantity. A higher one is more likely part of the name: `farinha
  * 55`, `protetor 50`.
  */
-const MAX_TRAILING_COUNT = 24
+export const MAX_TRAILING_COUNT = 24
 
 /** Parses a count after the name, as in `leite 2`. `omega 3` and `iPhone 15` are names. */
 export function parseTrailingCount(text: string): NamedAmount | undefined {
@@ -201,15 +137,50 @@ export function parseTrailingCount(text: string): NamedAmount | undefined {
     return undefined
   const words = foldCaseAndAccents(name).split(' ')
   if (
-    words.some(word => PRODUCT_WORDS_BEFORE_NUMBER.has(word)) ||
-    NAME_WORDS_AFTER_NUMBER.has(words[words.length - 1] ?? '')
+    words.some(word => ITEM_WORDS.beforeNumber.has(word)) ||
+    ITEM_WORDS.afterNumber.has(words[words.length - 1] ?? '')
   )
     return undefined
   return { name, thousandths: Number(number) * QUANTITY_SCALE, unit: '' }
 }
 
+/** Parses a number with any unit, unless it is more likely a size: `33cl`, `6 tazas`, `12 rolos`, `80 bags`. */
+function parseAnyUnit(text: string): QuantityWithUnit | undefined {
+  const plain = `${text} de produto`
+  const known = parseShorthand(plain) ?? parseLeadingUnit(plain) ?? parseRecipeMeasure(plain)
+  const [, number = '', word = ''] = /^(\d+) (\p{L}{3,})$/u.exec(text) ?? []
+  const unit = known?.name === 'produto' ? known.unit : ALL_UNIT_WORDS.has(foldCaseAndAccents(word)) ? word : undefined
+  const thousandths = known?.thousandths ?? parseQuantityToThousandths(number)
+  if (unit === undefined || unit === 'cl' || thousandths === undefined) return undefined
+  const max = UNIT_WORDS.contents.has(toUnitComparisonKey(unit)) ? MIN_PACK_SIZE - 1 : MAX_TRAILING_COUNT
+  const isSingular = unit === word && inflectUnit(thousandths, unit) !== unit
+  const isSize = thousandths > max * QUANTITY_SCALE || isSingular || mayBeTableware({ thousandths, unit })
+  return isSize && unit !== '' && !isWeightOrVolume(unit) ? undefined : { thousandths, unit }
+}
+
+const MAX_AMOUNT_WORDS = 6
+
+/** Parses after a name what could also stand before it: `leche 6 bricks`, `ovos 2 dz`, `ham two hundred grams`. */
+export function parseTrailingPhrase(text: string): NamedAmount | undefined {
+  const words = text.split(' ')
+  for (let index = Math.max(1, words.length - MAX_AMOUNT_WORDS); index < words.length; index += 1) {
+    const [previous = '', first = ''] = words.slice(index - 1, index + 1).map(foldCaseAndAccents)
+    if (!NUMBERS_BY_WORD.has(first) && !/^\d/.test(first)) continue
+    const [name, phrase] = [words.slice(0, index).join(' '), toDigits(words.slice(index).join(' '))]
+    // `Capital Ten` and `all in one` are names.
+    if (/^(?!1$)\d+$/.test(phrase))
+      return /^\p{Ll}/u.test(words[index] ?? '') ? parseTrailingCount(`${name} ${phrase}`) : undefined
+    const amount = parseAnyUnit(phrase)
+    // So are `pasta dos dentes` and `wine in a box`.
+    if (!amount || (first === 'dos' && isKitchenMeasure(amount.unit)) || (first === 'a' && amount.unit !== '')) continue
+    const isJoined = previous.endsWith(',') || AND_WORDS.has(previous) || ITEM_WORDS.qualifiers.has(previous)
+    return isJoined || endsIncomplete(name) || hasEarlierCount(name) ? undefined : { ...amount, name }
+  }
+  return undefined
+}
+
 /** Parses a count before the name: `3 leite`, `½ melancia`. */
-export function parseLeadingCount(text: string, placeholder: string): NamedAmount | undefined {
+export function parseLeadingCount(text: string, { placeholder }: { placeholder: string }): NamedAmount | undefined {
   const [, number = '', space, name = ''] = LEADING_COUNT.exec(text) ?? []
   const thousandths = parseThousandthsWithUnitHint(number, '')
   if (thousandths === undefined) return undefined
@@ -219,6 +190,6 @@ export function parseLeadingCount(text: string, placeholder: string): NamedAmoun
   const [first = ''] = /^\p{L}[\p{L}\p{M}'’]+/u.exec(name) ?? []
   const word = foldCaseAndAccents(first)
   const isMeasure =
-    NAME_WORDS_AFTER_NUMBER.has(word) || UNITS_ONLY_BEFORE_NAME.includes(word) || findStandardUnit(word) !== undefined
+    ITEM_WORDS.afterNumber.has(word) || UNITS_ONLY_BEFORE_NAME.includes(word) || findStandardUnit(word) !== undefined
   return space && !isNumbered && !isMeasure ? { name, thousandths, unit: '' } : undefined
 }

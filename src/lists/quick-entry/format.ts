@@ -5,7 +5,7 @@ import { formatPriceNumber, getPricePer } from '../prices/price.ts'
 import { pickShopSpelling, splitShopNames, toShopsComparisonKey } from '../shops/shop-names.ts'
 import { looksLikeNumberedLine } from './bullets-and-checkboxes.ts'
 import { parseQuickEntryText } from './entries.ts'
-import { type ParsedLine, parseItemLine } from './line.ts'
+import { type LineParseOptions, type ParsedLine, parseItemLine } from './line.ts'
 import { findShopsOfSharedText } from './outline.ts'
 import { containsPrice } from './prices.ts'
 import { formatExplicitShopHeading, parseQuickEntryHeading } from './shops.ts'
@@ -75,21 +75,17 @@ function formatNameAndAmount(
 /** Formats an item, without its shop and note, as a bulleted line of a plain-text list. */
 export function formatItemAsBulletLine(item: ItemToFormatAsText, language: 'pt' | 'en' | 'es'): string {
   const prefix = item.done ? '- [x] ' : '- '
-  const roundTrips = (text: string) => {
-    const { value } = parseItemLine(prefix + text)
-    // An export without prices is imported in the other mode.
-    const literal = value?.price === undefined ? parseItemLine(prefix + text, { readsPrices: false }).value : value
-    // Reject text that could parse as a heading or a numbered line, because that depends on the surrounding lines.
-    return (
-      value !== undefined &&
-      !parseQuickEntryHeading(prefix + text) &&
-      !looksLikeNumberedLine(text) &&
-      !value.explicit.shop &&
-      isSameItem(value, item) &&
-      literal !== undefined &&
-      isSameItem(literal, item)
-    )
+  const isReadBack = (text: string, options: LineParseOptions) => {
+    const { value } = parseItemLine(prefix + text, options)
+    return value !== undefined && !value.explicit.shop && isSameItem(value, item)
   }
+  // The line may be pasted alone, or be read in a sent list or in an export without prices.
+  const modes = [{}, { isOwnFormat: true }, { isOwnFormat: true, readsPrices: typeof item.price === 'number' }]
+  // Reject text that could parse as a heading or a numbered line, because that depends on the surrounding lines.
+  const roundTrips = (text: string) =>
+    modes.every(mode => isReadBack(text, mode)) &&
+    !parseQuickEntryHeading(prefix + text) &&
+    !looksLikeNumberedLine(text)
   return prefix + formatNameAndAmount(item, language, roundTrips)
 }
 

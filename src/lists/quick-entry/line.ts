@@ -10,7 +10,6 @@ import {
 import { QUANTITY_SCALE } from '../items/quantity.ts'
 import { getDefaultPricePer } from '../prices/price.ts'
 import { joinShopNames, splitShopNames } from '../shops/shop-names.ts'
-import { parseExportedNameAndAmount, parseNameAndAmount } from './amount.ts'
 import {
   ONLY_CHECK_MARKS_REGEX,
   ONLY_LIST_MARKERS_REGEX,
@@ -18,6 +17,7 @@ import {
   stripLineNumbering,
   stripMarkdownEmphasis
 } from './bullets-and-checkboxes.ts'
+import { parseItemText } from './item-text.ts'
 import { type MultiItemLineSplit, splitLineIntoItems } from './multi-item.ts'
 import { findPricePer } from './price-basis.ts'
 import { containsPrice, extractPrice, type WrittenPrice } from './prices.ts'
@@ -28,7 +28,8 @@ import {
   splitLineIntoItemAndShops
 } from './shops.ts'
 import type { QuantityWithUnit } from './units.ts'
-import { PREPOSITIONS, SHOPPING_VERBS } from './words.ts'
+import { ITEM_WORDS } from './words/items.ts'
+import { PREPOSITIONS } from './words.ts'
 
 export interface ParsedLine {
   name: string
@@ -93,7 +94,7 @@ const isShop = (text: string): boolean => hasVisibleCharacters(text) && !ONLY_CH
 /** Strips a leading verb: `comprar café` becomes `café`. */
 function stripLeadingVerb(text: string): string {
   const [match = '', verb = '', next = ''] = /^(\p{L}+) (?=(\S+))/u.exec(text) ?? []
-  return SHOPPING_VERBS.has(foldCaseAndAccents(verb)) && !PREPOSITIONS.has(foldCaseAndAccents(next))
+  return ITEM_WORDS.verbs.has(foldCaseAndAccents(verb)) && !PREPOSITIONS.has(foldCaseAndAccents(next))
     ? text.slice(match.length)
     : text
 }
@@ -111,7 +112,7 @@ interface SplitLine {
 /** A line without list markers and emphasis, with any quoted name replaced by a placeholder. */
 type NormalizedLine = Pick<SplitLine, 'quoted' | 'placeholder'> & { text: string }
 
-function normalizeLine(line: string): NormalizedLine {
+function normalizeLine(line: string, { isOwnFormat }: LineParseOptions): NormalizedLine {
   const placeholder = findUnusedCharacter(line)
   const [, , quoted = ''] = QUOTED_NAME.exec(line) ?? []
   const text = stripMarkdownEmphasis(quoted ? line.replace(QUOTED_NAME, `$1${placeholder}`) : line)
@@ -119,7 +120,9 @@ function normalizeLine(line: string): NormalizedLine {
     .trim()
     // Drops a comma or semicolon at the end.
     .replace(/([^\s,;@]) ?[,;]$/, '$1')
-  return { text, quoted, placeholder }
+  // Dictation ends a line with a full stop. That of a shop may belong to its name.
+  const hasFullStop = !isOwnFormat && text.endsWith('.') && /^[^@]*(?:\p{Ll}{2}|\p{L}{3}| \d+|\))\.$/u.test(text)
+  return { text: hasFullStop ? text.slice(0, -1) : text, quoted, placeholder }
 }
 
 /** Splits a line, or a part of it, into item text and shops. */
@@ -140,19 +143,28 @@ function splitPart(
 /** Parses one item from a whole line, or from one part of a line with several items. */
 function parseItem(
   { body, shops, done, quoted, placeholder }: SplitLine,
-  parseAmount: typeof parseNameAndAmount
+  { isOwnFormat = false, readsPrices = true }: LineParseOptions
 ): FieldValidationResult<ParsedQuickEntryItem> {
   const restoreQuoted = (part: string) => part.split(placeholder).join(quoted)
-  const parsed = parseAmount(body, placeholder)
-  const { name, thousandths, unit } = parsed ?? { name: body, thousandths: QUANTITY_SCALE, unit: '' }
+  // A quotation in a long remark counts towards the length.
+  const isLong = body.length > MAX_TEXT_FIELD_LENGTH / 2
+  const { name, amount, text, note, doubt } = parseItemText(isLong ? restoreQuoted(body) : body, {
+    placeholder,
+    isOwnFormat,
+    readsPrices
+  })
+  const { thousandths, unit } = amount ?? { thousandths: QUANTITY_SCALE, unit: '' }
+  if (note && hasControlCharacters(restoreQuoted(note))) return createFieldErrorResult('field.controlCharacters')
   return validateItemNameAndShop({
     name: stripInvisible(name === placeholder ? quoted.slice(1, -1).replace(/""/g, '"') : restoreQuoted(name)).trim(),
     thousandths,
     unit,
     shop: joinShopNames(shops),
     done,
-    explicit: { quantity: parsed !== undefined, unit: unit !== '', shop: shops.length > 0 },
-    text: quoted === '' ? body : ''
+    explicit: { quantity: amount !== undefined, unit: unit !== '', shop: shops.length > 0 },
+    text: quoted === '' ? text : '',
+    ...(note && { note: restoreQuoted(note) }),
+    ...(doubt && { doubt })
   })
 }
 
@@ -171,25 +183,34 @@ export function toPriceFields(
   }
 }
 
+const EXPORTED_PRICE = /^(.+)( \d+[.,]\d\d (?:€|[A-Z]{3})(?:\/[\w., ]+)?)$/
+/** Matches the currencies that release 1.1 read. It exported `cucumber 89p` as a name without quotes. */
+const EXPORTED_CURRENCY = /[€$£]|\b[A-Z]{3} ?\d|\d ?(?:[A-Z]{3}|euros?|reais|d[oó]ll?are?s?|pesos)\b/
+
+function extractLinePrice(text: string, options: LineParseOptions): ReturnType<typeof extractPrice> | undefined {
+  const { knownShops, readsPrices = true, isOwnFormat, expectedCurrency } = options
+  if (!readsPrices || (isOwnFormat && !EXPORTED_CURRENCY.test(text))) return undefined
+  const [, rest = '', suffix] = (isOwnFormat && EXPORTED_PRICE.exec(text)) || []
+  const price = rest !== '' && containsPrice(rest) && extractPrice(`_${suffix}`).value?.price
+  return price ? { value: { price, rest } } : extractPrice(text, knownShops, expectedCurrency)
+}
+
 /**
  * Parses a line, or a part of it, with its price. A price that does not fit the item stays in the name.
  * @param sharedShops the shops of an item that names none
  */
 function parsePart(
   line: NormalizedLine,
-  { knownShops = new Map(), readsPrices = true }: LineParseOptions,
+  options: LineParseOptions,
   sharedShops: string[] = []
 ): FieldValidationResult<ParsedQuickEntryItem> {
   const parse = (text: string) => {
-    const { value, error } = splitPart({ ...line, text }, knownShops)
+    const { value, error } = splitPart({ ...line, text }, options.knownShops ?? new Map())
     return error
       ? { error }
-      : parseItem(
-          { ...value, shops: value.shops.length > 0 ? value.shops : sharedShops },
-          readsPrices ? parseNameAndAmount : parseExportedNameAndAmount
-        )
+      : parseItem({ ...value, shops: value.shops.length > 0 ? value.shops : sharedShops }, options)
   }
-  const extracted = readsPrices ? extractPrice(line.text, knownShops) : undefined
+  const extracted = extractLinePrice(line.text, options)
   if (extracted?.error) return extracted
   const priced = extracted?.value
   const item = priced && parse(priced.rest).value
@@ -226,7 +247,7 @@ export function parseItemLine(
 ): FieldValidationResult<ParsedQuickEntryItem> {
   if (ONLY_LIST_MARKERS_REGEX.test(content)) return createFieldErrorResult('field.required')
   const { text, done } = stripMarkersAndNumbering(content, options.isNumbered ?? false)
-  const parsed = parsePart(normalizeLine(text), options)
+  const parsed = parsePart(normalizeLine(text, options), options)
   return parsed.error ? parsed : { value: { ...parsed.value, done: parsed.value.done || done } }
 }
 
@@ -254,7 +275,7 @@ export const EMPTY_MULTI_ITEM_RESULT: MultiItemLine = { items: [], isCertain: fa
  */
 export function parseMultiItemLine(content: string, options: LineParseOptions): MultiItemLine {
   const { knownShops = new Map() } = options
-  const line = normalizeLine(content)
+  const line = normalizeLine(content, options)
   const { shops: sharedShops, rest } = extractLeadingShops(normalizeShopMentions(line.text, knownShops), knownShops)
   const { parts, ...flags } = splitLineIntoItems(rest, knownShops)
   const items = parts.flatMap(text => parsePart({ ...line, text }, options, sharedShops).value ?? [])

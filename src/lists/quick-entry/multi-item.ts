@@ -1,22 +1,17 @@
-import { foldCaseAndAccents, stripInvisible } from '../../shared/text.ts'
-import { QUANTITY_SCALE } from '../items/quantity.ts'
+import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH, stripInvisible } from '../../shared/text.ts'
 import { parseAmountOnlyText, parseMeasureOnlyText, parseNameAndAmount, startsWithAmount } from './amount.ts'
-import { areOnlyDescriptorWords, isDescription } from './descriptions.ts'
+import { areOnlyDescriptorWords, isDescription, isPreparation } from './descriptions.ts'
+import { NUMBERS_BY_WORD, toDigits } from './number-words.ts'
 import { containsPrice, stripPrice } from './prices.ts'
 import { mayBeTableware } from './recipes.ts'
 import { type KnownShopNameMap, splitLineIntoItemAndShops } from './shops.ts'
-import { isMeasureUnit, isSpoonOrCup } from './units.ts'
-import {
-  AND_WORDS,
-  DESCRIPTORS_AFTER_NUMBER_WORD,
-  NAME_WORDS_AFTER_NUMBER,
-  PREPOSITIONS,
-  THOUSANDTHS_BY_NUMBER_WORD
-} from './words.ts'
+import { ALL_UNIT_WORDS, isKitchenMeasure, isMeasureUnit, isSpoonOrCup } from './units.ts'
+import { ITEM_WORDS } from './words/items.ts'
+import { AND_WORDS, PREPOSITIONS } from './words.ts'
 
 /** Matches a comma or semicolon between items, but not a decimal comma or one inside brackets. */
 const ITEM_SEPARATOR = /[,;](?:\s+|(?=[^\s\d]))(?![^()]*\))/
-const AND_SEPARATOR = new RegExp(` (?:${[...AND_WORDS].join('|')}) (?![^()]*\\))`, 'i')
+const AND_SEPARATOR = new RegExp(` (${[...AND_WORDS].join('|')}) (?![^()]*\\))`, 'i')
 const LEADING_AND = new RegExp(`^(?:${[...AND_WORDS].join('|')}) `, 'i')
 /** Matches the start of a list of examples or seasonings. */
 const ENUMERATION = /\b(?:such as|e\.g\.|like|por exemplo|por ejemplo|como) |^\d.*(?:[ai]d[oa]s? co[mn]|ed with) /i
@@ -30,7 +25,7 @@ const SHOP_MARKER = / @(?=[^\s@])/
 const hasShop = (part: string): boolean => SHOP_MARKER.test(part)
 const stripPriceAndShops = (part: string): string => stripPrice(part).split(SHOP_MARKER, 1)[0] ?? ''
 const hasLeadingCount = (part: string): boolean =>
-  startsWithAmount(part) || (/^\d/.test(part) && parseNameAndAmount(part, '') !== undefined)
+  startsWithAmount(part) || (/^\d/.test(toDigits(part)) && parseNameAndAmount(part, '') !== undefined)
 
 /**
  * Returns whether a part names an item. `sem sal`, `200 g`, `fatiado` and `meio gordo` describe the preceding item;
@@ -42,17 +37,17 @@ function isItem(part: string): boolean {
   if (isDescription(foldCaseAndAccents(itemText))) return false
   const words = foldCaseAndAccents(parseNameAndAmount(itemText, '')?.name ?? itemText).split(' ')
   if (startsWithAmount(itemText)) return !NO_PRODUCT.test(words.join(' '))
-  const [first = '', second = ''] = words
+  const [first = '', second = ''] = /^a /i.test(itemText) ? foldCaseAndAccents(itemText).split(' ') : words
   // `half a melon`, `a melon` and `o pão` are items; `meio gordo`, `a gosto` and `o azul` are descriptions.
-  if ((THOUSANDTHS_BY_NUMBER_WORD[first] ?? QUANTITY_SCALE) < QUANTITY_SCALE || first === 'a' || first === 'o')
+  if (NUMBERS_BY_WORD.get(first) === 0.5 || first === 'a' || first === 'o')
     return (
       second !== '' &&
       !PREPOSITIONS.has(second) &&
       !AND_WORDS.has(second) &&
-      !DESCRIPTORS_AFTER_NUMBER_WORD.has(second) &&
-      !areOnlyDescriptorWords([second])
+      !ITEM_WORDS.afterHalf.has(second) &&
+      !areOnlyDescriptorWords(first === 'a' && words[0] !== 'a' ? words : [second])
     )
-  return !NAME_WORDS_AFTER_NUMBER.has(first) && !isDescription(words.join(' '))
+  return !ITEM_WORDS.afterNumber.has(first) && !isDescription(words.join(' '))
 }
 
 /** Returns whether a part that follows a shop is also a shop: a known one, or a repeat of an earlier one. */
@@ -69,17 +64,33 @@ function appendDescription(part: string, description: string): string {
     : `${part.slice(0, shopIndex)}, ${description}${part.slice(shopIndex)}`
 }
 
+/** Splits a text at each "and" that is not inside an amount: `vinte e um`, `quilo e meio`, `1 cup and 2 tbsp water`. */
+function splitAtEachAnd(text: string): string[] {
+  const [first = '', ...rest] = text.split(AND_SEPARATOR)
+  const pieces = [first]
+  for (let index = 0; index < rest.length; index += 2) {
+    const [before = '', and, after = ''] = [pieces.pop(), rest[index], rest[index + 1]]
+    const last = foldCaseAndAccents(before.slice(before.lastIndexOf(' ') + 1))
+    const joined = `${before} ${and} ${after}`
+    const isInAmount =
+      /^\d[\d.]*(?:$| (?!(?:e|y|and) ))/i.test(NUMBERS_BY_WORD.has(last) ? toDigits(`${last} ${and} ${after}`) : '') ||
+      (ALL_UNIT_WORDS.has(last) && /^0\.5\b/.test(toDigits(after)) && !startsWithAmount(after)) ||
+      (parseMeasureOnlyText(before) !== undefined && startsWithAmount(joined))
+    pieces.push(...(isInAmount ? [joined] : [before, after]))
+  }
+  return pieces
+}
+
 /**
  * Splits a part such as `pão e ovos` at the end of a line. Elsewhere, or after an unknown shop, it splits only if the
  * second half starts with an amount or has a shop, or the first half has a known shop.
  */
 function splitAtAnd(part: string, isLast: boolean, knownShops: KnownShopNameMap): string[] {
-  const halves = part.split(AND_SEPARATOR)
+  const halves = splitAtEachAnd(part)
   const [first = '', second = ''] = halves
-  if (halves.length !== 2 || !isItem(first) || isDescription(foldCaseAndAccents(part))) return [part]
+  if (halves.length < 2 || !isItem(first) || isDescription(foldCaseAndAccents(part))) return [part]
+  if (halves.length > 2) return halves.slice(1).every(half => hasLeadingCount(half) && isItem(half)) ? halves : [part]
   if (second.startsWith('@')) return halves
-  // The amount itself may contain the word: `1 xícara e ½ de leite`, `1 cup and 2 tbsp water`.
-  if (startsWithAmount(part) && parseMeasureOnlyText(first)) return [part]
   const shop = first.split(SHOP_MARKER)[1]
   const isCertain =
     hasLeadingCount(second) ||
@@ -98,7 +109,7 @@ const isShort = (part: string): boolean => {
   const { name } = parseNameAndAmount(itemText, '') ?? { name: itemText }
   const words = foldCaseAndAccents(name.replace(/ ?\([^()]*\)/g, ''))
     .split(' ')
-    .filter(word => !PREPOSITIONS.has(word) && THOUSANDTHS_BY_NUMBER_WORD[word] === undefined)
+    .filter(word => !PREPOSITIONS.has(word) && !NUMBERS_BY_WORD.has(word))
   return !/^\d/.test(name) && words.length <= 2
 }
 
@@ -108,7 +119,9 @@ const isShort = (part: string): boolean => {
  */
 function completes(previous: string | undefined, part: string): boolean {
   if (previous === undefined) return false
-  const name = foldCaseAndAccents(parseNameAndAmount(previous, '')?.name ?? '')
+  const amount = parseNameAndAmount(previous, '')
+  if (amount && isPreparation(foldCaseAndAccents(part), true, isKitchenMeasure(amount.unit))) return true
+  const name = foldCaseAndAccents(amount?.name ?? '')
   const measure = name === '' ? parseMeasureOnlyText(part) : undefined
   return measure
     ? !mayBeTableware(measure)
@@ -132,6 +145,9 @@ function mayContinue(previous: string, part: string, line: string): boolean {
     (amount !== undefined && (isSpoonOrCup(amount.unit) || (ITEM_SEPARATOR.test(previous) && !isShort(part))))
   )
 }
+
+/** Returns whether a part has more words than a name usually has. */
+const isClause = (part: string): boolean => part.split(' ').length > (hasLeadingCount(part) ? 10 : 6)
 
 export interface MultiItemLineSplit {
   parts: string[]
@@ -177,9 +193,10 @@ export function splitLineIntoItems(text: string, knownShops: KnownShopNameMap): 
   // A capitalised second part may be a brand or variety: `leite, Mimosa`.
   const areShort = segments.length > 1 && isShort(first) && isShort(second) && !/^\p{Lu}/u.test(second)
   const areSeveral = parts.length > 2 || (isPair && (areShort || hasLeadingCount(second) || parts.every(containsPrice)))
+  const isProse = text.length > MAX_TEXT_FIELD_LENGTH && parts.filter(isClause).length * 3 >= parts.length
   return {
     parts,
-    isCertain: (areSeveral && !isAnyUncertain) || hasShop(first),
+    isCertain: (areSeveral && !isAnyUncertain && !isProse) || hasShop(first),
     mayBeOne:
       !parts.slice(0, -1).some(hasShop) ||
       (isPair && segments.length === 2 && pieces.length === 2 && !hasLeadingCount(second))

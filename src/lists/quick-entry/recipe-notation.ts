@@ -2,7 +2,7 @@
 
 import { parseQuantityToThousandths, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../items/quantity.ts'
 import { convertQuantity, findRecipeUnitKind, isKnownUnit, isWeightOrVolume } from './units.ts'
-import { createLatinRegex, THOUSANDTHS_BY_NUMBER_WORD } from './words.ts'
+import { createLatinRegex } from './words.ts'
 
 const NUMBER = `(?:(?:\\d{1,4} ?)?[⅓⅔]|${QUANTITY_REGEX_SOURCE})`
 const FRACTION = String.raw`(?:[¼-¾⅐-⅞]|\d[/⁄]\d{1,2})`
@@ -55,10 +55,6 @@ const REWRITES: readonly Rewrite[] = [
   [
     `(?:about|around|approx(?:imately|\\.)?|(?:a )?(?:scant|generous)|cerca de|de(?= \\d+ a \\d)|aprox(?:imadamente|\\.)?|u[nm][ao]?s) ?(?=${NUMBER})`,
     () => ''
-  ],
-  [
-    '(one|two|three|four|six) (?=\\(?\\d|\\p{L}+ \\(\\d[^()]*\\) )',
-    word => `${(THOUSANDTHS_BY_NUMBER_WORD[word.toLowerCase()] ?? 0) / QUANTITY_SCALE} `
   ],
   [`(?:an? )?(?=${SIZE_WORD} (?:pinch|handful|knob|bunch|sprig|splash|dash) )`, () => '1 '],
   [
@@ -118,7 +114,7 @@ const REWRITES: readonly Rewrite[] = [
     (number, size, unit, name) => (findRecipeUnitKind(unit) ? `${number} ${unit} ${name} (${size})` : undefined)
   ],
   [
-    `(${NUMBER}|u[nm]a?) (\\p{L}+) (${SIZE_WORD_AFTER}) (de …)`,
+    `(${NUMBER}) (\\p{L}+) (${SIZE_WORD_AFTER}) (de …)`,
     (number, unit, size, name) => (isKnownUnit(unit) ? `${number} ${unit} ${name} (${size})` : undefined)
   ],
   // A measure may have two remarks: `½ cup (1 stick) plus 2 tbsp butter`.

@@ -4,25 +4,11 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../items/quantity.ts'
 import { areOnlyDescriptorWords } from './descriptions.ts'
 import { findRecipeUnitKind, toShortUnit } from './units.ts'
-import { AND_WORDS, createLatinRegex, PREPOSITIONS, THOUSANDTHS_BY_NUMBER_WORD } from './words.ts'
+import { UNIT_WORDS } from './words/units.ts'
+import { AND_WORDS, createLatinRegex, PREPOSITIONS } from './words.ts'
 
-/** Folded words that show that the unit before them is part of the product. */
-const PRODUCT_WORDS = {
-  always: new Set('a o or ou & leao leon'.split(' ')),
-  /** `6 colheres de pau` */
-  afterOf: new Set(
-    'pau madeira madera plastico papel cartao carton cartolina inox metal vidro vidrio cristal porcelana barro aluminio gelo hielo flores avena barbear afeitar'.split(
-      ' '
-    )
-  ),
-  /** `1 can opener`, `12 cup cakes`, `2 t shirts`; in singular or plural. */
-  withoutOf: new Set(
-    (
-      'cake holder opener foil cap lid brush grater cutter blender torch lamp pan mask tray eye roast plug bud clip pump set ' +
-      'note deodorant neck shirt battery batterie bone vitamin vitamina'
-    ).split(' ')
-  )
-}
+/** Matches the folded words that make any unit before them a product: `2 dentes de leão`. */
+const NO_INGREDIENT = /^(?:a|o|or|ou|&|leao|leon)$/
 /** Matches the folded units that are also tableware, which is bought by the half dozen: `6 copos de vinho`. */
 const TABLEWARE = /^(?:colher|chavena|copo|taca|calice|caneca|taza|vaso|copa|cucharas|cucharilla|glass)/
 /** Words that are a unit only before these products: `1 molho de coentros`, but not `1 molho de tomate`. */
@@ -38,7 +24,6 @@ const PRODUCTS_BY_UNIT: readonly [unit: RegExp, product: RegExp][] = [
 /** One-letter abbreviations, whose case matters. */
 const UNITS_BY_LETTER = new Map(Object.entries({ T: 'tbsp', t: 'tsp', c: 'cup', C: 'cup' }))
 
-const NUMBER = `(?:(${QUANTITY_REGEX_SOURCE}) ?|(\\p{L}+)(?: an?)? )`
 const HALF = '( (?:e mei[oa]|y medi[oa]|and a half|[ey] (?:½|1/2)))?'
 const FULLNESS = String.raw`(?: \(?(?:bem |bien )?(?:chei[oa]|ras[oa]|sopera|colmada|copeteada|llena|generosa)s?\)?)*`
 const SIZE = '(sopa|ch[aá]|caf[eé]|sobremesa|postre)'
@@ -47,7 +32,7 @@ const SIZED_UNIT = String.raw`(c|colh?|colher(?:e?s)?|cuchar\p{L}+|x[ií]c\p{L}*
 const PLAIN_UNIT = String.raw`(c[./] ?s\b|m[aã]os?[ -]cheias?|\p{L}+)(?:\(e?s\))?\.?${HALF}()`
 const [SIZED_MEASURE, PLAIN_MEASURE] = [SIZED_UNIT, PLAIN_UNIT].map(unit =>
   createLatinRegex(
-    `^${NUMBER}(?:(?:heaped|heaping|level|rounded|buena?|bom|boa) )?${unit}${FULLNESS}${HALF} (?:(d[eoa]s?|del|of) )?(.+)$`
+    `^(${QUANTITY_REGEX_SOURCE}) ?(?:(?:heaped|heaping|level|rounded|buena?|bom|boa) )?${unit}${FULLNESS}${HALF} (?:(d[eoa]s?|del|of) )?(.+)$`
   )
 ) as [RegExp, RegExp]
 
@@ -64,25 +49,23 @@ const KIND_OF_COFFEE = /caf[eé] (?:sol[uú]|instant|em p[oó]|mo[ií]do|forte)/
 /** Matches a measure. In `1 taza de café soluble`, the word for a size is the product. */
 function matchMeasure(text: string): RegExpExecArray | null {
   const sized = SIZED_MEASURE.exec(text)
-  const [whole = '', , , word = '', , size, , ofWord] = sized ?? []
+  const [whole = '', , word = '', , size, , ofWord] = sized ?? []
   const isSize =
     ofWord !== undefined || whole.includes(`${size})`) || (/^c(?:ol|$)/i.test(word) && !KIND_OF_COFFEE.test(whole))
   return isSize ? sized : PLAIN_MEASURE.exec(text)
 }
 
 /**
- * Parses a measure before a name: `2 tbsp olive oil`, `uma pitada de sal`. `colheres de sopa` is too long for a unit,
+ * Parses a measure before a name: `2 tbsp olive oil`, `1 pitada de sal`. `colheres de sopa` is too long for a unit,
  * and becomes `c. sopa`.
  */
 export function parseRecipeMeasure(text: string): { name: string; thousandths: number; unit: string } | undefined {
   const match = matchMeasure(text)
   if (!match) return undefined
-  const [, digits, spelled = '', word = '', half, size = '', lateHalf, ofWord = '', name = ''] = match
+  const [, digits = '', word = '', half, size = '', lateHalf, ofWord = '', name = ''] = match
   const unit = toUnit(word, size, ofWord)
-  const count = digits
-    ? parseThousandthsWithUnitHint(digits, unit)
-    : THOUSANDTHS_BY_NUMBER_WORD[foldCaseAndAccents(spelled)]
-  if (typeof count !== 'number' || !isUnitBefore(name, unit, count, ofWord !== '')) return undefined
+  const count = parseThousandthsWithUnitHint(digits, unit)
+  if (count === undefined || !isUnitBefore(name, unit, count, ofWord !== '')) return undefined
   return { name, thousandths: count + (half || lateHalf ? QUANTITY_SCALE / 2 : 0), unit }
 }
 
@@ -96,10 +79,11 @@ function isUnitBefore(name: string, unit: string, thousandths: number, hasOfWord
   const [first = '', second] = words
   const isTableware = TABLEWARE.test(foldedUnit)
   const isProduct =
-    [PRODUCT_WORDS.always, PREPOSITIONS, AND_WORDS].some(productWords => productWords.has(first)) ||
+    NO_INGREDIENT.test(first) ||
+    [PREPOSITIONS, AND_WORDS].some(productWords => productWords.has(first)) ||
     (hasOfWord
-      ? (kind !== 'measure' || unit.startsWith('c. ')) && PRODUCT_WORDS.afterOf.has(first)
-      : (kind !== 'measure' || second === undefined) && PRODUCT_WORDS.withoutOf.has(first.replace(/s$/, ''))) ||
+      ? (kind !== 'measure' || unit.startsWith('c. ')) && UNIT_WORDS.productsAfterOf.has(first)
+      : (kind !== 'measure' || second === undefined) && UNIT_WORDS.products.has(first.replace(/s$/, ''))) ||
     words.every(word => areOnlyDescriptorWords([word])) ||
     (isTableware && thousandths >= 6 * QUANTITY_SCALE && /^(?:vinho|vino|wine|cava|cha|cafe|te)$/.test(foldedName)) ||
     // `6 colheres de sopa` are cutlery.

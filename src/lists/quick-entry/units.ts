@@ -1,8 +1,9 @@
 /** The units that the parser knows, and how they convert. */
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { findStandardUnit, toUnitComparisonKey } from '../items/quantity.ts'
-import { PACKAGING_UNIT_WORDS, PACKAGING_UNITS_NEEDING_OF } from './words.ts'
+import { findStandardUnit, toUnitComparisonKey, UNIT_FORMS, UNITS_BY_ALIAS } from '../items/quantity.ts'
+import { UNIT_WORDS } from './words/units.ts'
+import type { WordSet } from './words/word-lists.ts'
 
 export interface QuantityWithUnit {
   thousandths: number
@@ -17,64 +18,45 @@ const UNIT_SIZES: readonly ReadonlyMap<string, number>[] = [
   { pint: 1, quart: 2, gallon: 8 }
 ].map(sizes => new Map(Object.entries(sizes)))
 
-/** The short forms under which recipes' units are stored, each with its other spellings, folded and without points. */
-const SPELLINGS: Readonly<Record<string, string>> = {
-  tbsp: 'tablespoon tablespoons tablespoonful tablespoonfuls tbsps tbs tbl tbls tblsp tb',
-  tsp: 'teaspoon teaspoons teaspoonful teaspoonfuls tsps',
-  dsp: 'dessertspoon dessertspoons dstspn',
-  oz: 'ounce ounces ozs onza onzas',
-  'fl oz': 'floz',
-  cl: 'centilitro centilitros',
-  dl: 'decilitro decilitros dcl',
-  quart: 'qt qts',
-  gallon: 'gal',
-  package: 'pkg pkgs',
-  packet: 'pkt',
-  pacote: 'pct pcte',
-  xícara: 'xic xics',
-  chávena: 'chav',
-  colher: 'colh',
-  'c. sopa': 'cs csp',
-  cdta: 'cdita cditas cta ctas cdt'
+function parseSpellings(entries: WordSet): [spelling: string, unit: string][] {
+  return Array.from(entries, entry => entry.split(': ')).flatMap(([unit = '', words = '']) =>
+    words.split(' ').map((word): [string, string] => [word, unit])
+  )
 }
-const shortFormsBySpelling = new Map(
-  Object.entries(SPELLINGS).flatMap(([unit, words]) => [unit, ...words.split(' ')].map(word => [word, unit] as const))
-)
+const shortFormsBySpelling = new Map(parseSpellings(UNIT_WORDS.spellings).flatMap(pair => [pair, [pair[1], pair[1]]]))
+export const UNITS_BY_SHORTHAND: ReadonlyMap<string, string> = new Map(parseSpellings(UNIT_WORDS.shorthand))
 
 /** Returns the form in which a recipe's unit is stored: `tbsp` for `Tablespoons`. Any other word stays as it is. */
 export const toShortUnit = (word: string): string => shortFormsBySpelling.get(foldCaseAndAccents(word)) ?? word
 
-/** The units of recipes, by their folded singular. All but the pieces measure an amount. */
-const RECIPE_UNITS = {
-  /** Units whatever follows. */
-  measure:
-    'tbsp|tsp|dsp|cup|oz|fl oz|lb|pound|cl|dl|pint|quart|gallon|clove|pinch|dash|sprig|stalk|handful|knob|rasher|' +
-    'splash|drizzle|dollop|scoop|glug|c. sopa|c. cha|c. cafe|c. sobremesa|c. postre|dente|pitada|xicara|punhado|mao-cheia|' +
-    'cucharada|cucharadita|cda|cdta|diente|pizca|punado',
-  /** Units only before `de` or `of`, as they are also things to buy: `6 tazas blancas`. */
-  measureBeforeOf:
-    'colher|colherinha|taca|dose|pedacinho|chavena|copo|calice|caneca|concha|folha|ramo|raminho|galho|haste|talo|fatia|rodela|tira|pedaco|gota|' +
-    'taza|tacita|vaso|vasito|copa|cuchara|cucharilla|cucharon|libra|hoja|rama|ramita|ramillete|tallo|loncha|lonja|feta|' +
-    'rebanada|rodaja|trozo|trocito|chorro|chorrito|pellizco|glass|leaf',
-  /** English units that also start products' names, and then stay singular after any count: `2 bottle caps`. */
-  measureOrName: 'slice|stick|drop|strip|sheet|rib',
-  piece:
-    'can|tin|jar|bottle|box|carton|tub|packet|package|bag|pot|container|envelope|sachet|punnet|block|bunch|head|bulb|' +
-    'loaf|piece|cube|ball',
-  pieceBeforeOf:
-    'caixinha|pacotinho|latinha|pote|vidro|sache|saqueta|tablete|cubo|cabeca|' +
-    'sobre|sobrecito|tarrina|brik|brick|pastilla|cubito|cabeza|lamina|atado|pieza'
-}
-export type RecipeUnitKind = keyof typeof RECIPE_UNITS
-const kindsByUnit = new Map(
-  Object.entries(RECIPE_UNITS).flatMap(([kind, units]) =>
-    units.split('|').map(unit => [unit, kind as RecipeUnitKind] as const)
+/** The folded singular of each form and spelling of a unit. */
+const keysByWord = new Map(
+  [...UNIT_FORMS.flatMap(forms => forms.map(form => [form, forms[0]])), ...shortFormsBySpelling].map(
+    pair => pair.map(foldCaseAndAccents) as [string, string]
   )
 )
 
-const toKey = (unit: string): string => findStandardUnit(unit) ?? toUnitComparisonKey(toShortUnit(unit))
+function toKey(unit: string): string {
+  const folded = foldCaseAndAccents(unit)
+  return keysByWord.get(folded) ?? UNITS_BY_ALIAS.get(folded.replace(/\.$/, '')) ?? folded
+}
 
-export const findRecipeUnitKind = (word: string): RecipeUnitKind | undefined => kindsByUnit.get(toKey(word))
+/** The folded words that can be a unit, even those that more often start a name, such as `sacos`. */
+export const ALL_UNIT_WORDS: WordSet = new Set([...keysByWord.keys(), ...UNITS_BY_ALIAS.keys()].filter(Boolean))
+
+const RECIPE_UNIT_KINDS = ['measure', 'measureBeforeOf', 'measureOrName', 'piece', 'pieceBeforeOf'] as const
+
+export function findRecipeUnitKind(word: string): (typeof RECIPE_UNIT_KINDS)[number] | undefined {
+  const key = toKey(word)
+  return RECIPE_UNIT_KINDS.find(kind => UNIT_WORDS[kind].has(key))
+}
+
+/** Returns whether a word is a unit whatever the name. An English singular needs `of`, because of `1 can opener`. */
+export function isContainer(word: string, hasOfWord = false): boolean {
+  const key = toUnitComparisonKey(word)
+  if (/^(?:box|packet|can|tin|bottle|jar|carton|tub|bunch)$/.test(key)) return hasOfWord || /s$/i.test(word)
+  return UNIT_WORDS.container.has(key) || (hasOfWord && /^(?:pint|pound|loaf|pai?r)$/.test(key))
+}
 
 export const isWeightOrVolume = (unit: string): boolean => UNIT_SIZES.some(sizes => sizes.has(toKey(unit)))
 
@@ -82,14 +64,14 @@ export const isWeightOrVolume = (unit: string): boolean => UNIT_SIZES.some(sizes
 export const isMeasureUnit = (unit: string): boolean =>
   isWeightOrVolume(unit) || findRecipeUnitKind(unit)?.startsWith('measure') === true
 
+export const isKitchenMeasure = (unit: string): boolean => isMeasureUnit(unit) && !isWeightOrVolume(unit)
+
 /** Returns whether a unit is a spoon or a cup, which recipes use and shopping lists do not. */
 export const isSpoonOrCup = (unit: string): boolean =>
   /^(?:tb?sp|cup|c\. |colher|xicara|chavena|cuchar|cdt?a|taza)/.test(toKey(unit))
 
 export const isKnownUnit = (word: string): boolean =>
-  findStandardUnit(word) !== undefined ||
-  findRecipeUnitKind(word) !== undefined ||
-  [PACKAGING_UNIT_WORDS, PACKAGING_UNITS_NEEDING_OF].some(words => words.has(foldCaseAndAccents(word)))
+  findStandardUnit(word) !== undefined || findRecipeUnitKind(word) !== undefined || isContainer(word, true)
 
 /** Converts a quantity to another unit. The result may be a fraction, and is undefined for unrelated units. */
 export function convertQuantity(quantity: number, from: string, to: string): number | undefined {

@@ -72,13 +72,13 @@ test('a quantity in words starts a new item, in every language', () => {
     ['pão, meio quilo de carne, leite', '|pão', '0,5 kg|carne', '|leite'],
     ['pão, um quarto de quilo de fiambre, leite', '|pão', '0,25 kg|fiambre', '|leite'],
     ['pão, um quarto de frango, leite', '|pão', '|um quarto de frango', '|leite'],
-    ['pão, meia melancia, leite', '|pão', '|meia melancia', '|leite'],
+    ['pão, meia melancia, leite', '|pão', '0,5|melancia', '|leite'],
     ['pão, leite, meio gordo, ovos', '|pão', '|leite, meio gordo', '|ovos'],
     ['milk, half a dozen eggs, bread', '|milk', '6|eggs', '|bread'],
     ['milk, a dozen eggs, bread', '|milk', '12|eggs', '|bread'],
-    ['milk, a quarter of a pound of ham, half a melon', '|milk', '0,25 pound|ham', '|half a melon'],
+    ['milk, a quarter of a pound of ham, half a melon', '|milk', '0,25 pound|ham', '0,5|melon'],
     ['leche, media docena de huevos, pan', '|leche', '6|huevos', '|pan'],
-    ['leche, tres cuartos de kilo de jamón, medio pollo', '|leche', '0,75 kg|jamón', '|medio pollo']
+    ['leche, tres cuartos de kilo de jamón, medio pollo', '|leche', '0,75 kg|jamón', '0,5|pollo']
   ] as const) {
     assertQuickEntryParsesTo(text, ...items)
   }
@@ -97,7 +97,7 @@ test('two short comma-separated names are split, with one item as the alternativ
     ['azeite e 6 latas de atum', '|azeite', '6 latas|atum']
   ] as const) {
     assertQuickEntryParsesTo(text, ...items)
-    assert.deepEqual(getAlternatives(text), [`|${text}`])
+    assert.deepEqual(getAlternatives(text), [`|${text.replace(/\.$/, '')}`])
   }
   assertQuickEntryParsesTo('2 leites, 3 pães', '2|leites', '3|pães')
   assertQuickEntryParsesTo('leite; pão; ovos', '|leite', '|pão', '|ovos')

@@ -28,7 +28,7 @@ const ambiguousNames = (
   '4x4|10 x 15 fotos|foto 10 x 15|10x15 fotos|Windows x64|BMW X5|5G router|router 5G|pen 64G|cartão 4G|3M fita|3 M fita|' +
   'azeite - 3,99|azeite: 3.99|maçãs +/- 1 kg|arroz (2 ou 3)|batatas 2 a 3 kg|champô (2 em 1)|30 cm régua|60 W lâmpada|12 anos whisky|saco de 5 kg|bilha de 13kg|água 6 x 1,5 l|água 6x 1L|2 kg|3x|½|12|2 l|007 DVD|' +
   '2027 agenda|vinho (2019)|whisky (12 anos)|1,2,3 leite|1e3 leite|0 leite|0,0 cerveja|10000 leite|-2 leite|1,2345 kg pão|' +
-  '24/12 ceia|1º prémio|3-em-1|vale de 50 €|gram flour|meias|meia elástica|quatro queijos|um bolo|dozen|de|H&M|C++|' +
+  '24/12 ceia|1º prémio|3-em-1|vale de 50 €|gram flour|meias|meia elástica|quatro queijos|dozen|de|H&M|C++|' +
   'omega 3|Fraldas 4|farinha 55|leite fase 2|bolo para 4|um quarto de queijo|Dos Equis|três quartos de queijo|six pack|cinco estrelas|buy|leite @ 1.99|um pouco de salsa|a/b|uma caixa|caixa de ovos|pacotes de massa|a box|<b>pão</b>|"Pão" integral|televisão 32"|🥚🥚|牛奶|#leite|leite @,|2|1 2 3 champô'
 ).split('|')
 

@@ -25,7 +25,7 @@ const MEASURES = {
   '1 1/2 cups finely chopped onion': '1,5 cups|finely chopped onion',
   '2 cups flour (250 g)': '2 cups|flour (250 g)',
   'half a cup of milk': '0,5 cup|milk',
-  '3 cloves garlic, crushed': '3 cloves|garlic, crushed',
+  '3 cloves garlic, crushed': '3 cloves|garlic',
   'a pinch of salt': '1 pinch|salt',
   'Pinch of salt': '1 Pinch|salt',
   'olive oil: 2 tbsp': '2 tbsp|olive oil',
@@ -208,10 +208,10 @@ test('remarks that make an ingredient too long for a name become its note', () =
     entries.map(entry => [formatParsedLineForTest(entry), entry.note]),
     [
       ['1 ball|mozzarella (8 oz)', remark],
-      ['2|eggs', `(${remark})`]
+      ['2|eggs', remark]
     ]
   )
-  assert.ok(!parseQuickEntryText(`mozzarella, ${remark}`).ok)
+  assert.equal(parseQuickEntryOrFail(`mozzarella, ${remark}`)[0]?.note, remark)
 })
 
 test('in an export without prices, a recipe’s notation stays the name that it was', () => {

@@ -1,0 +1,49 @@
+/** Finds the numbers that describe a product instead of counting it: `12 pack cola`, `sacos do lixo 30L`, `5 spice`. */
+
+import { foldCaseAndAccents } from '../../shared/text.ts'
+import { toDigits } from './number-words.ts'
+import { convertQuantity, isWeightOrVolume } from './units.ts'
+import { ITEM_WORDS } from './words/items.ts'
+import { toPattern } from './words/word-lists.ts'
+
+const { numberedNames, packs, sizedByVolume, sizedByWeight } = ITEM_WORDS
+
+/** A word of no language. No notation reads the number after it as an amount. */
+const MASK = 'ʬʬ'
+const NUMBERED_NAME = new RegExp(`^${toPattern(numberedNames).replace(/#/g, '(?!1 )\\d+')}\\b`)
+const BY_VOLUME = new RegExp(`\\b${toPattern(sizedByVolume)}\\b`)
+const BY_WEIGHT = new RegExp(`\\b${toPattern(sizedByWeight)}\\b`)
+/** A quick test for a word that any of the rules needs. */
+const KEYWORD = new RegExp(
+  toPattern([...numberedNames, ...packs, ...sizedByVolume, ...sizedByWeight]).replace(/[#\d]+ /g, '')
+)
+/** A lower number after `box` or before `rolls` is a count. */
+export const MIN_PACK_SIZE = 4
+
+/** @param phrase the folded words from the possible number on */
+function isSize(previous: string, phrase: string, line: string): boolean {
+  const [, number, rest = '', word = ''] = /^([\d.,]+)[ -]?(([a-z]*).*)/.exec(toDigits(phrase)) ?? []
+  if (number === undefined) return false
+  if (isWeightOrVolume(word)) {
+    const isVolume = convertQuantity(1, word, 'l') || convertQuantity(1, word, 'gallon')
+    return !/^\S+ (?:de|of) /.test(rest) && (isVolume ? BY_VOLUME.test(line) : word !== 'g' && BY_WEIGHT.test(line))
+  }
+  // `1 little gem`, `2 pack de leite`, `5 spice jars` and `3 cheese` are counted.
+  const isCount = /^(?:1 |12 frutos|[23] pack de |\d (?:spice|bean|seed|cheese) \w+s\b|\d cheese$)/.test(phrase)
+  return (
+    (NUMBERED_NAME.test(`${number} ${rest}`) && !isCount) ||
+    (packs.has(previous) && Number(number) >= MIN_PACK_SIZE && word !== 'x')
+  )
+}
+
+/** Hides the numbers that are part of the name, until `unmaskSizes`. */
+export function maskSizes(text: string): string {
+  const line = foldCaseAndAccents(text)
+  if (!KEYWORD.test(line) || text.includes(MASK)) return text
+  const words = text.split(' ')
+  const folded = words.map(word => foldCaseAndAccents(word).replace(/^[([]/, ''))
+  const isSizeAt = (index: number) => isSize(folded[index - 1] ?? '', folded.slice(index, index + 4).join(' '), line)
+  return words.map((word, index) => (isSizeAt(index) ? word.replace(/^[([]?/, `$&${MASK}`) : word)).join(' ')
+}
+
+export const unmaskSizes = (text: string): string => text.split(MASK).join('')
