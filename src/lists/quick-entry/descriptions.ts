@@ -56,7 +56,7 @@ export function isDescription(text: string): boolean {
  * recipe's, the more unknown participles count.
  */
 export function isPreparation(text: string, hasAmount = false, hasKitchenMeasure = false): boolean {
-  if (REMARK.test(stripPunctuation(text)) || /^(?:freshly ground|recien molid.|moid. na hora)$/.test(text)) return true
+  if (REMARK.test(stripPunctuation(text)) || /^(?:\w+ly ground|recien molid.|moid. na hora)$/.test(text)) return true
   const [first = '', second] = splitWords(text).filter(word => !isAdverb(word))
   if (varieties.has(first) || ITEM_WORDS.likeParticiples.has(first.replace(/s$/, ''))) return false
   const isParticiple =

@@ -185,7 +185,7 @@ export function toPriceFields(
 
 const EXPORTED_PRICE = /^(.+)( \d+[.,]\d\d (?:€|[A-Z]{3})(?:\/[\w., ]+)?)$/
 /** Matches the currencies that release 1.1 read. It exported `cucumber 89p` as a name without quotes. */
-const EXPORTED_CURRENCY = /[€$£]|\b[A-Z]{3} ?\d|\d ?(?:[A-Z]{3}|euros?|reais|d[oó]ll?are?s?|pesos)\b/
+const EXPORTED_CURRENCY = /[€$£¥₹]|\b[A-Z]{3} ?\d|\d ?(?:[A-Z]{3}|euros?|reais|d[oó]ll?are?s?|pesos)\b/
 
 function extractLinePrice(text: string, options: LineParseOptions): ReturnType<typeof extractPrice> | undefined {
   const { knownShops, readsPrices = true, isOwnFormat, expectedCurrency } = options
@@ -249,20 +249,6 @@ export function parseItemLine(
   const { text, done } = stripMarkersAndNumbering(content, options.isNumbered ?? false)
   const parsed = parsePart(normalizeLine(text, options), options)
   return parsed.error ? parsed : { value: { ...parsed.value, done: parsed.value.done || done } }
-}
-
-/**
- * Parses an ingredient whose remarks make it too long for a name, and returns them as its note. Returns undefined for a
- * line without an amount, or with a shop or price among the remarks.
- */
-export function parseLineWithLongRemark(
-  content: string,
-  options: LineParseOptions
-): FieldValidationResult<ParsedQuickEntryItem & { note: string }> | undefined {
-  // A bracket directly after the amount belongs to it: `1 can (15 oz) beans`.
-  const [, item = '', note = ''] = /^((?:[^,(]|,\d|\(\d[^()]*\))+?)(?:, | (?=\(\D))([^@]+)$/.exec(content) ?? []
-  const { value } = parseItemLine(item, options)
-  return value?.explicit.quantity && !containsPrice(note) ? { value: { ...value, note } } : undefined
 }
 
 type MultiItemLine = Omit<MultiItemLineSplit, 'parts'> & { items: ParsedQuickEntryItem[] }

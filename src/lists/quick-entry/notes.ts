@@ -12,21 +12,23 @@ import { AND_WORDS, PREPOSITIONS } from './words.ts'
 type NoteSplitter = (text: string, unit?: string) => { name: string; note: string } | undefined
 
 /** Matches the punctuation or space before a word, outside brackets. A bracket counts if it ends its clause. */
-const BOUNDARY = /(?: ?[,;](?: |(?=\D))| [-–—] | (?=(\(\D[^()]*\)(?:$|,)))| )(?![^()]*\))/g
+const BOUNDARY = /(?: ?,(?: |(?=\D))| [-–—] | (?=(\(\D[^()]*\)(?:$|,)))| )(?![^()]*\))/g
 const MAY_HAVE_NOTE = new RegExp(
-  `[,;(]| - | q\\. | ${toPattern(ITEM_WORDS.closingRemarks)}|${toPattern(ITEM_WORDS.cutAtHome)}s? `
+  `[,(]| - | q\\. | ${toPattern(ITEM_WORDS.closingRemarks)}|${toPattern(ITEM_WORDS.cutAtHome)}s? `
 )
 
 /** Splits a text at each boundary, from the first on, where the rest fits into a note. */
 const findSplits = (text: string) =>
   Array.from(text.matchAll(BOUNDARY), ({ 0: boundary = '', 1: bracket, index = 0 }) => ({
-    name: text.slice(0, index),
+    name: text.slice(0, index).replace(/[;:]$/, ''),
     note: text.slice(index + boundary.length),
     isPunctuated: boundary !== ' ' || bracket !== undefined
   })).filter(({ name, note }) => name !== '' && note.length <= MAX_NOTE_LENGTH)
 
 /** Splits off a preparation: `garlic, crushed`, `salt to taste`, `1 cebola picada`. */
 export const splitOffPreparation: NoteSplitter = (text, unit) => {
+  const [, leading, rest = ''] = /^(q\.? ?b\.?) (?:de )?(.+)/i.exec(text) ?? []
+  if (leading) return { name: rest, note: leading }
   if (!MAY_HAVE_NOTE.test(foldCaseAndAccents(text))) return undefined
   const hasAmount = unit !== undefined
   const isMeasured = hasAmount && unit !== 'kg' && isMeasureUnit(unit)

@@ -21,12 +21,14 @@ const KEYWORD = new RegExp(
 export const MIN_PACK_SIZE = 4
 
 /** @param phrase the folded words from the possible number on */
-function isSize(previous: string, phrase: string, line: string): boolean {
+function isSize(previous: string, phrase: string, product: string): boolean {
   const [, number, rest = '', word = ''] = /^([\d.,]+)[ -]?(([a-z]*).*)/.exec(toDigits(phrase)) ?? []
   if (number === undefined) return false
   if (isWeightOrVolume(word)) {
     const isVolume = convertQuantity(1, word, 'l') || convertQuantity(1, word, 'gallon')
-    return !/^\S+ (?:de|of) /.test(rest) && (isVolume ? BY_VOLUME.test(line) : word !== 'g' && BY_WEIGHT.test(line))
+    return (
+      !/^\S+ (?:de|of) /.test(rest) && (isVolume ? BY_VOLUME.test(product) : word !== 'g' && BY_WEIGHT.test(product))
+    )
   }
   // `1 little gem`, `2 pack de leite`, `5 spice jars` and `3 cheese` are counted.
   const isCount = /^(?:1 |12 frutos|[23] pack de |\d (?:spice|bean|seed|cheese) \w+s\b|\d cheese$)/.test(phrase)
@@ -42,7 +44,9 @@ export function maskSizes(text: string): string {
   if (!KEYWORD.test(line) || text.includes(MASK)) return text
   const words = text.split(' ')
   const folded = words.map(word => foldCaseAndAccents(word).replace(/^[([]/, ''))
-  const isSizeAt = (index: number) => isSize(folded[index - 1] ?? '', folded.slice(index, index + 4).join(' '), line)
+  // In `500 ml water from the kettle`, the product is the water.
+  const [product = ''] = line.split(/, | (?:from|in|for|para|en|em|na|numa) /, 1)
+  const isSizeAt = (index: number) => isSize(folded[index - 1] ?? '', folded.slice(index, index + 4).join(' '), product)
   return words.map((word, index) => (isSizeAt(index) ? word.replace(/^[([]?/, `$&${MASK}`) : word)).join(' ')
 }
 

@@ -51,10 +51,10 @@ test('a price in a table’s name cell becomes the price', () => {
 
 test('a price in a name stays there if the item has another price or unit, or the table another currency', () => {
   for (const [text, expected] of [
-    ['Artigo;Preço\nvale 5€;4', '«vale 5€» 400¢'],
-    ['[{"name":"vale 5€","price":4}]', '«vale 5€» 400¢'],
-    ['Artigo;Unidade\naçafrão 5€;g', '1 g «açafrão 5€»'],
-    ['Artigo;Preço\nsal;1€\nchá £2;', 'EUR: «sal» 100¢, «chá £2»']
+    ['Artigo;Preço\nvale 5€;4', '«vale 5€» 400¢ | doubt.js.priceInName'],
+    ['[{"name":"vale 5€","price":4}]', '«vale 5€» 400¢ | doubt.js.priceInName'],
+    ['Artigo;Unidade\naçafrão 5€;g', '1 g «açafrão 5€» | doubt.js.priceInName'],
+    ['Artigo;Preço\nsal;1€\nchá £2;', 'EUR: «sal» 100¢, «chá £2» | doubt.js.priceInName']
   ] as const)
     assert.equal(describeImport(text), expected)
 })

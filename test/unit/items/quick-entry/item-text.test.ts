@@ -33,6 +33,7 @@ test('a preparation is the note', () => {
     'capers (optional)': '|capers > optional',
     'salt to taste': '|salt > to taste',
     'sal q.b.': '|sal > q.b.',
+    'q.b. de sal': '|sal > q.b.',
     'sal al gusto': '|sal > al gusto',
     '2 ovos, ligeiramente batidos': '2|ovos > ligeiramente batidos',
     '2 dentes de alho picados': '2 dentes|alho > picados',
@@ -96,6 +97,8 @@ test('a size, or a number of the product’s name, is no amount', () => {
     '2 12-pack cola': '2|12-pack cola',
     'sacos do lixo 30L x2': '2|sacos do lixo 30L',
     '5 spice jars': '5|spice jars',
+    '500 ml water from the kettle': '500 ml|water from the kettle',
+    'waffles, 10 ct': '|waffles, 10 ct',
     'leite 2L': '2 l|leite'
   })
 })

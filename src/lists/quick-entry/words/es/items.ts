@@ -30,7 +30,7 @@ export const itemWords = {
   preparations: `rallad*, cocid*, pelad*, asad*, lonchead*, trocead*, picadit*, exprimid*, machacad*, majad*, aplastad*,
     fundid*, ablandad*, tamizad*, cernid*, limpi*, escurrid*, drenad*, enjuagad*, deshebrad*, desmenuzad*, desmigad*,
     remojad*, desalad*, rebanad*, filetead*, deshuesad*, despepitad*, desvenad*, disuelt*, hervid*, cubetead*, tibi*,
-    templad*, chafad*, pochad*, caliente, tostado, tostados`,
+    templad*, chafad*, pochad*, deshojad*, descorazonad*, desgranad*, caliente, tostado, tostados`,
   adverbs: 'muy, bien, mas, recien',
   particles: 'la',
   likeParticiples: `ensalada, pescado, dorada, mermelada, helado, tostada, empanada, granada, lenguado, higado, cuajada,

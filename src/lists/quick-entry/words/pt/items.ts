@@ -31,7 +31,7 @@ export const itemWords = {
     amassad*, esmagad*, espremid*, derretid*, amolecid*, peneirad*, lavad*, limp*, escorrid*, desfiad*, demolhad*,
     dessalgad*, hidratad*, descongelad*, separad*, dividid*, partid*, desossad*, descarocad*, dissolvid*, diluid*,
     aquecid*, fervid*, refogad*, grelhad*, escaldad*, reservad*, morn*, atad*, amarrad*, pisad*, esfarelad*, aparad*,
-    arranjad*, fria, frio, quente, gelada`,
+    arranjad*, escalfad*, saltead*, marinad*, escamad*, amanhad*, desfolhad*, migad*, fria, frio, quente, gelada`,
   adverbs: 'muito, bem, mais, menos',
   particles: 'o, junt*, num, numa, pelo, durante',
   likeParticiples: `salada, pescada, dourada, limonada, marmelada, goiabada, gelado, bebida, comida, linguado, figado,
