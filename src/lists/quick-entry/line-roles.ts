@@ -1,4 +1,6 @@
+import type { FieldValidationResult } from '../../shared/field-error.ts'
 import type { Heading } from './headings.ts'
+import type { ParsedQuickEntryItem } from './line.ts'
 import type { TextLine } from './text-lines.ts'
 
 /** A line with what the classifiers have found out about it. With neither `heading` nor `isAside`, it is an item. */
@@ -7,11 +9,15 @@ export interface ClassifiedLine extends TextLine {
   /** The items that follow a heading on its line: `Dairy: milk, eggs`. */
   inlineItems?: string | undefined
   isAside?: boolean
+  /** The item of a table's row that has more than a name. */
+  item?: FieldValidationResult<ParsedQuickEntryItem>
   /** Set for an item that could also be a title or a heading. */
   mayBeHeading?: boolean
 }
 
 export const isItemLine = ({ heading, isAside }: ClassifiedLine): boolean => !heading && !isAside
+/** Returns whether a line can still turn out to be anything. */
+export const isPlainLine = (line: ClassifiedLine): boolean => isItemLine(line) && !line.item
 
 /** Returns whether a line starts with a bullet, a list number or a checkbox. Tandoor indents its amounts instead. */
 export const isListEntry = (line: TextLine | undefined): boolean =>

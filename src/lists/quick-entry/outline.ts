@@ -11,7 +11,7 @@ import {
   toTitle,
   toUnmarkedHeading
 } from './headings.ts'
-import { type ClassifiedLine, isCapitalised, isItemLine, isListEntry } from './line-roles.ts'
+import { type ClassifiedLine, isItemLine, isListEntry, isPlainLine } from './line-roles.ts'
 import type { OwnLayout } from './own-layouts.ts'
 import { classifyRecipeLines } from './recipe-outline.ts'
 import type { TextLine } from './text-lines.ts'
@@ -40,21 +40,23 @@ function classifyMarkedHeadings(lines: Lines, { isShop, isFile, ownLayout }: Out
       (topLevel.length === 1 && hasCheckboxes)
     : ownLayout?.kind === 'export'
   for (const [index, line] of lines.entries()) {
-    const marked = parseHeadingMarks(line.content)
+    const marked = isPlainLine(line) ? parseHeadingMarks(line.content) : undefined
     const next = lines[index + 1]
     if (!marked) continue
     const isEmphasisOnly = marked.mark === 'emphasis' && !/:\**$/.test(line.content)
-    if (isEmphasisOnly && !(next && (isFile || isListEntry(next) || isOnlyPlace(marked.text, isShop)))) continue
+    if (isEmphasisOnly && !(next && (isFile || next.item || isListEntry(next) || isOnlyPlace(marked.text, isShop))))
+      continue
     // Mealie writes its categories with a hash, directly above checkboxes.
     const isCategory = marked.mark === 'hashes' && hasCheckboxes && !hashesNameLists
     const isTitle = (index === 0 || marked.mark === 'colon') && marked.mark !== 'atSign' && isListTitle(marked.text)
     line.heading =
       isTitle && !isShop(marked.text) ? toTitle(marked) : classifyHeading(marked, isShop, isFile && !isCategory)
   }
-  const keepsPlaces = !isFile || topLevel.filter(({ heading }) => heading?.kind === 'aisle').length > 1
+  const keepsPlaces = topLevel.filter(({ heading }) => heading?.kind === 'aisle').length > 1
   for (const line of hashesNameLists ? topLevel : []) {
     const { heading } = line
-    if (heading && !(keepsPlaces && (heading.kind === 'aisle' || isShop(heading.text)))) line.heading = toTitle(heading)
+    const isPlace = heading?.kind === 'aisle' ? keepsPlaces : (keepsPlaces || !isFile) && isShop(heading?.text ?? '')
+    if (heading && !isPlace) line.heading = toTitle(heading)
   }
 }
 
@@ -64,13 +66,13 @@ function classifyTotals(lines: Lines): void {
     const next = lines[index + 1]
     const isAmountBelow = next && /^\P{L}*(?:R\$|EUR|USD|euros?)\P{L}*$|^\P{L}+$/u.test(next.content)
     const parts = isAmountBelow ? [line, next] : [line]
-    if (!isTotalLine(parts.map(({ content }) => content).join(' '))) continue
+    if (line.item || !isTotalLine(parts.map(({ content }) => content).join(' '))) continue
     for (const part of parts) Object.assign(part, { heading: undefined, isAside: true })
   }
 }
 
 function classifyFirstLine([first, second, ...others]: Lines, { isShop, isFile }: OutlineOptions): void {
-  if (!first || !second || first.isAside || isListEntry(first)) return
+  if (!first || !second || first.isAside || first.item || isListEntry(first)) return
   const marked = first.heading ?? toUnmarkedHeading(stripMarkdownEmphasis(first.content))
   const { text, mark, level } = marked
   if (isShop(text) || mark === 'atSign' || first.heading?.kind === 'aisle') return
@@ -83,16 +85,17 @@ function classifyFirstLine([first, second, ...others]: Lines, { isShop, isFile }
   } else {
     const isAboveList = isListEntry(second) && others.every(line => isListEntry(line) || !isItemLine(line))
     const isAboveHeading = second.heading && (second.heading.kind === 'aisle' || second.heading.mark === 'emphasis')
+    const isAboveAmounts = others.length > 0 && [second, ...others.slice(0, 2)].every(line => /^\d/.test(line.content))
     const isLikely = (isAboveList || isAboveHeading) && !/^\d/.test(text)
     if (isListTitle(text) || (isLikely && isFile)) first.heading = toTitle(marked)
-    else if (isLikely && isCapitalised(text)) first.mayBeHeading = true
+    else if ((isLikely || isAboveAmounts) && /^\p{Lu}[^\d@]*$/u.test(text)) first.mayBeHeading = true
   }
 }
 
 /** Finds known shops on lines of their own, and the plain lines of a text in which each stands above a list. */
 function classifyBareHeadings(lines: Lines, { isShop, isFile }: OutlineOptions): void {
   const bare = lines.flatMap((line, index) =>
-    isItemLine(line) && !isListEntry(line) ? { line, next: lines[index + 1] } : []
+    isPlainLine(line) && !isListEntry(line) ? { line, next: lines[index + 1] } : []
   )
   const areHeadings =
     bare.length >= (isFile ? 1 : 2) && bare.every(({ line, next }) => line.startsParagraph && isListEntry(next))
@@ -107,7 +110,7 @@ export function classifyLines(textLines: readonly TextLine[], options: OutlineOp
   classifyMarkedHeadings(lines, options)
   if (!options.isFile && (options.ownLayout || lines.length === 1)) {
     // An export names its currency in italics.
-    if (options.ownLayout) for (const line of lines) line.isAside = line.content.startsWith('*')
+    if (options.ownLayout) for (const line of lines) line.isAside ||= line.content.startsWith('*')
     return lines
   }
   classifyTotals(lines)

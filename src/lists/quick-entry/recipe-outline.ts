@@ -14,13 +14,15 @@ const LABELLED_FACT = new RegExp(`^${toPattern(factLabels)}(?: ?(:)| ${LEAD}(\\w
 const COUNTED_FACT = new RegExp(
   `^${LEAD}(\\d+|\\w+ )(?: ?(?:-|to|a) ?\\d+)? ?${toPattern(factUnits)}(?:\\W*$| [|·•\\d])`
 )
-const INGREDIENTS = new RegExp(`^${toPattern(ingredients)}(?: ${LEAD}${toPattern([...factUnits, ...factLeads])})?$`)
+const INGREDIENTS = new RegExp(
+  `^${toPattern(ingredients)}(?: ${LEAD}(?:\\w+ )?${toPattern([...factUnits, ...factLeads])})?$`
+)
 const UNMARKED_SECTION = new RegExp(`^(?:${toPattern(forThe)} ${toPattern(recipeParts)}|${toPattern(servingParts)})$`)
 const SECTION_IN_RECIPE = new RegExp(`^${toPattern(forThe)}(?: \\w+){1,3}$|^(?:\\w+ )?${toPattern(ingredients)}\\b`)
 const NUMBERED_STEP = new RegExp(`^(?:\\d+[.)º]|${toPattern(step)} \\d)`, 'i')
 
 /** Returns whether a line is a fact such as `Serves 4`, `Para 4 pessoas` or `Dificultad: fácil`. */
-export function isRecipeFact(content: string): boolean {
+function isRecipeFact(content: string): boolean {
   const text = foldCaseAndAccents(content.replace(/^[^\p{L}\d"]+|[*_]/gu, ''))
   const [, colon, number = COUNTED_FACT.exec(text)?.[1]] = LABELLED_FACT.exec(text) ?? []
   return Boolean(colon || (number && (/^\d/.test(number) || parseAmountOnlyText(number.trim()))))
@@ -35,7 +37,7 @@ const isStep = (text = ''): boolean => NUMBERED_STEP.test(text) || isSentence(te
  * above the recipe stays an item.
  */
 function markTitle(above: readonly ClassifiedLine[], start: ClassifiedLine, isShop: ShopPredicate): void {
-  for (const line of [...above].reverse()) {
+  for (const [index, line] of [...above.entries()].reverse()) {
     const { content, heading, startsParagraph } = line
     if (line.isAside) continue
     if (heading) {
@@ -43,9 +45,10 @@ function markTitle(above: readonly ClassifiedLine[], start: ClassifiedLine, isSh
       if (isUnknown) line.heading = toTitle(heading)
       return
     }
-    if (isListEntry(line) || startsWithAmount(content) || content.includes('@')) return
-    line.isAside =
-      start.heading !== undefined && line !== above[0] && (isSentence(content) || /^(?:by|por) /i.test(content))
+    if (line.item || isListEntry(line) || startsWithAmount(content) || content.includes('@')) return
+    const isAmongFacts = above[index - 1]?.isAside && above[index + 1]?.isAside && !startsParagraph
+    const isIntroduction = isSentence(content) || /^(?:by|por) /i.test(content) || isAmongFacts
+    line.isAside = Boolean(start.heading && index > 0 && isIntroduction)
     if (line.isAside) continue
     const isWrittenAlike = isCapitalised(content) || !isCapitalised(start.content) || above.some(other => other.isAside)
     if (startsParagraph && isWrittenAlike) line.heading = toTitle(toUnmarkedHeading(stripMarkdownEmphasis(content)))
@@ -58,19 +61,31 @@ function markTitle(above: readonly ClassifiedLine[], start: ClassifiedLine, isSh
 const MAX_INTRODUCTION_LINES = 20
 
 export function classifyRecipeLines(lines: readonly ClassifiedLine[], isShop: ShopPredicate): void {
+  // `Massa` above an amount may be a part of the recipe, or an ingredient.
+  const isPart = ({ content }: ClassifiedLine) =>
+    /^\p{Lu}\p{L}+$/u.test(content) && recipeParts.has(toHeadingWords(content))
+  const possibleParts = new Set(
+    lines.filter((line, index) => /^\W*\d/.test(lines[index + 1]?.content ?? '') && isPart(line))
+  )
   let part: 'ingredients' | 'method' | undefined
   for (const [index, line] of lines.entries()) {
     const { content, heading } = line
     const [previous, next] = [lines[index - 1], lines[index + 1]]
+    if (line.item) continue
     const isPlain = isItemLine(line) && !isListEntry(line) && !/^\d|["@]|:./.test(stripMarkdownEmphasis(content))
     const words = isPlain || heading?.kind === 'section' ? toHeadingWords(content) : ''
     const startsIngredients = INGREDIENTS.test(words)
     // `Method` is also a brand.
     const startsMethod = method.has(words) && !/\d/.test(content) && (part !== undefined || isStep(next?.content))
+    const mayBePart = part !== undefined && possibleParts.has(line)
     const isSection =
       UNMARKED_SECTION.test(words) ||
       (part !== undefined && SECTION_IN_RECIPE.test(words)) ||
-      (part !== undefined && recipeParts.has(words) && (line.startsParagraph || previous?.heading) && next)
+      (mayBePart && (line.startsParagraph || possibleParts.size > 1))
+    if (mayBePart) line.mayBeHeading = true
+    // `Pancakes (serves 4)`
+    if (index === 0 && isPlain && isRecipeFact(/[(–—] ?(.+)/.exec(content)?.[1] ?? ''))
+      line.heading = toTitle(toUnmarkedHeading(content))
     if (startsIngredients || startsMethod || isSection)
       line.heading ??= { ...toUnmarkedHeading(stripMarkdownEmphasis(content)), kind: 'section' }
     else if (isRecipeFact(content) || (previous?.isAside && /^[\d-]+$/.test(content))) {
@@ -78,7 +93,7 @@ export function classifyRecipeLines(lines: readonly ClassifiedLine[], isShop: Sh
       part = part === 'method' ? part : 'ingredients'
     } else {
       const endsMethod = heading ? heading.kind !== 'section' : line.startsParagraph && !previous?.heading
-      if (part === 'method' && endsMethod && !isStep(heading?.text ?? content)) part = 'ingredients'
+      if (part === 'method' && endsMethod && !isStep(content) && !isStep(next?.content)) part = 'ingredients'
       if (part === 'method') Object.assign(line, { heading: undefined, isAside: true })
       if (line.heading?.kind !== 'section') continue
     }

@@ -1,6 +1,7 @@
 /** Tells lines from possible tables, without the code that reads tables, which browsers do not load. */
 
 import { stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
+import { parsePastedChatMessage } from './chat-messages.ts'
 import { isNameHeader } from './headings.ts'
 import { ITEM_NOTE_LINE_REGEX, LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from './text-lines.ts'
 
@@ -43,5 +44,6 @@ export function mayBeTable(text: string): boolean {
     .trim()
     .split(LINE_BREAK, SAMPLE_ROWS)
     .map(line => line.slice(0, MAX_QUICK_ENTRY_LINE_LENGTH))
+  if (parsePastedChatMessage(lines[0] ?? '', lines[1])) return false
   return lines.some(findRowDelimiter) || (lines.length > 1 && lines.some(mayBeRow))
 }

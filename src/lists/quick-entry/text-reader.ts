@@ -14,7 +14,7 @@ import {
   parseMultiItemLine,
   stripMarkersAndNumbering
 } from './line.ts'
-import { isItemLine } from './line-roles.ts'
+import { isItemLine, isPlainLine } from './line-roles.ts'
 import { classifyLines } from './outline.ts'
 import { findOwnLayout } from './own-layouts.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
@@ -50,7 +50,7 @@ export const joinItemNotes = (...notes: string[]): string => notes.filter(hasVis
  * Reads a line as one item or as several, and returns the other interpretation too.
  * @param maySplit whether the line stands alone. Among others it is one item, with a doubt if it looks like several.
  */
-function readLine(
+export function readLine(
   content: string,
   maySplit: boolean,
   options: LineParseOptions
@@ -81,11 +81,14 @@ export function readText(
     isFile,
     ownLayout
   })
-  const itemLines = lines.filter(isItemLine)
+  const itemLines = lines.filter(isPlainLine)
   const isNumbered = areLinesNumbered(itemLines.map(({ content }) => stripBulletsAndCheckboxes(content).text))
   // If every line has a check mark, the marks are bullets.
   const isBulleted =
-    itemLines.length > 1 && itemLines.every(({ content }) => stripMarkersAndNumbering(content, isNumbered).hasTick)
+    itemLines.length > 1 &&
+    lines
+      .filter(isItemLine)
+      .every(({ content, item }) => !item && stripMarkersAndNumbering(content, isNumbered).hasTick)
   const knownShops = new Map(shops.filter(Boolean).map(shop => [foldCaseAndAccents(shop), shop]))
   const lineOptions = { ...options, knownShops, isNumbered, isOwnFormat: ownShops.length > 0 }
   const { headings, begin, end, applyToItem } = createHeadingTracker()
@@ -100,13 +103,22 @@ export function readText(
     invalidLines: []
   }
 
-  for (const [index, { line, content, notes, heading, inlineItems, isAside, mayBeHeading }] of lines.entries()) {
+  for (const [
+    index,
+    { line, content, notes, heading, inlineItems, isAside, mayBeHeading, item: row }
+  ] of lines.entries()) {
     if (heading) begin(heading, line)
     if (isAside) asides.push({ line, text: content, kind: 'aside' })
     const itemText = heading || isAside ? inlineItems : content
     const standsAlone = ![lines[index - 1], lines[index + 1]].some(other => other && isItemLine(other))
     const maySplit = inlineItems !== undefined || (standsAlone && notes.length === 0)
-    const { value, error } = itemText ? readLine(itemText, maySplit, lineOptions) : {}
+    const { value, error } = row?.error
+      ? row
+      : row
+        ? { value: { items: [row.value], others: [] } }
+        : itemText
+          ? readLine(itemText, maySplit, lineOptions)
+          : {}
     const note = notes.join('\n').trim()
     if (error) reading.invalidLines.push({ line, text: content, why: error })
     if (!value) {
@@ -116,11 +128,11 @@ export function readText(
     }
     const { shop, aisle, label } = applyToItem(value.items.every(item => item.shop !== ''))
     const toEntry = ({ text: _text, doubt: _doubt, ...item }: ParsedQuickEntryItem): TextEntry => ({
+      ...(aisle && { aisle }),
       ...item,
       done: item.done && !isBulleted,
       shop: item.shop || shop,
       note: joinItemNotes(item.note ?? '', note, label),
-      ...(aisle && { aisle }),
       ...(label && { label }),
       explicit: { ...item.explicit, shop: item.explicit.shop || shop !== '' },
       line

@@ -7,28 +7,29 @@ import { findAisleByHeading } from '../aisles/headings.ts'
 import { parseAmountOnlyText } from './amount.ts'
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
 import { classifyHeading, isOnlyPlace, type ShopPredicate, toUnmarkedHeading } from './headings.ts'
-import { type ClassifiedLine, isCapitalised, isInCapitals, isItemLine, isListEntry } from './line-roles.ts'
+import { type ClassifiedLine, isCapitalised, isInCapitals, isListEntry, isPlainLine } from './line-roles.ts'
 import { stripPrice } from './prices.ts'
 
 const AISLE_NUMBER = /^(?:aisle|corredor|pasillo) ?\d/i
 const INLINE_ITEMS = /^([^:]{2,60}): *(\S.*)$/
 
 /** The layouts that items have too. They need two names that are no products. */
-const WEAK_LAYOUTS = ['inline', 'paragraph', 'aboveLowerCase'] as const
+const WEAK_LAYOUTS = ['inline', 'counted', 'paragraph'] as const
 type Layout = 'numbered' | 'underlined' | 'aboveList' | 'capitals' | (typeof WEAK_LAYOUTS)[number]
 
 function findLayout(line: ClassifiedLine, next: ClassifiedLine | undefined): Layout | undefined {
   const { content } = line
   if (AISLE_NUMBER.test(content) && findAisleByHeading(content)) return 'numbered'
   if (INLINE_ITEMS.test(content)) return 'inline'
-  if (!next || /\[[ xX]\]|^\d+ ?\p{Ll}/u.test(content)) return undefined
+  if (!next || /\[[ xX]\]/.test(content)) return undefined
+  if (/^\d+ \p{L}/u.test(content) && !isInCapitals(content)) return 'counted'
   if (line.isUnderlined) return 'underlined'
   const isNumberAboveOther = /^\d/.test(content) && !/^\d+[.)]/.test(next.content)
   if (next.indent > line.indent) return 'aboveList'
   if (isListEntry(line) && !isNumberAboveOther) return undefined
   if (isListEntry(next)) return 'aboveList'
   if (isInCapitals(content) && !isInCapitals(next.content)) return 'capitals'
-  if (isCapitalised(content) && !isCapitalised(next.content)) return 'aboveLowerCase'
+  if (isNumberAboveOther) return 'counted'
   return line.startsParagraph && !next.startsParagraph ? 'paragraph' : undefined
 }
 
@@ -49,31 +50,35 @@ function toCandidate(line: ClassifiedLine, layout: Layout): Candidate | undefine
 
 /** Where aisles are underlined or in capitals, other lines of that layout are headings too. */
 export function classifyUnmarkedAisles(lines: readonly ClassifiedLine[], isShop: ShopPredicate): void {
+  const isTable = lines.some(({ item }) => item)
   const byLayout = new Map<Layout, Candidate[]>()
   for (const [index, line] of lines.entries()) {
-    const layout = isItemLine(line) ? findLayout(line, lines[index + 1]) : undefined
+    const layout = isPlainLine(line) ? findLayout(line, lines[index + 1]) : undefined
     const candidate = layout && toCandidate(line, layout)
     if (!candidate) continue
-    // A text whose items start with either case has its headings at the start of paragraphs.
-    for (const key of layout === 'aboveLowerCase' && line.startsParagraph ? [layout, 'paragraph' as const] : [layout]) {
-      if (!byLayout.has(key)) byLayout.set(key, [])
-      byLayout.get(key)?.push(candidate)
-    }
+    if (!byLayout.has(layout)) byLayout.set(layout, [])
+    byLayout.get(layout)?.push(candidate)
   }
   for (const [layout, candidates] of byLayout) {
     const aisles = candidates.filter(({ text }) => findAisleByHeading(text))
-    const placeCount = aisles.filter(({ text }) => isOnlyPlace(text)).length
     const isWeak = WEAK_LAYOUTS.some(weak => weak === layout)
-    if (isWeak ? placeCount < 2 : placeCount === 0 && aisles.filter(({ text }) => isCapitalised(text)).length < 2) {
-      if (aisles.length > 1 && (placeCount > 0 || layout !== 'paragraph'))
-        for (const { line } of aisles) line.mayBeHeading = true
-      continue
-    }
+    const placeCount = aisles.filter(({ text }) => isOnlyPlace(text)).length
+    const isRepeated = aisles.filter(({ text }) => isCapitalised(text)).length > 1
+    // `1 Produce`, `2 Dairy`. Other numbers are more likely quantities.
+    const areCounted = aisles.length > 1 && aisles.every(({ text }, index) => Number.parseInt(text, 10) === index + 1)
+    const isCertain = isWeak ? placeCount > 1 && (layout !== 'counted' || areCounted) : placeCount > 0 || isRepeated
+    for (const { line } of aisles) line.mayBeHeading = areCounted && (isRepeated || placeCount > 0)
+    if (!isCertain) continue
     const isPeer = ({ line, text }: Candidate) =>
-      !isWeak && line.startsParagraph && line !== lines[0] && (layout === 'underlined' || isInCapitals(text))
+      !isWeak &&
+      (line.startsParagraph || isTable) &&
+      line !== lines[0] &&
+      (layout === 'underlined' || isInCapitals(text))
     for (const { line, text, inlineItems } of [...candidates.filter(isPeer), ...aisles])
       Object.assign(line, { heading: classifyHeading(toUnmarkedHeading(text), isShop), inlineItems })
   }
-  const places = lines.slice(0, -1).filter(line => /^[\d .)-]*\p{Lu}/u.test(line.content) && isOnlyPlace(line.content))
-  if (places.length > 1) for (const line of places) line.mayBeHeading = !line.content.includes(':')
+  const places = lines.filter(
+    line => isPlainLine(line) && /^[\d .)-]*\p{Lu}[^:]*$/u.test(line.content) && isOnlyPlace(line.content)
+  )
+  for (const line of places) line.mayBeHeading ||= places.length > 1 || /^\d/.test(line.content)
 }

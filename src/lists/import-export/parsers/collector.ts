@@ -9,7 +9,6 @@ import {
 import { QUANTITY_SCALE } from '../../items/quantity.ts'
 import { itemFieldsForm, parseItemForm } from '../../items/schema.ts'
 import { MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH, MAX_NOTE_LENGTH, MAX_OWNED_LISTS } from '../../limits.ts'
-import type { TrackedHeading } from '../../quick-entry/heading-tracker.ts'
 import type { ImportExportItem, ListData, ParsedFile, ParseFailure } from '../types.ts'
 
 /**
@@ -37,7 +36,9 @@ export const MAX_IMPORT_VALUE_LENGTH = 4 * MAX_NOTE_LENGTH
 
 /** Spreadsheet cells and JSON strings may contain line breaks, which an item's single-line fields do not allow. */
 const LINE_BREAKS = /[\t\n\v\f\r\u0085\u2028\u2029]+/g
-const toSingleLine = (text: string): string => text.replace(LINE_BREAKS, ' ').trim()
+export const toSingleLine = (text: string): string => stripInvisible(text.replace(LINE_BREAKS, ' ')).trim()
+export const cleanNote = (text: string): string =>
+  stripInvisible(text.replace(/\r\n?|[\u0085\u2028\u2029]/g, '\n').replace(/[\t\v\f]/g, ' ')).trim()
 
 /** Shortens a text for a remark. */
 export const toExcerpt = (text: string): string => truncate(toSingleLine(text.slice(0, MAX_IMPORT_VALUE_LENGTH)))
@@ -74,12 +75,7 @@ export function createImportCollector() {
 
   /** Cleans a note, and truncates it with a warning if it is too long. */
   function truncateNote(text: string, line: number | undefined): string {
-    const cleaned = stripInvisible(
-      text
-        .slice(0, MAX_IMPORT_VALUE_LENGTH)
-        .replace(/\r\n?|[\u0085\u2028\u2029]/g, '\n')
-        .replace(/[\t\v\f]/g, ' ')
-    ).trim()
+    const cleaned = cleanNote(text.slice(0, MAX_IMPORT_VALUE_LENGTH))
     if (!hasMoreCodePointsThan(cleaned, MAX_NOTE_LENGTH)) return cleaned
     reportWarning(cleaned, { key: 'file.noteCut', params: { max: MAX_NOTE_LENGTH } }, line)
     return [...cleaned.slice(0, 2 * MAX_NOTE_LENGTH)].slice(0, MAX_NOTE_LENGTH).join('').trim()
@@ -89,11 +85,6 @@ export function createImportCollector() {
     parsed,
     reportSkipped,
     reportWarning,
-
-    reportIfUnused({ kind, text, line, isUsed }: TrackedHeading): void {
-      if (!isUsed)
-        reportSkipped(text, { key: kind === 'section' || kind === 'title' ? 'file.aside' : 'file.onlyHeading' }, line)
-    },
 
     /** Starts a new, empty list and returns it. */
     addList(name: string, isTemplate = false): ListData {
@@ -106,7 +97,7 @@ export function createImportCollector() {
     },
 
     /**
-     * Adds an item to a list and returns it, or reports its line as skipped if the item is invalid.
+     * Adds an item to a list, or reports its line as skipped if the item is invalid.
      * @param laterFields the file's values for the fields added after release 1.0, by their form names
      */
     addItem(
@@ -115,7 +106,7 @@ export function createImportCollector() {
       text: string,
       line?: number,
       laterFields: RawFormValues = {}
-    ): ImportExportItem | undefined {
+    ): void {
       const checked = parseItemForm({
         ...laterFields,
         [nameField.name]: toSingleLine(item.name),
@@ -128,7 +119,7 @@ export function createImportCollector() {
         const { value } = checked
         count += 1
         list.items.push({ ...value, done: item.done })
-        return list.items.at(-1)
+        return
       }
       const [error = createFieldErrorResult('field.invalid').error] = Object.values(checked.errors)
       reportSkipped(
@@ -136,7 +127,6 @@ export function createImportCollector() {
         checked.errors[nameField.name]?.key === 'field.required' ? { key: 'file.noName' } : error,
         line
       )
-      return undefined
     },
 
     /** Returns whether the file exceeds a limit, which `result` then names. */

@@ -1,14 +1,15 @@
+import type { FieldError } from '../../../shared/field-error.ts'
 import { findAisleByHeading } from '../../aisles/headings.ts'
-import { getRowQuantityInThousandths, parseUnitField, QUANTITY_SCALE, toThousandths } from '../../items/quantity.ts'
+import { getRowQuantityInThousandths, QUANTITY_SCALE, toThousandths } from '../../items/quantity.ts'
+import { resolveCurrency } from '../../prices/currency.ts'
 import { getDefaultPricePer } from '../../prices/price.ts'
-import { parseAmountOnlyText } from '../../quick-entry/amount.ts'
-import { type ParsedQuickEntryItem, toPriceFields } from '../../quick-entry/line.ts'
+import { toPriceFields } from '../../quick-entry/line.ts'
 import { joinItemNotes } from '../../quick-entry/text-reader.ts'
 import { isTotalLine } from '../../quick-entry/totals.ts'
 import type { ListData } from '../types.ts'
-import { parseNameAsLine } from './amount-cells.ts'
+import { parseItemCells, splitQuantityCell } from './amount-cells.ts'
 import { parseBoughtCell } from './bought-column.ts'
-import { collectFileItem, type FileItem } from './collect-item.ts'
+import { collectFileItem, type FileItem, interpretCategory } from './collect-item.ts'
 import type { ImportCollector } from './collector.ts'
 import {
   isJsonObject,
@@ -18,6 +19,7 @@ import {
   parseJsonCurrency,
   pickJsonMembers
 } from './json-members.ts'
+import { detectDecimalNotation } from './numbers.ts'
 import { parsePriceCell } from './price-cells.ts'
 
 /** Parses the items of imported JSON: strings, objects, and arrays that start with a name. */
@@ -32,9 +34,8 @@ export interface JsonItemDefaults {
   expectedCurrency?: string | undefined
 }
 
-type Warning = 'file.quantity' | 'file.priceInNote' | 'file.tick'
-/** Reports a value that fits no field, and adds it to the note. */
-type ReportUnused = (why: Warning, text: string) => void
+/** Reports a doubt, and adds the value that fits no field to the note. */
+type ReportDoubt = (why: FieldError, unusedText?: string) => void
 
 export function collectImportedJsonItems(
   collector: ImportCollector,
@@ -50,24 +51,12 @@ export function collectImportedJsonItems(
       continue
     }
     const unused: string[] = []
-    const item = parseItem(toItemObject(value), (key, unusedText) => {
-      collector.reportWarning(text, { key })
+    const item = parseItem(toItemObject(value), defaults, (why, unusedText = '') => {
+      collector.reportWarning(text, why)
       unused.push(unusedText)
     })
-    if (item.name === '') {
-      collector.reportSkipped(text, { key: 'file.noName' })
-      continue
-    }
-    if (item.doubt) collector.reportWarning(text, item.doubt)
-    const completed = {
-      ...item,
-      shop: item.shop || (defaults.shop ?? ''),
-      note: joinItemNotes(item.note, ...unused),
-      done: item.done || defaults.done === true,
-      category: item.category || (defaults.category ?? ''),
-      currency: item.currency || (defaults.currency ?? '')
-    }
-    collectFileItem(collector, list, completed, { text, expectedCurrency: defaults.expectedCurrency })
+    if (item.name === '') collector.reportSkipped(text, { key: 'file.noName' })
+    else collectFileItem(collector, list, { ...item, note: joinItemNotes(item.note, ...unused) }, { ...defaults, text })
   }
 }
 
@@ -88,23 +77,33 @@ function toItemObject(value: unknown): JsonObject {
 }
 
 /** Parses an item's members. If it has no quantity, its name may contain one, and a price, a shop and a tick. */
-function parseItem(object: JsonObject, reportUnused: ReportUnused): FileItem & Pick<ParsedQuickEntryItem, 'doubt'> {
+function parseItem(object: JsonObject, defaults: JsonItemDefaults, reportDoubt: ReportDoubt): FileItem {
   const members = pickJsonMembers(object)
   const nameKind = NAME_KINDS.find(kind => jsonValueToText(members[kind]) !== '') ?? 'name'
   const getText = (kind: keyof JsonMembers) => (kind === nameKind ? '' : jsonValueToText(members[kind]))
-  const name = jsonValueToText(members[nameKind])
-  const amount = parseAmount(members, object.thousandths, reportUnused)
-  const hasPriceMember = (members.price ?? members.total) !== undefined
-  const parsed = amount ? undefined : parseNameAsLine(name, () => !hasPriceMember)
-  const item = { name, thousandths: QUANTITY_SCALE, unit: '', ...amount, ...parsed }
-  const categories = (['aisle', 'category', 'label'] as const).map(getText).filter(text => /\p{L}/u.test(text))
+  const { thousandths, ...amountCells } = findAmount(members, object.thousandths)
+  const cells = { ...amountCells, name: jsonValueToText(members[nameKind]) }
+  const currency = parseJsonCurrency(members.currency) || (defaults.currency ?? '')
+  const expectedCurrency = resolveCurrency(currency, defaults.expectedCurrency ?? '')
+  const notation = detectDecimalNotation([splitQuantityCell(cells.quantity, cells.unit)], ',', {})
+  const hasPrice = (members.price ?? members.total) !== undefined
+  const { item, unused, warning } = parseItemCells(cells, { notation, delimiter: ',', hasPrice, expectedCurrency })
+  item.thousandths = thousandths ?? item.thousandths
+  if (warning) reportDoubt({ key: warning })
+  if (item.doubt) reportDoubt(item.doubt)
+  const categories = (['aisle', 'category', 'label'] as const).map(getText)
+  const category =
+    [...categories, getText('categories'), getText('type')].find(text => text && findAisleByHeading(text)) ??
+    [...categories, defaults.category ?? ''].find(text => /\p{L}/u.test(text))
+  const { aisle, label } = interpretCategory(category ?? '')
   return {
+    currency,
     ...item,
-    ...parsePrice(members, item, reportUnused),
-    shop: getText('shop') || getText('shops') || (parsed?.shop ?? ''),
-    note: joinItemNotes(parsed?.note ?? '', ...NOTE_KINDS.map(getText), amount?.note ?? ''),
-    done: parseDone(members, reportUnused) || parsed?.done === true,
-    category: [...categories, getText('categories'), getText('type')].find(findAisleByHeading) ?? categories[0] ?? ''
+    ...parsePrice(members, item, expectedCurrency, reportDoubt),
+    ...(aisle && { aisle }),
+    shop: getText('shop') || getText('shops') || item.shop || (defaults.shop ?? ''),
+    note: joinItemNotes(item.note ?? '', ...NOTE_KINDS.map(getText), ...unused.map(cell => cells[cell]), label),
+    done: parseDone(members, reportDoubt) || item.done || defaults.done === true
   }
 }
 
@@ -128,29 +127,15 @@ function unwrapNumber(value: unknown): { number: unknown; members: JsonMembers }
   return { number: members.quantity ?? members.envelope ?? members.price, members }
 }
 
-/** Returns undefined if the item has neither a quantity nor a unit. An invalid unit is returned as `note`. */
-function parseAmount(
-  members: JsonMembers,
-  storedThousandths: unknown,
-  reportUnused: ReportUnused
-): (Pick<FileItem, 'thousandths' | 'unit'> & { note?: string }) | undefined {
+/** Returns an item's quantity and unit as cells. A plain number needs no reading, and is returned as `thousandths`. */
+function findAmount(members: JsonMembers, stored: unknown): { quantity: string; unit: string; thousandths?: number } {
   const hasCountedUnits = /^\d/.test(jsonValueToText(members.units))
   const { number, members: inner } = unwrapNumber(members.quantity ?? (hasCountedUnits ? members.units : undefined))
-  const unitText = jsonValueToText(members.unit ?? inner.unit ?? (hasCountedUnits ? '' : members.units))
-  if (number === undefined && unitText === '' && storedThousandths === undefined) return undefined
-  const { value: unit = '', error } = parseUnitField(unitText)
-  const note = error ? unitText : ''
-  const text = jsonValueToText(number).trim()
-  if (typeof storedThousandths === 'number') {
-    const thousandths = getRowQuantityInThousandths({ quantity: Number(text || 1), thousandths: storedThousandths })
-    return { thousandths, unit, note }
-  }
-  if (typeof number === 'number' || /^(?:\d+(?:\.\d+)?)?$/.test(text))
-    return { thousandths: Math.round(Number(text || 1) * QUANTITY_SCALE), unit, note }
-  const parsed = parseAmountOnlyText(`${text} ${unit}`.trim()) ?? parseAmountOnlyText(text)
-  if (parsed) return { thousandths: parsed.thousandths, unit: parsed.unit || unit, note }
-  reportUnused('file.quantity', `${text} ${unitText}`.trim())
-  return { thousandths: QUANTITY_SCALE, unit: '' }
+  const unit = jsonValueToText(members.unit ?? inner.unit ?? (hasCountedUnits ? '' : members.units))
+  const quantity = jsonValueToText(number).trim()
+  if (typeof number !== 'number' && !/^\d+(?:\.\d+)?$/.test(quantity)) return { quantity, unit }
+  const row = { quantity: Number(quantity), thousandths: typeof stored === 'number' ? stored : null }
+  return { quantity: '1', unit, thousandths: Math.round(getRowQuantityInThousandths(row)) }
 }
 
 /**
@@ -160,7 +145,8 @@ function parseAmount(
 function parsePrice(
   members: JsonMembers,
   amount: Pick<FileItem, 'thousandths' | 'unit'>,
-  reportUnused: ReportUnused
+  expectedCurrency: string,
+  reportDoubt: ReportDoubt
 ): Pick<FileItem, 'price' | 'pricePer' | 'currency'> {
   const defaultPer = getDefaultPricePer(amount.unit)
   const statedPer = toThousandths(Number(jsonValueToText(members.pricePer)))
@@ -169,22 +155,23 @@ function parsePrice(
   // Programs write sums such as 3.3000000000000003.
   const text = typeof number === 'number' ? String(Number(number.toPrecision(12))) : jsonValueToText(number).trim()
   if (text === '') return per
-  const written = parsePriceCell(text)
+  const written = parsePriceCell(text, typeof number === 'number' ? '' : expectedCurrency)
   const isTotal = members.price === undefined || defaultPer !== QUANTITY_SCALE
   const basis = written?.basis ?? (isTotal ? 'total' : undefined)
   const fields =
     written &&
     (basis && !statedPer ? toPriceFields({ ...written, basis }, amount, '') : { price: written.cents, ...per })
-  if (fields) return { ...fields, currency: written.currency || parseJsonCurrency(members.currency ?? inner.currency) }
-  reportUnused('file.priceInNote', text)
+  const currency = written?.currency || parseJsonCurrency(inner.currency)
+  if (fields) return { ...fields, ...(currency && { currency }) }
+  reportDoubt({ key: 'file.priceInNote' }, text)
   return {}
 }
 
 const parseTick = (value: unknown): boolean | undefined =>
   typeof value === 'boolean' ? value : parseBoughtCell(jsonValueToText(value).replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2'))
 
-function parseDone({ done, doneAt, open, status }: JsonMembers, reportUnused: ReportUnused): boolean {
+function parseDone({ done, doneAt, open, status }: JsonMembers, reportDoubt: ReportDoubt): boolean {
   const isDone = parseTick(done)
-  if (isDone === undefined) reportUnused('file.tick', jsonValueToText(done))
+  if (isDone === undefined) reportDoubt({ key: 'file.tick' }, jsonValueToText(done))
   return isDone === true || Boolean(doneAt) || open === false || parseTick(status) === true
 }

@@ -55,11 +55,11 @@ export function detectDecimalNotation(
 const hasUsualSeparator = (text: string, delimiter: string): boolean =>
   (delimiter === ';' && text.includes(',')) || (delimiter === ',' && text.includes('.'))
 
-interface ParsedNumber {
+export interface ParsedNumber {
   thousandths: number
-  isRounded: boolean
+  warning?: 'file.rounded' | 'file.thousands' | 'file.quantity' | undefined
   /** Set if the other decimal notation would give a different number. */
-  isAmbiguous: boolean
+  isAmbiguous?: boolean
 }
 
 /** Parses a spreadsheet number into thousandths. Returns undefined if it is not a valid quantity. */
@@ -68,16 +68,17 @@ export function parseQuantityCell(
   notation: DecimalNotation,
   delimiter: string
 ): ParsedNumber | undefined {
-  const isAmbiguousText = hasAmbiguousDecimalSeparator(text)
   const decimal = detectDecimalSeparator(text) ?? notation.decimal
   const normalized = text.replace(decimal === 'comma' ? /[.\s'’]/g : /[,\s'’]/g, '').replace(',', '.')
   const exact = Number(normalized) * QUANTITY_SCALE
   const thousandths = Math.round(exact)
   if (!isValidQuantity(thousandths)) return undefined
   const isUsual = hasUsualSeparator(text, delimiter) && (decimal === 'comma') === text.includes(',')
+  const isAmbiguous = hasAmbiguousDecimalSeparator(text) && !isUsual && notation.source !== 'file'
+  if (Math.abs(exact - thousandths) > 1e-6) return { thousandths, warning: 'file.rounded' }
   return {
     thousandths,
-    isRounded: Math.abs(exact - thousandths) > 1e-6,
-    isAmbiguous: isAmbiguousText && !isUsual
+    isAmbiguous,
+    warning: isAmbiguous && notation.source === 'guess' ? 'file.thousands' : undefined
   }
 }

@@ -15,7 +15,7 @@ import { parseJsonImport } from './json.ts'
 import { parseOwnMarkdown } from './own-markdown.ts'
 import { iterateCsvRows } from './table-cells.ts'
 import { toCsvTable } from './table-detection.ts'
-import { parseListsFromTable } from './table-rows.ts'
+import { parseListsFromTable } from './text-lists.ts'
 
 /**
  * Recognises our own exports. They may be larger than other files, because their shape bounds the work of parsing them,

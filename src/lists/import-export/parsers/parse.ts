@@ -6,10 +6,9 @@ import { extractFrontMatter, stripCodeFences } from './front-matter.ts'
 import { parseJsonImport } from './json.ts'
 import { normalizeLineEndings } from './line-endings.ts'
 import { checkImportSize, parseOwnExport, TOO_LARGE_FAILURE } from './own-exports.ts'
-import { parsePlainTextImport } from './plain-text.ts'
 import { splitTextIntoWorksheets, type WorksheetText } from './sheets.ts'
 import { detectImportTable } from './table-detection.ts'
-import { parseListsFromTable } from './table-rows.ts'
+import { parseListsFromTable, parsePlainTextImport } from './text-lists.ts'
 
 /** Parses the lists in an imported text, detecting its format from the content. */
 export function parseImportText(text: string, options: ImportParseOptions = {}): ParsedFile | ParseFailure {

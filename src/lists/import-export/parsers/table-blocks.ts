@@ -10,7 +10,7 @@ import type { TableColumn } from './table-types.ts'
 export interface ColumnBlock {
   columns: TableColumn[]
   /** The aisle or shop that the column of names has as its title. */
-  heading?: string
+  heading?: string | undefined
 }
 
 const isSpacer = ({ title, cells }: TableColumn): boolean => title === '' && cells.length === 0
@@ -62,17 +62,15 @@ export function divideIntoBlocks(
     const names = columns.filter(
       ({ title, cells }) => title !== '' && !areAmounts(cells) && !parseColumnTitle(title)?.isCertain
     )
-    return splitAt(columns, names).map((part, index) => ({
-      heading: names[index]?.title ?? '',
-      columns: assignColumnKinds(
-        part.map(column => (column === names[index] ? { ...column, title: 'name' } : column)),
-        isShop
-      ).map((column, position) => ({
+    const isDoubtful = !names.every(({ title }) => classifyPlace(stripHeadingMarks(title), isShop))
+    return splitAt(columns, names).map((part, index) => {
+      const titled = part.map(column => (column === names[index] ? { ...column, title: 'name', isDoubtful } : column))
+      const assigned = assignColumnKinds(titled, isShop).map((column, at) => ({
         ...column,
-        title: part[position]?.title ?? '',
-        ...(!names.some(({ title }) => classifyPlace(stripHeadingMarks(title), isShop)) && { isDoubtful: true })
+        title: part[at]?.title ?? ''
       }))
-    }))
+      return { heading: names[index]?.title, columns: assigned }
+    })
   }
   const anchors = header ? findRepeatedTitles(columns) : findProductColumns(columns, isShop)
   const parts = splitAt(columns, anchors).map(part => assignColumnKinds(part, isShop))

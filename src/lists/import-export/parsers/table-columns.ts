@@ -1,4 +1,5 @@
 import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { findAisleByHeading } from '../../aisles/headings.ts'
 import { POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { looksLikePrice, parseAmountOnlyText } from '../../quick-entry/amount.ts'
 import { classifyPlace, type ShopPredicate } from '../../quick-entry/headings.ts'
@@ -188,7 +189,11 @@ function assignByCells({ columns, open, find, assign }: Assignment, isShop: Shop
   const isUntitled = ({ title }: TableColumn) => title === '' || !hasKnownTitle
   const texts = [...open].filter(({ cells }) => areTexts(cells))
   const isPlace = ({ cells }: TableColumn) => findPlaceKind(cells, isShop) !== undefined
-  const name = texts.find(column => !isPlace(column) && !areAmounts(column.cells)) ?? texts[0]
+  const [left = texts[0], right] = texts.filter(column => !isPlace(column) && !areAmounts(column.cells))
+  // What groups the items, such as a day or a category, stands before them.
+  const isGrouping = ({ cells }: TableColumn) =>
+    !areProducts(cells) || (cells.length > 1 && cells.every(findAisleByHeading))
+  const name = left && right?.index === left.index + 1 && isGrouping(left) && areProducts(right.cells) ? right : left
   assign('name', column => column === name)
   const nameIndex = find('name')?.index ?? 0
   const areUnits = ({ cells }: TableColumn) => isMostly(cells, isUnitWord) && !areTicks(cells)

@@ -1,7 +1,14 @@
 import { stripMarkdownEmphasis } from '../../quick-entry/bullets-and-checkboxes.ts'
 import { findRowDelimiter, isMarkdownLine, mayBeTable, SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
 import { isMarkdownRule, iterateCsvRows, MAX_CELLS, splitMarkdownRow, trimCell } from './table-cells.ts'
-import { assignColumnKinds, createColumns, findPlaceKind, isNumberCell, isVagueAmount } from './table-columns.ts'
+import {
+  areProducts,
+  assignColumnKinds,
+  createColumns,
+  findPlaceKind,
+  isNumberCell,
+  isVagueAmount
+} from './table-columns.ts'
 import {
   countFilledCells,
   findFirstHeader,
@@ -74,8 +81,9 @@ function isHeaderlessTable({ rows: allRows, delimiter, prose }: DetectedImportTa
   const isRegular = amounts.some(
     ({ index, kind }) => 2 * wide.filter(row => kind === 'done' || isValue(row[index])).length > wide.length
   )
+  const productCount = columns.filter(({ cells }) => areProducts(cells)).length
   if (rows.every(({ length }) => length === rows[0]?.length))
-    return delimiter === '\t' || delimiter === ';' || (isSpaced ? isRegular : amounts.length > 0)
+    return delimiter === '\t' || delimiter === ';' || (isSpaced ? isRegular : amounts.length > 0 || productCount > 1)
   const hasHeadings = rows.some(row => row.length === 1 && /[:：]$/.test(row[0] ?? ''))
   const hasNames = columns.some(({ kind, cells }) => kind === 'name' && 2 * cells.length > rows.length)
   return isRegular && hasNames && !isSpaced && (!hasHeadings || 2 * wide.length > rows.length)

@@ -2,7 +2,13 @@ import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/ind
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { findAisleByHeading } from '../../aisles/headings.ts'
 import { getItemFieldSpec, V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
-import { classifyPlace, isListTitle, type ShopPredicate, stripHeadingMarks } from '../../quick-entry/headings.ts'
+import {
+  classifyPlace,
+  isListTitle,
+  isOnlyPlace,
+  type ShopPredicate,
+  stripHeadingMarks
+} from '../../quick-entry/headings.ts'
 import { isCapitalised } from '../../quick-entry/line-roles.ts'
 import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
 import { isTotalLabel } from '../../quick-entry/totals.ts'
@@ -69,34 +75,25 @@ export function rateTitles(row: readonly string[]): 'certain' | 'weak' | 'none' 
   return isSufficient && (countFilledCells(row) > 1 || (row[0] === '' && !hasName)) ? 'weak' : 'none'
 }
 
-/** Returns whether a row names aisles or shops, each above its items. `leite;Laticínios` is an item with its aisle. */
+/**
+ * Returns whether a row has a heading above each column of items: aisles, shops, or days. `leite;Laticínios` is an item
+ * with its aisle, and `Dairy,milk,butter` an aisle with its items.
+ */
 export function isPlacesHeader(row: readonly string[], below: Rows, isShop: ShopPredicate): boolean {
-  const cells = row.filter(Boolean)
-  if (cells.length < 2 || row.length > MAX_CELLS) return false
-  const places = cells.map(cell => classifyPlace(stripHeadingMarks(cell), isShop))
-  const count = (...kinds: typeof places) => places.filter(place => kinds.includes(place)).length
-  const certain = count('aisle', 'aisleOrShop')
-  const matches = Math.max(count('shop', 'aisleOrShop'), certain > 0 ? certain + count('aisleOrProduct') : 0)
-  if (2 * count(undefined) > cells.length || cells.some(isNumberCell)) return false
-  const columns = createColumns(row, below).filter(
-    ({ title, cells }) => title !== '' && cells.length > 0 && !parseColumnTitle(title)?.isCertain
-  )
+  const titles = row.filter(cell => cell !== '' && !parseColumnTitle(cell)?.isCertain).map(stripHeadingMarks)
+  if (titles.length < 2 || row.length > MAX_CELLS || row.some(isNumberCell)) return false
+  if (new Set(titles.map(isCapitalised)).size > 1) return false
+  const columns = createColumns(row, below).filter(({ title }) => titles.includes(stripHeadingMarks(title)))
+  if (columns.some(({ cells }) => findPlaceKind(cells, isShop)) || !columns.some(({ cells }) => areTexts(cells)))
+    return false
   // `Bread;Meat;Fish` may be products, but not above items of those aisles.
-  const countConfirmed = () =>
-    columns.filter(({ title, cells: [first = ''] }) => isInAisle(first, findAisleByHeading(title))).length
-  return (
-    columns.length > 0 &&
-    ((matches > 1 && 2 * matches >= cells.length) || countConfirmed() > 1) &&
-    columns.every(({ cells }) => areTexts(cells) || cells.some(isNumberCell)) &&
-    2 * columns.filter(({ cells }) => findPlaceKind(cells, isShop)).length < columns.length
+  const headed = columns.filter(
+    ({ title, cells }) =>
+      isOnlyPlace(stripHeadingMarks(title), isShop) ||
+      (isCapitalised(title) && isInAisle(cells[0] ?? '', findAisleByHeading(title))) ||
+      (!areProducts([title]) && areProducts(cells))
   )
-}
-
-/** Returns whether a row has no product, and stands above several columns of products: `Monday`, `Tuesday`. */
-function isAboveProducts(row: readonly string[], below: Rows): boolean {
-  const columns = createColumns(row, below).filter(({ title, cells }) => title !== '' && cells.length > 0)
-  const isHeading = (title: string) => isCapitalised(title) && !areProducts([title])
-  return columns.length > 1 && columns.every(({ title, cells }) => isHeading(title) && areProducts(cells))
+  return 2 * headed.length > titles.length
 }
 
 /** Returns whether a row has only words, and one of them stands above nothing but numbers. */
@@ -133,7 +130,6 @@ export function findFirstHeader(rows: Rows, isShop: ShopPredicate): TableHeader 
     else if (!weak && rating === 'weak' && (isFirst || row.some(cell => parseColumnTitle(cell)?.kind === 'name')))
       weak = { index, kind: 'titles' }
     else if (!weak && isFirst && isAboveNumbers(row, below)) weak = { index, kind: 'guess' }
-    else if (!weak && isFirst && isAboveProducts(row, below)) weak = { index, kind: 'places' }
     isFirst = false
   }
   return weak
@@ -141,20 +137,13 @@ export function findFirstHeader(rows: Rows, isShop: ShopPredicate): TableHeader 
 
 /** Returns the index of the first item in a table without a header, which may have a title and other lines above it. */
 export function findFirstItem(rows: Rows, isShop: ShopPredicate): number {
-  let start = 0
-  for (const [index, row] of rows.slice(0, MAX_HEADER_SEARCH_ROWS).entries()) {
-    const [text, another] = row.filter(Boolean)
-    if (another) break
-    if (!text) continue
-    const title = parseColumnTitle(text)
-    const standsApart = /^\p{Lu}/u.test(text) && countFilledCells(rows[index + 1] ?? []) === 0
-    const isTitle =
-      text.startsWith('# ') ||
+  const isTitle = ([text = '', another]: readonly string[], next: readonly string[] = []) =>
+    !another &&
+    (/^$|^# /.test(text) ||
       isListTitle(stripHeadingMarks(text)) ||
-      (title?.kind === 'name' && title.isCertain && /^\p{Lu}/u.test(text)) ||
-      (standsApart && text.includes(' ') && !classifyPlace(stripHeadingMarks(text), isShop))
-    if (!isTitle) break
-    start = index + 1
-  }
-  return start
+      (/^\p{Lu}.* /u.test(text) && countFilledCells(next) === 0 && !classifyPlace(stripHeadingMarks(text), isShop)))
+  return Math.max(
+    0,
+    rows.slice(0, MAX_HEADER_SEARCH_ROWS).findIndex((row, at) => !isTitle(row.filter(Boolean), rows[at + 1]))
+  )
 }

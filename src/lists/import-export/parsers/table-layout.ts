@@ -1,6 +1,5 @@
 import { computeSha256Digest } from '../../../shared/crypto.ts'
 import { hasVisibleCharacters } from '../../../shared/text.ts'
-import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
 import { isOnlyPlace, type ShopPredicate, stripHeadingMarks } from '../../quick-entry/headings.ts'
 import { isInCapitals } from '../../quick-entry/line-roles.ts'
 import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
@@ -18,9 +17,10 @@ import {
   rateTitles,
   type TableHeader
 } from './table-headers.ts'
+import { createShopPredicate } from './table-headings.ts'
 import { parseColumnTitle } from './table-titles.ts'
 import { convertTodoistRows, isTodoistHeader, toTodoistColumns } from './table-todoist.ts'
-import type { ImportColumnKind, TableColumn, TableRow } from './table-types.ts'
+import type { ImportColumnKind, TableRow } from './table-types.ts'
 
 /** Divides a sheet into sections, one below each header, and those into blocks of columns that stand side by side. */
 
@@ -30,46 +30,33 @@ export interface TableLine {
   text: string
 }
 
-export interface TableBlock {
-  columns: readonly TableColumn[]
-  /** The headings that apply to this block alone. */
-  headings: TableLine[]
-  rows: TableRow[]
-}
-
-/** A line that is not in a table, with its filled cells. */
-export interface OutsideLine {
-  line: number
-  cells: string[]
-}
+export type OutsideLine = TableLine & { cellCount: number }
 
 export interface TableSection {
   /** A digest of the header, or else of the first row. */
   id: string
   /** The lines above the header. */
   preamble: OutsideLine[]
-  /** The Markdown text between the rows. */
-  interjections: OutsideLine[]
   header?: TableLine & Pick<TableHeader, 'kind'>
-  blocks: TableBlock[]
+  blocks: (ColumnBlock & { rows: TableRow[] })[]
 }
 
+export const joinCells = (cells: readonly string[]): string => cells.filter(hasVisibleCharacters).join(' ')
+
 /** Columns that hold no item data. */
-export const NON_ITEM_COLUMNS = new Set<ImportColumnKind | undefined>(['list', 'template', 'number', 'nothing'])
+const NON_ITEM_COLUMNS = new Set<ImportColumnKind | undefined>(['list', 'template', 'number', 'nothing'])
 
 /** Matches the apostrophe that our CSV export adds to stop spreadsheets from treating a cell as a formula. */
 const FORMULA_ESCAPE = /^'(?='*[=+\-@\t\r＝＋－＠])/
 /** Matches what a formula or a checkbox leaves in a row without an item: `0,00 €`, `FALSE`. */
 const PLACEHOLDER = /^(?:(?:R\$)?[-\p{Sc}\s0.,]*|false|falso|☐)$/iu
 
-/** More rows than this are more than the items of a list, with any headings and sums. */
-export const MAX_TABLE_ROWS = 3 * MAX_ITEMS_PER_LIST
 /** Further headers are read as rows, because guessing the columns below each takes a while. */
 const MAX_HEADERS = 500
 /** How many cells of a row below the first header are searched for titles. */
 const MAX_LATER_TITLES = 12
 
-function findHeaders({ rows, ruledRows }: DetectedImportTable, isShop: ShopPredicate): TableHeader[] {
+function findHeaders({ rows, ruledRows }: DetectedImportTable, isShop: ShopPredicate, maxRows: number): TableHeader[] {
   const first = findFirstHeader(rows, isShop)
   if (first && isOwnExport(rows)) return [first]
   const firstRow = rows[first?.index ?? -1] ?? []
@@ -89,7 +76,7 @@ function findHeaders({ rows, ruledRows }: DetectedImportTable, isShop: ShopPredi
     return isRuled || isRepeated || rating === 'certain' || (rating === 'weak' && repeatsTitle()) ? 'titles' : undefined
   }
   const headers: TableHeader[] = []
-  for (const [index, row] of rows.slice(0, MAX_TABLE_ROWS).entries()) {
+  for (const [index, row] of rows.slice(0, maxRows).entries()) {
     const kind = findKind(row, index)
     if (kind && headers.push({ index, kind }) === MAX_HEADERS) break
   }
@@ -123,8 +110,9 @@ function createRows(
   const getColumn = (kind: ImportColumnKind) => columnsByKind.get(kind)
   const result: TableRow[] = []
   for (let index = start; index < end && result.length < max; index += 1) {
-    const row = rows[index] ?? []
-    if (row.length <= offset || prose.has(index)) continue
+    // Markdown text between the rows is read as a name.
+    const text = offset === 0 ? prose.get(index) : undefined
+    const row = text ? columns.map(({ kind }) => (kind === 'name' ? text : '')) : (rows[index] ?? [])
     const cells = row
       .slice(offset, isLast ? undefined : offset + columns.length)
       .map(cell => cell.replace(FORMULA_ESCAPE, ''))
@@ -137,6 +125,8 @@ function createRows(
     }
     result.push({
       line: index + 1,
+      text: joinCells(cells),
+      columns,
       cells,
       getCell: kind => cells[(getColumn(kind)?.index ?? -1) - offset] ?? '',
       getColumn,
@@ -148,30 +138,28 @@ function createRows(
 }
 
 /**
- * Divides a table into its sections, with at most MAX_TABLE_ROWS rows in all. A last one without blocks holds the
+ * Divides a table into its sections, with at most `maxRows` rows in all. A last one without blocks holds the
  * Markdown text below the tables.
  */
 export function divideIntoSections(
   source: DetectedImportTable,
   options: ImportParseOptions,
-  isShop: ShopPredicate
+  maxRows: number
 ): TableSection[] {
+  const isShop = createShopPredicate(options.shops)
   const todoistIndex = source.rows.slice(0, MAX_HEADER_SEARCH_ROWS).findIndex(isTodoistHeader)
   const isTodoist = todoistIndex >= 0
   const table = isTodoist ? { ...source, rows: convertTodoistRows(source.rows, todoistIndex) } : source
   const { rows, prose } = table
   const headers: (TableHeader | undefined)[] = isTodoist
     ? [{ index: todoistIndex, kind: 'titles' }]
-    : findHeaders(table, isShop)
+    : findHeaders(table, isShop, maxRows)
   if (headers.length === 0) headers.push(undefined)
-  const listLines = (from: number, to: number) =>
-    rows
-      .slice(from, to)
-      .map((row, position) => {
-        const text = prose.get(from + position)
-        return { line: from + position + 1, cells: text ? [text] : row.filter(hasVisibleCharacters) }
-      })
-      .filter(({ cells }) => cells.length > 0)
+  const listLines = (from: number, to: number): OutsideLine[] =>
+    rows.slice(from, to).flatMap((row, position) => {
+      const text = prose.get(from + position) ?? joinCells(row)
+      return text === '' ? [] : { line: from + position + 1, text, cellCount: countFilledCells(row) }
+    })
   let from = 0
   let rowCount = 0
   const sections = headers.map((header, position): TableSection => {
@@ -190,36 +178,26 @@ export function divideIntoSections(
     const blocks = applyColumnChoices(guessed, choices)
     const preamble = listLines(from, header?.index ?? start)
     // Blocks side by side may each have a heading in the row above the header.
-    const above = blocks.length > 1 && !prose.has((preamble.at(-1)?.line ?? 0) - 1) ? preamble.at(-1) : undefined
-    const cellsAbove = blocks.map(block =>
-      block.columns.flatMap(({ index }) => rows[(above?.line ?? 0) - 1]?.[index] || [])
-    )
-    const hasHeadings =
-      (above?.cells.length ?? 0) > 1 &&
-      cellsAbove.flat().length === above?.cells.length &&
-      cellsAbove.every(({ length }) => length <= 1)
-    if (hasHeadings) preamble.pop()
+    const hasHeadings = blocks.length > 1 && preamble.at(-1)?.cellCount === blocks.length && !blocks[0]?.heading
+    const headings = hasHeadings ? rows[(preamble.pop()?.line ?? 0) - 1]?.filter(Boolean) : undefined
     from = end
     return {
       preamble,
-      ...(header && { header: { kind: header.kind, line: start, text: titles.filter(Boolean).join(' ') } }),
+      ...(header && { header: { kind: header.kind, line: start, text: joinCells(titles) } }),
       id: tableId,
       blocks: blocks.map((block, index) => {
         const isLast = index === blocks.length - 1
-        const max = MAX_TABLE_ROWS - rowCount
-        const blockRows = createRows(table, block, { start, end, width: titles.length, isLast, max })
+        const blockRows = createRows(table, block, {
+          start,
+          end,
+          width: titles.length,
+          isLast,
+          max: maxRows - rowCount
+        })
         rowCount += blockRows.length
-        return {
-          columns: block.columns,
-          headings: [
-            ...(hasHeadings ? (cellsAbove[index] ?? []).map(text => ({ line: above.line, text })) : []),
-            ...(block.heading ? [{ line: start, text: block.heading }] : [])
-          ],
-          rows: blockRows
-        }
-      }),
-      interjections: listLines(start, end).filter(({ line }) => prose.has(line - 1))
+        return { ...block, heading: block.heading ?? headings?.[index], rows: blockRows }
+      })
     }
   })
-  return [...sections, { preamble: listLines(from, rows.length), interjections: [], blocks: [], id: '' }]
+  return [...sections, { preamble: listLines(from, rows.length), blocks: [], id: '' }]
 }

@@ -1,5 +1,6 @@
 import { CURRENCY_SIGNS, resolveCurrency } from '../../prices/currency.ts'
 import { computeRowTotal, getDefaultPricePer } from '../../prices/price.ts'
+import type { ParsedLine } from '../../quick-entry/line.ts'
 import { findCurrency } from '../../quick-entry/money.ts'
 import { findPricePer, type PriceBasis } from '../../quick-entry/price-basis.ts'
 import { isWeightOrVolume, type QuantityWithUnit } from '../../quick-entry/units.ts'
@@ -29,7 +30,7 @@ const findRowPricePer = (basis: PriceBasis, amount: QuantityWithUnit): number | 
 
 export interface RowPrice {
   /** Absent if the row has no price that can be read. `currency` is an ISO code. */
-  value?: { price: number | null; pricePer: number | null; currency: string | undefined }
+  value?: Pick<ParsedLine, 'price' | 'pricePer' | 'currency'>
   /** The columns whose cells are not represented by `value`, and so belong in the note. */
   unusedColumns: ('price' | 'unitPrice' | 'total' | 'pricePer' | 'currency')[]
   warning?: 'file.priceInNote' | 'import.price.otherUnit' | 'import.price.ofAmount' | 'import.price.perUnit'
@@ -74,10 +75,13 @@ export function createRowPriceParser(rows: readonly TableRow[], expectedCurrency
     const kind = row.getColumn('price') ? 'price' : 'unitPrice'
     const [cell, total] = [readCell(row, kind), readCell(row, 'total')]
     const defaultPer = getDefaultPricePer(amount.unit)
-    const toValue = ({ price, currency }: { price: number; currency: string | undefined }, per: number) => ({
+    const toValue = (
+      { price, currency = total?.currency }: { price: number; currency: string | undefined },
+      per: number
+    ) => ({
       price,
-      pricePer: per === defaultPer ? null : per,
-      currency: currency ?? total?.currency
+      ...(per !== defaultPer && { pricePer: per }),
+      ...(currency && { currency })
     })
     const isMeasured = isWeightOrVolume(amount.unit)
     // Beside a column `Price per`, as in our exports, an empty cell there means the default.
@@ -110,7 +114,7 @@ export function createRowPriceParser(rows: readonly TableRow[], expectedCurrency
       // An item keeps the quantity that its price is for when the price is cleared.
       const pricePer =
         /^\d/.test(row.getCell('pricePer')) && findPricePer(toPriceBasis(row.getCell('pricePer')), amount, '')
-      return { ...(pricePer && { value: { price: null, pricePer, currency: undefined } }), unusedColumns: [] }
+      return { ...(pricePer && { value: { pricePer } }), unusedColumns: [] }
     }
     return {
       unusedColumns: [...unusedPrice, ...unusedTotal, 'currency'],

@@ -1,10 +1,10 @@
+import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
 import { COLUMN_ROLES, type ColumnRole, type ImportParseOptions } from '../types.ts'
 import { stripCodeFences } from './front-matter.ts'
 import { normalizeLineEndings } from './line-endings.ts'
 import { splitTextIntoWorksheets } from './sheets.ts'
 import { detectImportTable } from './table-detection.ts'
 import { isOwnExport } from './table-headers.ts'
-import { createShopPredicate } from './table-headings.ts'
 import { divideIntoSections, type TableSection } from './table-layout.ts'
 
 /**
@@ -49,7 +49,6 @@ const summarizeSection = ({ id, blocks }: TableSection): ColumnSummary[] =>
 
 /** Returns the columns of the first tables that have different headers. Our own exports need no choice and have none. */
 export function summarizeImportTables(text: string, options: ImportParseOptions): ColumnSummary[][] {
-  const isShop = createShopPredicate(options.shops)
   const summaries = new Map<string, ColumnSummary[]>()
   let remaining = MAX_EXAMINED_LENGTH
   for (const sheet of splitTextIntoWorksheets(text)) {
@@ -58,7 +57,7 @@ export function summarizeImportTables(text: string, options: ImportParseOptions)
     const normalized = normalizeLineEndings(start.replace(/^\ufeff/, ''))
     const table = JSON_START.test(normalized) ? undefined : detectImportTable(stripCodeFences(normalized))
     if (!table || isOwnExport(table.rows)) continue
-    for (const section of divideIntoSections(table, options, isShop)) {
+    for (const section of divideIntoSections(table, options, SAMPLE_ROWS * MAX_TABLES)) {
       const summary = summarizeSection(section)
       if (summary.length > 0 && !summaries.has(section.id)) summaries.set(section.id, summary)
     }

@@ -18,15 +18,16 @@ export interface TableColumn {
   cells: readonly string[]
 }
 
-/** Returns a row's cell in the given column, or an empty string if it has none. */
-export type ImportRowCellGetter = (column: ImportColumnKind) => string
-
 /** The part of a row that belongs to one block. */
 export interface TableRow {
   line: number
+  /** The filled cells, for remarks. */
+  text: string
+  columns: readonly TableColumn[]
   /** The cells, in the order of the block's columns. Any further cells follow. */
   cells: readonly string[]
-  getCell: ImportRowCellGetter
+  /** Returns an empty string if the block has no such column. */
+  getCell(kind: ImportColumnKind): string
   getColumn(kind: ImportColumnKind): TableColumn | undefined
   /** Set if the row says nothing about an item but its name. */
   isBare: boolean

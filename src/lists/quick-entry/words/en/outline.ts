@@ -27,11 +27,11 @@ export const outlineWords = {
   servingParts: 'to serve, for serving, to decorate, for decorating, for decoration, to garnish, for garnishing',
   /** What stands before a colon or a number in a fact about a recipe: `Serves 4`. */
   factLabels: `serves, servings, makes, feeds, yield, yields, portions, prep, prep time, preparation time, cook, cook time,
-    cooking time, bake time, baking time, total time, time, ready in, difficulty, calories, author, cuisine, course`,
+    cooking time, bake time, baking time, total time, ready in, difficulty, calories, author, cuisine, course`,
   /** What follows the number in such a fact: `4 servings`. */
   factUnits: 'servings, serving, portions, people, persons, minutes, mins, min, hour, hours, hr, hrs, h, kcal',
   /** What may come before that number. */
-  factLeads: 'for, about, around, up to, recipe for',
+  factLeads: 'for, about, around, up to, recipe for, time:',
 
   /** Words that mark a total even without an amount. */
   sums: 'total, totals, subtotal, subtotals, sum',

@@ -20,11 +20,11 @@ export const outlineWords = {
   recipeParts: `molho, creme, caramelo, merengue, refogado, montagem, finalizacao, guarnicao, acompanhamento,
     acompanhamentos, recheio, cobertura, massa, calda, marinada`,
   servingParts: 'para servir, para decorar, para decoracao, para acompanhar, para polvilhar',
-  factLabels: `serve, rende, rendimento, faz, da para, doses, porcoes, pessoas, tempo, tempo total, tempo de preparacao,
+  factLabels: `serve, rende, rendimento, faz, da para, doses, porcoes, pessoas, tempo total, tempo de preparacao,
     tempo de preparo, tempo de cozedura, tempo de cozimento, tempo de forno, preparacao, preparo, cozedura, pronto em,
     dificuldade, calorias, autor`,
   factUnits: 'pessoas, pessoa, doses, porcoes, porcao, minutos, hora, horas',
-  factLeads: 'para, cerca de, ate, receita para',
+  factLeads: 'para, cerca de, ate, receita para, tempo:',
 
   sums: 'totais, subtotais, soma, somatorio',
   costs: 'custo, orcamento, pagar',

@@ -1,0 +1,148 @@
+/**
+ * Decodes a table into the lines of a text, which are then classified and read like any others. A row with nothing but a
+ * name is a plain line, and any other row comes with its item.
+ */
+
+import { createFieldErrorResult } from '../../../shared/field-error.ts'
+import { stripInvisible } from '../../../shared/text.ts'
+import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
+import {
+  classifyHeading,
+  classifyPlace,
+  parseHeadingMarks,
+  toTitle,
+  toUnmarkedHeading
+} from '../../quick-entry/headings.ts'
+import { isCapitalised, isListEntry } from '../../quick-entry/line-roles.ts'
+import type { LineRemark, OutlineLine } from '../../quick-entry/remarks.ts'
+import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
+import { readText, type TextReading } from '../../quick-entry/text-reader.ts'
+import { isTotalLine } from '../../quick-entry/totals.ts'
+import type { DecimalSeparator, ImportParseOptions } from '../types.ts'
+import { parseBoughtCell } from './bought-column.ts'
+import type { FileLine } from './collect-item.ts'
+import { areProducts } from './table-columns.ts'
+import type { DetectedImportTable } from './table-detection.ts'
+import { isOwnExport } from './table-headers.ts'
+import { createShopPredicate, markHeadingRows } from './table-headings.ts'
+import { createItemReader } from './table-items.ts'
+import { divideIntoSections, joinCells, type OutsideLine, type TableLine } from './table-layout.ts'
+import { isTotalRow } from './table-totals.ts'
+import type { TableRow } from './table-types.ts'
+
+/** More rows than this are more than the items of a list, with any headings and sums. */
+const MAX_TABLE_ROWS = 3 * MAX_ITEMS_PER_LIST
+/** Marks the rows that Koffan appends after its lists, one per previously bought item. */
+const KOFFAN_HISTORY_MARKER = '[HISTORY]'
+
+interface TableReading extends TextReading {
+  lines: FileLine[]
+  /** The assumed decimal separator, if the other one would have given different quantities. */
+  decimal: DecimalSeparator | undefined
+}
+
+/** Our own exports number the lists if several have the same name. */
+function findNamedList({ getCell }: TableRow): FileLine['namedList'] {
+  const [name, number, isTemplate] = [
+    getCell('list'),
+    getCell('number'),
+    parseBoughtCell(getCell('template')) !== false
+  ]
+  return name || number || isTemplate
+    ? { key: JSON.stringify([number, name, isTemplate]), name, isTemplate }
+    : undefined
+}
+
+/**
+ * Returns undefined for a table with too many rows.
+ * @param isFile makes an unknown Markdown heading a shop, as in a text
+ */
+export function readTable(
+  table: DetectedImportTable,
+  options: ImportParseOptions,
+  isFile: boolean
+): TableReading | undefined {
+  const isShop = createShopPredicate(options.shops)
+  const isLiteral = isOwnExport(table.rows)
+  const sections = divideIntoSections(table, options, MAX_TABLE_ROWS)
+  const allRows = sections.flatMap(({ blocks }) => blocks.flatMap(({ rows }) => rows))
+  if (allRows.length + table.prose.size >= MAX_TABLE_ROWS) return undefined
+  const doubts: LineRemark[] = []
+  const asides: OutlineLine[] = []
+  const lines: FileLine[] = []
+  const items = createItemReader(allRows, { delimiter: table.delimiter, isLiteral }, options, doubts)
+  let canHaveTitle = !allRows.some(findNamedList)
+
+  function toLine({ line, text }: TableLine): FileLine {
+    const content = stripInvisible(text.slice(0, MAX_QUICK_ENTRY_LINE_LENGTH)).replace(/\s+/g, ' ').trim()
+    return { line, content, indent: 0, notes: [], startsParagraph: !table.rows[line - 2]?.some(Boolean) }
+  }
+
+  function toHeadingLine(source: TableLine, isOwnShop = isShop): FileLine {
+    const line = toLine(source)
+    const marked = parseHeadingMarks(line.content) ?? toUnmarkedHeading(line.content)
+    return { ...line, heading: classifyHeading(marked, isOwnShop, isFile && marked.mark === 'hashes') }
+  }
+
+  /** Text outside the tables is a title, a heading or an aside, unless it is written like an item. */
+  function decodeOutsideLine(source: OutsideLine, isAboveTable: boolean): FileLine {
+    const { heading, ...line } = toHeadingLine(source)
+    if (!heading || source.cellCount > 1 || isTotalLine(line.content)) return { ...line, isAside: true }
+    const isMarked = heading.mark !== 'none'
+    if (isListEntry(line) || (!isMarked && !isCapitalised(line.content) && areProducts([line.content]))) return line
+    const headsOneOfSeveral = isAboveTable && sections.length > 2 && sections[1]?.preamble.length !== 0
+    const isPlace =
+      heading.mark === 'atSign' || (isMarked && classifyPlace(heading.text, isShop)) || isShop(heading.text)
+    const isTitle = !isPlace && (heading.level === 1 || (canHaveTitle && !headsOneOfSeveral))
+    canHaveTitle &&= !isTitle
+    if (isTitle) return { ...line, heading: toTitle(heading) }
+    const isHeading = isMarked || headsOneOfSeveral || (isAboveTable && classifyPlace(heading.text, isShop))
+    return isHeading ? { ...line, heading } : { ...line, isAside: true }
+  }
+
+  function decodeRow(row: TableRow, hasHeader: boolean): FileLine {
+    const { getCell, text, isBare } = row
+    const [name, namedList, line] = [getCell('name'), findNamedList(row), toLine(row)]
+    if (getCell('list') === KOFFAN_HISTORY_MARKER && row.getColumn('unsure'))
+      return { ...line, content: KOFFAN_HISTORY_MARKER, isAside: true }
+    // Every row that we export has a quantity, so one without it was added in a spreadsheet.
+    const isTotal = !(isLiteral && getCell('quantity')) && isTotalRow(row, isShop)
+    if (isTotal) return { ...line, isAside: true }
+    if (isTotal === undefined) doubts.push({ line: row.line, text, why: { key: 'import.total' } })
+    if (namedList) asides.push({ line: row.line, text: namedList.name, kind: 'title' })
+    if (isBare && !(isLiteral && name)) return { ...toLine({ ...row, text: name }), namedList }
+    if (name !== '') return { ...line, namedList, ...items.read(row) }
+    // Tandoor writes its categories into the first column, which is that of the quantities.
+    const isOnlyCell = [row.cells[0], getCell('aisle'), getCell('shop')].includes(text) && /\p{L}{2}/u.test(text)
+    if (!isOnlyCell)
+      return isFile ? { ...line, item: createFieldErrorResult('file.noName') } : { ...line, isAside: true }
+    return hasHeader ? toHeadingLine(row, other => isShop(other) || getCell('shop') === text) : line
+  }
+
+  for (const { preamble, header, blocks } of sections) {
+    for (const line of preamble) lines.push(decodeOutsideLine(line, line === preamble.at(-1) && blocks.length > 0))
+    canHaveTitle = false
+    const [first] = blocks.flatMap(({ rows }) => rows.slice(0, 1))
+    if (header && header.kind !== 'places') asides.push({ ...header, kind: 'section' })
+    if (header?.kind === 'guess') doubts.push({ line: header.line, text: header.text, why: { key: 'import.header' } })
+    if (first && blocks.some(({ columns }) => columns.some(({ isDoubtful }) => isDoubtful)))
+      doubts.push({
+        line: first.line,
+        text: joinCells(table.rows[first.line - 1] ?? []),
+        why: { key: 'import.layout' }
+      })
+    for (const { heading, rows } of blocks) {
+      // An empty heading ends that of the block before.
+      if (heading || blocks.length > 1) lines.push(toHeadingLine({ line: header?.line ?? 1, text: heading ?? '' }))
+      lines.push(
+        ...markHeadingRows(
+          rows.map(row => decodeRow(row, header !== undefined)),
+          isShop
+        )
+      )
+    }
+  }
+  const decoded = { lines: lines.filter(({ content, heading }) => content || heading), longLines: [], asides }
+  const reading = readText(decoded, options, false)
+  return { ...reading, doubts: [...doubts, ...reading.doubts], lines, decimal: items.getAssumedDecimal() }
+}

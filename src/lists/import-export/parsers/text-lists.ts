@@ -1,0 +1,88 @@
+/** Collects the lists of an imported text or table. */
+
+import { MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
+import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
+import { isNameHeader } from '../../quick-entry/headings.ts'
+import { isInCapitals } from '../../quick-entry/line-roles.ts'
+import { decodeTextLines } from '../../quick-entry/text-lines.ts'
+import { readText, type TextReading } from '../../quick-entry/text-reader.ts'
+import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
+import { collectFileItem, type FileLine } from './collect-item.ts'
+import { createImportCollector, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
+import { parseListMark, splitOffItemMarks, unescapeMarkdownHeading } from './markdown-marks.ts'
+import type { DetectedImportTable } from './table-detection.ts'
+import { readTable } from './table-lines.ts'
+
+/** The maximum number of lines that may be items, with an allowance for titles, headings and totals. */
+const MAX_ITEM_LINES = MAX_ITEMS_PER_LIST + 200
+
+function collectLists(lines: readonly FileLine[], reading: TextReading, options: ImportParseOptions) {
+  const collector = createImportCollector()
+  const { reportSkipped, reportWarning, addList } = collector
+  const titles = new Map(reading.headings.filter(({ kind }) => kind === 'title').map(title => [title.line, title]))
+  const listsByKey = new Map<string, ListData>()
+  const entries = reading.entries.toReversed()
+  let list: ListData | undefined
+  for (const { line, content, marks, listMark, namedList, laterFields } of lines) {
+    if (collector.isFull()) return collector.result()
+    const title = titles.get(line)
+    if (title && (!list || /^#(?!#)/.test(content))) {
+      list = addList(title.text)
+      title.isUsed = true
+    }
+    if (list) Object.assign(list, listMark)
+    if (namedList && !listsByKey.has(namedList.key))
+      listsByKey.set(namedList.key, addList(namedList.name, namedList.isTemplate))
+    for (let entry = entries.at(-1); entry?.line === line; entry = entries.at(-1)) {
+      if (!namedList) list ??= addList('')
+      const target = (namedList ? listsByKey.get(namedList.key) : list) as ListData
+      collectFileItem(collector, target, { ...entry, ...marks }, { ...options, text: content, line, laterFields })
+      entries.pop()
+    }
+  }
+  for (const { kind, mark, text, line, isUsed } of reading.headings) {
+    if (!isUsed)
+      reportSkipped(text, { key: kind === 'section' || kind === 'title' ? 'file.aside' : 'file.onlyHeading' }, line)
+    // Capitals alone may also be a brand.
+    else if (kind === 'label' && mark === 'none' && isInCapitals(text))
+      reportWarning(text, { key: 'import.heading' }, line)
+  }
+  for (const { text, why, line } of reading.invalidLines)
+    reportSkipped(text, why.key === 'quick.onlyShop' ? { key: 'file.onlyHeading' } : why, line)
+  // A chat repeats its senders.
+  for (const { text, line, kind } of new Map(reading.asides.map(aside => [aside.text, aside])).values())
+    if (kind === 'aside' && !isNameHeader(text)) reportSkipped(text, { key: 'file.aside' }, line)
+  for (const { text, why, line } of reading.doubts) reportWarning(text, why, line)
+  return collector.result()
+}
+
+/** Parses lists with one item per line, in plain text or Markdown. An edited export may still have its marks. */
+export function parsePlainTextImport(text: string, options: ImportParseOptions): ParsedFile | ParseFailure {
+  const decoded = decodeTextLines(text)
+  if (decoded.lines.filter(({ content }) => !content.startsWith('#')).length > MAX_ITEM_LINES)
+    return TOO_MANY_ITEMS_FAILURE
+  const lines = decoded.lines.map((line): FileLine => {
+    const { text: content, marks } = splitOffItemMarks(line.content)
+    const listMark = line.notes.length === 0 ? parseListMark(content) : undefined
+    return { ...line, content: content.startsWith('#') ? unescapeMarkdownHeading(content) : content, marks, listMark }
+  })
+  const reading = readText({ ...decoded, lines: lines.filter(({ listMark }) => !listMark) }, options, true)
+  for (const { line, content, notes } of decoded.longLines) {
+    reading.invalidLines.push({
+      line,
+      text: content,
+      why: { key: 'field.tooLong', params: { max: MAX_TEXT_FIELD_LENGTH } }
+    })
+    if (notes.length > 0) reading.asides.push({ line: line + 1, text: notes.join(' '), kind: 'aside' })
+  }
+  return collectLists(lines, reading, options)
+}
+
+export function parseListsFromTable(
+  table: DetectedImportTable,
+  options: ImportParseOptions
+): ParsedFile | ParseFailure {
+  const reading = readTable(table, options, true)
+  const file = reading ? collectLists(reading.lines, reading, options) : TOO_MANY_ITEMS_FAILURE
+  return reading?.decimal ? { ...file, decimal: reading.decimal } : file
+}
