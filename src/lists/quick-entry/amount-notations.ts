@@ -20,9 +20,7 @@ import {
   type QuantityWithUnit,
   UNITS_BY_SHORTHAND
 } from './units.ts'
-import { ITEM_WORDS } from './words/items.ts'
-import { UNIT_WORDS } from './words/units.ts'
-import { AND_WORDS, PREPOSITIONS, UNITS_ONLY_BEFORE_NAME } from './words.ts'
+import { AND_WORDS, ITEM_WORDS, PREPOSITIONS, UNIT_WORDS, UNITS_ONLY_BEFORE_NAME } from './words/index.ts'
 
 /** The notations for an amount. Each parser looks for the quantity and unit in one position; the rest is the name. */
 

@@ -25,10 +25,7 @@ import { normalizeRecipeAmount } from './recipe-notation.ts'
 import { mayBeTableware, parseRecipeMeasure } from './recipes.ts'
 import { maskSizes, unmaskSizes } from './sizes.ts'
 import { ALL_UNIT_WORDS, isContainer, type QuantityWithUnit } from './units.ts'
-import { ITEM_WORDS } from './words/items.ts'
-import { UNIT_WORDS } from './words/units.ts'
-import { toPattern } from './words/word-lists.ts'
-import { AND_WORDS, PREPOSITIONS } from './words.ts'
+import { AND_WORDS, ITEM_WORDS, PREPOSITIONS, toPattern, UNIT_WORDS } from './words/index.ts'
 
 /** Splits a text into an amount and a name, by trying each notation in turn. */
 

@@ -1,8 +1,6 @@
-/** Recognises folded text that describes an item without naming one. */
+import { AND_WORDS, ITEM_WORDS, PREPOSITIONS, toPattern } from './words/index.ts'
 
-import { ITEM_WORDS } from './words/items.ts'
-import { toPattern } from './words/word-lists.ts'
-import { AND_WORDS, PREPOSITIONS } from './words.ts'
+/** Recognises folded text that describes an item without naming one. */
 
 const { adverbs, closingRemarks, particles, preparations, qualifiers, remarks, varieties } = ITEM_WORDS
 

@@ -17,9 +17,8 @@ import { validateItemNameAndShop } from './line.ts'
 import type { OutlineLine } from './remarks.ts'
 import { decodeTextLines, MAX_QUICK_ENTRY_LINE_LENGTH } from './text-lines.ts'
 import { readText, type TextReading, type TextReadOptions } from './text-reader.ts'
-import { OUTLINE_WORDS } from './words/outline.ts'
+import { OUTLINE_WORDS } from './words/index.ts'
 
-export { MAX_QUICK_ENTRY_LINE_LENGTH }
 export const MAX_QUICK_ENTRY_LINES = 200
 
 export interface QuickEntryLineError {

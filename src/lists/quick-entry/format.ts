@@ -5,10 +5,10 @@ import { formatPriceNumber, getPricePer } from '../prices/price.ts'
 import { pickShopSpelling, splitShopNames, toShopsComparisonKey } from '../shops/shop-names.ts'
 import { looksLikeNumberedLine } from './bullets-and-checkboxes.ts'
 import { parseQuickEntryText } from './entries.ts'
+import { parseHeadingMarks } from './headings.ts'
 import { type LineParseOptions, type ParsedLine, parseItemLine } from './line.ts'
-import { findShopsOfSharedText } from './outline.ts'
+import { isLikelyShop } from './own-layouts.ts'
 import { containsPrice } from './prices.ts'
-import { formatExplicitShopHeading, parseQuickEntryHeading } from './shops.ts'
 import { isMeasureUnit, isWeightOrVolume } from './units.ts'
 
 export interface ItemToFormatAsText extends Omit<ParsedLine, 'explicit' | 'line' | 'price' | 'pricePer'> {
@@ -83,9 +83,7 @@ export function formatItemAsBulletLine(item: ItemToFormatAsText, language: 'pt' 
   const modes = [{}, { isOwnFormat: true }, { isOwnFormat: true, readsPrices: typeof item.price === 'number' }]
   // Reject text that could parse as a heading or a numbered line, because that depends on the surrounding lines.
   const roundTrips = (text: string) =>
-    modes.every(mode => isReadBack(text, mode)) &&
-    !parseQuickEntryHeading(prefix + text) &&
-    !looksLikeNumberedLine(text)
+    modes.every(mode => isReadBack(text, mode)) && !parseHeadingMarks(prefix + text) && !looksLikeNumberedLine(text)
   return prefix + formatNameAndAmount(item, language, roundTrips)
 }
 
@@ -106,10 +104,6 @@ export function formatItemAsQuickEntry(rawItem: ItemToFormatAsText, language: 'p
   return buildLine(formatNameAndAmount(item, language, roundTrips))
 }
 
-/** Formats a shop's heading, with an at sign if the name alone would be read as an aisle or a recipe's heading. */
-const formatUnambiguousShopHeading = (shop: string): string =>
-  (parseQuickEntryHeading(`# ${shop}`)?.shop === '' ? formatExplicitShopHeading(shop) : undefined) ?? `# ${shop}`
-
 /**
  * Formats a list as plain text for sharing, grouped by shop, in the given order. `parseQuickEntryText` parses it back
  * to the same items: a name that would be misread is put in quotes.
@@ -128,11 +122,10 @@ export function formatListAsText(items: readonly ItemToFormatAsText[], language:
     group.lines.push(formatItemAsBulletLine(item, language))
     if (item.note) group.lines.push(...item.note.split('\n').map(line => `  > ${line}`))
   }
-  const joinGroups = (formatHeading: (shop: string) => string) =>
-    Array.from(groups.values())
-      .filter(({ lines }) => lines.length > 0)
-      .map(({ shop, lines }) => [...(shop ? [formatHeading(shop)] : []), ...lines].join('\n'))
-      .join('\n\n')
-  const text = joinGroups(shop => `# ${shop}`)
-  return findShopsOfSharedText(text).length > 0 ? text : joinGroups(formatUnambiguousShopHeading)
+  const filled = Array.from(groups.values()).filter(({ lines }) => lines.length > 0)
+  // If all shops are named like aisles, only an at sign shows that they are shops.
+  const usesHashes = filled.some(({ shop }) => shop !== '' && isLikelyShop(shop))
+  return filled
+    .map(({ shop, lines }) => (shop && (usesHashes ? `# ${shop}\n` : `@${shop}:\n`)) + lines.join('\n'))
+    .join('\n\n')
 }

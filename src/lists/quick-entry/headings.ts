@@ -6,8 +6,7 @@ import { findAisleByHeading, findAislesByHeading, isAisleNumber, pickOnlyAisle }
 import { joinShopNames } from '../shops/shop-names.ts'
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
 import type { HeadingKind } from './remarks.ts'
-import { OUTLINE_WORDS } from './words/outline.ts'
-import { toPattern } from './words/word-lists.ts'
+import { OUTLINE_WORDS, toPattern } from './words/index.ts'
 
 /** The level of a heading without hashes. */
 export const PLAIN_HEADING_LEVEL = 7

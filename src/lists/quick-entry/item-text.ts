@@ -10,8 +10,7 @@ import { isArticle, NUMBERS_BY_WORD, toDigits } from './number-words.ts'
 import { containsPrice } from './prices.ts'
 import { maskSizes } from './sizes.ts'
 import { ALL_UNIT_WORDS, type QuantityWithUnit } from './units.ts'
-import { ITEM_WORDS } from './words/items.ts'
-import { AND_WORDS, PREPOSITIONS } from './words.ts'
+import { AND_WORDS, ITEM_WORDS, PREPOSITIONS } from './words/index.ts'
 
 interface ItemText {
   name: string

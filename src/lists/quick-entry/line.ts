@@ -28,8 +28,7 @@ import {
   splitLineIntoItemAndShops
 } from './shops.ts'
 import type { QuantityWithUnit } from './units.ts'
-import { ITEM_WORDS } from './words/items.ts'
-import { PREPOSITIONS } from './words.ts'
+import { ITEM_WORDS, PREPOSITIONS } from './words/index.ts'
 
 export interface ParsedLine {
   name: string

@@ -3,8 +3,7 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { COMMON_CODES, CURRENCY_SIGNS, isIsoCode, resolveCurrency, WORDLIKE_SIGNS } from '../prices/currency.ts'
 import { centsToDecimal, isWrittenWithoutDecimals } from '../prices/price.ts'
-import { PRICE_WORDS } from './words/prices.ts'
-import { toPattern } from './words/word-lists.ts'
+import { PRICE_WORDS, toPattern } from './words/index.ts'
 
 export interface WrittenMoney {
   start: number

@@ -6,8 +6,7 @@ import { containsPrice, stripPrice } from './prices.ts'
 import { mayBeTableware } from './recipes.ts'
 import { type KnownShopNameMap, splitLineIntoItemAndShops } from './shops.ts'
 import { ALL_UNIT_WORDS, isKitchenMeasure, isMeasureUnit, isSpoonOrCup } from './units.ts'
-import { ITEM_WORDS } from './words/items.ts'
-import { AND_WORDS, PREPOSITIONS } from './words.ts'
+import { AND_WORDS, ITEM_WORDS, PREPOSITIONS } from './words/index.ts'
 
 /** Matches a comma or semicolon between items, but not a decimal comma or one inside brackets. */
 const ITEM_SEPARATOR = /[,;](?:\s+|(?=[^\s\d]))(?![^()]*\))/

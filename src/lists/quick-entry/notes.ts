@@ -4,9 +4,7 @@ import { countCodePoints, foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../.
 import { MAX_NOTE_LENGTH } from '../limits.ts'
 import { areOnlyDescriptorWords, isEveryWordDescriptor, isPreparation, stripPunctuation } from './descriptions.ts'
 import { isKitchenMeasure, isMeasureUnit } from './units.ts'
-import { ITEM_WORDS } from './words/items.ts'
-import { toPattern } from './words/word-lists.ts'
-import { AND_WORDS, PREPOSITIONS } from './words.ts'
+import { AND_WORDS, ITEM_WORDS, PREPOSITIONS, toPattern } from './words/index.ts'
 
 /** @param unit undefined for an item without an amount */
 type NoteSplitter = (text: string, unit?: string) => { name: string; note: string } | undefined

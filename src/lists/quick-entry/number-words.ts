@@ -1,8 +1,7 @@
 /** Reads numbers as dictation writes them. */
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { ITEM_WORDS } from './words/items.ts'
-import { AND_WORDS } from './words.ts'
+import { AND_WORDS, ITEM_WORDS } from './words/index.ts'
 
 export const NUMBERS_BY_WORD: ReadonlyMap<string, number> = new Map(
   Array.from(ITEM_WORDS.numbers, entry => entry.split(' ')).map(([word = '', value]) => [word, Number(value)])

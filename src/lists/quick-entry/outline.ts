@@ -18,8 +18,6 @@ import type { TextLine } from './text-lines.ts'
 import { isTotalLine } from './totals.ts'
 import { classifyUnmarkedAisles } from './unmarked-headings.ts'
 
-export { findShopsOfSharedText } from './own-layouts.ts'
-
 interface OutlineOptions {
   isShop: ShopPredicate
   /** In a file, an unknown heading is a new shop, and a likely title names the list. Typed text needs more evidence. */

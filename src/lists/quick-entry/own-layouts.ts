@@ -1,8 +1,8 @@
 /** Recognises the texts that we write by their layout, as they have no marker. In them, `# Padaria` is no aisle. */
 
 import { classifyHeading, formatExplicitShopHeading, toHeadingWords, toUnmarkedHeading } from './headings.ts'
-import { decodeTextLines, type TextLine } from './text-lines.ts'
-import { OUTLINE_WORDS } from './words/outline.ts'
+import type { TextLine } from './text-lines.ts'
+import { OUTLINE_WORDS } from './words/index.ts'
 
 export interface OwnLayout {
   kind: 'sentList' | 'export'
@@ -10,7 +10,7 @@ export interface OwnLayout {
   shops: string[]
 }
 
-const isLikelyShop = (name: string): boolean =>
+export const isLikelyShop = (name: string): boolean =>
   classifyHeading(toUnmarkedHeading(name), () => false).kind === 'label' ||
   !formatExplicitShopHeading(name) ||
   toHeadingWords(name)
@@ -34,5 +34,3 @@ export function findOwnLayout(lines: readonly TextLine[]): OwnLayout | undefined
   const shops = lines.flatMap(({ content }) => (kind === 'export' ? /^## (.+)/ : /^# (.+)/).exec(content)?.[1] ?? [])
   return { kind, shops: shops.some(isLikelyShop) ? shops : [] }
 }
-
-export const findShopsOfSharedText = (text: string): string[] => findOwnLayout(decodeTextLines(text).lines)?.shops ?? []

@@ -9,9 +9,7 @@ import {
   QUANTITY_SCALE
 } from '../items/quantity.ts'
 import { convertQuantity, isKnownUnit, isMeasureUnit, isWeightOrVolume, type QuantityWithUnit } from './units.ts'
-import { PRICE_WORDS } from './words/prices.ts'
-import { toPattern } from './words/word-lists.ts'
-import { createLatinRegex } from './words.ts'
+import { createLatinRegex, PRICE_WORDS, toPattern } from './words/index.ts'
 
 /** What a line says that its price buys. A missing unit is the item's own. */
 export type PriceBasis = 'each' | 'total' | { number: string; unit: string | undefined }

@@ -7,9 +7,7 @@ import { parsePriceNumber } from '../prices/price.ts'
 import { findMoney } from './money.ts'
 import { type PriceBasis, parsePriceBasis } from './price-basis.ts'
 import type { KnownShopNameMap } from './shops.ts'
-import { PRICE_WORDS } from './words/prices.ts'
-import { toPattern } from './words/word-lists.ts'
-import { PREPOSITIONS } from './words.ts'
+import { PREPOSITIONS, PRICE_WORDS, toPattern } from './words/index.ts'
 
 export interface WrittenPrice {
   cents: number

@@ -2,7 +2,7 @@
 
 import { parseQuantityToThousandths, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../items/quantity.ts'
 import { convertQuantity, findRecipeUnitKind, isKnownUnit, isWeightOrVolume } from './units.ts'
-import { createLatinRegex } from './words.ts'
+import { createLatinRegex } from './words/index.ts'
 
 const NUMBER = `(?:(?:\\d{1,4} ?)?[⅓⅔]|${QUANTITY_REGEX_SOURCE})`
 const FRACTION = String.raw`(?:[¼-¾⅐-⅞]|\d[/⁄]\d{1,2})`

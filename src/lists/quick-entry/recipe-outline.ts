@@ -5,8 +5,7 @@ import { parseAmountOnlyText, startsWithAmount } from './amount.ts'
 import { stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
 import { type ShopPredicate, toHeadingWords, toTitle, toUnmarkedHeading } from './headings.ts'
 import { type ClassifiedLine, isCapitalised, isItemLine, isListEntry } from './line-roles.ts'
-import { OUTLINE_WORDS } from './words/outline.ts'
-import { toPattern } from './words/word-lists.ts'
+import { OUTLINE_WORDS, toPattern } from './words/index.ts'
 
 const { factLabels, factLeads, factUnits, forThe, ingredients, method, recipeParts, servingParts, step } = OUTLINE_WORDS
 const LEAD = `(?:${toPattern(factLeads)} )?`

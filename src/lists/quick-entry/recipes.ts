@@ -4,8 +4,7 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../items/quantity.ts'
 import { areOnlyDescriptorWords } from './descriptions.ts'
 import { findRecipeUnitKind, toShortUnit } from './units.ts'
-import { UNIT_WORDS } from './words/units.ts'
-import { AND_WORDS, createLatinRegex, PREPOSITIONS } from './words.ts'
+import { AND_WORDS, createLatinRegex, PREPOSITIONS, UNIT_WORDS } from './words/index.ts'
 
 /** Matches the folded words that make any unit before them a product: `2 dentes de leão`. */
 const NO_INGREDIENT = /^(?:a|o|or|ou|&|leao|leon)$/

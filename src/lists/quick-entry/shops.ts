@@ -3,9 +3,7 @@ import { QUANTITY_REGEX_SOURCE } from '../items/quantity.ts'
 import { splitShopNames } from '../shops/shop-names.ts'
 import { parseAmountOnlyText, parseNameAndAmount, startsWithAmount } from './amount.ts'
 import { LEADING_CHECKBOX_REGEX } from './bullets-and-checkboxes.ts'
-import { classifyHeading, parseHeadingMarks } from './headings.ts'
-import { OUTLINE_WORDS } from './words/outline.ts'
-import { AND_WORDS } from './words.ts'
+import { AND_WORDS, OUTLINE_WORDS } from './words/index.ts'
 
 /** Finds shop names in quick-entry text, within a line. */
 
@@ -110,8 +108,3 @@ export function splitLineIntoItemAndShops(
 }
 
 export { formatExplicitShopHeading } from './headings.ts'
-
-export function parseQuickEntryHeading(content: string): { shop: string } | undefined {
-  const marked = parseHeadingMarks(content)
-  return marked && { shop: classifyHeading(marked, () => false, true).kind === 'shop' ? marked.text : '' }
-}

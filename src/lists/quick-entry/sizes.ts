@@ -3,8 +3,7 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { toDigits } from './number-words.ts'
 import { convertQuantity, isWeightOrVolume } from './units.ts'
-import { ITEM_WORDS } from './words/items.ts'
-import { toPattern } from './words/word-lists.ts'
+import { ITEM_WORDS, toPattern } from './words/index.ts'
 
 const { numberedNames, packs, sizedByVolume, sizedByWeight } = ITEM_WORDS
 

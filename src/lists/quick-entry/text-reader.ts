@@ -48,7 +48,7 @@ export const joinItemNotes = (...notes: string[]): string => notes.filter(hasVis
 
 /**
  * Reads a line as one item or as several, and returns the other interpretation too.
- * @param maySplit whether the line stands alone. Among others it is one item, with a doubt if it looks like several.
+ * @param maySplit whether the line stands alone. Among others, it is several items only if each has an amount.
  */
 export function readLine(
   content: string,
@@ -61,7 +61,8 @@ export function readLine(
   const { items, isCertain, mayBeOne } =
     maySplit || hasSeparator ? parseMultiItemLine(text, options) : EMPTY_MULTI_ITEM_RESULT
   const areSeveral = items.length > 1
-  const canSplit = maySplit && text === content
+  const canSplit =
+    text === content && (maySplit || (isCertain && areSeveral && items.every(({ explicit }) => explicit.quantity)))
   if (canSplit && (isCertain || (whole.error && areSeveral)))
     return { value: { items, others: whole.value && areSeveral && mayBeOne ? [whole.value] : [] } }
   if (whole.error) return whole

@@ -2,7 +2,7 @@
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
-import { OUTLINE_WORDS } from './words/outline.ts'
+import { OUTLINE_WORDS } from './words/index.ts'
 
 const { sums, costs, estimates, footers, totalQualifiers } = OUTLINE_WORDS
 const LABEL_WORDS = new Set([...sums, ...costs, ...estimates, ...footers, ...totalQualifiers])

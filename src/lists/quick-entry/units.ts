@@ -2,8 +2,7 @@
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { findStandardUnit, toUnitComparisonKey, UNIT_FORMS, UNITS_BY_ALIAS } from '../items/quantity.ts'
-import { UNIT_WORDS } from './words/units.ts'
-import type { WordSet } from './words/word-lists.ts'
+import { UNIT_WORDS, type WordSet } from './words/index.ts'
 
 export interface QuantityWithUnit {
   thousandths: number

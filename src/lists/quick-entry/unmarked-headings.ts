@@ -53,7 +53,10 @@ export function classifyUnmarkedAisles(lines: readonly ClassifiedLine[], isShop:
   const isTable = lines.some(({ item }) => item)
   const byLayout = new Map<Layout, Candidate[]>()
   for (const [index, line] of lines.entries()) {
-    const layout = isPlainLine(line) ? findLayout(line, lines[index + 1]) : undefined
+    const layout =
+      isPlainLine(line) || (line.heading?.kind === 'aisle' && line.heading.mark === 'none')
+        ? findLayout(line, lines[index + 1])
+        : undefined
     const candidate = layout && toCandidate(line, layout)
     if (!candidate) continue
     if (!byLayout.has(layout)) byLayout.set(layout, [])

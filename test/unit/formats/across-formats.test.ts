@@ -49,12 +49,12 @@ test('a price in a table’s name cell becomes the price', () => {
   assert.equal(describeImport('| Item | Qty |\n|-|-|\n| tea | 2 |\n\n- jam £2'), 'GBP: 2 «tea», «jam» 200¢')
 })
 
-test('a price in a name stays there if the item has another price or unit, or the table another currency', () => {
+test('a price in a name stays there if the item has another price or unit, and goes into the note in another currency', () => {
   for (const [text, expected] of [
     ['Artigo;Preço\nvale 5€;4', '«vale 5€» 400¢ | doubt.js.priceInName'],
     ['[{"name":"vale 5€","price":4}]', '«vale 5€» 400¢ | doubt.js.priceInName'],
     ['Artigo;Unidade\naçafrão 5€;g', '1 g «açafrão 5€» | doubt.js.priceInName'],
-    ['Artigo;Preço\nsal;1€\nchá £2;', 'EUR: «sal» 100¢, «chá £2» | doubt.js.priceInName']
+    ['Artigo;Preço\nsal;1€\nchá £2;', 'EUR: «sal» 100¢, «chá» (2.00 GBP) | file.currencyInNote']
   ] as const)
     assert.equal(describeImport(text), expected)
 })

@@ -160,7 +160,10 @@ describe('items side by side', () => {
         'Frutas;Limpeza;Bebidas\nmaçã;sabão;sumo\npera;;',
         '1 maçã #produce; 1 pera #produce; 1 sabão #household; 1 sumo #drinks'
       ],
-      ['Weekly shop,,\nMeat,Dairy,Party\nham,2 l milk,hats', '1 ham #meat; 2 l milk #dairy; 1 hats (Party)'],
+      [
+        'Weekly shop,,\nMeat,Dairy,Party\nham,2 l milk,hats',
+        '1 ham #meat; 2 l milk #dairy; 1 hats (Party) ! 3 import.layout'
+      ],
       ['Frutas;Limpeza;Notas\nmaçã;sabão;azul', '1 maçã #produce; 1 sabão #household (azul)'],
       ['Bread,Meat,Fish\nbagels,beef,cod', '1 bagels #bakery; 1 beef #meat; 1 cod #fish'],
       ['Lidl\tMercadona\nsal\tmiel', '1 sal @Lidl; 1 miel @Mercadona'],
@@ -222,7 +225,10 @@ describe('rows of headings', () => {
       ['Item,Qty\nBread,\nbagels,2\nFish,\nsoap,1', '1 Bread; 2 bagels; 1 Fish; 1 soap'],
       ['Produto;Qtd\nsal;1\nlegumes;\nUHU;\nmel;2', '1 sal; 1 legumes; 1 UHU; 2 mel'],
       ['Item;Qty\nSnacks;\nmilk;2', '1 Snacks; 2 milk'],
-      ['Produto;Qtd\nFrutas;\nLegumes;\narroz;2', '1 Frutas; 1 Legumes; 2 arroz'],
+      [
+        'Produto;Qtd\nFrutas;\nLegumes;\narroz;2',
+        '1 Frutas; 1 Legumes; 2 arroz ! 2 doubt.js.mayBeHeading ! 3 doubt.js.mayBeHeading'
+      ],
       ['PRODUTO;QTD\nPÃO;\nLEITE;2', '1 PÃO; 2 LEITE']
     ]))
 })

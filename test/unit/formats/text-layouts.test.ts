@@ -36,7 +36,7 @@ const CASES: Record<string, [text: string, expected: string][]> = {
   'reads an aisle that only the layout shows as a heading': [
     ['Groceries\n\nDAIRY\n• Milk (2)\n\nPRODUCE\n• Pears (3)', 'Groceries: 2 «Milk» #dairy, 3 «Pears» #produce'],
     ['Compras\nFRUTAS\nmaçã\npera\nLIMPEZA\nsabão', 'Compras: «maçã» #produce, «pera» #produce, «sabão» #household'],
-    ['LÁCTEOS\n2 yogures\n\nFIESTA\nvelas', '2 «yogures» #dairy, «velas» (FIESTA)'],
+    ['LÁCTEOS\n2 yogures\n\nFIESTA\nvelas', '2 «yogures» #dairy, «velas» (FIESTA) | import.heading'],
     ['Aisle 3 - Dairy\nmilk\nAisle 7: Frozen\npeas', '«milk» #dairy, «peas» #frozen'],
     ['Produce\napples\n\nFrozen\npeas', '«apples» #produce, «peas» #frozen'],
     ['Padaria\n- broa\nBebidas\n- água', '«broa» #bakery, «água» #drinks'],

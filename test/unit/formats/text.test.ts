@@ -58,6 +58,6 @@ describe('text import', () => {
   test('reports invalid lines by number and parses the rest', () => {
     const file = parseImportFileOrFail(`leite\n  > gordo\n${'a'.repeat(700)}\n  > desta\npão\n${'b'.repeat(200)}\n`)
     assert.deepEqual(formatImportedItemsForTest(file), [': 1 leite (gordo)', ': 1 pão'])
-    assert.deepEqual(formatImportRemarksForTest(file.unread), ['3 field.tooLong', '6 field.tooLong', '4 file.aside'])
+    assert.deepEqual(formatImportRemarksForTest(file.unread), ['3 field.tooLong', '4 file.aside', '6 field.tooLong'])
   })
 })

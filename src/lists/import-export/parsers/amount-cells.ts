@@ -1,22 +1,17 @@
-import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
-import { findStandardUnit, inflectUnit, MAX_UNIT_LENGTH, parseUnitField, QUANTITY_SCALE } from '../../items/quantity.ts'
+import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
+import { MAX_UNIT_LENGTH, parseUnitField, QUANTITY_SCALE } from '../../items/quantity.ts'
 import { parseAmountOnlyText } from '../../quick-entry/amount.ts'
-import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/entries.ts'
 import { type LineParseOptions, type ParsedQuickEntryItem, parseItemLine } from '../../quick-entry/line.ts'
+import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
 import { readLine } from '../../quick-entry/text-reader.ts'
-import { UNITS_ONLY_BEFORE_NAME } from '../../quick-entry/words.ts'
+import { ALL_UNIT_WORDS } from '../../quick-entry/units.ts'
 import type { ImportParseOptions } from '../types.ts'
 import { type DecimalNotation, extractLeadingNumber, type ParsedNumber, parseQuantityCell } from './numbers.ts'
 
 /** Reads an item whose name, quantity and unit are apart, in a table's cells or in members of JSON. */
 
-/** Returns whether a text is a known unit: `kg`, `oz`, or one with a known plural, such as `lata`. */
 export const isUnitWord = (text: string): boolean =>
-  text !== '' &&
-  text.length <= MAX_UNIT_LENGTH &&
-  (findStandardUnit(text) !== undefined ||
-    UNITS_ONLY_BEFORE_NAME.includes(text.toLowerCase()) ||
-    inflectUnit(QUANTITY_SCALE, text) !== inflectUnit(2 * QUANTITY_SCALE, text))
+  text.length <= MAX_UNIT_LENGTH && ALL_UNIT_WORDS.has(foldCaseAndAccents(text).replace(/\.$/, ''))
 
 /** Splits a quantity into the number as written and its unit. The unit is undefined if it is invalid. */
 export function splitQuantityCell(quantity: string, unit: string): { number: string; unit: string | undefined } {
@@ -47,7 +42,8 @@ function parseNameAsLine(
   options: LineParseOptions
 ): ParsedQuickEntryItem | undefined {
   if (name.length > MAX_QUICK_ENTRY_LINE_LENGTH) return undefined
-  const item = readLine(name, false, options).value?.items[0]
+  const [first, second] = readLine(name, false, options).value?.items ?? []
+  const item = second ? parseItemLine(name, options).value : first
   return item?.price === undefined || readsPrices ? item : parseItemLine(name, { readsPrices }).value
 }
 

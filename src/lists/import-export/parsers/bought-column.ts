@@ -1,6 +1,6 @@
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { stripBulletsAndCheckboxes } from '../../quick-entry/bullets-and-checkboxes.ts'
-import { FIELD_WORDS } from '../../quick-entry/words/fields.ts'
+import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
 
 const TICKED_WORDS = new Set([...FIELD_WORDS.ticked, ...FIELD_WORDS.done, ...FIELD_WORDS.have])
 const UNTICKED_WORDS = new Set([...FIELD_WORDS.unticked, ...FIELD_WORDS.pending])

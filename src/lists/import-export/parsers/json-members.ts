@@ -2,7 +2,7 @@ import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { CURRENCY_SIGNS } from '../../prices/currency.ts'
 import { isCurrencyCode } from '../../prices/locale-currency.ts'
 import { CURRENCIES_BY_NAME } from '../../quick-entry/money.ts'
-import { FIELD_WORDS } from '../../quick-entry/words/fields.ts'
+import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
 import { MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
 
 /** Recognises the members of imported JSON objects by their names, in the three languages and any spelling style. */

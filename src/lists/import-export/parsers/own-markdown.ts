@@ -1,6 +1,6 @@
-import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/entries.ts'
 import { parseHeadingMarks } from '../../quick-entry/headings.ts'
 import { parseItemLine } from '../../quick-entry/line.ts'
+import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
 import type { ListData, ParsedFile, ParseFailure } from '../types.ts'
 import { collectFileItem } from './collect-item.ts'
 import { createImportCollector, MAX_IMPORT_VALUE_LENGTH } from './collector.ts'

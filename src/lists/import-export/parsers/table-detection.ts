@@ -52,7 +52,7 @@ function parseMarkdownTable(text: string): DetectedImportTable {
   const ruledRows = new Set<number>()
   const rows = text.split('\n').map((line, index) => {
     if (isMarkdownRule(line)) {
-      ruledRows.add(index - 1)
+      if (!prose.has(index - 1)) ruledRows.add(index - 1)
       return []
     }
     const cells = splitMarkdownRow(line)

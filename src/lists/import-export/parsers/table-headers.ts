@@ -12,7 +12,7 @@ import {
 import { isCapitalised } from '../../quick-entry/line-roles.ts'
 import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
 import { isTotalLabel } from '../../quick-entry/totals.ts'
-import { FIELD_WORDS } from '../../quick-entry/words/fields.ts'
+import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
 import { isBoughtCell } from './bought-column.ts'
 import { MAX_CELLS } from './table-cells.ts'
 import { areProducts, areTexts, createColumns, findPlaceKind, isNumberCell, isVagueAmount } from './table-columns.ts'
@@ -93,7 +93,9 @@ export function isPlacesHeader(row: readonly string[], below: Rows, isShop: Shop
       (isCapitalised(title) && isInAisle(cells[0] ?? '', findAisleByHeading(title))) ||
       (!areProducts([title]) && areProducts(cells))
   )
-  return 2 * headed.length > titles.length
+  const isAboveLowerCase =
+    titles.every(isCapitalised) && columns.every(({ cells }) => areTexts(cells) && !cells.some(isCapitalised))
+  return 2 * headed.length > titles.length || (headed.length > 0 && isAboveLowerCase)
 }
 
 /** Returns whether a row has only words, and one of them stands above nothing but numbers. */

@@ -12,7 +12,7 @@ import {
   toUnmarkedHeading
 } from '../../quick-entry/headings.ts'
 import { type ClassifiedLine, isPlainLine } from '../../quick-entry/line-roles.ts'
-import { FIELD_WORDS } from '../../quick-entry/words/fields.ts'
+import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
 
 /** Recognises a table's headings with what only the server has: the products' aisles, and the names of large chains. */
 
@@ -41,7 +41,9 @@ export function markHeadingRows<Line extends ClassifiedLine>(lines: Line[], isSh
     if (heading.kind !== 'aisle') continue
     const isNewAisle = heading.aisle !== aisleRows.at(-1)?.heading.aisle
     const isConfirmed =
-      isNewAisle && isInAisle(next.item?.value?.name ?? next.content, findAisleByHeading(heading.text))
+      isNewAisle &&
+      !isOnlyPlace(next.content) &&
+      isInAisle(next.item?.value?.name ?? next.content, findAisleByHeading(heading.text))
     if (isOnlyPlace(heading.text) || (isConfirmed && next.item)) aisleRows.push({ line, heading, isConfirmed })
   }
   const placeCount = aisleRows.filter(({ heading }) => isOnlyPlace(heading.text)).length

@@ -3,6 +3,7 @@ import { hasVisibleCharacters } from '../../../shared/text.ts'
 import { isOnlyPlace, type ShopPredicate, stripHeadingMarks } from '../../quick-entry/headings.ts'
 import { isInCapitals } from '../../quick-entry/line-roles.ts'
 import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
+import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
 import type { ImportParseOptions } from '../types.ts'
 import { applyColumnChoices, type ColumnBlock, divideIntoBlocks } from './table-blocks.ts'
 import { createColumns, isNumberCell } from './table-columns.ts'
@@ -130,7 +131,7 @@ function createRows(
       cells,
       getCell: kind => cells[(getColumn(kind)?.index ?? -1) - offset] ?? '',
       getColumn,
-      isBare: cells.every(isFiller),
+      isBare: cells.every(isFiller) && cells.every(({ length }) => length <= MAX_QUICK_ENTRY_LINE_LENGTH),
       isTooLong: isLast && width > 0 && row.slice(width).some(Boolean)
     })
   }

@@ -1,6 +1,6 @@
 import { isOnlyPlace, type ShopPredicate } from '../../quick-entry/headings.ts'
 import { isTotalLabel, splitTotalLabel } from '../../quick-entry/totals.ts'
-import { OUTLINE_WORDS } from '../../quick-entry/words/outline.ts'
+import { OUTLINE_WORDS } from '../../quick-entry/words/index.ts'
 import type { TableRow } from './table-types.ts'
 
 /** Returns whether a row adds up the others; undefined if its name, such as `Total Ana`, leaves that open. */

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { MAX_QUICK_ENTRY_LINE_LENGTH, MAX_QUICK_ENTRY_LINES } from '../../../../src/lists/quick-entry/entries.ts'
+import { MAX_QUICK_ENTRY_LINES } from '../../../../src/lists/quick-entry/entries.ts'
+import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../../src/lists/quick-entry/text-lines.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../../../src/shared/text.ts'
 import {
   assertParsesWithKnownShops,

@@ -1,0 +1,267 @@
+/** The words of an item’s line. A `*` stands for the endings `o`, `a`, `os` and `as`. */
+export const itemWords = {
+  and: 'and',
+  /** An amount after these is part of the name: `bag of 5 kg`. */
+  prepositions: 'of, for, with, to, up, from, x',
+  /** These are dropped before a name. */
+  verbs: 'buy',
+  numbers: `half 0.5, a 1, an 1, one 1, two 2, three 3, four 4, five 5, six 6, seven 7, eight 8, nine 9, ten 10,
+    eleven 11, twelve 12, thirteen 13, fourteen 14, fifteen 15, sixteen 16, seventeen 17, eighteen 18, nineteen 19,
+    twenty 20, thirty 30, forty 40, fifty 50, sixty 60, seventy 70, eighty 80, ninety 90, hundred 100, thousand 1000,
+    quarter 0.25, quarters 0.25`,
+  /** These are numbers in another language. */
+  falseNumbers: 'once, quince',
+  /** The number before these is part of the name. */
+  afterNumber: `in, or, up, star, stars, year, years, day, days, month, months, hour, hours, h, min, mm, cm, km, mg,
+    mcg, iu, va, kw, kwh, mah, gb, tb, mb, ghz, mhz, by, inch, inches, volt, volts, watt, watts, degrees, euro, euros`,
+  /** So is the spelled-out number before these. */
+  afterNumberWord: 'cheese, cheeses, seasons, quarter, quarters, third, thirds',
+  /** So is the number at the end of a name with these. */
+  beforeNumber: `after, omega, iphone, ipad, galaxy, pixel, windows, fifa, playstation, ps, xbox, formula, aptamil, nan,
+    pampers, huggies, nappy, nappies, diaper, diapers, size, number, no, nr, type, stage, factor, spf, part, volume,
+    vol`,
+  /** Names and phrases that start with a number, in digits or words. `#` is any number above one. */
+  numberedNames: `# pack, # pk, # ct, # count, # ply, # minute, # piece, # blade, # tier, # layer, # grain, 5 spice,
+    7 spice, 3 bean, 4 bean, 5 bean, 3 cheese, 4 cheese, 5 cheese, 5 seed, 7 seed, 7 seas, 5 alive, 3 musketeers,
+    1000 island, 1 few, 1 little, 1 lot, 1 bit`,
+  /** The number after these is their size. */
+  packs: 'pack, multipack, box',
+  /** Products whose size is a volume, or a weight. */
+  sizedByVolume: `bags, liner, liners, sacks, bin, bins, bucket, saucepan, kettle, flask, thermos, jug, bowl, mug,
+    storage, cooler, cooker, fryer, backpack, tupperware, watering, water bottle`,
+  sizedByWeight: 'nappies, diapers, dumbbell, dumbbells, kettlebell',
+  /** A pair of these is one item. */
+  soldInPairs: 'socks, tights, gloves, shoes, trainers, slippers, boots, earrings, chopsticks, scissors',
+  /** The preparation of these needs no comma: `1 cebola picada`, unlike `carne picada`. */
+  cutAtHome: `onion, garlic, clove, carrot, leek, celery, parsley, coriander, ginger, lemon, lime, apple, banana, egg,
+    butter`,
+  /** Those and these can be halved: `meia melancia`, unlike `meia calça`. */
+  halved: 'melon, chicken',
+  /** Foods whose preparation is a variety, except in a recipe: `bread, sliced`. */
+  soldPrepared: 'bread, cheese, ham, beef',
+  /** Words that say which one to buy. Those that are also products, such as `orange`, are left out. */
+  varieties: `good, fresh, frozen, whole, ground, plain, organic, dry, raw, ripe, small, medium, large, big, dark,
+    white, black, brown, green, yellow, red, hard, soft, thick, thin, lean, low, low-fat, half-fat, fat-free,
+    gluten-free, boneless, skinless, virgin, extra, light, zero, sparkling, still, bone-in, skin-on, fine, coarse,
+    smooth, crunchy, chunky, store-bought, homemade, salted, unsalted, smoked, unsmoked, skimmed, semi-skimmed, dried,
+    tinned, canned, bottled, sweetened, unsweetened, granulated, powdered, condensed, evaporated, cured, pickled, mixed,
+    assorted, decaffeinated, unwaxed, scented, unscented, recycled`,
+  /** These describe the item before them after `half` or `a`: `milk, half fat`. */
+  afterHalf: 'fat, price',
+  /** Words that say what to do with an ingredient. After an amount, so does any other word in `-ed`. */
+  preparations: `chopped, sliced, diced, minced, crushed, grated, peeled, shredded, mashed, melted, softened, drained,
+    rinsed, washed, halved, quartered, cubed, trimmed, toasted, divided, tied, juiced, zested, cut, torn, beaten,
+    broken, split, shaken, sifted, cold, warm, hot, lukewarm, cool, clean, paper-thin, scant, well-beaten, lengthwise,
+    lengthways, crosswise`,
+  adverbs: 'very, well, just',
+  /** These continue a description: `tied together`. */
+  particles: `a, an, as, off, out, over, up, down, until, through, under, together, apart, open, flat, overnight,
+    twice`,
+  /** Products that end like a participle. */
+  likeParticiples: 'shed, bed',
+  /** These start a description, and never a name. */
+  qualifiers: 'at, in, on, no, without, size, each',
+  /** So do these, whose description is a note. */
+  remarks: `plus, or, such, about, approx, approximately, around, into, if, like, preferably, ideally, any, either, but,
+    not, then, see, depending, enough, minus, including, which, you, available, eg, e.g, ie, weighing, according,
+    discard, keeping, kept, both, etc, zest, wedges, shavings, ready to, only, left, room temp, more to, more for,
+    more as, more if`,
+  /** These are a note even without a comma. */
+  closingRemarks: `to taste, to serve, to garnish, to decorate, to finish, as needed, as required, as necessary,
+    as desired, if needed, if desired, optional, for serving, for garnish, for dusting, for greasing, for frying,
+    for drizzling, for brushing, for sprinkling, at room temperature, room temperature`,
+  /** These are a preparation after a preposition: `in strips`. */
+  cuts: 'strips, cubes, chunks, pieces, slices, wedges, florets',
+  /** These start a preparation: `skin on`, `leaves torn`. */
+  foodParts: `skin, skins, bone, bones, shell, shells, tail, tails, leaves, stem, stems, stalk, stalks, seeds, rind,
+    peel, flesh, zest, tops, ends, white, whites, yolk, yolks, half`,
+  /** These end one: `outer leaves removed`. */
+  partHandling: `removed, discarded, reserved, separated, trimmed, picked, scraped, only, intact, attached, left on,
+    left whole, is fine, will do`,
+  citrusParts: 'juice, zest, rind, peel'
+}
+
+/** The units other than the metric ones, in the singular, each of one kind. */
+export const unitWords = {
+  /** Units wherever they follow a number. */
+  container: 'pack',
+  /** Units before any ingredient. */
+  measure: `tbsp, tsp, dsp, cup, oz, fl oz, lb, pound, cl, dl, pint, quart, gallon, clove, pinch, dash, sprig, stalk,
+    handful, knob, rasher, splash, drizzle, dollop, scoop, glug`,
+  /** Before a name, these need `of`, as they are also things to buy: `6 tazas blancas`. */
+  measureBeforeOf: 'glass, leaf',
+  pieceBeforeOf: '',
+  /** These also start names, and then stay singular after any count: `2 bottle caps`. */
+  measureOrName: 'slice, stick, drop, strip, sheet, rib',
+  piece: `can, tin, jar, bottle, box, carton, tub, packet, package, bag, pot, container, envelope, sachet, punnet,
+    block, bunch, head, bulb, loaf, piece, cube, ball`,
+  /** Many of these after a name are the size of its pack: `toilet paper 9 rolls`. */
+  contents: 'roll, sheet, piece, sachet, bag, cube, stick, strip, bar',
+  dozens: 'dozen',
+  /** The form in which a unit is stored, and then its other spellings. */
+  spellings: `tbsp: tablespoon tablespoons tablespoonful tablespoonfuls tbsps tbs tbl tbls tblsp tb,
+    tsp: teaspoon teaspoons teaspoonful teaspoonfuls tsps, dsp: dessertspoon dessertspoons dstspn, oz: ounce ounces ozs,
+    fl oz: floz, quart: qt qts, gallon: gal, package: pkg pkgs, packet: pkt`,
+  /** More spellings, which need no `of`. Releases up to 1.1 exported them as part of a name. */
+  shorthand: 'dozen: dz dzs doz dozens, unit: pc pcs, bottle: btl btls, pack: pks, packet: pkts',
+  /** After a unit, with or without `of`, these make it a product: `6 colheres de pau`, `1 can opener`. */
+  productsAfterOf: 'metal',
+  products: `cake, holder, opener, foil, cap, lid, brush, grater, cutter, blender, torch, lamp, pan, mask, tray, eye,
+    roast, plug, bud, clip, pump, set, note, deodorant, neck, shirt, battery, batterie, bone, vitamin`
+}
+
+export const priceWords = {
+  /** The names of each currency, as dictation writes them. `pounds`, `libras` and `soles` have other meanings. */
+  euro: 'eur, euro, euros',
+  dollar: 'dollar, dollars',
+  real: '',
+  pound: 'quid',
+  /** Hundredths of a pound, and of any currency. */
+  pence: 'p, pence',
+  cents: 'c, cent, cents',
+  /** Before a price: `3 limes at $1`, `3 limes for $1`, and `gift under $20`, where it describes the item. */
+  at: 'at, x, ×',
+  for: 'for',
+  limit: 'under, over, max',
+  /** Between units and cents. */
+  and: 'and',
+  /** After a price: `$1 per lb`, `$1 a pound`, `$1 each`, `$1 in total`, `$1/pc`, `$1/doz`. */
+  per: 'per, for',
+  article: 'a, an, the',
+  each: 'each, ea, ea., apiece',
+  total: 'in total',
+  piece: 'pc, pcs, piece, item, each, ea',
+  dozen: 'dozen, doz, dz'
+}
+
+export const outlineWords = {
+  /** What users call a list. */
+  listTitles: 'list, the list, shopping list, shopping, grocery list, groceries, to buy, we need',
+  /** How longer titles start: `Shopping list for Sunday`. */
+  listTitleStarts: 'shopping list, grocery list',
+  /** The header of a single column of items. */
+  nameHeaders: 'item, items, product, products, name, article, description, ingredient, item name, product name, what',
+  /** Words before a known shop: `bread at Tesco`. */
+  shopPrepositions: 'from, at, in',
+  /** Words in the names of aisles that hardly anybody writes for a product, unlike `fish`. */
+  departments: `aisle, produce, fruits, vegetables, veg, veggies, dairy, meats, seafood, frozen, pantry, cupboard, canned,
+    tinned, drinks, beverages, snacks, household, cleaning, toiletries, care, pets, baby, other, misc, miscellaneous`,
+  /** Names of aisles that are also those of small shops. */
+  smallShops: 'bakery, butcher, butchers, deli, fishmonger, fishmongers, greengrocer, greengrocers',
+  /** Names of aisles that are more often products. */
+  staples: 'bread, cake, milk, eggs, cheese, rice, wine, beer',
+
+  ingredients: `ingredients, ingredient list, you will need, youll need, you need, what you need, what youll need`,
+  method: 'method, instructions, directions, preparation, steps',
+  /** The word before a step's number. */
+  step: 'step',
+  /** What leads to a part of a recipe: `For the sauce`. */
+  forThe: 'for the',
+  recipeParts: `sauce, dressing, filling, topping, toppings, base, pastry, syrup, gravy, crumble, ganache, buttercream,
+    vinaigrette, icing, frosting, glaze, marinade, dough, batter, crust, garnish`,
+  /** Headings of a recipe that no item is called. */
+  servingParts: 'to serve, for serving, to decorate, for decorating, for decoration, to garnish, for garnishing',
+  /** What stands before a colon or a number in a fact about a recipe: `Serves 4`. */
+  factLabels: `serves, servings, makes, feeds, yield, yields, portions, prep, prep time, preparation time, cook, cook time,
+    cooking time, bake time, baking time, total time, ready in, difficulty, calories, author, cuisine, course`,
+  /** What follows the number in such a fact: `4 servings`. */
+  factUnits: 'servings, serving, portions, people, persons, minutes, mins, min, hour, hours, hr, hrs, h, kcal',
+  /** What may come before that number. */
+  factLeads: 'for, about, around, up to, recipe for, time:',
+
+  /** Words that mark a total even without an amount. */
+  sums: 'total, totals, subtotal, subtotals, sum',
+  /** Words that mark a total in a table, or beside an amount. */
+  costs: 'cost, budget',
+  /** Words that mark a total only in a line with an amount: `Valor` is also a brand. */
+  estimates: 'estimate',
+  /** Words for the other rows below a table's items. */
+  footers: 'balance, vat, tax, taxes, discount, pay, due, spent, remaining, number, count',
+  /** Words that only accompany those: `Estimated grand total`. */
+  totalQualifiers: `sub, general, grand, global, final, overall, running, of, to, the, for, with, incl, including, excl,
+    before, after, paid, spend, estimated, est, expected, approx, approximate, approximately, about, around, value,
+    amount, costs, price, shopping, grocery, groceries, list, cart, basket, order, bill, items, item, products, units,
+    quantity, qty, week, weekly, month, monthly, sales, eur, euro, euros, usd, gbp, us, dollars`
+}
+
+export const fieldWords = {
+  // The names of an item's fields, as the titles of columns and as members in JSON. There, an earlier word wins.
+  name: 'name, item name, product name, ingredient name, display name',
+  product: 'item, product, article, ingredient, food',
+  title: 'title, summary, text, content, task',
+  description: 'description, desc',
+  quantity: 'quantity, quantities, qty, qnty, qtty, amount, amt, count, many, much',
+  pieces: 'pieces, pcs',
+  unit: 'unit, unit measure, measurement unit, uom, measure, measurement',
+  units: 'units',
+  shop: 'shop, store, supermarket, market, retailer, vendor, supplier, where, place',
+  aisle: 'aisle',
+  category: 'category, section, department, dept, sector',
+  group: 'group',
+  type: 'type, display',
+  label: 'label',
+  note: 'note, notes, comment, comments, remark, remarks, memo, details, specification',
+  brand: 'brand',
+  size: 'size',
+  weight: 'weight',
+  done: `done, checked, complete, completed, bought, purchased, ticked, tick, crossed, crossed off, checked off, check,
+    got, got it, picked, in cart, in basket`,
+  status: 'status, state',
+  price: 'price, unit price, price per unit, price each, prices, cost, costs',
+  total: 'total, total price, total cost, line total, subtotal, totals, sum, extended',
+  currency: 'currency, currency code',
+  listName: 'list name',
+  products: 'items, products, articles, ingredients',
+  shopping: 'groceries, shopping, list',
+  basket: 'cart, basket, trolley',
+  shops: 'shops, stores, supermarkets',
+  categories: 'aisles, categories, sections, departments, groups',
+  /** Words that change no name's meaning: `Estimated price`. */
+  qualifiers: 'my, weekly, estimated, est, approx, max, expected, average, preferred, default, already',
+  links: 'is, has, of',
+
+  // Further words in the titles of columns.
+  goods: 'foods, what, thing, things, grocery, goods',
+  /** The name or the quantity, as the cells show. */
+  need: 'buy, need, needed, required',
+  /** The quantity, unless the cells count the rows. */
+  number: 'no, nr, n, num, number, volume',
+  /** The aisle or the shop, if the cells name them. */
+  area: 'area, location, tag',
+  have: 'have, ok',
+  budget: 'value, budget',
+  /** What turns a price into that of one piece, kilogram or litre. */
+  each: 'each, ea, per',
+  fillers: 'a, the, to, in, it, how, for, line, min, avg, actual, final, paid, vat, tax',
+  /** Columns that are none of an item's fields. */
+  otherColumns: `id, ids, uuid, code, ref, sku, ean, upc, barcode, url, link, image, picture, photo, icon, date, time,
+    created, updated, expiry, package, stock, inventory, hand, calories, kcal, priority, discount, who, person, by, user,
+    recipe, difference`,
+
+  // Words in cells.
+  /** Titles that are also common in the cells of a table without a header. */
+  titlesLikeCells: 'market, supermarket, shop, store, unit, units, food, total',
+  vagueAmounts: `some, a few, few, a little, a bit, a lot, lots, loads, many, several, plenty, any, enough, to taste,
+    as needed, ?, -, n/a, nan, null`,
+  /** Besides the words for `done` and `have`. */
+  ticked: 'true, yes, y, 1, closed, finished, acquired',
+  /** Besides the words for `pending`. */
+  unticked: `false, f, no, n, 0, -, ✗, ✘, ❌, ❎, ✖, buy, need, need to buy, needs action, needsaction, not started,
+    not bought, not purchased, not yet, open, active, todo, to do, incomplete, unchecked, missing`,
+  /** Large chains, which a table may name although the account does not know them yet. */
+  chains: `lidl, aldi, spar, tesco, sainsbury's, sainsburys, asda, morrisons, waitrose, co-op, m&s, costco, walmart,
+    target, kroger, safeway, publix, trader joe's, trader joes, whole foods, sam's club, woolworths, coles, ikea, amazon`,
+
+  // Further members in JSON.
+  pending: 'needed, to buy, pending',
+  doneAt: 'done at, completed at, checked at, purchased at, bought at',
+  entries: `shopping list, grocery list, list content, list items, shopping items, grocery items, shopping list items,
+    checklist, check items, entries, todos, tasks, purchase`,
+  lists: 'lists, shopping lists, grocery lists',
+  doneItems: 'completed items, checked items, recently',
+  /** Holds the payload of an API response. */
+  envelope: 'data, result, results, response, service response, value, records',
+  /** Holds named things that are not to be bought. */
+  unrelated: `recipes, meals, labels, tags, users, members, sharees, attachments, annotations, history, removed, deleted,
+    archived, errors, warnings, unread, doubts, links, meta, metadata, pagination, settings`
+}
