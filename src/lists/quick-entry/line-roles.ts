@@ -19,6 +19,8 @@ export const isItemLine = ({ heading, isAside }: ClassifiedLine): boolean => !he
 /** Returns whether a line can still turn out to be anything. */
 export const isPlainLine = (line: ClassifiedLine): boolean => isItemLine(line) && !line.item
 
+export const markAsAside = (line: ClassifiedLine) => Object.assign(line, { heading: undefined, isAside: true })
+
 /** Returns whether a line starts with a bullet, a list number or a checkbox. Tandoor indents its amounts instead. */
 export const isListEntry = (line: TextLine | undefined): boolean =>
   line !== undefined &&

@@ -11,7 +11,7 @@ import {
   toTitle,
   toUnmarkedHeading
 } from './headings.ts'
-import { type ClassifiedLine, isItemLine, isListEntry, isPlainLine } from './line-roles.ts'
+import { type ClassifiedLine, isItemLine, isListEntry, isPlainLine, markAsAside } from './line-roles.ts'
 import type { OwnLayout } from './own-layouts.ts'
 import { classifyRecipeLines } from './recipe-outline.ts'
 import type { TextLine } from './text-lines.ts'
@@ -64,8 +64,7 @@ function classifyTotals(lines: Lines): void {
     const next = lines[index + 1]
     const isAmountBelow = next && /^\P{L}*(?:R\$|EUR|USD|euros?)\P{L}*$|^\P{L}+$/u.test(next.content)
     const parts = isAmountBelow ? [line, next] : [line]
-    if (line.item || !isTotalLine(parts.map(({ content }) => content).join(' '))) continue
-    for (const part of parts) Object.assign(part, { heading: undefined, isAside: true })
+    if (!line.item && isTotalLine(parts.map(({ content }) => content).join(' '))) parts.forEach(markAsAside)
   }
 }
 
@@ -74,7 +73,7 @@ function classifyFirstLine([first, second, ...others]: Lines, { isShop, isFile }
   const marked = first.heading ?? toUnmarkedHeading(stripMarkdownEmphasis(first.content))
   const { text, mark, level } = marked
   if (isShop(text) || mark === 'atSign' || first.heading?.kind === 'aisle') return
-  if (isNameHeader(text)) Object.assign(first, { heading: undefined, isAside: true })
+  if (isNameHeader(text)) markAsAside(first)
   else if (first.heading) {
     const isOnlyOfLevel = ![second, ...others].some(({ heading }) => heading?.mark === mark && heading.level <= level)
     // `Here is your list:` above bold headings.
@@ -83,7 +82,7 @@ function classifyFirstLine([first, second, ...others]: Lines, { isShop, isFile }
   } else {
     const isAboveList = isListEntry(second) && others.every(line => isListEntry(line) || !isItemLine(line))
     const isAboveHeading = second.heading && (second.heading.kind === 'aisle' || second.heading.mark === 'emphasis')
-    const isAboveAmounts = others.length > 0 && [second, ...others.slice(0, 2)].every(line => /^\d/.test(line.content))
+    const isAboveAmounts = [second, others[0]].every(line => /^\d/.test(line?.content ?? ''))
     const isLikely = (isAboveList || isAboveHeading) && !/^\d/.test(text)
     if (isListTitle(text) || (isLikely && isFile)) first.heading = toTitle(marked)
     else if ((isLikely || isAboveAmounts) && /^\p{Lu}[^\d@]*$/u.test(text)) first.mayBeHeading = true
@@ -97,9 +96,12 @@ function classifyBareHeadings(lines: Lines, { isShop, isFile }: OutlineOptions):
   )
   const areHeadings =
     bare.length >= (isFile ? 1 : 2) && bare.every(({ line, next }) => line.startsParagraph && isListEntry(next))
-  for (const { line, next } of bare) {
-    if (areHeadings || (next && isShop(line.content)))
+  const shops = bare.filter(({ line, next }) => next && isShop(line.content))
+  const isDivided = areHeadings || shops.length > 1 || lines.some(({ heading }) => heading)
+  for (const { line, next } of areHeadings ? bare : shops) {
+    if (isDivided || isListEntry(next))
       line.heading = classifyHeading(toUnmarkedHeading(stripMarkdownEmphasis(line.content)), isShop)
+    else line.mayBeHeading = true
   }
 }
 

@@ -1,10 +1,10 @@
 /** Finds the lines of a recipe that are no ingredients: its title, introduction, facts, headings and method. */
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { parseAmountOnlyText, startsWithAmount } from './amount.ts'
+import { parseAmountOnlyText } from './amount.ts'
 import { stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
 import { type ShopPredicate, toHeadingWords, toTitle, toUnmarkedHeading } from './headings.ts'
-import { type ClassifiedLine, isCapitalised, isItemLine, isListEntry } from './line-roles.ts'
+import { type ClassifiedLine, isCapitalised, isListEntry, isPlainLine, markAsAside } from './line-roles.ts'
 import { OUTLINE_WORDS, toPattern } from './words/index.ts'
 
 const { factLabels, factLeads, factUnits, forThe, ingredients, method, recipeParts, servingParts, step } = OUTLINE_WORDS
@@ -31,73 +31,87 @@ const isSentence = (text: string): boolean =>
   (/ .*[.!?]$/.test(text) || text.split(' ').length > 7) && !/^\W*[\d¼-¾]+[ a-z]/.test(text)
 const isStep = (text = ''): boolean => NUMBERED_STEP.test(text) || isSentence(text)
 
-/**
- * Marks the title above a recipe's first fact or its list of ingredients. A line that may be the last item of a list
- * above the recipe stays an item.
- */
-function markTitle(above: readonly ClassifiedLine[], start: ClassifiedLine, isShop: ShopPredicate): void {
-  for (const [index, line] of [...above.entries()].reverse()) {
-    const { content, heading, startsParagraph } = line
-    if (line.isAside) continue
-    if (heading) {
-      const isUnknown = heading.kind !== 'section' && heading.mark !== 'atSign' && !isShop(heading.text)
-      if (isUnknown) line.heading = toTitle(heading)
-      return
-    }
-    if (line.item || isListEntry(line) || startsWithAmount(content) || content.includes('@')) return
-    const isAmongFacts = above[index - 1]?.isAside && above[index + 1]?.isAside && !startsParagraph
-    const isIntroduction = isSentence(content) || /^(?:by|por) /i.test(content) || isAmongFacts
-    line.isAside = Boolean(start.heading && index > 0 && isIntroduction)
-    if (line.isAside) continue
-    const isWrittenAlike = isCapitalised(content) || !isCapitalised(start.content) || above.some(other => other.isAside)
-    if (startsParagraph && isWrittenAlike) line.heading = toTitle(toUnmarkedHeading(stripMarkdownEmphasis(content)))
-    else line.mayBeHeading = true
-    return
-  }
+type Lines = readonly ClassifiedLine[]
+
+/** Returns the words of a line that is a recipe's heading, or could be one without marks. */
+function getSectionWords(line: ClassifiedLine): string {
+  const isBare = isPlainLine(line) && !isListEntry(line) && !/^\d|["@]|:./.test(stripMarkdownEmphasis(line.content))
+  return isBare || line.heading?.kind === 'section' ? toHeadingWords(line.content) : ''
 }
 
 /** How many lines above a recipe's ingredients are searched for its title. */
 const MAX_INTRODUCTION_LINES = 20
 
-export function classifyRecipeLines(lines: readonly ClassifiedLine[], isShop: ShopPredicate): void {
-  // `Massa` above an amount may be a part of the recipe, or an ingredient.
-  const isPart = ({ content }: ClassifiedLine) =>
-    /^\p{Lu}\p{L}+$/u.test(content) && recipeParts.has(toHeadingWords(content))
-  const possibleParts = new Set(
-    lines.filter((line, index) => /^\W*\d/.test(lines[index + 1]?.content ?? '') && isPart(line))
-  )
-  let part: 'ingredients' | 'method' | undefined
+/** Marks a recipe's title, and what stands between it and `start`. Other short lines may be the items of a list. */
+function classifyIntroduction(lines: Lines, start: number, isShop: ShopPredicate): void {
+  const above = lines.slice(Math.max(0, start - MAX_INTRODUCTION_LINES), start)
+  const isIngredient = (line: ClassifiedLine) =>
+    line.item || isListEntry(line) || /^[\d¼-¾]\S* \p{Ll}|@/u.test(line.content)
+  const doubtful: ClassifiedLine[] = []
+  const hasFacts = above.some(({ isAside }) => isAside)
+  for (let line = above.pop(); line; line = above.pop()) {
+    const { content, heading, startsParagraph } = line
+    if (line.isAside) continue
+    if (heading && heading.kind !== 'section' && heading.mark !== 'atSign' && !isShop(heading.text))
+      line.heading = toTitle(heading)
+    if (heading || (isIngredient(line) && !(hasFacts && above.length === 0 && lines[start]?.heading))) return
+    const followsFact = !startsParagraph && above[above.length - 1]?.isAside
+    if (above.length > 0 && (followsFact || isSentence(content) || /^(?:by|por) /i.test(content))) markAsAside(line)
+    else doubtful.push(Object.assign(line, { mayBeHeading: true }))
+    if (line.isAside || !startsParagraph) continue
+    const isWrittenAlike = isCapitalised(content) || !isCapitalised(lines[start]?.content ?? '')
+    if (doubtful.length === 1 && (hasFacts || isWrittenAlike))
+      line.heading = toTitle(toUnmarkedHeading(stripMarkdownEmphasis(content)))
+    return
+  }
+}
+
+/** Marks the steps below a method's heading. They end at a heading or paragraph that has none. */
+function classifySteps(lines: Lines, start: number): void {
+  for (let index = start; index < lines.length; index += 1) {
+    const line = lines[index] as ClassifiedLine
+    const startsOther = line.heading ? line.heading.kind !== 'section' : line.startsParagraph && index > start
+    const hasSteps = isStep(line.content) || isStep(lines[index + 1]?.content)
+    if (line.item || (startsOther && !hasSteps) || INGREDIENTS.test(getSectionWords(line))) return
+    markAsAside(line)
+  }
+}
+
+export function classifyRecipeLines(lines: Lines, isShop: ShopPredicate): void {
+  let isRecipe = false
+  /** `Massa` above an amount may be a part of the recipe, or an ingredient. */
+  const possibleParts: ClassifiedLine[] = []
+  const markSection = (line: ClassifiedLine) => {
+    line.heading ??= { ...toUnmarkedHeading(stripMarkdownEmphasis(line.content)), kind: 'section' }
+  }
   for (const [index, line] of lines.entries()) {
-    const { content, heading } = line
-    const [previous, next] = [lines[index - 1], lines[index + 1]]
-    if (line.item) continue
-    const isPlain = isItemLine(line) && !isListEntry(line) && !/^\d|["@]|:./.test(stripMarkdownEmphasis(content))
-    const words = isPlain || heading?.kind === 'section' ? toHeadingWords(content) : ''
-    const startsIngredients = INGREDIENTS.test(words)
-    // `Method` is also a brand.
-    const startsMethod = method.has(words) && !/\d/.test(content) && (part !== undefined || isStep(next?.content))
-    const mayBePart = part !== undefined && possibleParts.has(line)
-    const isSection =
-      UNMARKED_SECTION.test(words) ||
-      (part !== undefined && SECTION_IN_RECIPE.test(words)) ||
-      (mayBePart && (line.startsParagraph || possibleParts.size > 1))
-    if (mayBePart) line.mayBeHeading = true
+    const { content } = line
+    const [previous, next, words] = [lines[index - 1], lines[index + 1]?.content ?? '', getSectionWords(line)]
+    if (line.item || line.isAside) continue
+    if (method.has(words) && !/\d/.test(content) && !isRecipeFact(next) && (isRecipe || isStep(next))) {
+      markSection(line)
+      classifySteps(lines, index + 1)
+    } else if (
+      isRecipeFact(content) ||
+      (factLabels.has(words) && /^\d/.test(next)) ||
+      (previous?.isAside && /^[\d-]+$/.test(content))
+    ) {
+      markAsAside(line)
+      if (!isRecipe && next) classifyIntroduction(lines, index + 1, isShop)
+      isRecipe = true
+    } else if (INGREDIENTS.test(words) || (line.heading?.kind === 'section' && previous?.heading)) {
+      markSection(line)
+      classifyIntroduction(lines, index, isShop)
+      isRecipe = true
+    } else if (UNMARKED_SECTION.test(words) || (isRecipe && SECTION_IN_RECIPE.test(words))) markSection(line)
+    else if (isRecipe && recipeParts.has(words) && isCapitalised(content) && /^\W*\d/.test(next))
+      possibleParts.push(line)
     // `Pancakes (serves 4)`
-    if (index === 0 && isPlain && isRecipeFact(/[(–—] ?(.+)/.exec(content)?.[1] ?? ''))
+    else if (index === 0 && words && isRecipeFact(/[(–—] ?(.+)/.exec(content)?.[1] ?? ''))
       line.heading = toTitle(toUnmarkedHeading(content))
-    if (startsIngredients || startsMethod || isSection)
-      line.heading ??= { ...toUnmarkedHeading(stripMarkdownEmphasis(content)), kind: 'section' }
-    else if (isRecipeFact(content) || (previous?.isAside && /^[\d-]+$/.test(content))) {
-      Object.assign(line, { heading: undefined, isAside: true })
-      part = part === 'method' ? part : 'ingredients'
-    } else {
-      const endsMethod = heading ? heading.kind !== 'section' : line.startsParagraph && !previous?.heading
-      if (part === 'method' && endsMethod && !isStep(content) && !isStep(next?.content)) part = 'ingredients'
-      if (part === 'method') Object.assign(line, { heading: undefined, isAside: true })
-      if (line.heading?.kind !== 'section') continue
-    }
-    if (startsIngredients || startsMethod) part = startsMethod ? 'method' : 'ingredients'
-    if (next && (startsIngredients || line.isAside || previous?.heading))
-      markTitle(lines.slice(Math.max(0, index - MAX_INTRODUCTION_LINES), index), line, isShop)
+  }
+  for (const line of possibleParts) {
+    if (line.startsParagraph || possibleParts.length > 1) markSection(line)
+    else line.mayBeHeading = true
   }
 }

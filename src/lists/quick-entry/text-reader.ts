@@ -1,7 +1,7 @@
 /** Reads the decoded lines of a typed or imported text: classifies them, and reads each item below its headings. */
 
 import type { FieldValidationResult } from '../../shared/field-error.ts'
-import { foldCaseAndAccents, hasVisibleCharacters } from '../../shared/text.ts'
+import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { areLinesNumbered, stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
 import { createHeadingTracker, type TrackedHeading } from './heading-tracker.ts'
 import { createKnownShopCheck } from './headings.ts'
@@ -14,7 +14,7 @@ import {
   parseMultiItemLine,
   stripMarkersAndNumbering
 } from './line.ts'
-import { isItemLine, isPlainLine } from './line-roles.ts'
+import { type ClassifiedLine, isItemLine } from './line-roles.ts'
 import { classifyLines } from './outline.ts'
 import { findOwnLayout } from './own-layouts.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
@@ -57,7 +57,9 @@ export function readLine(
 ): FieldValidationResult<{ items: ParsedQuickEntryItem[]; others: ParsedQuickEntryItem[] }> {
   const whole = parseItemLine(content, options)
   const { text } = stripMarkersAndNumbering(content, options.isNumbered ?? false)
-  const hasSeparator = /[,;]\D| (?:e|y|and) /i.test(text) && !options.isOwnFormat
+  // Splitting is slow, so among others only short lines are tried.
+  const hasSeparator =
+    text.length <= MAX_TEXT_FIELD_LENGTH && /[,;]\D| (?:e|y|and) /i.test(text) && !options.isOwnFormat
   const { items, isCertain, mayBeOne } =
     maySplit || hasSeparator ? parseMultiItemLine(text, options) : EMPTY_MULTI_ITEM_RESULT
   const areSeveral = items.length > 1
@@ -77,19 +79,12 @@ export function readText(
 ): TextReading {
   const ownLayout = findOwnLayout(decoded.lines)
   const ownShops = ownLayout?.shops ?? []
-  const lines = classifyLines(decoded.lines, {
-    isShop: createKnownShopCheck([...shops, ...ownShops]),
-    isFile,
-    ownLayout
-  })
-  const itemLines = lines.filter(isPlainLine)
-  const isNumbered = areLinesNumbered(itemLines.map(({ content }) => stripBulletsAndCheckboxes(content).text))
+  const isShop = createKnownShopCheck([...shops, ...ownShops])
+  const lines = classifyLines(decoded.lines, { isShop, isFile, ownLayout })
+  const itemTexts = lines.filter(isItemLine).map(({ content, item }) => (item ? '' : content))
+  const isNumbered = areLinesNumbered(itemTexts.map(text => stripBulletsAndCheckboxes(text).text))
   // If every line has a check mark, the marks are bullets.
-  const isBulleted =
-    itemLines.length > 1 &&
-    lines
-      .filter(isItemLine)
-      .every(({ content, item }) => !item && stripMarkersAndNumbering(content, isNumbered).hasTick)
+  const isBulleted = itemTexts.length > 1 && itemTexts.every(text => stripMarkersAndNumbering(text, isNumbered).hasTick)
   const knownShops = new Map(shops.filter(Boolean).map(shop => [foldCaseAndAccents(shop), shop]))
   const lineOptions = { ...options, knownShops, isNumbered, isOwnFormat: ownShops.length > 0 }
   const { headings, begin, end, applyToItem } = createHeadingTracker()
@@ -104,22 +99,18 @@ export function readText(
     invalidLines: []
   }
 
-  for (const [
-    index,
-    { line, content, notes, heading, inlineItems, isAside, mayBeHeading, item: row }
-  ] of lines.entries()) {
+  function readItems(line: ClassifiedLine, index: number): ReturnType<typeof readLine> | undefined {
+    if (line.item) return line.item.error ? line.item : { value: { items: [line.item.value], others: [] } }
+    if (line.inlineItems) return readLine(line.inlineItems, true, lineOptions)
+    const standsAlone = ![lines[index - 1], lines[index + 1]].some(other => other && isItemLine(other))
+    return isItemLine(line) ? readLine(line.content, standsAlone && line.notes.length === 0, lineOptions) : undefined
+  }
+
+  for (const [index, classified] of lines.entries()) {
+    const { line, content, notes, heading, isAside, mayBeHeading } = classified
     if (heading) begin(heading, line)
     if (isAside) asides.push({ line, text: content, kind: 'aside' })
-    const itemText = heading || isAside ? inlineItems : content
-    const standsAlone = ![lines[index - 1], lines[index + 1]].some(other => other && isItemLine(other))
-    const maySplit = inlineItems !== undefined || (standsAlone && notes.length === 0)
-    const { value, error } = row?.error
-      ? row
-      : row
-        ? { value: { items: [row.value], others: [] } }
-        : itemText
-          ? readLine(itemText, maySplit, lineOptions)
-          : {}
+    const { value, error } = readItems(classified, index) ?? {}
     const note = notes.join('\n').trim()
     if (error) reading.invalidLines.push({ line, text: content, why: error })
     if (!value) {

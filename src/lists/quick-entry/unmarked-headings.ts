@@ -22,14 +22,14 @@ function findLayout(line: ClassifiedLine, next: ClassifiedLine | undefined): Lay
   if (AISLE_NUMBER.test(content) && findAisleByHeading(content)) return 'numbered'
   if (INLINE_ITEMS.test(content)) return 'inline'
   if (!next || /\[[ xX]\]/.test(content)) return undefined
-  if (/^\d+ \p{L}/u.test(content) && !isInCapitals(content)) return 'counted'
+  if (/^\d+ \p{Ll}/u.test(content)) return 'counted'
   if (line.isUnderlined) return 'underlined'
   const isNumberAboveOther = /^\d/.test(content) && !/^\d+[.)]/.test(next.content)
   if (next.indent > line.indent) return 'aboveList'
   if (isListEntry(line) && !isNumberAboveOther) return undefined
   if (isListEntry(next)) return 'aboveList'
-  if (isInCapitals(content) && !isInCapitals(next.content)) return 'capitals'
   if (isNumberAboveOther) return 'counted'
+  if (isInCapitals(content) && !isInCapitals(next.content)) return 'capitals'
   return line.startsParagraph && !next.startsParagraph ? 'paragraph' : undefined
 }
 
@@ -53,10 +53,9 @@ export function classifyUnmarkedAisles(lines: readonly ClassifiedLine[], isShop:
   const isTable = lines.some(({ item }) => item)
   const byLayout = new Map<Layout, Candidate[]>()
   for (const [index, line] of lines.entries()) {
+    // The aisles that a table's reader has found show the layout of its other headings.
     const layout =
-      isPlainLine(line) || (line.heading?.kind === 'aisle' && line.heading.mark === 'none')
-        ? findLayout(line, lines[index + 1])
-        : undefined
+      isPlainLine(line) || (isTable && line.heading?.aisle) ? findLayout(line, lines[index + 1]) : undefined
     const candidate = layout && toCandidate(line, layout)
     if (!candidate) continue
     if (!byLayout.has(layout)) byLayout.set(layout, [])
@@ -70,7 +69,7 @@ export function classifyUnmarkedAisles(lines: readonly ClassifiedLine[], isShop:
     // `1 Produce`, `2 Dairy`. Other numbers are more likely quantities.
     const areCounted = aisles.length > 1 && aisles.every(({ text }, index) => Number.parseInt(text, 10) === index + 1)
     const isCertain = isWeak ? placeCount > 1 && (layout !== 'counted' || areCounted) : placeCount > 0 || isRepeated
-    for (const { line } of aisles) line.mayBeHeading = areCounted && (isRepeated || placeCount > 0)
+    for (const { line } of aisles) line.mayBeHeading ||= areCounted && (isRepeated || placeCount > 0)
     if (!isCertain) continue
     const isPeer = ({ line, text }: Candidate) =>
       !isWeak &&

@@ -1,7 +1,9 @@
+import assert from 'node:assert/strict'
 import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
+import { parsePastedText } from '../../../src/lists/import-export/parsers/pasted-text.ts'
 import type { ImportExportItem, ImportParseOptions } from '../../../src/lists/import-export/types.ts'
 
-const describeItem = ({
+export const describeItem = ({
   name,
   thousandths,
   unit,
@@ -37,4 +39,14 @@ export function describeImport(text: string, options?: ImportParseOptions): stri
     return `${title && `${title}: `}${items.map(describeItem).join(', ')}`.trim()
   })
   return [...lists, ...[...file.unread, ...file.doubts].map(({ why }) => why.key)].join(' | ')
+}
+
+/** Asserts that each key, pasted into the add field, gives the items and doubts that its value describes. */
+export function assertPastes(expected: Record<string, string>, options?: ImportParseOptions): void {
+  const actual = Object.keys(expected).map(text => {
+    const result = parsePastedText(text, options)
+    assert.ok(result.ok, `${text}: ${JSON.stringify(result)}`)
+    return [text, [result.entries.map(describeItem).join(', '), ...result.doubts.map(({ why }) => why.key)].join(' | ')]
+  })
+  assert.deepEqual(Object.fromEntries(actual), expected)
 }
