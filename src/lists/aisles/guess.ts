@@ -137,7 +137,7 @@ function guessWithTypos(words: readonly StemmedWord[], language: Language): Aisl
  * Guesses the aisle of a name; `other` in doubt. The writer's language is preferred, unless another one knows more of
  * the name's words.
  */
-export function guessAisle(name: string, language: Language): Aisle {
+export function guessAisle(name: string, language: Language, correctsTypos = true): Aisle {
   const tokens = splitIntoTokens(normalizeForLexicon(name)).slice(0, MAX_TOKENS)
   const words = stemWords(toWords(tokens, language))
   let best = interpret(words, language)
@@ -147,5 +147,5 @@ export function guessAisle(name: string, language: Language): Aisle {
     if (reading.aisle && reading.unknownCount === 0) return reading.aisle
     if (reading.aisle && !best.aisle && reading.unknownCount < best.unknownCount) best = reading
   }
-  return guessWithTypos(words, language) ?? best.aisle ?? 'other'
+  return (correctsTypos ? guessWithTypos(words, language) : undefined) ?? best.aisle ?? 'other'
 }

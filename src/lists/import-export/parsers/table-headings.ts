@@ -20,9 +20,9 @@ import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
 export const createShopPredicate = (shops: readonly string[] = []): ShopPredicate =>
   createKnownShopCheck([...shops, ...FIELD_WORDS.chains])
 
-/** Returns the aisles that an item's name is guessed to be in, in any language. */
+/** Returns the aisles that an item's name is in, in any language. With typos corrected, `martes` would be a product. */
 export const guessAisles = (name: string): Aisle[] =>
-  SUPPORTED_LANGUAGES.map(language => guessAisle(name, language)).filter(aisle => aisle !== 'other')
+  SUPPORTED_LANGUAGES.map(language => guessAisle(name, language, false)).filter(aisle => aisle !== 'other')
 
 export const isInAisle = (name: string, aisle: Aisle | undefined): boolean =>
   aisle !== undefined && guessAisles(name).includes(aisle)
