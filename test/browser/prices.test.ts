@@ -97,7 +97,8 @@ describe('prices', BROWSER_SUITE_OPTIONS, () => {
     }
     await expectPreview('500 g queijo 2,01 €/kg', '.understood', 'queijo 500 g 1,01 € · 2,01 €/kg')
     assert.deepEqual(await findAxeViolations(page), [])
-    await expectPreview('2 leite 0,89€\nsal 0,30€\novos', '.understood', '3 artigos · 2,08 €, 1 sem preço')
+    await locateQuickEntryField(page).fill('2 leite 0,89€\nsal 0,30€\novos')
+    await expectText(page.locator('entry-preview').getByRole('status'), '3 artigos · 2,08 €, 1 sem preço')
     await expectPreview('sal 1,299€', '.wrong', translateToPortuguese('field.price', { max: 1_000_000 }))
     await expectPreview('sal $1', '.wrong', translateToPortuguese('currency.otherThan', { currency: 'EUR' }))
   })

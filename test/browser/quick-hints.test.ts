@@ -79,7 +79,7 @@ describe('quick-entry hints', BROWSER_SUITE_OPTIONS, () => {
 
   test('show text that belongs to no item', async t => {
     const { page } = await signUpAndOpenListPage(t, site)
-    await locateQuickEntryField(page).fill('Aldi:\nleite @Lidl')
-    await page.getByText(translateToPortuguese('list.js.left', { texts: 'Aldi' })).waitFor()
+    await locateQuickEntryField(page).fill('@Aldi:\nleite @Lidl')
+    await page.getByText(`Aldi ${translateToPortuguese('preview.js.aside')}`).waitFor()
   })
 })

@@ -59,6 +59,12 @@ async function shareFirstList(owner: TestClient, member: TestClient, role: strin
 describe('import and export pages', () => {
   const site = setUpSuiteSite('sqlite')
 
+  test('a layout that is not recognised is reported above the column chooser', async t => {
+    const client = await createSignedInClient(t, site.server)
+    const { text } = await submitImport(client, { text: 'arroz\tfeijão\tmassa\nleite\tovos\tmel' })
+    assert.match(text, /<p class="note">.*coluna.*<\/p>\s*<h3>Colunas</)
+  })
+
   test('pasted text is previewed, then imported, and the import can be undone', async t => {
     const client = await createSignedInClient(t, site.server)
     const text = '2 kg batatas\r\n[x] leite\r\n<b>pão</b>'
@@ -109,9 +115,9 @@ describe('import and export pages', () => {
       return submitImport(ana, { text, do: button, columns: ana.hidden('columns') ?? '' })
     }
     const guessed = await submitImport(ana, { text })
-    assert.match(extractVisibleText(guessed.text), /Coluna 1 → Artigo .*Coluna 2 → Loja .*Coluna 3 → Quantidade/)
+    assert.match(extractVisibleText(guessed.text), /Coluna 1 → Nota .*Coluna 2 → Artigo .*Coluna 3 → Quantidade/)
     assert.doesNotMatch(guessed.text, /€/)
-    const nameless = await choose(guessed, 0, 'nothing')
+    const nameless = await choose(await choose(guessed, 0, 'nothing'), 1, 'nothing')
     assert.equal(nameless.status, 400)
     const chosen = await choose(await choose(nameless, 1, 'name'), 2, 'price')
     assert.match(

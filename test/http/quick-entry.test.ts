@@ -52,7 +52,7 @@ describe('quick entry', () => {
     assert.equal((await fetchListPageItems(client)).length, 4)
   })
 
-  test('a “Shop:” heading applies to the lines below it, and is rejected without items', async t => {
+  test('a known shop’s heading applies to the lines below it, and is rejected without items', async t => {
     const client = await createSignedInClient(t, site.server)
     for (const entry of ['Lidl:', '@Lidl:', '@Lidl', '# Lidl', 'leite\nLidl:', 'Lidl:\nAldi:\nleite']) {
       const rejected = await submitEntry(client, entry)
@@ -63,12 +63,13 @@ describe('quick entry', () => {
       assert.match(String((jsonResponse.json() as { fields: Record<string, string> }).fields.entry), /Falta o artigo/)
     }
     assert.equal((await fetchListPageItems(client)).length, 0)
+    await submitEntry(client, 'sal @Lidl')
     assert.equal((await submitEntry(client, 'Lidl:\n leite\n\u200b1.000 g farinha\u200b')).status, 303)
     assert.deepEqual(
       (await fetchListPageItems(client))
         .map(({ tipo, thousandths, unit, local }) => `${thousandths} ${unit} ${tipo} ${local}`)
         .sort(),
-      ['1000  leite Lidl', '1000000 g farinha Lidl']
+      ['1000  leite Lidl', '1000  sal Lidl', '1000000 g farinha Lidl']
     )
   })
 

@@ -39,6 +39,8 @@ class AddItem extends HTMLElement {
     })
     this.field.addEventListener('keydown', this.onKeyDown)
     document.addEventListener('click', this.copyTextToLink)
+    // During an upgrade, a page may get an earlier release's version of this script, which would ignore the checkboxes.
+    document.querySelector('entry-preview')?.removeAttribute('hidden')
   }
 
   private get form(): HTMLFormElement {
@@ -72,16 +74,19 @@ class AddItem extends HTMLElement {
     const list = document.querySelector('item-list')
     if (!list) return
     if (!pageOutbox.hasCapacity()) return this.showState(t('list.js.tooMany'), true)
+    const preview = document.querySelector('entry-preview')?.submission
+    if (preview?.error) return this.showError(preview.error)
     const { csrf_token: _, operation: __, ...fields } = readFormElementValues(this.form)
+    Object.assign(fields, preview?.fields)
     const { entry: text = '' } = fields
     // A double tap finds the field empty.
     if (!text.trim()) return this.sending.size > 0 ? undefined : this.showError(t('field.required'))
-    const rows = this.querySelector('quick-hints')?.rows ?? splitIntoRows(text)
+    const rows = (preview ?? this.querySelector('quick-hints'))?.rows ?? splitIntoRows(text)
     const entry = createOutboxEntry({
       ...list.entryTarget,
       action: '',
       fields,
-      name: splitIntoRows(text)[0]?.type ?? '',
+      name: (preview?.fields ? rows : splitIntoRows(text))[0]?.type ?? '',
       rows
     })
     this.resetForm()

@@ -136,6 +136,7 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
   }
   const rewrite = (input: HTMLTextAreaElement) => {
     input.value = [input.value, fields.entry].filter(Boolean).join('\n')
+    input.dispatchEvent(new Event('input'))
     input.focus()
   }
   const reason = refusal || t(outcome?.isAccepted ? 'list.js.partlyCleared' : 'list.js.noItem')

@@ -26,8 +26,13 @@ export function findPriceError(parsed: QuickEntryParseResult): string | undefine
     const error = parsed.errors.find(({ error: { key } }) => key === 'field.price')?.error
     return error && t(error.key, error.params)
   }
-  const currency = getCurrencyOfLines(parsed.entries)
-  const hasOther = parsed.entries.some(line => line.currency && resolveCurrency(line.currency, currency) !== currency)
+  return findCurrencyError(parsed.entries)
+}
+
+/** Returns the message for a price in another currency than the list's; undefined if there is none. */
+export function findCurrencyError(lines: readonly ParsedLine[]): string | undefined {
+  const currency = getCurrencyOfLines(lines)
+  const hasOther = lines.some(line => line.currency && resolveCurrency(line.currency, currency) !== currency)
   return hasOther ? t('currency.otherThan', { currency }) : undefined
 }
 

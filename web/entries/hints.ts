@@ -1,6 +1,7 @@
-// Loads the quick-entry hints, the editor, the sum of prices, and the shop filter for offline use. Fetched when the field
-// gets the focus, or when one of those is needed.
+// Loads the quick-entry hints and preview, the editor, the sum of prices, and the shop filter for offline use. Fetched
+// when the field gets the focus, or when one of those is needed.
 
+import '../elements/entry-preview.ts'
 import '../elements/price-sum.ts'
 import '../elements/quick-hints.ts'
 

@@ -18,9 +18,9 @@ function needsAttention({ hasWaited }: OutboxEntry, { isAccepted, json }: Outbox
   const { status, deleted, quantityDropped, quantityRaised } = json
   const { removed, kept } = json as Record<string, unknown[] | undefined>
   if (!isAccepted || quantityDropped === true || quantityRaised === true || kept?.length) return true
-  // The list was already as the user wanted it. That needs a notice only if the user is no longer watching.
+  // The list was already as the user wanted it. Like a doubt, that needs a notice only if the user is no longer watching.
   const wasUnnecessary = status === 'again' || deleted === false || removed?.length === 0 || hasPresentItem(json)
-  return wasUnnecessary && hasWaited === true
+  return (wasUnnecessary || json.hasDoubts === true) && hasWaited === true
 }
 
 /** Whether `entry` undoes all of the given earlier entry. */

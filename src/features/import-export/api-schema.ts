@@ -1,16 +1,10 @@
 import Type from 'typebox'
 import { itemFieldSchemas, OPENAPI_EXAMPLE_ITEM } from '../../http/api/resources/item.ts'
+import { remarkSchema } from '../../http/api/resources/remark.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { EXPORT_FORMATS } from '../../lists/import-export/writers/write.ts'
 import { MAX_IMPORT_MB, MAX_IMPORTED_EXPORT_MB, MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH } from '../../lists/limits.ts'
 
-const remarkSchema = Type.Object({
-  line: Type.Union([Type.Integer(), Type.Null()], {
-    description: 'The line number; null if the remark is about the whole file.'
-  }),
-  text: Type.String({ description: 'The text of the line, shortened.' }),
-  detail: Type.String({ description: 'A human-readable explanation.' })
-})
 const remarkProperties = {
   unread: Type.Array(remarkSchema, { description: 'Lines that were left out.' }),
   doubts: Type.Array(remarkSchema, { description: 'Lines that may mean something else.' })

@@ -9,6 +9,7 @@ import {
 import { ApiProblem, createInvalidFieldsProblem, getApiLanguage } from '../../http/api/problem.ts'
 import { listPathParamsSchema } from '../../http/api/resources/item.ts'
 import { toListJson } from '../../http/api/resources/list.ts'
+import { toRemarkListJson } from '../../http/api/resources/remark.ts'
 import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
 import { checkListAccess, parseListId } from '../../http/auth/list-access.ts'
 import { getRequestCurrency, getRequestLanguage } from '../../http/request/language.ts'
@@ -30,7 +31,6 @@ import type { DecimalSeparator, ImportParseOptions, ListData, ParsedFile } from 
 import { type ExportFormat, toListExportJson } from '../../lists/import-export/writers/write.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { MAX_ITEMS_PER_LIST } from '../../lists/limits.ts'
-import type { LineRemark } from '../../lists/quick-entry/remarks.ts'
 import { listNameForm } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
@@ -258,15 +258,10 @@ function computeRequestDigest({ body, query }: UploadRequest): string {
   return computeImportTextDigest(body?.bytes ?? '', to, name, decimal)
 }
 
-function toRemarksJson(request: FastifyRequest, { unread, doubts }: ParsedFile) {
-  const t = getTranslatorForLanguage(getApiLanguage(request))
-  const toJson = ({ line, text, why }: LineRemark) => ({
-    line: line ?? null,
-    text,
-    detail: t(why.key, why.params)
-  })
-  return { unread: unread.map(toJson), doubts: doubts.map(toJson) }
-}
+const toRemarksJson = (request: FastifyRequest, { unread, doubts }: ParsedFile) => ({
+  unread: toRemarkListJson(request, unread),
+  doubts: toRemarkListJson(request, doubts)
+})
 
 const busyProblem = (): ApiProblem => new ApiProblem('busy', { headers: { 'retry-after': '5' } })
 

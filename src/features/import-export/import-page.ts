@@ -3,6 +3,12 @@ import Type from 'typebox'
 import { checkListAccess, listBasePath } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
+import {
+  type ColumnChoices,
+  isLayoutDoubt,
+  parseColumnChoices,
+  presentColumnChooser
+} from '../../http/request/column-choices.ts'
 import { getRequestCurrency, getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
 import {
   isNonEmptyUpload,
@@ -25,13 +31,7 @@ import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.t
 import { type ColumnSummary, summarizeImportTables } from '../../lists/import-export/parsers/table-summary.ts'
 import { computeImportTextDigest, type ImportRequest } from '../../lists/import-export/replay.ts'
 import { type ImportService, toItemsForExistingList } from '../../lists/import-export/service.ts'
-import {
-  COLUMN_ROLES,
-  type DecimalSeparator,
-  type ImportExportItem,
-  type ListData,
-  type ParsedFile
-} from '../../lists/import-export/types.ts'
+import type { DecimalSeparator, ImportExportItem, ListData, ParsedFile } from '../../lists/import-export/types.ts'
 import { withItemFieldDefaults } from '../../lists/items/fields.ts'
 import { formatItemQuantityLabel } from '../../lists/items/quantity.ts'
 import type { ItemService } from '../../lists/items/service.ts'
@@ -47,7 +47,6 @@ import type { FieldError } from '../../shared/field-error.ts'
 import { customTextField, defineForm, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { stripInvisible } from '../../shared/text.ts'
 import { hasTooMuchText, PACKED_TEXT_FIELD, toCarriedText, unpackCarriedText } from './carried-text.ts'
-import { type ColumnChoices, formatColumnChoices, parseColumnChoices } from './import-columns.ts'
 import { type ImportTarget, loadImportTargets } from './import-targets.ts'
 
 const IMPORT_PATH = '/listas/importar'
@@ -171,14 +170,11 @@ export async function registerImportRoutes(
       fields: listNameForm.fields,
       form: { name, to },
       targets,
-      columns: {
-        tables,
-        roles: COLUMN_ROLES,
-        choices: choices ? formatColumnChoices(choices) : '',
-        changedId: choices?.changedId ?? ''
-      },
+      columns: presentColumnChooser(tables, choices),
       read: parsed && {
         ...parsed,
+        layoutDoubt: parsed.doubts.find(isLayoutDoubt)?.why,
+        doubts: parsed.doubts.filter(doubt => !isLayoutDoubt(doubt)),
         shown: MAX_PREVIEW_ROWS,
         count: countItems(parsed.lists),
         isNameless: parsed.lists.some(list => list.name === ''),

@@ -33,7 +33,8 @@ import type {
   MoveItemsBody,
   RemoveTickedItemsBody
 } from './api-schema.ts'
-import { addItemsFromText, type TextAdditionDeps } from './api-text.ts'
+import { addItemsFromText, type TextRemarksJson } from './api-text.ts'
+import type { EntryTextDeps } from './forms/entry-text.ts'
 
 /** Keeps a malformed id as it is, so that the response reports it as missing. */
 const toItemRef = (text: string): ItemRef => parseItemRef(text) ?? text
@@ -57,7 +58,7 @@ function duplicateIdProblem(items: readonly NewItemBody[]): ApiProblem {
 /** Registers the API routes that change several items in a single change, which one undo reverts. */
 export function registerBulkItemApiRoutes(
   api: FastifyInstance,
-  { itemService, shopService, historyService }: TextAdditionDeps & { historyService: HistoryService }
+  { itemService, shopService, historyService }: EntryTextDeps & { historyService: HistoryService }
 ): void {
   interface BulkOperation {
     operationId: string
@@ -111,10 +112,10 @@ export function registerBulkItemApiRoutes(
     reply: FastifyReply,
     outcome: ChangeApplied<AddItemsResult>,
     merge: boolean,
-    ignored?: string[]
+    remarks?: TextRemarksJson
   ): Promise<FastifyReply> => {
     const items = await toAddedItemsJson(request, historyService, outcome, merge)
-    return setHeaderIfReplayed(reply, outcome.status).send({ ...toListIdAndVersionJson(outcome), items, ignored })
+    return setHeaderIfReplayed(reply, outcome.status).send({ ...toListIdAndVersionJson(outcome), items, ...remarks })
   }
 
   registerOperation<AddItemsBody>(
@@ -128,8 +129,8 @@ export function registerBulkItemApiRoutes(
     async (request, reply) => {
       const { items, text, merge: requestedMerge } = request.body
       if (text !== undefined && !items) {
-        const { change, ignored } = await addItemsFromText(request, { itemService, shopService }, text, requestedMerge)
-        return sendAdditions(request, reply, change, requestedMerge ?? true, ignored)
+        const { change, remarks } = await addItemsFromText(request, { itemService, shopService }, text, requestedMerge)
+        return sendAdditions(request, reply, change, requestedMerge ?? true, remarks)
       }
       if (!items || text !== undefined) {
         const error = { key: items ? 'problem.field.itemsOrText' : 'field.required' } as const

@@ -9,6 +9,7 @@ import {
   OPENAPI_EXAMPLE_ITEM,
   quantityAdjustmentSchema
 } from '../../http/api/resources/item.ts'
+import { remarkSchema } from '../../http/api/resources/remark.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 
 const MERGE_DESCRIPTION =
@@ -94,6 +95,9 @@ const additionsSchema = Type.Object(
     }),
     ignored: Type.Optional(
       Type.Array(Type.String(), { description: 'Only with `text`: what belongs to no item, such as a title.' })
+    ),
+    doubts: Type.Optional(
+      Type.Array(remarkSchema, { description: 'Only with `text`: lines that may mean something else than was added.' })
     )
   },
   {

@@ -3,32 +3,38 @@
 import type { FastifyRequest } from 'fastify'
 import { getIdempotencyKey } from '../../http/api/etag-and-idempotency-headers.ts'
 import { createInvalidFieldsProblem, getApiLanguage } from '../../http/api/problem.ts'
+import { toRemarkListJson } from '../../http/api/resources/remark.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
-import type { AddItemsResult, ChangeApplied, ItemService } from '../../lists/items/service.ts'
-import type { ShopService } from '../../lists/shops/service.ts'
-import { parseWithKnownShops, quickEntryErrorsToFieldError, quickEntryToNewItems } from './forms/entry-text.ts'
+import type { AddItemsResult, ChangeApplied } from '../../lists/items/service.ts'
+import {
+  type EntryTextDeps,
+  parseEntryText,
+  quickEntryErrorsToFieldError,
+  quickEntryToNewItems
+} from './forms/entry-text.ts'
 
-export interface TextAdditionDeps {
-  itemService: ItemService
-  shopService: Pick<ShopService, 'findKnownNames'>
+/** The members that the response has only for a text. */
+export interface TextRemarksJson {
+  ignored: string[]
+  doubts: ReturnType<typeof toRemarkListJson>
 }
 
 /**
- * Adds the items of a text, and returns the change with the words that belong to no item.
+ * Adds the items of a text, and returns the change with what was left out or is uncertain.
  * @param merge as for `items`; if undefined, an item that is already on the list keeps its quantity, as on the page
  * @throws ApiProblem if the text or the change is rejected
  */
 export async function addItemsFromText(
   request: FastifyRequest,
-  { itemService, shopService }: TextAdditionDeps,
+  { itemService, shopService }: EntryTextDeps,
   text: string,
   merge: boolean | undefined
-): Promise<{ change: ChangeApplied<AddItemsResult>; ignored: string[] }> {
+): Promise<{ change: ChangeApplied<AddItemsResult>; remarks: TextRemarksJson }> {
   const { db, list } = request
   const key = getIdempotencyKey(request)
   const typed = { text, variant: `api ${merge}` }
-  const parsed = await parseWithKnownShops(request, shopService, text)
+  const parsed = await parseEntryText(request, { itemService, shopService }, text)
   const options = { key, typed, merge: merge ?? true, isUserEntry: merge === undefined, alwaysUsesKey: true }
   const result = parsed.ok
     ? await itemService.addEnteredItems(db, list, quickEntryToNewItems(parsed), options)
@@ -41,5 +47,6 @@ export async function addItemsFromText(
   // With `alwaysUsesKey`, an addition of nothing but duplicates is recorded too.
   const change = result.status === 'again' ? (result.change as ChangeApplied<AddItemsResult>) : result
   if (!('items' in change)) throw problemForReason(change.status)
-  return { change, ignored: parsed.ok ? parsed.ignored : [] }
+  const { ignored = [], doubts = [] } = parsed.ok ? parsed : {}
+  return { change, remarks: { ignored, doubts: toRemarkListJson(request, doubts) } }
 }

@@ -6,6 +6,8 @@ import { clearCookie, setCookie, trustedCookieValues } from '../request/cookies.
 
 const FLASH_COOKIE = 'carrinho_flash'
 const FLASH_MAX_AGE_SECONDS = 60
+/** Browsers drop a cookie of over 4 KB, and a proxy may reject a response whose headers together pass that. */
+const MAX_ENCODED_LENGTH = 3200
 
 declare module 'fastify' {
   interface FastifyInstance {
@@ -29,6 +31,8 @@ export interface FlashMessage extends MessageDescriptor {
   undo?: { path: string; version: number }
   /** A follow-up action to offer. JSON responses carry it as `action`. */
   action?: FlashActionButton
+  /** A less urgent action, which only pages show. */
+  secondAction?: FlashActionButton
 }
 
 /** Sets up flash messages. They travel in a signed cookie, because any web server may render the next page. */
@@ -36,14 +40,26 @@ export function registerFlashMessages(app: FastifyInstance, { config }: { config
   app.decorate('flashSigner', createHmacSigner(deriveSigningKeys('flash', config.sessionSecrets)))
 }
 
+export const getFlashButtons = ({ action, secondAction }: FlashMessage): FlashActionButton[] =>
+  [action, secondAction].filter(button => button !== undefined)
+
 /** Converts a flash message's button to the translated form that templates and scripts use. */
 export const translateFlashButton = (t: TranslateFunction, action: FlashActionButton) => {
   const { path, name, value } = action
   return { text: translateMessage(t, action), path, name, value }
 }
 
-export function setFlashMessage(reply: FastifyReply, flash: FlashMessage): void {
+/** Encodes a message. If it is too long, it loses its follow-up buttons, and then its last sentences. */
+function encodeFlashMessage(flash: FlashMessage): string {
   const text = Buffer.from(JSON.stringify(flash)).toString('base64url')
+  if (text.length <= MAX_ENCODED_LENGTH) return text
+  const { action, secondAction, ...message } = flash
+  if (action) return encodeFlashMessage(secondAction ? { ...message, action } : message)
+  return message.also?.length ? encodeFlashMessage({ ...message, also: message.also.slice(0, -1) }) : text
+}
+
+export function setFlashMessage(reply: FastifyReply, flash: FlashMessage): void {
+  const text = encodeFlashMessage(flash)
   setCookie(reply, FLASH_COOKIE, `${text}.${reply.server.flashSigner.sign(text)}`, FLASH_MAX_AGE_SECONDS)
 }
 
@@ -58,7 +74,7 @@ export function consumeFlashMessage(request: FastifyRequest, reply: FastifyReply
     clearCookie(reply, FLASH_COOKIE)
     const flash = JSON.parse(Buffer.from(text, 'base64url').toString()) as FlashMessage
     // An older release may have signed it, with message keys that no longer exist.
-    const messages = [flash, ...(flash.also ?? []), ...(flash.action ? [flash.action] : [])]
+    const messages = [flash, ...(flash.also ?? []), ...getFlashButtons(flash)]
     return messages.every(({ key }) => isMessageKey(key)) ? flash : undefined
   }
   return undefined

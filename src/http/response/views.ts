@@ -20,7 +20,7 @@ import { resolveFromPackageRoot } from '../../shared/release.ts'
 import { getRequestLanguage } from '../request/language.ts'
 import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
 import type { AssetManifest } from './assets.ts'
-import { consumeFlashMessage, type FlashMessage, translateFlashButton } from './flash.ts'
+import { consumeFlashMessage, type FlashMessage, getFlashButtons, translateFlashButton } from './flash.ts'
 import { createStylesheetChooser } from './stylesheet.ts'
 
 declare module 'fastify' {
@@ -147,9 +147,9 @@ export async function registerViews(
 
 /** Translates a flash message and its buttons for the template. The undo button comes last. */
 function toFlashView(flash: FlashMessage, t: TranslateFunction) {
-  const { kind, undo, action } = flash
+  const { kind, undo } = flash
   const actions = [
-    ...(action ? [{ ...translateFlashButton(t, action), isUndo: false }] : []),
+    ...getFlashButtons(flash).map(action => ({ ...translateFlashButton(t, action), isUndo: false })),
     ...(undo ? [{ text: t('undo.button'), path: undo.path, name: 'version', value: undo.version, isUndo: true }] : [])
   ]
   return { kind, text: translateMessage(t, flash), actions, operation: generateRandomId() }

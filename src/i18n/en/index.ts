@@ -5,6 +5,7 @@ import { aisleTexts } from './aisles.ts'
 import { apiTexts } from './api-docs.ts'
 import { clusterTexts } from './cluster.ts'
 import { commonTexts } from './common.ts'
+import { entryPreviewTexts } from './entry-preview.ts'
 import { historyTexts } from './history.ts'
 import { homeTexts } from './home.ts'
 import { importExportTexts } from './import-export.ts'
@@ -31,6 +32,7 @@ export const enCatalogue: MessageCatalogue = {
   ...passwordResetTexts,
   ...accountDataTexts,
   ...itemTexts,
+  ...entryPreviewTexts,
   ...itemFieldTexts,
   ...aisleTexts,
   ...priceTexts,

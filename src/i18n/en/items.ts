@@ -75,7 +75,7 @@ export const itemTexts: Translations<typeof pt> = {
   'list.js.reload': 'Reload',
   'list.js.tooMany': 'Too many changes are waiting on this device. Wait for a connection, then go on.',
   'list.js.savedAt': 'No connection. This is the list as it was: {time}.',
-  'list.js.lines': '{count} items',
+  'list.js.lines': { one: '{count} item', other: '{count} items' },
   'list.js.left': 'Left out: {texts}',
   'list.js.suggestions': 'Suggestions',
   'flash.quick': 'Added: {type}, {amount}.',

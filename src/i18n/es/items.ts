@@ -78,7 +78,7 @@ export const itemTexts: Translations<typeof pt> = {
   'list.js.reload': 'Recargar',
   'list.js.tooMany': 'Hay demasiados cambios por enviar en este dispositivo. Espera a tener conexión y sigue después.',
   'list.js.savedAt': 'Sin conexión. Última actualización: {time}.',
-  'list.js.lines': '{count} artículos',
+  'list.js.lines': { one: '{count} artículo', other: '{count} artículos' },
   'list.js.left': 'Queda fuera: {texts}',
   'list.js.suggestions': 'Sugerencias',
   'flash.quick': 'Añadido: {type}, {amount}.',

@@ -77,7 +77,7 @@ export const itemTexts = {
   'list.js.reload': 'Recarregar',
   'list.js.tooMany': 'Há demasiadas alterações por enviar neste aparelho. Espere por ligação e continue depois.',
   'list.js.savedAt': 'Sem ligação. Última atualização: {time}.',
-  'list.js.lines': '{count} artigos',
+  'list.js.lines': { one: '{count} artigo', other: '{count} artigos' },
   'list.js.left': 'Fica de fora: {texts}',
   'list.js.suggestions': 'Sugestões',
   'flash.quick': 'Adicionado: {type}, {amount}.',

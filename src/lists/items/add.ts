@@ -8,8 +8,8 @@ import { type Item, listWriter } from '../changes/list-writer.ts'
 import { computeLegacyAddDigest, toAddItemsDigestInput } from '../frozen-formats.ts'
 import { ensureListCurrency, type OtherCurrencyRejection } from '../prices/list-currency.ts'
 import { withCanonicalPricePer } from '../prices/unit-change.ts'
-import type { ParsedLine } from '../quick-entry/line.ts'
 import { findParsesWithNumberInName } from '../quick-entry/numbered-names.ts'
+import type { TextEntry } from '../quick-entry/text-reader.ts'
 import type { ListStore } from '../store.ts'
 import { addOrMergeItems } from './add-or-merge.ts'
 import { type SubmittedItemFields, withItemFieldDefaults } from './fields.ts'
@@ -33,7 +33,7 @@ export type NewItem = SubmittedItemFields &
   }
 
 /** Converts a parsed quick-entry line into an item to add. */
-export const toNewItem = ({ explicit: _explicit, line: _line, ...item }: ParsedLine): NewItem => item
+export const toNewItem = ({ explicit: _explicit, line: _line, label: _label, ...item }: TextEntry): NewItem => item
 
 /** Completes an item to add with the defaults. `at` is the time of the tick, if the item is ticked. */
 const toContent = (item: NewItem, at: number): ItemContent =>

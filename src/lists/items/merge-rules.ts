@@ -45,9 +45,13 @@ export const mergePrices: ItemFieldMergeRule<number | null> = (existing, added) 
 export const mergePricePer: ItemFieldMergeRule<number | null> = (existing, added, items) =>
   items.added.price === null ? existing : added
 
-/** Appends the added note, unless the existing one contains it as whole lines. Notes that do not fit together conflict. */
+/** Appends the lines of the added note that the existing one lacks. Notes that do not fit together conflict. */
 export const mergeNotes: ItemFieldMergeRule<string> = (existing, added) => {
-  if (added === '' || `\n${existing}\n`.includes(`\n${added}\n`)) return existing
-  const merged = existing === '' ? added : `${existing}\n${added}`
+  if (existing === '') return added
+  const lines = existing.split('\n')
+  const newLines = added.split('\n').filter(line => line === '' || !lines.includes(line))
+  const newText = newLines.join('\n').trim()
+  if (newText === '') return existing
+  const merged = `${existing}\n${newText}`
   return hasMoreCodePointsThan(merged, MAX_NOTE_LENGTH) ? undefined : merged
 }

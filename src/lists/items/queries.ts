@@ -67,6 +67,17 @@ export function createItemQueries() {
       return toListWithItems(await selectListWithItems(db, list, condition), list)
     },
 
+    /** Returns the distinct shop fields of a list's items. */
+    async findShopFields(db: Db, list: ListRef): Promise<string[]> {
+      const rows = await db
+        .select({ shop: items.shop })
+        .from(lists)
+        .innerJoin(items, and(eq(items.accountId, lists.ownerId), eq(items.listId, itemListIdSql)))
+        .where(matchesListSql(list))
+        .groupBy(items.shop)
+      return rows.map(({ shop }) => shop)
+    },
+
     /** Returns a list without its items. */
     async findList(db: Db, list: ListRef): Promise<ListRow | undefined> {
       const [row] = await db.select().from(lists).where(matchesListSql(list))

@@ -2,8 +2,10 @@ import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import type { Item, ListRow } from '../changes/list-writer.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
+import { splitShopNames } from '../shops/shop-names.ts'
 import { buildShopAndItemOrdering, type ShopAndItemOrdering } from '../shops/sort-order-format.ts'
 import type { ListStore } from '../store.ts'
+import { foldItemName } from './known-names.ts'
 import type { ItemWithSharedFlag, ViewerState } from './queries.ts'
 
 /** How many items are read per query. A long list is streamed to API clients in batches. */
@@ -56,7 +58,7 @@ export const toListInfo = (
 })
 
 /** Creates the operations that read a list and its items. */
-export function createItemReadOperations({ items }: ListStore) {
+export function createItemReadOperations({ items, suggestions }: ListStore) {
   const readBatch = async (
     db: DbSession,
     accountId: number,
@@ -136,6 +138,17 @@ export function createItemReadOperations({ items }: ListStore) {
 
     listExists: async (db: DbSession, list: ListAccess): Promise<boolean> =>
       (await items.findList(db, list)) !== undefined,
+
+    /** Returns a list's currency, or an empty string if it has none. */
+    getCurrency: async (db: DbSession, list: ListAccess): Promise<string> =>
+      (await items.findList(db, list))?.currency ?? '',
+
+    findShopNames: async (db: DbSession, list: ListAccess): Promise<string[]> =>
+      (await items.findShopFields(db, list)).flatMap(splitShopNames),
+
+    /** Returns those of these names that the actor has used before, each with its last shop. */
+    findRememberedNames: (db: DbSession, { actorId }: ListAccess, names: readonly string[]) =>
+      suggestions.findByNames(db, actorId, [...new Set(names.map(foldItemName))]),
 
     /** Maps these item ids to the uids that API clients chose for them. */
     findUids: (db: DbSession, accountId: number, ids: readonly number[]): Promise<Map<number, string>> =>

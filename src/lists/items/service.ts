@@ -2,6 +2,7 @@ import type { ListStore } from '../store.ts'
 import { createAddItemOperations } from './add.ts'
 import { createBulkItemOperations } from './bulk.ts'
 import { createSingleItemOperations } from './edit.ts'
+import { createLabelOperations } from './labels.ts'
 import { createItemMoveCopyOperations } from './move-copy.ts'
 import { createItemReadOperations } from './read.ts'
 
@@ -21,5 +22,6 @@ export const createItemService = (store: ListStore) => ({
   ...createSingleItemOperations(store),
   ...createAddItemOperations(store),
   ...createBulkItemOperations(store),
+  ...createLabelOperations(store),
   ...createItemMoveCopyOperations(store)
 })

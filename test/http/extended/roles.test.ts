@@ -157,8 +157,10 @@ const ROUTES_BY_ACCESS = {
     GET POST /listas/:list/mover
     GET /listas/:list/novo
     POST /listas/:list/quantidade
+    POST /listas/:list/rever
     POST /listas/:list/sair
-    GET /listas/:list/sugestoes`,
+    GET /listas/:list/sugestoes
+    POST /listas/:list/tornar-loja`,
   owner: `
     DELETE PATCH /api/v1/lists/:list
     POST /api/v1/lists/:list/guest-links

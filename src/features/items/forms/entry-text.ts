@@ -1,27 +1,55 @@
 import type { FastifyRequest } from 'fastify'
+import { getRequestCurrency } from '../../../http/request/language.ts'
 import type { TranslateFunction } from '../../../i18n/index.ts'
-import { type NewItem, toNewItem } from '../../../lists/items/service.ts'
-import {
-  parseQuickEntryText,
-  type QuickEntryLineError,
-  type QuickEntryParseResult
-} from '../../../lists/quick-entry/entries.ts'
+import { parsePastedText } from '../../../lists/import-export/parsers/pasted-text.ts'
+import { type ItemService, type NewItem, toNewItem } from '../../../lists/items/service.ts'
+import type { QuickEntryLineError, QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
+import { findMoney } from '../../../lists/quick-entry/money.ts'
 import { POSSIBLE_SHOP_MENTION_REGEX } from '../../../lists/quick-entry/shops.ts'
+import { mayBeTable } from '../../../lists/quick-entry/table-hint.ts'
+import { LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../lists/quick-entry/text-lines.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
 import type { FieldError } from '../../../shared/field-error.ts'
 
-/** Parses typed lines. The account's shops are fetched only if the text may name one, as in `pão no Lidl`. */
-export async function parseWithKnownShops(
-  { db, list }: FastifyRequest,
-  shopService: Pick<ShopService, 'findKnownNames'>,
-  text: string
-): Promise<QuickEntryParseResult> {
-  const parsed = parseQuickEntryText(text)
-  const needsShops = parsed.ok
-    ? POSSIBLE_SHOP_MENTION_REGEX.test(text)
-    : parsed.errors.some(({ error }) => error.key === 'quick.onlyShop')
-  return needsShops ? parseQuickEntryText(text, { shops: await shopService.findKnownNames(db, list.actorId) }) : parsed
+export interface EntryTextDeps {
+  itemService: ItemService
+  shopService: Pick<ShopService, 'findKnownNames'>
 }
+
+/** Matches a line that starts with a shop, whose name ends where a known one does. */
+const LEADING_SHOP = /^[^\p{L}@]*(?:[xX]\] *)?@/u
+/** Matches what is money only in some currencies: `5p`, `12 500 $`. */
+const LOCAL_MONEY = /\dp\b|\d\s\d{3}/
+
+const mayHavePrice = (text: string): boolean =>
+  LOCAL_MONEY.test(text) ||
+  findMoney(text.slice(0, MAX_QUICK_ENTRY_LINE_LENGTH).replace(/\s+/g, ' '), '', true).length > 0
+
+/** Returns the account's shops, and those on the list if it is another's. A guest gets only the latter. */
+async function loadKnownShops({ db, list }: FastifyRequest, { itemService, shopService }: EntryTextDeps) {
+  const own = list.guestLink === undefined ? await shopService.findKnownNames(db, list.actorId) : []
+  const onList = list.actorId === list.ownerId ? [] : await itemService.findShopNames(db, list)
+  return [...own, ...onList]
+}
+
+/** Loads the known shops and the list's currency, each only if it can change how this text is read. */
+export async function loadParseOptions(request: FastifyRequest, deps: EntryTextDeps, text: string) {
+  const isPasted = LINE_BREAK.test(text.trim()) || mayBeTable(text)
+  const needsShops = isPasted || LEADING_SHOP.test(text) || POSSIBLE_SHOP_MENTION_REGEX.test(text)
+  const needsCurrency = isPasted ? /\d/.test(text) : mayHavePrice(text.trim())
+  const currency = needsCurrency ? await deps.itemService.getCurrency(request.db, request.list) : ''
+  return {
+    shops: needsShops ? await loadKnownShops(request, deps) : [],
+    expectedCurrency: currency || getRequestCurrency(request)
+  }
+}
+
+/** Parses text that was typed or pasted for the request's list. */
+export const parseEntryText = async (
+  request: FastifyRequest,
+  deps: EntryTextDeps,
+  text: string
+): Promise<QuickEntryParseResult> => parsePastedText(text, await loadParseOptions(request, deps, text))
 
 /** Converts parsed quick-entry lines to new items, each with the text that it came from. */
 export const quickEntryToNewItems = ({ entries, texts }: QuickEntryParseResult & { ok: true }): NewItem[] =>

@@ -5,11 +5,16 @@ import { getRawFormIdempotencyKey, isFromBrowserOutbox, rejectForm } from '../..
 import { type FormErrors, sendRouteOutcome } from '../../../http/response/respond.ts'
 import { itemFieldsForm, parseItemForm, quickEntryForm } from '../../../lists/items/schema.ts'
 import type { ItemService, NewItem, TypedRequest } from '../../../lists/items/service.ts'
-import type { ShopService } from '../../../lists/shops/service.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { type AnyFormDefinition, type FieldErrors, rawValue } from '../../../shared/form-schema.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
-import { parseWithKnownShops, quickEntryErrorsToFieldError, quickEntryToNewItems } from '../forms/entry-text.ts'
+import { parseChosenItems } from '../forms/chosen-items.ts'
+import {
+  type EntryTextDeps,
+  parseEntryText,
+  quickEntryErrorsToFieldError,
+  quickEntryToNewItems
+} from '../forms/entry-text.ts'
 import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
 import { encodePreLoginTicks } from '../forms/row-forms.ts'
 import { type AddItemsInput, buildAddItemsResponse } from '../presenters/add-response.ts'
@@ -22,7 +27,7 @@ import { type AddItemFormState, getAddItemFormState, type ListPageRenderer } fro
  */
 const addForms: AnyFormDefinition = {
   fields: { ...quickEntryForm.fields, ...itemFieldsForm.fields },
-  hidden: ['operation', 'merge'],
+  hidden: ['operation', 'merge', 'chosen'],
   repeated: ['boxes', 'was', 'done', 'loja'],
   afterLogin: raw => ({
     ...encodePreLoginTicks(raw),
@@ -30,9 +35,7 @@ const addForms: AnyFormDefinition = {
   })
 }
 
-interface AddItemDeps {
-  itemService: ItemService
-  shopService: Pick<ShopService, 'findKnownNames'>
+interface AddItemDeps extends EntryTextDeps {
   legacyListJson: LegacyListJsonPresenter
   renderList: ListPageRenderer
 }
@@ -72,6 +75,7 @@ export function registerAddItemRoute(
         flash: { kind: 'success', ...saved.message }
       })
     }
+    if (fields.chosen !== undefined) return addChosenItems(request, reply)
     const isQuick = hasEntry || (fields.entry !== undefined && !hasName)
     return isQuick ? addFromText(request, reply) : addFromFields(request, reply)
   })
@@ -98,13 +102,14 @@ export function registerAddItemRoute(
     if (!checked.ok) return rejectFields(request, reply, false, checked.errors)
     // Pages request merging. API clients that send only the legacy fields get a new row for each addition.
     const merge = rawValue(fields, 'merge') === '1' || fields.boxes !== undefined
-    return add(request, reply, {
-      items: [toNewItemFromForm(checked.value)],
-      merge,
-      isQuick: false,
-      unusedWords: [],
-      alternatives: []
-    })
+    return add(request, reply, { items: [toNewItemFromForm(checked.value)], merge, isQuick: false })
+  }
+
+  const addChosenItems = (request: FastifyRequest, reply: FastifyReply) => {
+    const fields = getFormBody(request)
+    const items = parseChosenItems(rawValue(fields, 'chosen'))
+    // An earlier release adds the text instead, which names the same items. Either recognises the other's addition by it.
+    return add(request, reply, { items, merge: true, typed: { text: rawValue(fields, 'entry') }, isQuick: true })
   }
 
   const addFromText = async (request: FastifyRequest, reply: FastifyReply) => {
@@ -112,13 +117,12 @@ export function registerAddItemRoute(
     const text = rawValue(fields, 'entry')
     const hasItemFields = rawValue(fields, itemFieldsForm.fields.name.name) !== ''
     const typed = hasItemFields ? undefined : { text }
-    const parsed = await parseWithKnownShops(request, shopService, text)
+    const parsed = await parseEntryText(request, { itemService, shopService }, text)
     if (!parsed.ok) {
       // An earlier release may have accepted this text.
       const key = getRawFormIdempotencyKey(request)
       const replay = typed && (await itemService.replayTypedAddition(request.db, request.list, key, typed))
-      if (replay)
-        return respond(request, reply, replay, { items: [], isQuick: true, unusedWords: [], alternatives: [] })
+      if (replay) return respond(request, reply, replay, { items: [], isQuick: true })
       return rejectFields(request, reply, true, {
         entry: quickEntryErrorsToFieldError(parsed.errors, getRequestTranslator(request))
       })
@@ -130,14 +134,7 @@ export function registerAddItemRoute(
       if (!checked.ok) return rejectFields(request, reply, false, checked.errors)
       items.push(toNewItemFromForm(checked.value))
     }
-    return add(request, reply, {
-      items,
-      merge: true,
-      typed,
-      isQuick: true,
-      unusedWords: parsed.ignored,
-      alternatives: parsed.alternatives
-    })
+    return add(request, reply, { items, merge: true, typed, isQuick: true, parsed })
   }
 
   const add = async (request: FastifyRequest, reply: FastifyReply, { merge, typed, ...input }: AddRequest) => {

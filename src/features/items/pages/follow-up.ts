@@ -52,9 +52,7 @@ export function registerFollowUpButtonRoute(
     if (!('items' in result || 'again' in result)) return rejectAction(request, reply, result.status, { redirectTo })
     const response = buildAddItemsResponse(request, legacyListJson, result, {
       items: ('items' in result ? result : result.change)?.recorded ?? items,
-      isQuick: true,
-      unusedWords: [],
-      alternatives: []
+      isQuick: true
     })
     const flash = { ...response.flash, also: [...(response.flash.also ?? []), ...(also ?? [])] }
     return sendRouteOutcome(request, reply, { redirectTo, ...response, flash })

@@ -9,15 +9,18 @@ import { getPriceFormat } from '../../../http/response/price-format.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
 import { type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
 import { quickEntryForm } from '../../../lists/items/schema.ts'
-import type { ItemService } from '../../../lists/items/service.ts'
-import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
 import type { SharingService } from '../../../lists/sharing/service.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../../shared/errors.ts'
 import type { FieldError } from '../../../shared/field-error.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
-import { quickEntryErrorsToFieldError, quickEntryToNewItems } from '../forms/entry-text.ts'
+import {
+  type EntryTextDeps,
+  parseEntryText,
+  quickEntryErrorsToFieldError,
+  quickEntryToNewItems
+} from '../forms/entry-text.ts'
 import { parsePageAndShopFilter } from '../forms/filter.ts'
 import { describeAddItemsResult } from '../presenters/add-response.ts'
 import { buildListPageView, presentListRows, presentPriceSum } from '../presenters/list-view.ts'
@@ -34,9 +37,10 @@ export async function registerGuestLinkRoutes(
   scope: FastifyInstance,
   {
     itemService,
+    shopService,
     sharingService,
     countWrite
-  }: { itemService: ItemService; sharingService: SharingService; countWrite: WriteRateLimiter }
+  }: EntryTextDeps & { sharingService: SharingService; countWrite: WriteRateLimiter }
 ): Promise<void> {
   const buildPageUrl = ({ list }: FastifyRequest, page: number) =>
     page === 1 ? list.base : `${list.base}?pagina=${page}`
@@ -83,14 +87,14 @@ export async function registerGuestLinkRoutes(
     const reject = (error: FieldError) => ({
       rejection: sendRouteOutcome(request, reply, { status: 400, error: 'invalid', errors: { entry: error }, page })
     })
-    const parsed = parseQuickEntryText(entry)
+    const parsed = await parseEntryText(request, { itemService, shopService }, entry)
     const key = formIdempotencyKey(fields, 'add', entry)
     if (!parsed.ok) {
       // An earlier release may have accepted this text.
       const replay = await itemService.replayTypedAddition(request.db, request.list, key, { text: entry })
       if (!replay) return reject(quickEntryErrorsToFieldError(parsed.errors, getRequestTranslator(request)))
       const items = ('items' in replay ? replay : replay.change)?.recorded ?? []
-      return { message: describeAddItemsResult(request, replay, { items, isQuick: true, unusedWords: [] }) }
+      return { message: describeAddItemsResult(request, replay, { items, isQuick: true }) }
     }
     const items = quickEntryToNewItems(parsed)
     const result = await itemService.addEnteredItems(request.db, request.list, items, {
@@ -105,13 +109,7 @@ export async function registerGuestLinkRoutes(
       return { rejection: rejectForm(request, reply, result.status, { page, field: 'entry' }) }
     }
     const recorded = ('items' in result ? result : result.change)?.recorded
-    return {
-      message: describeAddItemsResult(request, result, {
-        items: recorded ?? items,
-        isQuick: true,
-        unusedWords: parsed.ignored
-      })
-    }
+    return { message: describeAddItemsResult(request, result, { items: recorded ?? items, isQuick: true, parsed }) }
   }
 
   await scope.register(async guestScope => {

@@ -5,14 +5,17 @@ import type { Language } from '../../../i18n/index.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
 import { buildRecordFromItemFields, toItemFormValue, withItemFieldDefaults } from '../../../lists/items/fields.ts'
 import { itemFieldsForm } from '../../../lists/items/schema.ts'
-import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
+import type { QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
+import { parseEntryText } from '../forms/entry-text.ts'
 import { parsePageAndShopFilter } from '../forms/filter.ts'
 import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
 import { createListPageRenderer, getAddItemFormState, type ListPageRendererDeps } from '../presenters/list-html.ts'
 import { registerAddItemRoute } from './add.ts'
 import { registerFollowUpButtonRoute } from './follow-up.ts'
+import { registerLabelButtonRoute } from './label-shops.ts'
+import { registerEntryPreviewRoute } from './preview.ts'
 
 interface ListPageDeps extends ListPageRendererDeps {
   shopService: Pick<ShopService, 'findKnownNames'>
@@ -20,11 +23,10 @@ interface ListPageDeps extends ListPageRendererDeps {
 }
 
 /** Splits a line into the fields of the new-item form. A text that is not exactly one item becomes the name. */
-function lineToFormFields(query: RawFormValues, language: Language): RawFormValues {
+function lineToFormFields(query: RawFormValues, parsed: QuickEntryParseResult, language: Language): RawFormValues {
   const { name, thousandths, shop } = itemFieldsForm.fields
   const text = rawValue(query, 'entry')
   const filterShop = parsePageAndShopFilter(query).shop ?? ''
-  const parsed = parseQuickEntryText(text)
   const [entry] = parsed.ok && parsed.entries.length === 1 ? parsed.entries : []
   if (!entry) return { [name.name]: text, [thousandths.name]: '1', [shop.name]: filterShop }
   const item = withItemFieldDefaults({ ...entry, shop: entry.shop || filterShop })
@@ -49,10 +51,13 @@ export function registerListPageRoutes(scope: FastifyInstance, deps: ListPageDep
 
   /** The form with separate fields, prefilled from the list's quick-entry field. */
   scope.get<{ Querystring: RawFormValues }>('/novo', { config: { requiredRole: 'writer' } }, async (request, reply) => {
-    const prefilled = lineToFormFields(request.query, getRequestLanguage(request))
+    const parsed = await parseEntryText(request, deps, rawValue(request.query, 'entry'))
+    const prefilled = lineToFormFields(request.query, parsed, getRequestLanguage(request))
     return renderList(request, reply, getAddItemFormState(prefilled, false), NO_ERRORS)
   })
 
   registerAddItemRoute(scope, { itemService, shopService, legacyListJson, renderList })
   registerFollowUpButtonRoute(scope, { itemService, legacyListJson })
+  registerLabelButtonRoute(scope, deps)
+  registerEntryPreviewRoute(scope, deps)
 }

@@ -1,6 +1,9 @@
+import { isLayoutDoubt } from '../../../http/request/column-choices.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
 import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../lists/items/quantity.ts'
 import type { AddedItem, AddItemsResult, DuplicateItem, NewItem } from '../../../lists/items/service.ts'
+import type { QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
+import type { LineRemark } from '../../../lists/quick-entry/remarks.ts'
 import { isolateBidi } from '../../../shared/text.ts'
 
 /**
@@ -22,8 +25,8 @@ const wasUnticked = ({ before, after }: AddedItem): boolean =>
 export interface QuickEntryParseInfo {
   /** Whether the items were entered as quick-entry text, in which case the message shows how they were parsed. */
   isQuick: boolean
-  /** The words of that text that belong to no item. */
-  unusedWords: readonly string[]
+  /** How that text was read. */
+  parsed?: QuickEntryParseResult & { ok: true }
 }
 
 /** Builds the message after an addition, which reports what happened to each requested item. */
@@ -31,7 +34,7 @@ export function buildItemsAddedMessage(
   requested: readonly NewItem[],
   added: AddItemsResult,
   language: Language,
-  { isQuick, unusedWords }: QuickEntryParseInfo
+  { isQuick, parsed }: QuickEntryParseInfo
 ): MessageDescriptor {
   const { again: duplicates = [] } = added
   const duplicateIndexes = new Set(duplicates.map(({ index }) => index))
@@ -47,12 +50,30 @@ export function buildItemsAddedMessage(
       describeDuplicates(duplicates, filterAdditions(added, index => duplicateIndexes.has(index)).items, language)
     )
   }
-  if (unusedWords.length > 0) messages.push({ key: 'flash.left', params: { texts: joinFirstFew(unusedWords) } })
+  const note = isQuick && requested.length === 1 && added.items[0]?.after?.note
+  if (note) messages.push({ key: 'flash.note', params: { note: joinFirstFew(note.split('\n')) } })
+  if (parsed?.ignored.length) messages.push({ key: 'flash.left', params: { texts: joinFirstFew(parsed.ignored) } })
   const [first, ...others] = messages.flatMap(({ also = [], ...message }) => [message, ...also]) as [
     MessageDescriptor,
     ...MessageDescriptor[]
   ]
   return { ...first, ...(others.length > 0 && { also: others }) }
+}
+
+/** Explains the first doubt, and names the lines of the others. */
+export function describeDoubts(doubts: readonly LineRemark[]): MessageDescriptor[] {
+  // An unknown layout concerns every line.
+  const messages: MessageDescriptor[] = doubts.some(isLayoutDoubt) ? [{ key: 'import.layout' }] : []
+  const [first, ...others] = doubts.filter(doubt => !isLayoutDoubt(doubt))
+  if (!first) return messages
+  if (first.text) messages.push({ key: 'flash.doubt', params: { text: truncateName(first.text) } })
+  const params = Object.entries(first.why.params ?? {}).map(([name, value]) => [
+    name,
+    typeof value === 'string' ? truncateName(value) : value
+  ])
+  messages.push({ key: first.why.key, params: Object.fromEntries(params) })
+  const texts = joinFirstFew(others.flatMap(({ text }) => text || []))
+  return texts ? [...messages, { key: 'flash.moreDoubts', params: { texts } }] : messages
 }
 
 /** Keeps only the additions whose index passes `shouldKeep`. */
@@ -110,7 +131,7 @@ const getMergedShop = (requested: NewItem | undefined, addition: AddedItem): str
   requested?.shop === '' && addition.merged && !hasGainedShop(addition) ? (addition.shop ?? '') : ''
 
 /** Joins the first few distinct texts with middle dots, because they may contain commas. */
-function joinFirstFew(texts: readonly string[]): string {
+export function joinFirstFew(texts: readonly string[]): string {
   const unique = [...new Set(texts)]
   const named = unique.slice(0, MAX_NAMED_ITEMS).map(text => isolateBidi(truncateName(text)))
   return named.join(' · ') + (unique.length > MAX_NAMED_ITEMS ? ' …' : '')

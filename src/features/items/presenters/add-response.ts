@@ -3,23 +3,23 @@ import { getRequestLanguage, getRequestTranslator } from '../../../http/request/
 import type { FlashActionButton, FlashMessage } from '../../../http/response/flash.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import { type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
+import type { LabelledItems } from '../../../lists/items/labels.ts'
 import { QUANTITY_SCALE } from '../../../lists/items/quantity.ts'
 import type { AddItemsResult, ChangeApplied, DuplicateItem, NewItem } from '../../../lists/items/service.ts'
-import type { ParsedLine } from '../../../lists/quick-entry/line.ts'
-import { buildItemsAddedMessage, type QuickEntryParseInfo } from './add-message.ts'
+import type { TextEntry } from '../../../lists/quick-entry/text-reader.ts'
+import { buildItemsAddedMessage, describeDoubts, type QuickEntryParseInfo } from './add-message.ts'
 import { describeAddedPrices } from './add-price-message.ts'
 import {
   buildAddMoreOfItemButton,
   buildAlternativeParseButton,
   buildClearAutofilledShopButton,
+  buildLabelsToShopsButton,
   type FollowUpButtonContext
 } from './follow-up-actions.ts'
 import type { LegacyListJsonPresenter } from './legacy-list-json.ts'
 
 export interface AddItemsInput extends QuickEntryParseInfo {
   items: readonly NewItem[]
-  /** The items of an alternative parse of the line. */
-  alternatives: readonly ParsedLine[]
   /** The shop filter of the page on which the items were entered. */
   shop?: string | undefined
 }
@@ -81,13 +81,16 @@ const isQuantityDropped = ({ requested, item }: DuplicateItem): boolean =>
 export function describeAddItemsResult(
   request: FastifyRequest,
   result: AddResult,
-  input: Omit<AddItemsInput, 'alternatives'>
+  input: AddItemsInput
 ): MessageDescriptor {
-  if (isPlainReplay(result)) return { key: 'flash.alreadyAdded', params: { type: input.items[0]?.name ?? '' } }
+  const doubts = describeDoubts(input.parsed?.doubts ?? [])
+  // The response to the first request may have been lost.
+  if (isPlainReplay(result))
+    return { key: 'flash.alreadyAdded', params: { type: input.items[0]?.name ?? '' }, also: doubts }
   const { added, resolved } = resolveAdditions(result, input)
   const format = getPriceFormat(request, { currency: result.currency ?? '' })
   const message = buildItemsAddedMessage(resolved, added, format.language, input)
-  return { ...message, also: [...(message.also ?? []), ...describeAddedPrices(resolved, added, format)] }
+  return { ...message, also: [...(message.also ?? []), ...describeAddedPrices(resolved, added, format), ...doubts] }
 }
 
 /**
@@ -105,12 +108,16 @@ export function buildAddItemsResponse(
   const message = describeAddItemsResult(request, result, input)
   const { added, resolved } = resolveAdditions(result, input)
   const isNew = result.status === 'done'
-  const action = !isPlainReplay(result) && chooseFollowUpAction({ base, language }, added, resolved, input)
+  const quantityDropped = added.again?.some(isQuantityDropped) ?? false
+  const itemButton = !isPlainReplay(result) && chooseFollowUpAction({ base, language }, added, resolved, input)
+  const shopButton = buildLabelsToShopsButton(base, findLabelledItems(added, input.parsed?.entries ?? []))
+  const [action, secondAction] = (quantityDropped ? [itemButton, shopButton] : [shopButton, itemButton]).filter(Boolean)
   const flash: FlashMessage = {
     kind: result.status === 'again' ? 'info' : 'success',
     ...message,
     ...(isNew && { undo: { path: `${base}/anular`, version: result.version } }),
-    ...(action && { action })
+    ...(action && { action }),
+    ...(secondAction && { secondAction })
   }
   return {
     flash,
@@ -121,13 +128,25 @@ export function buildAddItemsResponse(
       ...('version' in result && { version: result.version }),
       ids: getItemIds(added),
       rows: describeRows(added, resolved),
-      quantityDropped: added.again?.some(isQuantityDropped) ?? false,
+      quantityDropped,
+      ...(input.parsed?.doubts.length && { hasDoubts: true }),
       ...legacyListJson.getServedBy(request)
     }
   }
 }
 
-/** Chooses the follow-up button beside the message, which has space for only one. */
+/** Groups the items by the unknown heading above them. It leaves out those whose line or existing row has a shop. */
+function findLabelledItems(added: AddItemsResult, entries: readonly TextEntry[]): LabelledItems[] {
+  const idsByLabel = new Map<string, number[]>()
+  for (const [index, id] of getItemIds(added).entries()) {
+    const { label, shop } = entries[index] ?? {}
+    const listedShop = added.again?.find(duplicate => duplicate.index === index)?.item.shop
+    if (label && id && !shop && !listedShop) idsByLabel.set(label, [...(idsByLabel.get(label) ?? []), id])
+  }
+  return Array.from(idsByLabel, ([label, ids]) => ({ label, ids }))
+}
+
+/** Chooses the button that corrects a quantity, the parse of a line, or a filled-in shop. */
 function chooseFollowUpAction(
   context: FollowUpButtonContext,
   { items, again: duplicates = [] }: AddItemsResult,
@@ -137,7 +156,8 @@ function chooseFollowUpAction(
   if (duplicates.length > 0) return buildAddMoreOfItemButton(context, duplicates)
   const createdIds = items.filter(({ merged }) => !merged).map(({ id }) => id)
   if (createdIds.length === 0) return undefined
-  const { items: requested, alternatives, shop = '' } = input
+  const { items: requested, parsed, shop = '' } = input
+  const alternatives = parsed?.alternatives ?? []
   if (alternatives.length > 0)
     return buildAlternativeParseButton(
       context,

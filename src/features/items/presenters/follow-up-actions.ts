@@ -1,9 +1,11 @@
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
+import type { LabelledItems } from '../../../lists/items/labels.ts'
 import { formatItemQuantityLabel } from '../../../lists/items/quantity.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import type { ItemPrice } from '../../../lists/prices/price.ts'
 import { formatListAsText, type ItemToFormatAsText } from '../../../lists/quick-entry/format.ts'
+import { formatLabelButtonValue, LABEL_BUTTON_TARGET } from '../forms/label-button.ts'
 
 /** The route and the field to which a flash message's follow-up button posts the items that it adds. */
 export const FOLLOW_UP_BUTTON_TARGET = { page: 'mais', field: 'linhas' }
@@ -13,7 +15,7 @@ const MAX_VALUE_BYTES = 1500
 
 type FollowUpItem = Pick<ItemToFormatAsText, 'name' | 'thousandths' | 'unit' | 'shop'> &
   Partial<ItemPrice> &
-  Pick<NewItem, 'currency'>
+  Partial<Pick<NewItem, 'currency' | 'note'>>
 
 /** The base path of the list that a follow-up button posts to, and the language of its text. */
 export interface FollowUpButtonContext {
@@ -28,14 +30,14 @@ export function buildAddItemsButton(
   items: readonly FollowUpItem[],
   replacedIds: readonly number[] = []
 ): FlashActionButton | undefined {
-  const lines = items.map(({ name, thousandths, unit, shop, price = null, pricePer = null, currency }) => ({
+  const lines = items.map(({ name, thousandths, unit, shop, note = '', price = null, pricePer = null, currency }) => ({
     name,
     thousandths,
     unit,
     shop,
     // Only a typed price has a currency. Any other is the item's own, which it keeps or gets again as its last price.
     ...(currency && { price, pricePer, currency }),
-    note: '',
+    note,
     done: false
   }))
   const value = `${replacedIds.join()}:${formatListAsText(lines, language)}`
@@ -92,6 +94,17 @@ export const buildAlternativeParseButton = (
     items,
     replacedIds
   )
+
+/** Builds the button that makes unknown headings the shops of their items. Returns undefined if there are none. */
+export function buildLabelsToShopsButton(
+  base: string,
+  groups: readonly LabelledItems[]
+): FlashActionButton | undefined {
+  if (groups.length === 0) return undefined
+  const { page, field } = LABEL_BUTTON_TARGET
+  const value = formatLabelButtonValue(groups)
+  return { key: 'offer.shop', params: { count: groups.length }, path: `${base}/${page}`, name: field, value }
+}
 
 /** Builds the button that removes the automatically filled-in shop from a new item. */
 export const buildClearAutofilledShopButton = (

@@ -1,4 +1,6 @@
+import type { ColumnSummary } from '../../lists/import-export/parsers/table-summary.ts'
 import { COLUMN_ROLES, type ColumnRole } from '../../lists/import-export/types.ts'
+import type { LineRemark } from '../../lists/quick-entry/remarks.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 /**
@@ -34,7 +36,18 @@ export function parseColumnChoices(fields: RawFormValues): ColumnChoices {
 }
 
 /** Returns the value of the hidden field. */
-export const formatColumnChoices = ({ roles }: ColumnChoices): string =>
+const formatColumnChoices = ({ roles }: ColumnChoices): string =>
   Object.entries(roles)
     .map(([id, role]) => `column:${id}:${role}`)
     .join(' ')
+
+/** Returns the data for views/partials/columns.njk. */
+export const presentColumnChooser = (tables: ColumnSummary[][], choices: ColumnChoices = { roles: {} }) => ({
+  tables,
+  roles: COLUMN_ROLES,
+  choices: formatColumnChoices(choices),
+  changedId: choices.changedId ?? ''
+})
+
+/** Whether a doubt asks the user to check the columns. */
+export const isLayoutDoubt = ({ why }: LineRemark): boolean => why.key === 'import.layout'

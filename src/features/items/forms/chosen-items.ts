@@ -1,0 +1,42 @@
+import { isValidQuantity } from '../../../lists/items/quantity.ts'
+import { parseItemForm } from '../../../lists/items/schema.ts'
+import type { NewItem } from '../../../lists/items/service.ts'
+import { isCurrencyCode } from '../../../lists/prices/locale-currency.ts'
+import { MAX_PRICE } from '../../../lists/prices/price.ts'
+import { MAX_QUICK_ENTRY_LINES } from '../../../lists/quick-entry/entries.ts'
+import { badRequestError } from '../../../shared/errors.ts'
+
+const isInteger = (value: unknown): value is number => Number.isInteger(value)
+const isQuantity = (value: unknown): value is number => isInteger(value) && isValidQuantity(value)
+const isPrice = (value: unknown): value is number => isInteger(value) && value >= 0 && value <= MAX_PRICE * 100
+
+function parseChosenItem(raw: unknown): NewItem {
+  if (!Array.isArray(raw)) throw badRequestError()
+  const [name, thousandths, unit, shop, note, aisle, done, price, pricePer, currency] = raw as unknown[]
+  const checked = parseItemForm({ product_type: name, quantity: '1', unit, local: shop, note, aisle })
+  if (!checked.ok || !isQuantity(thousandths) || typeof done !== 'boolean') throw badRequestError()
+  const item = { ...checked.value, thousandths, done }
+  if (price === null) return item
+  if (!isPrice(price) || !isCurrencyCode(currency) || !(pricePer === null || isQuantity(pricePer)))
+    throw badRequestError()
+  return { ...item, price, pricePer, currency }
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    throw badRequestError()
+  }
+}
+
+/**
+ * Parses the items of a preview that the user changed.
+ * @throws AppError bad_request for a value that the page never sends
+ * @see ChosenItem
+ */
+export function parseChosenItems(text: string): NewItem[] {
+  const items = parseJson(text)
+  if (!Array.isArray(items) || items.length === 0 || items.length > MAX_QUICK_ENTRY_LINES) throw badRequestError()
+  return items.map(parseChosenItem)
+}

@@ -1,0 +1,77 @@
+import type { FastifyInstance, FastifyReply } from 'fastify'
+import { getFormBody } from '../../../http/request/body-parser.ts'
+import {
+  type ColumnChoices,
+  isLayoutDoubt,
+  parseColumnChoices,
+  presentColumnChooser
+} from '../../../http/request/column-choices.ts'
+import { getRequestTranslator } from '../../../http/request/language.ts'
+import { parsePastedText } from '../../../lists/import-export/parsers/pasted-text.ts'
+import { type ColumnSummary, summarizeImportTables } from '../../../lists/import-export/parsers/table-summary.ts'
+import { COLUMN_ROLES } from '../../../lists/import-export/types.ts'
+import { stemItemName } from '../../../lists/items/name-stems.ts'
+import type { PreviewResponse } from '../../../lists/items/preview-format.ts'
+import { quickEntryForm } from '../../../lists/items/schema.ts'
+import type { QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
+import { findParsesWithNumberInName } from '../../../lists/quick-entry/numbered-names.ts'
+import { mayBeTable } from '../../../lists/quick-entry/table-hint.ts'
+import { notFoundError } from '../../../shared/errors.ts'
+import { type AnyFormDefinition, rawValue } from '../../../shared/form-schema.ts'
+import { type EntryTextDeps, loadParseOptions } from '../forms/entry-text.ts'
+
+const previewForm: AnyFormDefinition = { fields: quickEntryForm.fields, hidden: ['columns', 'do'] }
+
+/** All items of a pasted table go to the open list. */
+const PASTED_COLUMN_ROLES = COLUMN_ROLES.filter(role => role !== 'list')
+
+/** Returns the items' names, and those that they would have if a number belonged to the name. */
+const getPossibleNames = (parsed: QuickEntryParseResult): string[] =>
+  parsed.ok ? [...parsed.entries, ...parsed.texts.flatMap(findParsesWithNumberInName)].map(({ name }) => name) : []
+
+async function presentTable(
+  reply: FastifyReply,
+  parsed: QuickEntryParseResult,
+  tables: ColumnSummary[][],
+  choices: ColumnChoices
+): Promise<NonNullable<PreviewResponse['table']>> {
+  const t = getRequestTranslator(reply.request)
+  const messages = parsed.ok ? parsed.doubts.map(({ why }) => why) : parsed.errors.map(({ error }) => error)
+  const columns = { ...presentColumnChooser(tables, choices), roles: PASTED_COLUMN_ROLES }
+  const isOpen = !parsed.ok || parsed.doubts.some(isLayoutDoubt) || columns.choices !== ''
+  return {
+    parsed,
+    messages: messages.map(({ key, params }) => t(key, params)),
+    columns: columns.choices,
+    chooserHtml: tables.length > 0 ? await reply.server.view('items/preview-columns', { t, columns, isOpen }) : ''
+  }
+}
+
+/** Registers the route that completes the list page's preview of a text. It stores nothing, and responds with JSON. */
+export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTextDeps): void {
+  const { itemService } = deps
+  const options = { compress: false, config: { form: previewForm, page: `${scope.prefix}/` } } as const
+  scope.post('/rever', options, async (request, reply): Promise<PreviewResponse> => {
+    const { db, list } = request
+    const view = await itemService.findListView(db, list)
+    if (!view) throw notFoundError()
+    const fields = getFormBody(request)
+    const text = rawValue(fields, 'entry')
+    const choices = parseColumnChoices(fields)
+    const parseOptions = { ...(await loadParseOptions(request, deps, text)), columns: choices.roles }
+    const parsed = parsePastedText(text, parseOptions)
+    const names = getPossibleNames(parsed)
+    const stems = new Set(names.map(stemItemName))
+    reply.header('cache-control', 'no-store')
+    return {
+      shops: parseOptions.shops,
+      listed: view.items
+        .filter(({ name, doneAt }) => doneAt === null && stems.has(stemItemName(name)))
+        .map(({ id, name, unit, shop }) => ({ id, name, unit, shop })),
+      remembered: await itemService.findRememberedNames(db, list, names),
+      ...(mayBeTable(text) && {
+        table: await presentTable(reply, parsed, summarizeImportTables(text, parseOptions), choices)
+      })
+    }
+  })
+}

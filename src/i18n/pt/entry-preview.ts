@@ -1,0 +1,21 @@
+export const entryPreviewTexts = {
+  'preview.columns': 'Mudar as colunas',
+  'preview.js.heading': 'Para adicionar',
+  'preview.js.title': 'Título',
+  'preview.js.aside': 'Fica de fora',
+  'preview.js.listed': 'Já está na lista',
+  'preview.js.all': 'Marcar todos',
+  'preview.js.none': 'Desmarcar todos',
+  'preview.js.add': { one: 'Adicionar {count} artigo', other: 'Adicionar {count} artigos' },
+  'preview.js.doubts': '{count} para rever',
+  'preview.js.nothing': 'Marque pelo menos um artigo.',
+  'preview.js.reading': 'A ler a tabela…',
+  'preview.js.later': 'Esta tabela só é lida quando for enviada. Pode adicioná-la já.',
+  'preview.js.noColumns': 'Sem ligação, não é possível mudar as colunas.',
+  'offer.shop': { one: 'É uma loja', other: 'São lojas' },
+  'flash.madeShop': { one: '{count} artigo passou para: {shops}.', other: '{count} artigos passaram para: {shops}.' },
+  'flash.noLabels': 'Nada mudou: esses artigos foram alterados ou apagados entretanto.',
+  'flash.note': 'Nota: {note}.',
+  'flash.doubt': 'Reveja «{text}».',
+  'flash.moreDoubts': 'Reveja também: {texts}.'
+} as const

@@ -1,0 +1,40 @@
+// What the list page's preview and the server send each other.
+
+import type { QuickEntryParseResult } from '../quick-entry/entries.ts'
+
+/** What the server knows about a text and the page does not. */
+export interface PreviewResponse {
+  /** The shops that the text may name without an at sign. */
+  shops: readonly string[]
+  /** The items to buy that have one of the text's names, on any page of the list. */
+  listed: { id: number; name: string; unit: string; shop: string }[]
+  /** The text's names that the account has used before, each with the shop where it was last bought. */
+  remembered: { name: string; shop: string }[]
+  /** Set if the text may be a table, which the browser cannot read. */
+  table?: {
+    parsed: QuickEntryParseResult
+    /** The explanation of each doubt or error, because the page lacks the import's texts. */
+    messages: string[]
+    chooserHtml: string
+    /** The column choices so far, to send with the next request. */
+    columns: string
+  }
+}
+
+/**
+ * An item of a preview that the user changed. The add form's field `chosen` holds a JSON array of these, so that no
+ * release has to read the text again. It is a tuple, so that 200 fit into a request. Outbox entries outlive releases:
+ * members may only be appended.
+ */
+export type ChosenItem = [
+  name: string,
+  thousandths: number,
+  unit: string,
+  shop: string,
+  note: string,
+  aisle: string,
+  done: boolean,
+  price: number | null,
+  pricePer: number | null,
+  currency: string
+]

@@ -1,0 +1,52 @@
+// Predicts what an addition does with each item of a text (src/lists/items/known-names.ts and merge.ts).
+
+import { stemItemName } from '../../src/lists/items/name-stems.ts'
+import type { PreviewResponse } from '../../src/lists/items/preview-format.ts'
+import { toUnitComparisonKey } from '../../src/lists/items/quantity.ts'
+import type { ParsedLine } from '../../src/lists/quick-entry/line.ts'
+import { toShopsComparisonKey } from '../../src/lists/shops/shop-names.ts'
+import { foldCaseAndAccents } from '../../src/shared/text.ts'
+import { readDisplayedItem } from './item-rows.ts'
+
+export interface PreviewItem {
+  entry: ParsedLine
+  /** Identifies the item while the text around it is edited. */
+  key: string
+  /** The shop that it will have, which the text need not name. */
+  shop: string
+  isListed: boolean
+}
+
+/** What only the server knows. Here, `listed` has only the items without a row on this page. */
+export type OffPageItems = Pick<PreviewResponse, 'listed' | 'remembered'>
+
+const toMergeKey = ({ name, unit }: { name: string; unit: string }): string =>
+  `${stemItemName(name)}\n${toUnitComparisonKey(unit)}`
+
+const canMergeShops = (a: string, b: string): boolean =>
+  a === '' || b === '' || toShopsComparisonKey(a) === toShopsComparisonKey(b)
+
+export function toPreviewItems(entries: readonly ParsedLine[], { listed, remembered }: OffPageItems): PreviewItem[] {
+  const rows = Array.from(document.querySelectorAll('item-list [data-item]:not(.going)'), readDisplayedItem)
+  const existing = [...listed.map(item => ({ ...item, isTicked: false })), ...rows].map(item => ({
+    ...item,
+    mergeKey: toMergeKey(item)
+  }))
+  const usualShops = new Map(remembered.map(({ name, shop }) => [foldCaseAndAccents(name), shop]))
+  const viewedShop = document.querySelector<HTMLInputElement>('#quick [name="loja"]')?.value
+  const counts = new Map<string, number>()
+  return entries.map(entry => {
+    const name = foldCaseAndAccents(entry.name)
+    const count = (counts.get(name) ?? 0) + 1
+    counts.set(name, count)
+    const shop = entry.shop || (viewedShop ?? '')
+    const mergeKey = toMergeKey(entry)
+    const match = existing.find(item => item.mergeKey === mergeKey && canMergeShops(item.shop, shop))
+    return {
+      entry,
+      key: `${count} ${name}`,
+      shop: shop || (match?.shop ?? viewedShop ?? usualShops.get(name) ?? ''),
+      isListed: match?.isTicked === false && !entry.done
+    }
+  })
+}

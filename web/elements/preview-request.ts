@@ -1,0 +1,57 @@
+// What the preview sends to the server.
+
+import type { ChosenItem, PreviewResponse } from '../../src/lists/items/preview-format.ts'
+import { formatListAsText } from '../../src/lists/quick-entry/format.ts'
+import type { ParsedLine } from '../../src/lists/quick-entry/line.ts'
+import { readAccountIdFromPage, setCsrfTokenInAllForms } from '../shared/account.ts'
+import { querySelectorOrThrow } from '../shared/dom.ts'
+import { fetchOwnAppResponse, type JsonObject, parseOwnAppJsonResponse } from '../shared/request.ts'
+import { getPageLanguage } from '../shared/texts.ts'
+import { getCurrencyOfLines } from './price-preview.ts'
+
+const TIMEOUT_MS = 5_000
+
+async function post(url: string, fields: Record<string, string>): Promise<JsonObject> {
+  const token = querySelectorOrThrow<HTMLInputElement>(document, '[name="csrf_token"]').value
+  const response = await fetchOwnAppResponse(url, {
+    method: 'POST',
+    headers: { accept: 'application/json', 'x-csrf-token': token, 'x-account': readAccountIdFromPage() },
+    body: new URLSearchParams(fields),
+    timeoutMs: TIMEOUT_MS
+  })
+  const json = response ? parseOwnAppJsonResponse(response) : {}
+  setCsrfTokenInAllForms(json.csrfToken)
+  return json
+}
+
+/** Returns undefined if the server is unreachable or rejects the request. */
+export async function fetchPreview(url: string, fields: Record<string, string>): Promise<PreviewResponse | undefined> {
+  if (!navigator.onLine) return undefined
+  let json = await post(url, fields)
+  if (json.error === 'csrf') json = await post(url, fields)
+  return 'listed' in json ? (json as unknown as PreviewResponse) : undefined
+}
+
+/**
+ * Returns the add form's fields for exactly these items. `entry` has them as a sent list, for a server that does not know
+ * `chosen`, and for the user to correct if they are rejected.
+ */
+export function toChosenItemFields(entries: readonly ParsedLine[]): { entry: string; chosen: string } {
+  const currency = getCurrencyOfLines(entries)
+  const chosen = entries.map(
+    ({ name, thousandths, unit, shop, note, aisle = '', done, price = null, pricePer = null }): ChosenItem => [
+      name,
+      thousandths,
+      unit,
+      shop,
+      note,
+      aisle,
+      done,
+      price,
+      pricePer,
+      currency
+    ]
+  )
+  const items = entries.map(entry => ({ ...entry, currency }))
+  return { entry: formatListAsText(items, getPageLanguage()), chosen: JSON.stringify(chosen) }
+}
