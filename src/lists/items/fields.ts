@@ -180,7 +180,7 @@ export const ITEM_FIELDS = {
       maximum: MAX_PRICE,
       errorKey: 'field.price'
     }),
-    parse: parsePriceField,
+    parse: (raw: unknown) => parsePriceField(raw),
     format: (cents: number | null, language: Language) => (cents === null ? '' : formatPriceNumber(cents, language)),
     apiName: 'price',
     apiSchema: Type.Unsafe<number | null>({
