@@ -2,10 +2,11 @@ import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { test } from 'node:test'
 import type { ListData } from '../../src/lists/import-export/types.ts'
-import { EXPORT_FORMATS, serializeListsForExport } from '../../src/lists/import-export/writers/write.ts'
+import { EXPORT_FORMATS } from '../../src/lists/import-export/writers/write.ts'
 import { MAX_UNIT_LENGTH } from '../../src/lists/items/quantity.ts'
 import { MAX_IMPORTED_EXPORT_BYTES, MAX_ITEMS_PER_LIST, MAX_NOTE_LENGTH } from '../../src/lists/limits.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../src/shared/text.ts'
+import { serializeListsForExport } from '../helper/export-text.ts'
 import { createSeededTestRandom } from '../helper/seed.ts'
 import {
   assertProblemResponse,

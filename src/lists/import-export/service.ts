@@ -23,7 +23,7 @@ import type { ListService } from '../service.ts'
 import type { ListStore } from '../store.ts'
 import { splitIntoChanges } from './change-batches.ts'
 import { createImportReplayOperations, formatAdditionPart } from './replay.ts'
-import type { ImportExportItem, ListData } from './types.ts'
+import { hasPrice, type ImportExportItem, type ListData } from './types.ts'
 
 export type ImportService = ReturnType<typeof createImportService>
 
@@ -44,8 +44,6 @@ export function toItemsForExistingList(lists: readonly ListData[]): NewItem[] | 
   const [batch = [], another] = splitIntoChanges(items.toReversed())
   return another ? undefined : batch
 }
-
-const hasPrice = ({ price }: ImportExportItem): boolean => typeof price === 'number'
 
 /**
  * Returns the digest input of an import. One that needs several changes, which no earlier release could record, is

@@ -9,6 +9,8 @@ export interface ImportExportItem extends SubmittedItemFields {
   done: boolean
 }
 
+export const hasPrice = ({ price }: ImportExportItem): boolean => typeof price === 'number'
+
 /** A list in an imported or exported file. The names and order of its members are part of the import's digest. */
 export interface ListData {
   /** Empty if the file does not name the list. */

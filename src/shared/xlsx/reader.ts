@@ -5,7 +5,7 @@ import type { XmlArchive, XmlElement } from './archive.ts'
 
 /** A format code such as `0.00`, or the id of a built-in format. */
 export type NumberFormat = string | number
-export type XlsxCell = string | { value: number; format: NumberFormat }
+type XlsxCell = string | { value: number; format: NumberFormat }
 
 export interface XlsxWorkbook {
   /** The visible worksheets. Sheets of charts, dialogs and macros are left out. */

@@ -54,7 +54,7 @@ const CASES: Record<string, [json: unknown, expected: string][]> = {
     [{ shoppingLists: { Party: ['cake'], Home: ['soap'] } }, 'Party: «cake» | Home: «soap»'],
     [{ weekend: ['coal'] }, 'weekend: «coal»'],
     [{ groceries: ['milk'], recipes: [{ name: 'Cake', ingredients: ['flour'] }] }, '«milk»'],
-    [{ items: ['milk'], paging: { page: 1 }, shared_with: ['ana'] }, '«milk»'],
+    [{ items: ['milk'], paging: { page: 1 }, shared_with: ['ana'] }, '«milk» | file.aside'],
     [{ version: 2, needs: [{ name: 'milk', qty: 2 }] }, 'needs: 2 «milk»'],
     [{ name: 'milk', quantity: 2 }, '2 «milk»']
   ],
@@ -72,7 +72,21 @@ const CASES: Record<string, [json: unknown, expected: string][]> = {
     [{ stores: [{ name: 'Padaria', sections: [{ name: 'Drinks', items: ['cola'] }] }] }, '«cola» @Padaria #drinks'],
     [{ categories: ['Dairy'], stores: [{ name: 'Aldi' }], items: ['tea'] }, '«tea»']
   ],
+  'reports what it leaves out, if that may hold items': [
+    [{ items: ['milk'], extras: ['candles'] }, '«milk» | file.aside'],
+    [{ Lidl: { leite: 2 }, Feira: { salsa: 'pouca' } }, 'Lidl: 2 «leite» | file.aside'],
+    [[{ nombre: 'Fiesta', cosas: ['velas'] }], '«Fiesta» | file.aside']
+  ],
+  'reads a named object with aisles or data as a group': [
+    [{ shopping_list: { name: 'Week', dairy: ['milk'] } }, 'Week: «milk» #dairy'],
+    [[{ title: 'Frutas', data: ['uvas'] }], '«uvas» #produce']
+  ],
+  'reads a quantity in a string as it is typed': [
+    [{ eggs: '1 dozen', ovos: '2 dúzias', harina: '1.500 g' }, '12 «eggs», 24 «ovos», 1500 g «harina»'],
+    [[{ name: 'figs', quantity: '2-3', unit: 'kg' }], '«figs» (2-3 kg) | file.quantity']
+  ],
   'reads items as keys': [
+    [{ items: { milk: 2 }, done: { eggs: 6 } }, '2 «milk», ✓ 6 «eggs»'],
     [{ leite: 2, arroz: '1 kg' }, '2 «leite», 1 kg «arroz»'],
     [{ items: { milk: true, eggs: false } }, '✓ «milk», «eggs»'],
     [{ Dairy: { milk: { qty: 2 } } }, '2 «milk» #dairy'],
@@ -155,6 +169,24 @@ describe('JSON of other origins', () => {
 
   test('resolves a dollar sign by the expected currency', () => {
     assert.equal(describeImport('["pan $12"]', { expectedCurrency: 'MXN' }), 'MXN: «pan» 1200¢')
+  })
+
+  test("reads a price in a string with the list's currency, or else the expected one", () => {
+    const items = [{ name: 'pan', price: '$1.990' }]
+    const read = (json: unknown, expectedCurrency: string) => describeImport(JSON.stringify(json), { expectedCurrency })
+    assert.equal(read({ currency: 'CLP', items }, 'USD'), 'CLP: «pan» 199000¢')
+    assert.equal(read(items, 'CLP'), 'CLP: «pan» 199000¢')
+    assert.equal(read({ currency: 'USD', items }, 'CLP'), 'USD: «pan» ($1.990) | file.priceInNote')
+  })
+
+  test('moves the excess of a long name to the note', () => {
+    const start = 'wholemeal '.repeat(14).trim()
+    const name = `${start} bread`
+    assert.equal(describeImport(JSON.stringify([name])), `«${start}» (bread) | doubt.js.longName`)
+    assert.equal(
+      describeImport(JSON.stringify([{ name, quantity: 2, note: 'fresh' }])),
+      `2 «${start}» (bread; fresh) | doubt.js.longName`
+    )
   })
 
   test('does not count the brackets in strings as nesting', () => {

@@ -8,13 +8,13 @@ import type { ImportExportItem, ListData } from '../../../src/lists/import-expor
 import {
   EXPORT_FORMATS,
   type ExportFormat,
-  serializeListsForExport,
   serializeListsWithoutBlocking
 } from '../../../src/lists/import-export/writers/write.ts'
 import { withItemFieldDefaults } from '../../../src/lists/items/fields.ts'
 import { inflectUnit, MAX_QUANTITY, parseUnitField, QUANTITY_SCALE } from '../../../src/lists/items/quantity.ts'
 import { CENTS_PER_UNIT, getDefaultPricePer, MAX_PRICE } from '../../../src/lists/prices/price.ts'
 import { hasControlCharacters, hasVisibleCharacters, stripInvisible } from '../../../src/shared/text.ts'
+import { serializeListsForExport } from '../../helper/export-text.ts'
 import { fc } from '../../helper/fast-check.ts'
 import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'
 import { parseImportFileOrFail } from './parse-helpers.ts'

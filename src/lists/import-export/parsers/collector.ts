@@ -1,27 +1,43 @@
-import { createFieldErrorResult, type FieldError } from '../../../shared/field-error.ts'
+import type { FieldError } from '../../../shared/field-error.ts'
 import type { RawFormValues } from '../../../shared/form-schema.ts'
-import {
-  CONTROL_CHARS_REGEX_CLASS,
-  countCodePoints,
-  hasMoreCodePointsThan,
-  stripInvisible
-} from '../../../shared/text.ts'
+import { CONTROL_CHARS_REGEX_CLASS, hasMoreCodePointsThan, stripInvisible } from '../../../shared/text.ts'
+import { findAislesByHeading, pickOnlyAisle } from '../../aisles/headings.ts'
+import { ITEM_FIELD_KEYS, ITEM_FIELDS } from '../../items/fields.ts'
 import { QUANTITY_SCALE } from '../../items/quantity.ts'
-import { itemFieldsForm, parseItemForm } from '../../items/schema.ts'
+import { itemFieldsForm } from '../../items/schema.ts'
 import { MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH, MAX_NOTE_LENGTH, MAX_OWNED_LISTS } from '../../limits.ts'
-import type { ImportExportItem, ListData, ParsedFile, ParseFailure } from '../types.ts'
+import { FALLBACK_CURRENCY, resolveCurrency } from '../../prices/currency.ts'
+import { centsToDecimal } from '../../prices/price.ts'
+import { labelToNote } from '../../quick-entry/headings.ts'
+import type { ParsedLine } from '../../quick-entry/line.ts'
+import type { ClassifiedLine } from '../../quick-entry/line-roles.ts'
+import { joinItemNotes } from '../../quick-entry/text-reader.ts'
+import type { ImportExportItem, ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
+import type { ItemMarks } from './markdown-marks.ts'
 
-/**
- * The failure for an import with too many items. Such a file is rejected early, because parsing it would block the
- * server.
- */
-export const TOO_MANY_ITEMS_FAILURE: ParseFailure = {
-  why: { key: 'file.tooMany', params: { max: MAX_ITEMS_PER_LIST } }
+/** An item of a file, before it is validated. */
+export type FileItem = Omit<ParsedLine, 'explicit' | 'line'>
+
+/** A line of a file, with what only an export or a table can say about it. */
+export interface FileLine extends ClassifiedLine {
+  marks?: ItemMarks
+  listMark?: Partial<ListData> | undefined
+  namedList?: { key: string; name: string; isTemplate: boolean } | undefined
+  /** The cells of the fields that were added after release 1.0, by their form names. */
+  laterFields?: RawFormValues | undefined
 }
+
+/** @param max the limit that the file exceeds */
+export const rejectFile = (key: FieldError['key'], max?: number): ParseFailure => ({
+  why: max ? { key, params: { max } } : { key }
+})
+
+/** A file with too many items is rejected early, because parsing it would block the server. */
+export const TOO_MANY_ITEMS_FAILURE = rejectFile('file.tooMany', MAX_ITEMS_PER_LIST)
 
 const MAX_EXCERPT_LENGTH = 80
 /** The maximum number of lists in an imported file, which is more than an account may own. Parsing stops beyond it. */
-const MAX_LISTS = 1000
+export const MAX_FILE_LISTS = 1000
 /** The maximum number of skipped lines. Parsing stops beyond it. */
 const MAX_UNREAD = 2 * MAX_ITEMS_PER_LIST
 
@@ -50,25 +66,25 @@ const cleanName = (name: string): string =>
 /** Cleans and truncates any text to a valid list name. */
 export const sanitizeListName = (name: string): string => truncate(cleanName(name), MAX_LIST_NAME_LENGTH)
 
-const { name: nameField, thousandths, unit, shop, note } = itemFieldsForm.fields
+/** Returns the aisle and the note that a category gives. */
+export function interpretCategory(category: string): { aisle?: string | undefined; label: string } {
+  const aisles = category ? findAislesByHeading(category) : []
+  return aisles.length > 0 ? { aisle: pickOnlyAisle(aisles), label: '' } : { label: labelToNote(category) }
+}
 
 /** Creates a collector for the lists, skipped lines and warnings of an imported file. It validates each item. */
-export function createImportCollector() {
+export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: ImportParseOptions = {}) {
   const parsed: ParsedFile = { lists: [], unread: [], doubts: [] }
   let count = 0
   const findExceededLimit = (): ParseFailure | undefined => {
     if (count > MAX_ITEMS_PER_LIST) return TOO_MANY_ITEMS_FAILURE
-    if (parsed.lists.length > MAX_LISTS) return { why: { key: 'file.tooManyLists', params: { max: MAX_OWNED_LISTS } } }
-    if (parsed.unread.length > MAX_UNREAD) return { why: { key: 'file.tooManyUnread', params: { max: MAX_UNREAD } } }
+    if (parsed.lists.length > MAX_FILE_LISTS) return rejectFile('file.tooManyLists', MAX_OWNED_LISTS)
+    if (parsed.unread.length > MAX_UNREAD) return rejectFile('file.tooManyUnread', MAX_UNREAD)
     return undefined
   }
 
   const createReporter = (remarks: ParsedFile['unread']) => (text: string, why: FieldError, line?: number) => {
-    remarks.push({
-      ...(line !== undefined && { line }),
-      text: toExcerpt(text),
-      why
-    })
+    remarks.push({ ...(line !== undefined && { line }), text: toExcerpt(text), why })
   }
   const reportSkipped = createReporter(parsed.unread)
   const reportWarning = createReporter(parsed.doubts)
@@ -90,43 +106,41 @@ export function createImportCollector() {
     addList(name: string, isTemplate = false): ListData {
       const cleaned = cleanName(name)
       const list = { name: sanitizeListName(cleaned), isTemplate, items: [] }
-      if (countCodePoints(list.name) < countCodePoints(cleaned))
-        reportWarning(cleaned, createFieldErrorResult('field.tooLong', { max: MAX_LIST_NAME_LENGTH }).error)
+      if (list.name !== cleaned) reportWarning(cleaned, { key: 'field.tooLong', params: { max: MAX_LIST_NAME_LENGTH } })
       parsed.lists.push(list)
       return list
     },
 
     /**
-     * Adds an item to a list, or reports its line as skipped if the item is invalid.
-     * @param laterFields the file's values for the fields added after release 1.0, by their form names
+     * Adds an item, or reports its text as skipped if it is invalid. The first price with a currency gives the list its
+     * own; a price in another one goes into the note.
      */
-    addItem(
-      list: ListData,
-      item: ImportExportItem,
-      text: string,
-      line?: number,
-      laterFields: RawFormValues = {}
-    ): void {
-      const checked = parseItemForm({
-        ...laterFields,
-        [nameField.name]: toSingleLine(item.name),
-        [thousandths.name]: String(item.thousandths / QUANTITY_SCALE),
-        [unit.name]: item.unit,
-        [shop.name]: toSingleLine(item.shop),
-        [note.name]: truncateNote(item.note, line)
-      })
-      if (checked.ok) {
-        const { value } = checked
-        count += 1
-        list.items.push({ ...value, done: item.done })
-        return
+    addItem(list: ListData, item: FileItem, text: string, { line, laterFields }: Partial<FileLine> = {}) {
+      const price = item.price === undefined ? undefined : centsToDecimal(item.price)
+      const currency = price && item.currency && resolveCurrency(item.currency, list.currency ?? expectedCurrency)
+      if (currency) list.currency ??= currency
+      const isForeign = currency && currency !== list.currency
+      if (isForeign) reportWarning(text, { key: 'file.currencyInNote' }, line)
+      const fields: RawFormValues = {
+        name: toSingleLine(item.name),
+        thousandths: item.thousandths / QUANTITY_SCALE,
+        unit: item.unit,
+        shop: toSingleLine(item.shop),
+        note: truncateNote(joinItemNotes(item.note, isForeign ? `${price} ${currency}` : ''), line),
+        aisle: item.aisle || undefined,
+        price: isForeign ? undefined : price,
+        pricePer: isForeign ? undefined : item.pricePer && item.pricePer / QUANTITY_SCALE
       }
-      const [error = createFieldErrorResult('field.invalid').error] = Object.values(checked.errors)
-      reportSkipped(
-        text,
-        checked.errors[nameField.name]?.key === 'field.required' ? { key: 'file.noName' } : error,
-        line
-      )
+      const checked: RawFormValues = {}
+      for (const key of ITEM_FIELD_KEYS) {
+        const raw = key in fields ? fields[key] : laterFields?.[ITEM_FIELDS[key].form.field]
+        if (raw === undefined) continue
+        const { value, error } = itemFieldsForm.checkField(key, raw)
+        if (error) return reportSkipped(text, error.key === 'field.required' ? { key: 'file.noName' } : error, line)
+        checked[key] = value
+      }
+      count += 1
+      list.items.push({ ...checked, done: item.done } as ImportExportItem)
     },
 
     /** Returns whether the file exceeds a limit, which `result` then names. */
@@ -137,7 +151,7 @@ export function createImportCollector() {
       const failure = findExceededLimit()
       if (failure) return failure
       parsed.unread.sort((a, b) => (a.line ?? 0) - (b.line ?? 0))
-      return parsed.lists.length > 0 || parsed.unread.length > 0 ? parsed : { why: { key: 'file.nothing' } }
+      return parsed.lists.length > 0 || parsed.unread.length > 0 ? parsed : rejectFile('file.nothing')
     }
   }
 }

@@ -3,15 +3,16 @@ import { findAisleByHeading } from '../../aisles/headings.ts'
 import { getRowQuantityInThousandths, QUANTITY_SCALE, toThousandths } from '../../items/quantity.ts'
 import { resolveCurrency } from '../../prices/currency.ts'
 import { getDefaultPricePer } from '../../prices/price.ts'
+import { parseAmountOnlyText } from '../../quick-entry/amount.ts'
 import { toPriceFields } from '../../quick-entry/line.ts'
 import { joinItemNotes } from '../../quick-entry/text-reader.ts'
 import { isTotalLine } from '../../quick-entry/totals.ts'
 import type { ListData } from '../types.ts'
 import { parseItemCells, splitQuantityCell } from './amount-cells.ts'
 import { parseBoughtCell } from './bought-column.ts'
-import { collectFileItem, type FileItem, interpretCategory } from './collect-item.ts'
-import type { ImportCollector } from './collector.ts'
+import { type FileItem, type ImportCollector, interpretCategory } from './collector.ts'
 import {
+  findJsonMemberKind,
   isJsonObject,
   type JsonMembers,
   type JsonObject,
@@ -25,44 +26,43 @@ import { parsePriceCell } from './price-cells.ts'
 /** Parses the items of imported JSON: strings, objects, and arrays that start with a name. */
 
 /** What the objects around an item say about it. */
-export interface JsonItemDefaults {
-  shop?: string
-  category?: string
+export interface ItemGroup {
+  shop: string
+  category: string
   done?: boolean
   /** A sign or code. */
-  currency?: string
-  expectedCurrency?: string | undefined
+  currency: string
+  expectedCurrency: string
 }
 
 /** Reports a doubt, and adds the value that fits no field to the note. */
 type ReportDoubt = (why: FieldError, unusedText?: string) => void
 
-export function collectImportedJsonItems(
-  collector: ImportCollector,
-  list: ListData,
-  values: readonly unknown[],
-  defaults: JsonItemDefaults = {}
-): void {
-  for (const value of values) {
-    if (collector.isFull()) return
-    const text = joinValues(value)
-    if (typeof value === 'string' && isTotalLine(value.trim())) {
-      collector.reportSkipped(text, { key: 'file.aside' })
-      continue
-    }
-    const unused: string[] = []
-    const item = parseItem(toItemObject(value), defaults, (why, unusedText = '') => {
-      collector.reportWarning(text, why)
-      unused.push(unusedText)
-    })
-    if (item.name === '') collector.reportSkipped(text, { key: 'file.noName' })
-    else collectFileItem(collector, list, { ...item, note: joinItemNotes(item.note, ...unused) }, { ...defaults, text })
+/**
+ * Converts an object whose members are items, such as `{ "milk": 2 }` or `{ "milk": { "done": true } }`, to an array of
+ * them. Returns undefined for any other object.
+ * @param isExpected whether the member above names items; only then are ticks and any text enough
+ */
+export function toKeyedItems(object: JsonObject, isExpected: boolean): JsonObject[] | undefined {
+  const entries = Object.entries(object)
+  let hasItem = false
+  for (const [key, value] of entries) {
+    if (Array.isArray(value) || findJsonMemberKind(key) || key === 'id' || key === 'version') return undefined
+    if (!isExpected && typeof value === 'string' && !parseAmountOnlyText(value)) return undefined
+    hasItem ||= isExpected || ['string', 'number'].includes(typeof value) || hasItemDetails(pickJsonMembers(value))
   }
+  return hasItem ? entries.map(toKeyedItem) : undefined
+}
+
+function toKeyedItem([name, value]: [string, unknown]): JsonObject {
+  if (isJsonObject(value)) return pickJsonMembers(value).name === undefined ? { ...value, name } : value
+  return typeof value === 'boolean' ? { name, done: value } : { name, quantity: value }
 }
 
 const MAX_EXCERPT_VALUES = 10
 
-const joinValues = (value: unknown): string =>
+/** Describes a value for a remark. */
+export const joinValues = (value: unknown): string =>
   (typeof value === 'object' && value !== null ? Object.values(value).slice(0, MAX_EXCERPT_VALUES) : [value])
     .map(jsonValueToText)
     .filter(Boolean)
@@ -76,64 +76,69 @@ function toItemObject(value: unknown): JsonObject {
   return { name, quantity, note: notes.map(jsonValueToText).join(' '), done: others.includes(true) }
 }
 
-/** Parses an item's members. If it has no quantity, its name may contain one, and a price, a shop and a tick. */
-function parseItem(object: JsonObject, defaults: JsonItemDefaults, reportDoubt: ReportDoubt): FileItem {
+/** Adds an item. If it has no quantity, its name may contain one, and a price, a shop and a tick. */
+export function collectJsonItem(collector: ImportCollector, list: ListData, value: unknown, group: ItemGroup) {
+  const text = joinValues(value)
+  if (typeof value === 'string' && isTotalLine(text.trim())) return collector.reportSkipped(text, { key: 'file.aside' })
+  const object = toItemObject(value)
   const members = pickJsonMembers(object)
-  const nameKind = NAME_KINDS.find(kind => jsonValueToText(members[kind]) !== '') ?? 'name'
+  const nameKind = findNameKind(members) ?? 'name'
   const getText = (kind: keyof JsonMembers) => (kind === nameKind ? '' : jsonValueToText(members[kind]))
   const { thousandths, ...amountCells } = findAmount(members, object.thousandths)
   const cells = { ...amountCells, name: jsonValueToText(members[nameKind]) }
-  const currency = parseJsonCurrency(members.currency) || (defaults.currency ?? '')
-  const expectedCurrency = resolveCurrency(currency, defaults.expectedCurrency ?? '')
+  const currency = parseJsonCurrency(members.currency) || group.currency
+  const expectedCurrency = resolveCurrency(currency, group.expectedCurrency)
   const notation = detectDecimalNotation([splitQuantityCell(cells.quantity, cells.unit)], ',', {})
   const hasPrice = (members.price ?? members.total) !== undefined
   const { item, unused, warning } = parseItemCells(cells, { notation, delimiter: ',', hasPrice, expectedCurrency })
   item.thousandths = thousandths ?? item.thousandths
+  const notes = [item.note ?? '', ...NOTE_KINDS.map(getText), joinValues(unused.map(cell => cells[cell]))]
+  const reportDoubt: ReportDoubt = (why, unusedText = '') => {
+    collector.reportWarning(text, why)
+    notes.push(unusedText)
+  }
   if (warning) reportDoubt({ key: warning })
   if (item.doubt) reportDoubt(item.doubt)
   const categories = (['aisle', 'category', 'label'] as const).map(getText)
   const category =
-    [...categories, getText('categories'), getText('type')].find(text => text && findAisleByHeading(text)) ??
-    [...categories, defaults.category ?? ''].find(text => /\p{L}/u.test(text))
+    [...categories, getText('categories'), getText('type')].find(name => name && findAisleByHeading(name)) ??
+    [...categories, group.category].find(name => /\p{L}/u.test(name))
   const { aisle, label } = interpretCategory(category ?? '')
-  return {
-    currency,
-    ...item,
-    ...parsePrice(members, item, expectedCurrency, reportDoubt),
-    ...(aisle && { aisle }),
-    shop: getText('shop') || getText('shops') || item.shop || (defaults.shop ?? ''),
-    note: joinItemNotes(item.note ?? '', ...NOTE_KINDS.map(getText), ...unused.map(cell => cells[cell]), label),
-    done: parseDone(members, reportDoubt) || item.done || defaults.done === true
-  }
+  notes.push(label)
+  const price = parsePrice(members, item, expectedCurrency, reportDoubt)
+  const done = parseDone(members, reportDoubt) || item.done || group.done === true
+  const shop = getText('shop') || getText('shops') || item.shop || group.shop
+  const note = joinItemNotes(...notes)
+  collector.addItem(list, { currency, ...item, ...price, ...(aisle && { aisle }), shop, note, done }, text)
 }
 
 const NAME_KINDS = ['name', 'description', 'label', 'type', 'note'] as const
 const NOTE_KINDS = ['note', 'description', 'brand', 'size'] as const
+const DETAIL_KINDS = ['quantity', 'units', 'unit', 'done', 'price', 'shop', 'aisle', 'category'] as const
 
-/** Returns whether an object has a member that could name an item. */
-export const hasItemName = (members: JsonMembers): boolean =>
-  NAME_KINDS.some(kind => jsonValueToText(members[kind]) !== '')
+/** Returns which member names an item. */
+export const findNameKind = (members: JsonMembers) => NAME_KINDS.find(kind => jsonValueToText(members[kind]) !== '')
 
 /** Returns whether an object has a member, besides a name, that shows it to be an item. */
 export const hasItemDetails = (members: JsonMembers): boolean =>
-  (['quantity', 'units', 'unit', 'done', 'price', 'shop', 'aisle', 'category'] as const).some(
-    kind => members[kind] !== undefined && !Array.isArray(members[kind])
-  )
+  DETAIL_KINDS.some(kind => members[kind] !== undefined && !Array.isArray(members[kind]))
 
 /** Unwraps a value with its unit or currency: `{ "value": 2, "unit": "kg" }`. */
 function unwrapNumber(value: unknown): { number: unknown; members: JsonMembers } {
-  if (!isJsonObject(value)) return { number: value, members: {} }
   const members = pickJsonMembers(value)
-  return { number: members.quantity ?? members.envelope ?? members.price, members }
+  return { number: members.quantity ?? members.envelope ?? members.price ?? value, members }
 }
 
-/** Returns an item's quantity and unit as cells. A plain number needs no reading, and is returned as `thousandths`. */
+/** Returns an item's quantity and unit as cells. A number, or an amount as typed, is returned as `thousandths`. */
 function findAmount(members: JsonMembers, stored: unknown): { quantity: string; unit: string; thousandths?: number } {
   const hasCountedUnits = /^\d/.test(jsonValueToText(members.units))
   const { number, members: inner } = unwrapNumber(members.quantity ?? (hasCountedUnits ? members.units : undefined))
   const unit = jsonValueToText(members.unit ?? inner.unit ?? (hasCountedUnits ? '' : members.units))
   const quantity = jsonValueToText(number).trim()
-  if (typeof number !== 'number' && !/^\d+(?:\.\d+)?$/.test(quantity)) return { quantity, unit }
+  if (typeof number !== 'number' && !/^\d+(?:\.\d+)?$/.test(quantity)) {
+    const typed = quantity && parseAmountOnlyText(`${quantity} ${unit}`.trim())
+    return typed ? { quantity: '1', unit: typed.unit ?? '', thousandths: typed.thousandths } : { quantity, unit }
+  }
   const row = { quantity: Number(quantity), thousandths: typeof stored === 'number' ? stored : null }
   return { quantity: '1', unit, thousandths: Math.round(getRowQuantityInThousandths(row)) }
 }

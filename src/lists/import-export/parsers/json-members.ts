@@ -2,7 +2,7 @@ import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { CURRENCY_SIGNS } from '../../prices/currency.ts'
 import { isCurrencyCode } from '../../prices/locale-currency.ts'
 import { CURRENCIES_BY_NAME } from '../../quick-entry/money.ts'
-import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
+import { FIELD_WORDS as words } from '../../quick-entry/words/index.ts'
 import { MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
 
 /** Recognises the members of imported JSON objects by their names, in the three languages and any spelling style. */
@@ -13,8 +13,6 @@ export const isJsonObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 export const filterJsonObjects = (value: unknown): JsonObject[] =>
   Array.isArray(value) ? value.filter(isJsonObject) : []
-
-const words = FIELD_WORDS
 
 /** The names of the members with each meaning. If an object has several, the first wins. */
 const MEMBER_NAMES = {
@@ -77,39 +75,35 @@ const QUALIFIERS = new Set([
 ])
 const MAX_NAME_LENGTH = 60
 
-function findMember(key: string): { kind: JsonMemberKind; rank: number } | undefined {
+function parseMemberName(key: string): { kind: JsonMemberKind; rank: number } | undefined {
   const parts = splitName(key)
-  const exact = MEMBERS_BY_NAME.get(parts.join(''))
-  if (exact) return exact
   const core = parts.filter(word => !QUALIFIERS.has(word))
-  const qualified = MEMBERS_BY_NAME.get(core.join(''))
   // Any `…_section` is a category.
   const last = MEMBERS_BY_NAME.get(core.at(-1) ?? '')
-  const found = qualified ?? (last?.kind === 'category' ? last : undefined)
-  return found && { kind: found.kind, rank: MEMBERS_BY_NAME.size }
+  const qualified = MEMBERS_BY_NAME.get(core.join('')) ?? (last?.kind === 'category' ? last : undefined)
+  return MEMBERS_BY_NAME.get(parts.join('')) ?? (qualified && { ...qualified, rank: MEMBERS_BY_NAME.size })
 }
 
 /** Items repeat the same few names. */
-const cachedMembers = new Map<string, ReturnType<typeof findMember>>()
+const cachedMembers = new Map<string, ReturnType<typeof parseMemberName>>()
 const MAX_CACHED_MEMBERS = 1000
 
-function findCachedMember(key: string): ReturnType<typeof findMember> {
-  if (key.length > MAX_NAME_LENGTH) return undefined
+function findMember(key: string) {
   if (cachedMembers.size >= MAX_CACHED_MEMBERS) cachedMembers.clear()
-  if (!cachedMembers.has(key)) cachedMembers.set(key, findMember(key))
+  if (key.length <= MAX_NAME_LENGTH && !cachedMembers.has(key)) cachedMembers.set(key, parseMemberName(key))
   return cachedMembers.get(key)
 }
 
-export const findJsonMemberKind = (key: string): JsonMemberKind | undefined => findCachedMember(key)?.kind
+export const findJsonMemberKind = (key: string): JsonMemberKind | undefined => findMember(key)?.kind
 
 export type JsonMembers = Partial<Record<JsonMemberKind, unknown>>
 
 /** Returns an object's recognised members by their meaning. Null and empty strings count as missing. */
-export function pickJsonMembers(object: JsonObject): JsonMembers {
+export function pickJsonMembers(object: unknown): JsonMembers {
   const members: JsonMembers = {}
   const ranks: Partial<Record<JsonMemberKind, number>> = {}
-  for (const [key, value] of Object.entries(object)) {
-    const member = value === null || value === '' ? undefined : findCachedMember(key)
+  for (const [key, value] of isJsonObject(object) ? Object.entries(object) : []) {
+    const member = value === null || value === '' ? undefined : findMember(key)
     if (!member || member.rank >= (ranks[member.kind] ?? Number.POSITIVE_INFINITY)) continue
     members[member.kind] = value
     ranks[member.kind] = member.rank
@@ -119,11 +113,8 @@ export function pickJsonMembers(object: JsonObject): JsonMembers {
 
 /** Returns a string or number as text, the name of an object, and the strings of an array. Empty for anything else. */
 export function jsonValueToText(value: unknown): string {
-  const text = isJsonObject(value)
-    ? pickJsonMembers(value).name
-    : Array.isArray(value)
-      ? value.filter(element => typeof element === 'string').join(', ')
-      : value
+  if (Array.isArray(value)) return jsonValueToText(value.filter(element => typeof element === 'string').join(', '))
+  const text = isJsonObject(value) ? pickJsonMembers(value).name : value
   return typeof text === 'string' || typeof text === 'number' ? String(text).slice(0, MAX_IMPORT_VALUE_LENGTH) : ''
 }
 

@@ -1,13 +1,9 @@
-import { QUANTITY_SCALE } from '../../items/quantity.ts'
 import { MAX_IMPORT_BYTES } from '../../limits.ts'
-import { isCurrencyCode } from '../../prices/locale-currency.ts'
-import { centsToDecimal, getDefaultPricePer } from '../../prices/price.ts'
-import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
-import { createImportCollector, type ImportCollector } from './collector.ts'
-import { collectImportedJsonItems } from './json-items.ts'
+import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
+import { createImportCollector, rejectFile } from './collector.ts'
+import { convertKnownFormat, isProductCatalogue } from './json-known-formats.ts'
 import { collectJsonLists } from './json-lists.ts'
-import { filterJsonObjects, isJsonObject, type JsonObject, jsonValueToText } from './json-members.ts'
-import { collectListsFromOtherAppJson } from './json-other-apps.ts'
+import type { JsonObject } from './json-members.ts'
 
 /** Parses imported JSON: our own exports and responses, those of other applications, and lists of any other shape. */
 
@@ -24,16 +20,15 @@ export function parseJsonImport(source: string, options: ImportParseOptions): Pa
   const tooComplex = checkComplexity(trimmed)
   if (tooComplex) return looksLikeJson ? tooComplex : undefined
   const root = tryParseJson(trimmed) ?? tryParseJsonLines(trimmed)
-  if (root === undefined) return looksLikeJson ? { why: { key: 'file.cutOff' } } : undefined
-  const collector = createImportCollector()
-  const object = Array.isArray(root) ? { items: root } : root
-  const outcome = collectListsFromOtherAppJson(object, collector) ?? collectAccountExport(object, collector)
-  if (outcome !== undefined && outcome !== 'read') return { why: { key: outcome } }
-  if (outcome === undefined) collectJsonLists(root, collector, options)
+  if (root === undefined) return looksLikeJson ? rejectFile('file.cutOff') : undefined
+  const collector = createImportCollector(options)
+  const object = convertKnownFormat(Array.isArray(root) ? { items: root } : root, collector)
+  if (isProductCatalogue(object)) return rejectFile('file.products')
+  collectJsonLists(object, collector, options)
   // `GET /carrinho/` paginates long lists.
   if (typeof object.next === 'string') collector.reportWarning(object.next, { key: 'file.part' })
-  if (collector.parsed.lists.length > 0) return collector.result()
-  return { why: { key: Array.isArray(object.recipes) ? 'file.products' : 'file.noLists' } }
+  if (collector.parsed.lists.length > 0 || collector.isFull()) return collector.result()
+  return rejectFile(Array.isArray(object.recipes) ? 'file.products' : 'file.noLists')
 }
 
 const STRING = String.raw`("[^"\\\n]*(?:\\.[^"\\\n]*){0,5000}"?)`
@@ -71,43 +66,9 @@ function checkComplexity(json: string): ParseFailure | undefined {
     else if (character === ',' || character === '[' || character === '{') {
       values += 1
       depth += character === ',' ? 0 : 1
-      if (depth >= MAX_DEPTH) return { why: { key: 'file.noLists' } }
-      if (values > MAX_VALUES) return { why: { key: 'file.tooManyValues', params: { max: MAX_VALUES } } }
+      if (depth >= MAX_DEPTH) return rejectFile('file.noLists')
+      if (values > MAX_VALUES) return rejectFile('file.tooManyValues', MAX_VALUES)
     }
   }
   return undefined
 }
-
-/**
- * Collects the lists of an account's data export, where items are separate and refer to their list by id. The first
- * list has the id 0 there.
- */
-function collectAccountExport(root: JsonObject, collector: ImportCollector): 'read' | undefined {
-  const lists = filterJsonObjects(root.lists)
-  if (!Array.isArray(root.items) || !lists.some(({ id }) => id !== undefined)) return undefined
-  const byId = new Map<unknown, ListData>()
-  for (const { id, name, isTemplate, currency, firstOf, removedAt } of lists) {
-    // A deleted list has no items.
-    if (removedAt || collector.isFull()) continue
-    const list = collector.addList(jsonValueToText(name), Boolean(isTemplate))
-    if (isCurrencyCode(currency)) list.currency = currency
-    byId.set(typeof firstOf === 'number' ? 0 : id, list)
-  }
-  for (const item of root.items) {
-    if (collector.isFull()) break
-    const id = isJsonObject(item) ? item.listId : 0
-    const list = byId.get(id) ?? collector.addList('')
-    byId.set(id, list)
-    collectImportedJsonItems(collector, list, [
-      isJsonObject(item) && 'thousandths' in item ? fromStoredPrice(item) : item
-    ])
-  }
-  return 'read'
-}
-
-/** Converts a table row's cents and thousandths to the API's numbers. */
-const fromStoredPrice = ({ price, pricePer, ...row }: JsonObject): JsonObject => ({
-  ...row,
-  price: typeof price === 'number' ? centsToDecimal(price) : null,
-  pricePer: (typeof pricePer === 'number' ? pricePer : getDefaultPricePer(String(row.unit))) / QUANTITY_SCALE
-})

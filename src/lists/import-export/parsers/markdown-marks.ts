@@ -13,29 +13,21 @@ export const unescapeMarkdownHeading = (text: string): string =>
 
 export const escapeMarkdownHeading = (text: string): string => text.replace(/\\(?=[!-/:-@[-`{-~])|[*]|#$/g, '\\$&')
 
-const formatTemplateMark = (language: Language): string =>
-  `*${getTranslatorForLanguage(language)('file.column.template')}*`
-const formatCurrencyMark = (currency: string, language: Language): string =>
-  `*${getTranslatorForLanguage(language)('file.pricesIn', { currency })}*`
+type ListMarks = Partial<Pick<ListData, 'isTemplate' | 'currency'>>
 
 /** Returns the lines below a list's name that mark it as a template, and name its currency. */
-export const formatListMarks = ({ isTemplate, currency }: ListData, language: Language): string[] => [
-  ...(isTemplate ? [formatTemplateMark(language)] : []),
-  ...(currency ? [formatCurrencyMark(currency, language)] : [])
+export const formatListMarks = ({ isTemplate, currency }: ListMarks, language: Language): string[] => [
+  ...(isTemplate ? [`*${getTranslatorForLanguage(language)('file.column.template')}*`] : []),
+  ...(currency ? [`*${getTranslatorForLanguage(language)('file.pricesIn', { currency })}*`] : [])
 ]
 
-const TEMPLATE_MARKS = new Set(SUPPORTED_LANGUAGES.map(formatTemplateMark))
-
 /** Returns what a line of `formatListMarks` sets, or undefined for any other line. */
-export function parseListMark(line: string): { isTemplate: true } | { currency: string } | undefined {
+export function parseListMark(line: string): ListMarks | undefined {
   const mark = line.trim()
   if (!mark.endsWith('*')) return undefined
-  if (TEMPLATE_MARKS.has(mark)) return { isTemplate: true }
   const currency = mark.slice(-4, -1)
-  return isCurrencyCode(currency) &&
-    SUPPORTED_LANGUAGES.some(language => mark === formatCurrencyMark(currency, language))
-    ? { currency }
-    : undefined
+  const marks = isCurrencyCode(currency) ? { currency } : { isTemplate: true }
+  return SUPPORTED_LANGUAGES.some(language => formatListMarks(marks, language).includes(mark)) ? marks : undefined
 }
 
 export interface ItemMarks {

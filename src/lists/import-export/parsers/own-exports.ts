@@ -1,16 +1,14 @@
 import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
 import { ITEM_FIELDS, V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import {
-  MAX_IMPORT_BYTES,
   MAX_IMPORT_MB,
-  MAX_IMPORTED_EXPORT_BYTES,
   MAX_IMPORTED_EXPORT_MB,
   MAX_ITEMS_PER_LIST,
   MAX_JOINED_LISTS,
   MAX_OWNED_LISTS
 } from '../../limits.ts'
 import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
-import { TOO_MANY_ITEMS_FAILURE } from './collector.ts'
+import { rejectFile, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
 import { parseJsonImport } from './json.ts'
 import { parseOwnMarkdown } from './own-markdown.ts'
 import { iterateCsvRows } from './table-cells.ts'
@@ -31,16 +29,14 @@ const CSV_STARTS = SUPPORTED_LANGUAGES.flatMap(language => {
 })
 const findCsvDelimiter = (text: string) => CSV_STARTS.find(({ start }) => text.startsWith(start))?.delimiter
 
-export const TOO_LARGE_FAILURE: ParseFailure = { why: { key: 'file.tooLarge', params: { max: MAX_IMPORT_MB } } }
+export const TOO_LARGE_FAILURE = rejectFile('file.tooLarge', MAX_IMPORT_MB)
 
 /** Returns the failure for a file or text that is too large, judging by its first 200 characters or more. */
 export function checkImportSize(start: string, size: number): ParseFailure | undefined {
   const text = start.slice(0, 200).replace(/^\ufeff/, '')
-  if (!JSON_START.test(text) && !MARKDOWN_START.test(text) && !findCsvDelimiter(text))
-    return size > MAX_IMPORT_BYTES ? TOO_LARGE_FAILURE : undefined
-  return size > MAX_IMPORTED_EXPORT_BYTES
-    ? { why: { key: 'file.tooLarge', params: { max: MAX_IMPORTED_EXPORT_MB } } }
-    : undefined
+  const isExport = JSON_START.test(text) || MARKDOWN_START.test(text) || findCsvDelimiter(text)
+  const maxMb = isExport ? MAX_IMPORTED_EXPORT_MB : MAX_IMPORT_MB
+  return size > maxMb * 1024 * 1024 ? rejectFile('file.tooLarge', maxMb) : undefined
 }
 
 /** Parses a text with `\n` line endings. Returns undefined unless it has the shape of an export. */

@@ -1,8 +1,7 @@
 import { parseHeadingMarks } from '../../quick-entry/headings.ts'
 import { parseItemLine } from '../../quick-entry/line.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
-import type { ListData, ParsedFile, ParseFailure } from '../types.ts'
-import { collectFileItem } from './collect-item.ts'
+import type { ParsedFile, ParseFailure } from '../types.ts'
 import { createImportCollector, MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
 import { parseListMark, splitOffItemMarks, unescapeMarkdownHeading } from './markdown-marks.ts'
 
@@ -13,66 +12,38 @@ import { parseListMark, splitOffItemMarks, unescapeMarkdownHeading } from './mar
  */
 
 // Editors may leave a few spaces at the end of a line.
-const LIST_HEADING = /(?: {0,4}\n){0,2}#(?: (\S.{0,400})| {0,4})(?:\n {0,4}\n|$)/y
-const LIST_MARK = /(\*.{1,60}\*) {0,4}(?:\n {0,4}\n|$)/y
-const SHOP_HEADING = /(?: {0,4}\n)?##(?: (\S.{0,600})| {0,4})\n {0,4}\n(?=- \[)/y
-const ITEM = new RegExp(String.raw`(- \[[ xX]\] \S.{0,${MAX_QUICK_ENTRY_LINE_LENGTH}})(?:\n|$)`, 'y')
-const END_OF_NOTE = /\n(?! {2}>)|$/g
+const EOL = String.raw`(?: {0,4}\n)`
+const LIST_MARK = String.raw`\*.{1,60}\*(?:${EOL}{2}|$)`
+const LIST = String.raw`${EOL}{0,2}#(?: (?<name>\S.{0,400}))?(?:${EOL}{2}|$)(?<listMarks>(?:${LIST_MARK}){0,2})`
+const SHOP = String.raw`${EOL}?##(?: (?<heading>\S.{0,600}))?${EOL}{2}(?=- \[)`
+const NOTE = String.raw`(?<note> {2}>[^]*?)(?:\n(?! {2}>)|$)`
+const ITEM = String.raw`(?<line>- \[[ xX]\] \S.{0,${MAX_QUICK_ENTRY_LINE_LENGTH}})(?:\n|$)(?:${NOTE})?`
+const BLOCK = new RegExp(`${LIST}|${SHOP}|${ITEM}|(?<other>[^])`, 'g')
 /** A note of line breaks is five times as long with its markers. */
 const MAX_NOTE_SOURCE_LENGTH = 2 * MAX_IMPORT_VALUE_LENGTH
 
-function createScanner(text: string) {
-  let position = 0
-  return {
-    isAtEnd: (): boolean => position >= text.length,
-
-    /** Consumes a sticky pattern and returns its group; undefined if it does not match here. */
-    read(pattern: RegExp): string | undefined {
-      pattern.lastIndex = position
-      const match = pattern.exec(text)
-      if (match) position = pattern.lastIndex
-      return match ? (match[1] ?? '') : undefined
-    },
-
-    readNote(): string {
-      if (!text.startsWith('  >', position)) return ''
-      END_OF_NOTE.lastIndex = position
-      const end = END_OF_NOTE.exec(text)?.index ?? text.length
-      const source = text.slice(position, Math.min(end, position + MAX_NOTE_SOURCE_LENGTH))
-      position = end + 1
-      return source.replace(/^ {2}> ?/gm, '')
-    }
-  }
-}
-
 /** Returns undefined unless the whole text has the shape of an export. */
 export function parseOwnMarkdown(text: string): ParsedFile | ParseFailure | undefined {
-  const { isAtEnd, read, readNote } = createScanner(text)
   const collector = createImportCollector()
-
-  /** Returns false if the line is not one that an export can have. */
-  const collectItem = (list: ListData, shop: string, line: string): boolean => {
-    const { text: itemText, marks } = splitOffItemMarks(line)
-    // Before lists had prices, `vale 5€` was written without quotes.
-    const { value } = parseItemLine(itemText, { isOwnFormat: true, readsPrices: list.currency !== undefined })
-    if (!value || value.explicit.shop || parseHeadingMarks(itemText)) return false
-    collectFileItem(collector, list, { ...value, ...marks, shop, note: readNote() }, { text: line })
-    return true
-  }
-
-  while (!isAtEnd() && !collector.isFull()) {
-    const name = read(LIST_HEADING)
-    if (name === undefined) return undefined
-    const list = collector.addList(unescapeMarkdownHeading(name))
-    for (let mark = read(LIST_MARK); mark !== undefined; mark = read(LIST_MARK)) {
-      const settings = parseListMark(mark)
-      if (!settings) return undefined
-      Object.assign(list, settings)
+  let shop = ''
+  for (const { groups = {} } of text.matchAll(BLOCK)) {
+    if (collector.isFull()) break
+    const { name = '', listMarks, heading = '', line, note = '', other } = groups
+    if (listMarks !== undefined) {
+      const settings = listMarks.match(/\*.+/g)?.map(parseListMark) ?? []
+      if (settings.includes(undefined)) return undefined
+      Object.assign(collector.addList(unescapeMarkdownHeading(name)), ...settings)
     }
-    for (let shop: string | undefined = ''; shop !== undefined; shop = read(SHOP_HEADING)) {
-      for (let line = read(ITEM); line !== undefined && !collector.isFull(); line = read(ITEM))
-        if (!collectItem(list, unescapeMarkdownHeading(shop), line)) return undefined
-    }
+    const list = collector.parsed.lists.at(-1)
+    if (!list || other) return undefined
+    if (line) {
+      const { text: itemText, marks } = splitOffItemMarks(line)
+      // Before lists had prices, `vale 5€` was written without quotes.
+      const { value } = parseItemLine(itemText, { isOwnFormat: true, readsPrices: list.currency !== undefined })
+      if (!value || value.explicit.shop || parseHeadingMarks(itemText)) return undefined
+      const unquoted = note.slice(0, MAX_NOTE_SOURCE_LENGTH).replace(/^ {2}> ?/gm, '')
+      collector.addItem(list, { ...value, ...marks, shop, note: unquoted }, line)
+    } else shop = unescapeMarkdownHeading(heading)
   }
   return collector.result()
 }

@@ -1,7 +1,7 @@
 import type { MessageKey } from '../../../i18n/index.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, MAX_ITEMS_PER_LIST } from '../../limits.ts'
 import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
-import { sanitizeListName, TOO_MANY_ITEMS_FAILURE, toExcerpt } from './collector.ts'
+import { rejectFile, sanitizeListName, TOO_MANY_ITEMS_FAILURE, toExcerpt } from './collector.ts'
 import { extractFrontMatter, stripCodeFences } from './front-matter.ts'
 import { parseJsonImport } from './json.ts'
 import { normalizeLineEndings } from './line-endings.ts'
@@ -24,11 +24,10 @@ function findNothingReadFailure({ lists, unread }: ParsedFile): ParseFailure | u
   if (lists.some(({ items }) => items.length > 0)) return undefined
   const invalid = unread.filter(({ why }) => !NON_ITEM_REMARKS.includes(why.key))
   const [first] = invalid
-  if (!first) return lists.length > 0 ? undefined : { why: { key: 'file.nothing' } }
-  if (invalid.every(({ why }) => why.key === 'file.noName')) return { why: { key: 'file.noNames' } }
-  return {
-    why: first.why.key === 'file.onlyNumbers' ? first.why : { key: 'file.noneRead', params: { text: first.text } }
-  }
+  if (!first) return lists.length > 0 ? undefined : rejectFile('file.nothing')
+  if (invalid.every(({ why }) => why.key === 'file.noName')) return rejectFile('file.noNames')
+  if (first.why.key === 'file.onlyNumbers') return { why: first.why }
+  return { why: { key: 'file.noneRead', params: { text: first.text } } }
 }
 
 /** The reasons for skipping something that is not an item. */
@@ -38,13 +37,12 @@ function parseOtherText(source: string, options: ImportParseOptions): ParsedFile
   if (source.length > MAX_IMPORT_BYTES) return TOO_LARGE_FAILURE
   const { text, title, others } = extractFrontMatter(stripCodeFences(source))
   const normalized = trimEmptyRows(text)
-  if (normalized === '') return { why: { key: 'file.empty' } }
-  if (hasMoreLines(normalized, MAX_IMPORT_LINES))
-    return { why: { key: 'file.tooManyLines', params: { max: MAX_IMPORT_LINES } } }
-  if (/^\s*<(?:!doctype|html|\?xml|div|ul|table)\b/i.test(normalized)) return { why: { key: 'file.page' } }
-  if (/^\{\\rtf/.test(normalized)) return { why: { key: 'file.document' } }
-  const sheets = splitTextIntoWorksheets(normalized).map(sheet => ({ ...sheet, name: sheet.name || title }))
-  const parsed = parseSheets(sheets, options)
+  if (normalized === '') return rejectFile('file.empty')
+  const lineCount = normalized.split('\n', MAX_IMPORT_LINES + 1).length
+  if (lineCount > MAX_IMPORT_LINES) return rejectFile('file.tooManyLines', MAX_IMPORT_LINES)
+  if (/^\s*<(?:!doctype|html|\?xml|div|ul|table)\b/i.test(normalized)) return rejectFile('file.page')
+  if (/^\{\\rtf/.test(normalized)) return rejectFile('file.document')
+  const parsed = parseSheets(splitTextIntoWorksheets(normalized), title, options)
   if (others && 'unread' in parsed)
     parsed.unread.unshift({ line: 1, text: toExcerpt(others), why: { key: 'file.aside' } })
   return parsed
@@ -58,26 +56,15 @@ function parseSheet(text: string, options: ImportParseOptions): ParsedFile | Par
 }
 
 /** Combines the lists of all sheets. A sheet that cannot be parsed is reported as skipped. */
-function parseSheets(sheets: readonly WorksheetText[], options: ImportParseOptions): ParsedFile | ParseFailure {
-  const combined: ParsedFile = { lists: [], unread: [], doubts: [] }
-  const failures: ParseFailure[] = []
-  for (const { name, text } of sheets) {
-    const result = parseSheet(text, options)
-    if ('why' in result) {
-      failures.push(result)
-      combined.unread.push({ text: name, why: result.why })
-      continue
-    }
-    combined.lists.push(...result.lists.map(list => ({ ...list, name: list.name || sanitizeListName(name) })))
-    for (const remark of result.unread) combined.unread.push(remark)
-    combined.doubts.push(...result.doubts)
-    if (result.decimal) combined.decimal = result.decimal
-  }
-  const [first] = failures
-  if (first && failures.length === sheets.length) return first
-  return combined.lists.reduce((sum, { items }) => sum + items.length, 0) > MAX_ITEMS_PER_LIST
-    ? TOO_MANY_ITEMS_FAILURE
-    : combined
+function parseSheets(sheets: WorksheetText[], title: string, options: ImportParseOptions): ParsedFile | ParseFailure {
+  const results = sheets.map(({ name, text }) => ({ name: name || title, file: parseSheet(text, options) }))
+  const read = results.flatMap(({ name, file }) => ('why' in file ? [] : { ...file, name: sanitizeListName(name) }))
+  if (read.length === 0 && results[0]) return results[0].file
+  const lists = read.flatMap(sheet => sheet.lists.map(list => ({ ...list, name: list.name || sheet.name })))
+  if (lists.flatMap(({ items }) => items).length > MAX_ITEMS_PER_LIST) return TOO_MANY_ITEMS_FAILURE
+  const unread = results.flatMap(({ name, file }) => ('why' in file ? { text: name, why: file.why } : file.unread))
+  const decimal = read.findLast(sheet => sheet.decimal)?.decimal
+  return { lists, unread, doubts: read.flatMap(({ doubts }) => doubts), ...(decimal && { decimal }) }
 }
 
 /** Removes trailing rows that contain only delimiters, which spreadsheets save for rows that were once edited. */
@@ -89,13 +76,4 @@ function trimEmptyRows(text: string): string {
     end = start - 1
   }
   return ''
-}
-
-function hasMoreLines(text: string, max: number): boolean {
-  let index = -1
-  for (let count = 0; count < max; count += 1) {
-    index = text.indexOf('\n', index + 1)
-    if (index < 0) return false
-  }
-  return true
 }

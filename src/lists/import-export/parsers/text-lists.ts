@@ -7,8 +7,7 @@ import { isInCapitals } from '../../quick-entry/line-roles.ts'
 import { decodeTextLines } from '../../quick-entry/text-lines.ts'
 import { readText, type TextReading } from '../../quick-entry/text-reader.ts'
 import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
-import { collectFileItem, type FileLine } from './collect-item.ts'
-import { createImportCollector, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
+import { createImportCollector, type FileLine, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
 import { parseListMark, splitOffItemMarks, unescapeMarkdownHeading } from './markdown-marks.ts'
 import type { DetectedImportTable } from './table-detection.ts'
 import { readTable } from './table-lines.ts'
@@ -17,7 +16,7 @@ import { readTable } from './table-lines.ts'
 const MAX_ITEM_LINES = MAX_ITEMS_PER_LIST + 200
 
 function collectLists(lines: readonly FileLine[], reading: TextReading, options: ImportParseOptions) {
-  const collector = createImportCollector()
+  const collector = createImportCollector(options)
   const { reportSkipped, reportWarning, addList } = collector
   const titles = new Map(reading.headings.filter(({ kind }) => kind === 'title').map(title => [title.line, title]))
   const listsByKey = new Map<string, ListData>()
@@ -36,7 +35,7 @@ function collectLists(lines: readonly FileLine[], reading: TextReading, options:
     for (let entry = entries.at(-1); entry?.line === line; entry = entries.at(-1)) {
       if (!namedList) list ??= addList('')
       const target = (namedList ? listsByKey.get(namedList.key) : list) as ListData
-      collectFileItem(collector, target, { ...entry, ...marks }, { ...options, text: content, line, laterFields })
+      collector.addItem(target, { ...entry, ...marks }, content, { line, laterFields })
       entries.pop()
     }
   }

@@ -3,7 +3,7 @@ import { openXmlArchive } from '../../../shared/xlsx/archive.ts'
 import { openXlsxWorkbook, type XlsxWorkbook } from '../../../shared/xlsx/reader.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, MAX_IMPORT_MB, MAX_ITEMS_PER_LIST } from '../../limits.ts'
 import type { ParseFailure } from '../types.ts'
-import { TOO_MANY_ITEMS_FAILURE } from './collector.ts'
+import { rejectFile, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
 import { encodeWorksheetAsText } from './sheets.ts'
 import { MAX_CELLS } from './table-cells.ts'
 import { createNumberFormatter } from './workbook-numbers.ts'
@@ -22,16 +22,15 @@ export async function convertWorkbookToText(bytes: Buffer): Promise<{ text: stri
   try {
     const archive = await openXmlArchive(bytes)
     if (archive.uncompressedBytes > MAX_UNCOMPRESSED_BYTES)
-      return { why: { key: 'import.workbook.tooLarge', params: { max: MAX_UNCOMPRESSED_MB } } }
+      return rejectFile('import.workbook.tooLarge', MAX_UNCOMPRESSED_MB)
     const workbook = await openXlsxWorkbook(archive)
-    if (workbook.sheets.length > MAX_SHEETS)
-      return { why: { key: 'import.workbook.tooManySheets', params: { max: MAX_SHEETS } } }
+    if (workbook.sheets.length > MAX_SHEETS) return rejectFile('import.workbook.tooManySheets', MAX_SHEETS)
     // All sheets may refer to one large file in the archive.
     if (workbook.sheets.length * archive.uncompressedBytes > 2 * MAX_UNCOMPRESSED_BYTES)
-      return { why: { key: 'import.workbook.largeSheets' } }
+      return rejectFile('import.workbook.largeSheets')
     return await readSheets(workbook)
   } catch {
-    return { why: { key: 'file.sheet' } }
+    return rejectFile('file.sheet')
   }
 }
 
@@ -48,17 +47,16 @@ async function readSheets({ sheets, is1904, readRows }: XlsxWorkbook): Promise<{
       if (!row.some(Boolean)) continue
       filled += 1
       if (filled > MAX_ITEMS_PER_LIST + MAX_NON_ITEM_ROWS) return TOO_MANY_ITEMS_FAILURE
-      if (index >= MAX_IMPORT_LINES) return { why: { key: 'file.tooManyLines', params: { max: MAX_IMPORT_LINES } } }
+      if (index >= MAX_IMPORT_LINES) return rejectFile('file.tooManyLines', MAX_IMPORT_LINES)
       // Any number of cells may refer to one long text.
       for (const cell of row) length += cell.length + 1
-      if (length > MAX_IMPORT_BYTES)
-        return { why: { key: 'import.workbook.tooMuchText', params: { max: MAX_IMPORT_MB } } }
+      if (length > MAX_IMPORT_BYTES) return rejectFile('import.workbook.tooMuchText', MAX_IMPORT_MB)
       while (rows.length < index) rows.push([''])
       rows.push(row)
     }
     if (rows.length > 0) texts.push(encodeWorksheetAsText(name, formatRows(rows)))
   }
-  return texts.length > 0 ? { text: texts.join('\n') } : { why: { key: 'file.empty' } }
+  return texts.length > 0 ? { text: texts.join('\n') } : rejectFile('file.empty')
 }
 
 /** Formats rows as tab-separated text, or as plain lines if there is only one column. */

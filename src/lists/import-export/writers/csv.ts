@@ -29,8 +29,6 @@ function formatCell(key: ItemFieldKey, item: EditableItem, language: Language): 
   return key === 'thousandths' || key === 'pricePer' ? text.replace(/[.,]\d{3}$/, '$&0') : escapeFormula(text)
 }
 
-const CURRENCY_POSITION = POST_V1_ITEM_FIELD_KEYS.indexOf('pricePer') + 1
-
 /**
  * The columns that a CSV export can have, in order. Fields added after release 1.0 come last, so that the other columns
  * keep their positions.
@@ -41,9 +39,7 @@ const COLUMNS = [
   'list',
   'template',
   'number',
-  ...POST_V1_ITEM_FIELD_KEYS.slice(0, CURRENCY_POSITION),
-  'currency',
-  ...POST_V1_ITEM_FIELD_KEYS.slice(CURRENCY_POSITION)
+  ...POST_V1_ITEM_FIELD_KEYS.flatMap(key => (key === 'pricePer' ? ([key, 'currency'] as const) : key))
 ] as const
 type CsvColumn = (typeof COLUMNS)[number]
 type CsvRow = Partial<Record<CsvColumn, string>>

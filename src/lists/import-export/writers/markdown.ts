@@ -3,14 +3,13 @@ import { guessAisle } from '../../aisles/guess.ts'
 import { FALLBACK_CURRENCY } from '../../prices/currency.ts'
 import { formatItemAsBulletLine } from '../../quick-entry/format.ts'
 import { escapeMarkdownHeading, formatItemMarks, formatListMarks } from '../parsers/markdown-marks.ts'
-import type { ImportExportItem, ListData } from '../types.ts'
+import { hasPrice, type ImportExportItem, type ListData } from '../types.ts'
 
 /**
  * Writes lists as Markdown for reading and sharing, with a heading for each list and a subheading for each shop.
  * `../parsers/own-markdown.ts` recognises this exact shape.
  */
 
-const UNTICKED_PREFIX = '- [ ] '
 /** In a longer file every aisle is written, because guessing them all would block the server. */
 const MAX_GUESSED_ITEMS = 500
 
@@ -26,8 +25,6 @@ export function* iterateMarkdownChunks(lists: readonly ListData[], language: Lan
 /** Returns whether an import in any language gives the item its aisle, which then need not clutter the line. */
 const hasGuessableAisle = ({ name, aisle }: ImportExportItem): boolean =>
   SUPPORTED_LANGUAGES.every(language => guessAisle(name, language) === aisle)
-
-const hasPrice = ({ price }: ImportExportItem): boolean => typeof price === 'number'
 
 function* iterateListLines(list: ListData, language: Language, omitsGuesses: boolean): Generator<string> {
   // Prices are read back only from a list that names its currency.
@@ -47,7 +44,7 @@ function* iterateListLines(list: ListData, language: Language, omitsGuesses: boo
       ...(aisle && !(omitsGuesses && hasGuessableAisle(item)) && { aisle }),
       ...(pricePer && !hasPrice(item) && { pricePer })
     }
-    const line = formatItemAsBulletLine({ ...item, currency }, language).replace(/^- (?!\[x\] )/, UNTICKED_PREFIX)
+    const line = formatItemAsBulletLine({ ...item, currency }, language).replace(/^- (?!\[x\] )/, '- [ ] ')
     yield line + formatItemMarks(marks, language)
     if (note) yield `  > ${note.split('\n').join('\n  > ')}`
   }

@@ -11,27 +11,20 @@ export type ExportFormat = (typeof EXPORT_FORMATS)[number]
 /** Other requests are served after this many chunks of a file. */
 const CHUNKS_PER_TURN = 100
 
-const iterateChunks = (lists: readonly ListData[], format: ExportFormat, language: Language): Iterable<string> =>
-  format === 'md'
-    ? iterateMarkdownChunks(lists, language)
-    : [format === 'csv' ? formatListsAsCsv(lists, language) : formatJson(lists)]
-
 /**
- * Serialises lists into a file that `parseImportText` parses back to the same lists.
+ * Yields the chunks of a file that `parseImportText` parses back to the same lists.
  * @param language the user's language, which determines the notation that spreadsheets expect
  */
-export function serializeListsForExport(lists: readonly ListData[], format: ExportFormat, language: Language): string {
-  return [...iterateChunks(lists, format, language)].join('')
+export function* iterateExportChunks(lists: readonly ListData[], format: ExportFormat, language: Language) {
+  if (format === 'md') yield* iterateMarkdownChunks(lists, language)
+  else if (format === 'csv') yield formatListsAsCsv(lists, language)
+  else yield `${JSON.stringify({ lists: lists.map(toListExportJson) }, null, 2)}\n`
 }
 
-/** Returns the text of `serializeListsForExport`, and serves other requests meanwhile: a full list takes seconds. */
-export async function serializeListsWithoutBlocking(
-  lists: readonly ListData[],
-  format: ExportFormat,
-  language: Language
-): Promise<string> {
+/** Joins the chunks of a file, and serves other requests meanwhile: a full list takes seconds. */
+export async function serializeListsWithoutBlocking(...file: Parameters<typeof iterateExportChunks>): Promise<string> {
   const chunks: string[] = []
-  for (const chunk of iterateChunks(lists, format, language)) {
+  for (const chunk of iterateExportChunks(...file)) {
     if (chunks.push(chunk) % CHUNKS_PER_TURN === 0) await yieldToEventLoop()
   }
   return chunks.join('')
@@ -44,6 +37,3 @@ export const toListExportJson = ({ name, isTemplate, currency, items }: ListData
   ...(currency && { currency }),
   items: items.map(item => ({ ...itemFieldsToApiJson(withItemFieldDefaults(item)), done: item.done }))
 })
-
-const formatJson = (lists: readonly ListData[]): string =>
-  `${JSON.stringify({ lists: lists.map(toListExportJson) }, null, 2)}\n`
