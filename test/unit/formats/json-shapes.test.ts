@@ -15,6 +15,7 @@ const CASES: Record<string, [json: unknown, expected: string][]> = {
     ],
     [[{ item: 'tea', quantity: '2 boxes', max_price: '$3.50', bought: 'no' }], 'USD: 2 boxes «tea» 350¢'],
     [[{ title: 'jam', description: 'no sugar', completed_at: '2026-01-02' }], '✓ «jam» (no sugar)'],
+    [[{ nome: 'cola 2L', unidade: 'garrafa' }], '1 garrafa «cola 2L»'],
     [[{ descricao: '2 kg arroz', estado: 'pendente' }], '2 kg «arroz»'],
     [[{ name: 'milk', type: 'Dairy', needed: false, quantity: null }], '✓ «milk» #dairy'],
     [[{ name: 'ham', stores: ['Aldi', 'Lidl'], tags: ['a'], data: { a: 1 } }], '«ham» @Aldi, Lidl'],
@@ -35,6 +36,7 @@ const CASES: Record<string, [json: unknown, expected: string][]> = {
     [[{ name: 'ham', quantity: 200, unit: 'g', price: 2.5 }], '200 g «ham» 250¢/200'],
     [[{ name: 'ham', quantity: 200, unit: 'g', price: 12.5, pricePer: 1000 }], '200 g «ham» 1250¢'],
     [[{ name: 'figs', quantity: 2, unit: 'kg', price: { amount: 3, currency: 'GBP' } }], 'GBP: 2 kg «figs» 300¢'],
+    [[{ name: 'milk', prices: [1, 2], total: 3, qty: 2 }], '2 «milk» 300¢/2'],
     [[{ name: 'eggs', quantity: 6, total: 1.5 }], '6 «eggs» 150¢/6'],
     [['3 iogurtes 0,35€', 'Total: 1,05 €'], 'EUR: 3 «iogurtes» 35¢ | file.aside']
   ],
@@ -74,7 +76,7 @@ const CASES: Record<string, [json: unknown, expected: string][]> = {
   ],
   'reports what it leaves out, if that may hold items': [
     [{ items: ['milk'], extras: ['candles'] }, '«milk» | file.aside'],
-    [{ Lidl: { leite: 2 }, Feira: { salsa: 'pouca' } }, 'Lidl: 2 «leite» | file.aside'],
+    [{ Frutas: { peras: 2 }, Festa: { velas: 'poucas' } }, '2 «peras» #produce | file.aside'],
     [[{ nombre: 'Fiesta', cosas: ['velas'] }], '«Fiesta» | file.aside']
   ],
   'reads a named object with aisles or data as a group': [

@@ -134,7 +134,7 @@ function findAmount(members: JsonMembers, stored: unknown): { quantity: string; 
   const hasCountedUnits = /^\d/.test(jsonValueToText(members.units))
   const { number, members: inner } = unwrapNumber(members.quantity ?? (hasCountedUnits ? members.units : undefined))
   const unit = jsonValueToText(members.unit ?? inner.unit ?? (hasCountedUnits ? '' : members.units))
-  const quantity = jsonValueToText(number).trim()
+  const quantity = jsonValueToText(number).trim() || (unit ? '1' : '')
   if (typeof number !== 'number' && !/^\d+(?:\.\d+)?$/.test(quantity)) {
     const typed = quantity && parseAmountOnlyText(`${quantity} ${unit}`.trim())
     return typed ? { quantity: '1', unit: typed.unit ?? '', thousandths: typed.thousandths } : { quantity, unit }

@@ -79,6 +79,7 @@ const enter = (context: Context, role: GroupRole, name: string, isTemplate = fal
 
 export function collectJsonLists(root: JsonObject, collector: ImportCollector, options: ImportParseOptions): void {
   const { shops = [], expectedCurrency = FALLBACK_CURRENCY } = options
+  const foundBranches = new Map<unknown, Branch>()
   const isShop = createKnownShopCheck(shops)
   const findPlaceRole = (name: string) => (isShop(name) ? 'shop' : findAisleByHeading(name) && 'category')
 
@@ -100,19 +101,27 @@ export function collectJsonLists(root: JsonObject, collector: ImportCollector, o
     return value.some(inner => isItemLike(inner) || isInnerGroup(inner)) ? { ...branch, key, value } : undefined
   }
 
+  /** Keeps what it finds, because each group above a member asks again. */
+  function findBranch(key: string, value: unknown, depth: number): Branch | undefined {
+    const branch = foundBranches.get(value) ?? toBranch(key, value, depth)
+    if (branch && typeof value === 'object') foundBranches.set(value, branch)
+    return branch
+  }
+
   /** Returns an object's branches. Unsure ones alone do not count beside other data, as in a configuration file. */
   function findBranches(object: JsonObject, depth = 0): Branch[] {
-    const branches = Object.keys(object).flatMap(key => toBranch(key, object[key], depth) ?? [])
+    const branches = Object.keys(object).flatMap(key => findBranch(key, object[key], depth) ?? [])
     return branches.every(({ isUnsure }) => isUnsure) && findUnknownKeys(object, branches).length > 0 ? [] : branches
   }
 
   /** An object with a name is an item, unless a member such as `items` or `Dairy` shows otherwise. */
   function isGroup(object: JsonObject, depth = 0): boolean {
     const members = pickJsonMembers(object)
-    if (members.name === undefined && !isDetailedItem(object)) return findBranches(object, depth).length > 0
+    const isNamed = members.name !== undefined || (findNameKind(members) && hasItemDetails(members))
+    if (!isNamed) return findBranches(object, depth).length > 0
     return Object.entries(object).some(([key, value]) => {
       if (value === members.envelope) return !hasItemDetails(members) && Array.isArray(value) && value.some(isItemLike)
-      const branch = toBranch(key, value, depth)
+      const branch = findBranch(key, value, depth)
       return branch?.isHeading ? !hasItemDetails(members) && findPlaceRole(key) : branch
     })
   }

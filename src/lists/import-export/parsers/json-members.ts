@@ -37,7 +37,8 @@ const MEMBER_NAMES = {
   doneAt: words.doneAt,
   open: words.pending,
   status: words.status,
-  price: words.price,
+  /** A plural is the title of a column, but here holds the prices of several shops or days. */
+  price: [...words.price].filter(word => !word.endsWith('s')),
   pricePer: ['price per'],
   total: words.total,
   currency: words.currency,
