@@ -6,15 +6,7 @@ import type { XmlArchive, XmlElement } from './archive.ts'
 /** A format code such as `0.00`, or the id of a built-in format. */
 export type NumberFormat = string | number
 type XlsxCell = string | { value: number; format: NumberFormat }
-
-export interface XlsxWorkbook {
-  /** The visible worksheets. Sheets of charts, dialogs and macros are left out. */
-  sheets: { name: string; path: string }[]
-  /** Whether dates count from 1904, not from 1900. */
-  is1904: boolean
-  /** Yields a sheet's rows. `index` starts at 0. */
-  readRows(path: string, maxCells: number): AsyncGenerator<{ index: number; cells: XlsxCell[] }>
-}
+export type XlsxWorkbook = Awaited<ReturnType<typeof openXlsxWorkbook>>
 
 async function forEachElement(archive: XmlArchive, path: string, visit: (element: XmlElement) => void): Promise<void> {
   if (archive.has(path)) for await (const elements of archive.read(path)) elements.forEach(visit)
@@ -60,11 +52,13 @@ async function readNumberFormats(archive: XmlArchive, path: string): Promise<Num
 const toColumnIndex = (reference: string): number =>
   [...reference.replace(/[^a-z]/gi, '')].reduce((index, letter) => index * 26 + Number.parseInt(letter, 36) - 9, 0) - 1
 
-export async function openXlsxWorkbook(archive: XmlArchive): Promise<XlsxWorkbook> {
+export async function openXlsxWorkbook(archive: XmlArchive) {
   const workbookPath = (await readRelationships(archive, '/')).findPath('officeDocument')
   if (!archive.has(workbookPath)) throw new Error('The archive has no workbook')
   const { byId, findPath } = await readRelationships(archive, workbookPath)
-  const sheets: XlsxWorkbook['sheets'] = []
+  /** The visible worksheets. Sheets of charts, dialogs and macros are left out. */
+  const sheets: { name: string; path: string }[] = []
+  /** Whether dates count from 1904, not from 1900. */
   let is1904 = false
   await forEachElement(archive, workbookPath, ({ parentName, attributes }) => {
     const { name = '', state = 'visible', date1904 } = attributes
@@ -85,6 +79,7 @@ export async function openXlsxWorkbook(archive: XmlArchive): Promise<XlsxWorkboo
     return type === 'n' && Number.isFinite(value) ? { value, format: formats[Number(style)] ?? 0 } : text
   }
 
+  /** Yields a sheet's rows. `index` starts at 0. */
   async function* readRows(path: string, maxCells: number) {
     let cells: XlsxCell[] = []
     let index = -1

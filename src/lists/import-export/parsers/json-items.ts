@@ -123,7 +123,7 @@ export const findNameKind = (members: JsonMembers) => NAME_KINDS.find(kind => js
 export const hasItemDetails = (members: JsonMembers): boolean =>
   DETAIL_KINDS.some(kind => members[kind] !== undefined && !Array.isArray(members[kind]))
 
-/** Unwraps a value with its unit or currency: `{ "value": 2, "unit": "kg" }`. */
+/** Unwraps a value that comes with its unit or currency: `{ "value": 2, "unit": "kg" }`. */
 function unwrapNumber(value: unknown): { number: unknown; members: JsonMembers } {
   const members = pickJsonMembers(value)
   return { number: members.quantity ?? members.envelope ?? members.price ?? value, members }

@@ -3,6 +3,7 @@ import { AISLES } from '../../aisles/aisle.ts'
 import { formatAisle } from '../../aisles/labels.ts'
 import { formatQuantity, parseQuantityToThousandths } from '../../items/quantity.ts'
 import { isCurrencyCode } from '../../prices/locale-currency.ts'
+import type { ParsedLine } from '../../quick-entry/line.ts'
 import type { ListData } from '../types.ts'
 
 /** Writes and parses the escapes and italic marks with which Markdown holds what a typed line cannot. */
@@ -30,11 +31,8 @@ export function parseListMark(line: string): ListMarks | undefined {
   return SUPPORTED_LANGUAGES.some(language => formatListMarks(marks, language).includes(mark)) ? marks : undefined
 }
 
-export interface ItemMarks {
-  aisle?: string
-  /** Only for an item without a price. */
-  pricePer?: number
-}
+/** `pricePer` is only for an item without a price. */
+export type ItemMarks = Pick<ParsedLine, 'aisle' | 'pricePer'>
 
 /**
  * Formats the end of an item's line: ` — *Talho*`. No name ends that way, because one with emphasis is written in quotes

@@ -2,14 +2,13 @@ import Papa from 'papaparse'
 import { getTranslatorForLanguage, type Language, type MessageKey } from '../../../i18n/index.ts'
 import {
   buildRecordFromItemFields,
-  type EditableItem,
   formatItemFieldValue,
+  getItemFieldSpec,
   type ItemFieldKey,
   POST_V1_ITEM_FIELD_KEYS,
-  V1_ITEM_FIELD_KEYS,
-  withItemFieldDefaults
+  V1_ITEM_FIELD_KEYS
 } from '../../items/fields.ts'
-import type { ListData } from '../types.ts'
+import { hasPrice, type ImportExportItem, type ListData } from '../types.ts'
 
 /** Writes lists as CSV that a spreadsheet in the user's locale opens with a double click. */
 
@@ -23,8 +22,8 @@ const DELIMITERS = { pt: ';', en: ',', es: ';' } as const
 const FORMULA_START = /^'*[=+\-@\t\r＝＋－＠]/
 const escapeFormula = (text: string): string => (FORMULA_START.test(text) ? `'${text}` : text)
 
-function formatCell(key: ItemFieldKey, item: EditableItem, language: Language): string {
-  const text = formatItemFieldValue(key, item[key], language)
+function formatCell(key: ItemFieldKey, item: ImportExportItem, language: Language): string {
+  const text = formatItemFieldValue(key, item[key] ?? getItemFieldSpec(key).default ?? null, language)
   // A quantity gets four decimals where three could be mistaken for thousands.
   return key === 'thousandths' || key === 'pricePer' ? text.replace(/[.,]\d{3}$/, '$&0') : escapeFormula(text)
 }
@@ -64,18 +63,15 @@ export function formatListsAsCsv(lists: readonly ListData[], language: Language)
   const usedColumns = COLUMNS.filter(
     column => (column !== 'template' || hasTemplates) && (column !== 'number' || areNumbered)
   )
-  const rows = lists.flatMap(({ name, isTemplate, items, currency = '' }, index) => {
+  const rows = lists.flatMap(({ name, isTemplate, items, currency = '' }, index): CsvRow | CsvRow[] => {
     const listCells: CsvRow = { list: escapeFormula(name), template: isTemplate ? 'x' : '', number: String(index + 1) }
-    const itemRows = items.map((item): CsvRow => {
-      const fields = withItemFieldDefaults(item)
-      return {
-        ...buildRecordFromItemFields(key => [key, formatCell(key, fields, language)]),
-        done: item.done ? 'x' : '',
-        currency: fields.price === null ? '' : currency,
-        ...listCells
-      }
-    })
-    return itemRows.length > 0 ? itemRows : [listCells]
+    if (items.length === 0) return listCells
+    return items.map(item => ({
+      ...buildRecordFromItemFields(key => [key, formatCell(key, item, language)]),
+      done: item.done ? 'x' : '',
+      currency: hasPrice(item) ? currency : '',
+      ...listCells
+    }))
   })
   const table = [
     usedColumns.map(column => t(COLUMN_TITLES[column])),
