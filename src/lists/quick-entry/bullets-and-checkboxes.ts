@@ -34,7 +34,7 @@ export const ONLY_LIST_MARKERS_REGEX = new RegExp(
   'u'
 )
 
-interface StrippedLine {
+export interface StrippedLine {
   text: string
   done: boolean
   /** Set if the line has a plain check mark, which some users write as a bullet and others to mean bought. */
@@ -89,17 +89,11 @@ export function areLinesNumbered(lines: readonly string[]): boolean {
   const numberedLines = lines.filter(line => NUMBERING.test(line))
   if (numberedLines.length === 0) return lines.filter(line => UNSPACED_BULLET.test(line)).length > 1
   const candidates = numberedLines.every(line => PUNCTUATED_NUMBERING.test(line)) ? numberedLines : lines
-  let last = 0
-  return (
-    candidates.length > 1 &&
-    candidates.every(line => {
-      const [, count = ''] = NUMBERING.exec(line) ?? []
-      const number = /^\d/.test(count) ? Number(count) : Number.parseInt(count, 36) - 9
-      const follows = number === last + 1 || number === 1
-      last = number
-      return follows
-    })
-  )
+  const numbers = candidates.map(line => {
+    const [, count = ''] = NUMBERING.exec(line) ?? []
+    return /^\d/.test(count) ? Number(count) : Number.parseInt(count, 36) - 9
+  })
+  return numbers.length > 1 && numbers.every((number, index) => number === 1 || number - 1 === numbers[index - 1])
 }
 
 /** Strips a line's leading list number or unspaced bullet. */

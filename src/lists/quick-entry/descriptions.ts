@@ -24,7 +24,7 @@ const REMARK = new RegExp(
 const VARIETY = /^(?:\(|full fat$|\d+[ -]?(?:pack|pk|ct|count)$|[\d/⁄ .]+-?(?:inch|cm)\b)/
 
 const isAdverb = (word: string): boolean => adverbs.has(word) || ADVERB.test(word)
-const isDescriptor = (word: string): boolean =>
+export const isDescriptor = (word: string): boolean =>
   varieties.has(word) || preparations.has(word) || isAdverb(word) || ENGLISH_PARTICIPLE.test(word)
 const continuesDescription = (word: string | undefined): boolean =>
   word === undefined ||

@@ -3,12 +3,14 @@ import { formatRoundTripQuantity, inflectUnit, QUANTITY_SCALE } from '../items/q
 import { FALLBACK_CURRENCY } from '../prices/currency.ts'
 import { formatPriceNumber, getPricePer } from '../prices/price.ts'
 import { pickShopSpelling, splitShopNames, toShopsComparisonKey } from '../shops/shop-names.ts'
+import { mayHaveAmount } from './amount.ts'
 import { looksLikeNumberedLine } from './bullets-and-checkboxes.ts'
 import { parseQuickEntryText } from './entries.ts'
 import { parseHeadingMarks } from './headings.ts'
 import { type LineParseOptions, type ParsedLine, parseItemLine } from './line.ts'
 import { isLikelyShop } from './own-layouts.ts'
 import { containsPrice } from './prices.ts'
+import { normalizeRecipeAmount } from './recipe-notation.ts'
 import { isMeasureUnit, isWeightOrVolume } from './units.ts'
 
 export interface ItemToFormatAsText extends Omit<ParsedLine, 'explicit' | 'line' | 'price' | 'pricePer'> {
@@ -16,11 +18,13 @@ export interface ItemToFormatAsText extends Omit<ParsedLine, 'explicit' | 'line'
   pricePer?: number | null
 }
 
-type LineFields = Omit<ItemToFormatAsText, 'shop' | 'note'>
+type LineFields = Omit<ItemToFormatAsText, 'note'>
+type Language = 'pt' | 'en' | 'es'
 
 /** Returns whether a parsed item equals the original, whose unit is compared in its displayed form. */
-const isSameItem = (parsed: LineFields, item: LineFields): boolean =>
-  parsed.name === item.name &&
+const isSameItem = (parsed: LineFields | undefined, item: LineFields, shop: string): boolean =>
+  parsed?.name === item.name &&
+  parsed.shop === shop &&
   parsed.thousandths === item.thousandths &&
   parsed.unit === inflectUnit(item.thousandths, item.unit) &&
   parsed.done === item.done &&
@@ -39,10 +43,8 @@ const cleanItem = (item: ItemToFormatAsText): ItemToFormatAsText => ({
 })
 
 /** Formats what follows an item that has a price: ` 0,35 €`, ` 8,99 €/kg`, ` 1.00 USD/3`. */
-function formatPriceSuffix(
-  { price = null, pricePer = null, currency, thousandths, unit }: LineFields,
-  language: 'pt' | 'en' | 'es'
-): string {
+function formatPriceSuffix(item: LineFields, language: Language): string {
+  const { price = null, pricePer = null, currency, thousandths, unit } = item
   if (price === null) return ''
   const code = currency || FALLBACK_CURRENCY
   const money = ` ${formatPriceNumber(price, language)} ${code === 'EUR' ? '€' : code}`
@@ -58,11 +60,7 @@ function formatPriceSuffix(
  * Formats a name, amount and price without quotes if the text parses back to the same item, and otherwise with the name in
  * quotes.
  */
-function formatNameAndAmount(
-  item: LineFields,
-  language: 'pt' | 'en' | 'es',
-  roundTrips: (text: string) => boolean
-): string {
+function formatNameAndAmount(item: LineFields, language: Language, roundTrips: (text: string) => boolean): string {
   const { name, thousandths, unit } = item
   const amount = formatRoundTripQuantity(thousandths, unit, language)
   const price = formatPriceSuffix(item, language)
@@ -73,22 +71,23 @@ function formatNameAndAmount(
 }
 
 /** Formats an item, without its shop and note, as a bulleted line of a plain-text list. */
-export function formatItemAsBulletLine(item: ItemToFormatAsText, language: 'pt' | 'en' | 'es'): string {
+export function formatItemAsBulletLine(item: ItemToFormatAsText, language: Language): string {
   const prefix = item.done ? '- [x] ' : '- '
-  const isReadBack = (text: string, options: LineParseOptions) => {
-    const { value } = parseItemLine(prefix + text, options)
-    return value !== undefined && !value.explicit.shop && isSameItem(value, item)
+  const roundTrips = (text: string) => {
+    // Reject text that could parse as a heading or a numbered line, because that depends on the surrounding lines.
+    if (parseHeadingMarks(prefix + text) || looksLikeNumberedLine(text)) return false
+    // The line may be pasted alone, or be read in a sent list or an export, which differ only in amounts and prices.
+    const modes: LineParseOptions[] = mayHaveAmount(text) ? [{}, { isOwnFormat: true }] : [{}]
+    // An export without prices has neither a recipe's notation nor a size in brackets.
+    if (toPriceKey(item) === '' && (/[)\]]$/.test(text) || normalizeRecipeAmount(text) !== text))
+      modes.push({ isOwnFormat: true, readsPrices: false })
+    return modes.every(mode => isSameItem(parseItemLine(prefix + text, mode).value, item, ''))
   }
-  // The line may be pasted alone, or be read in a sent list or in an export without prices.
-  const modes = [{}, { isOwnFormat: true }, { isOwnFormat: true, readsPrices: typeof item.price === 'number' }]
-  // Reject text that could parse as a heading or a numbered line, because that depends on the surrounding lines.
-  const roundTrips = (text: string) =>
-    modes.every(mode => isReadBack(text, mode)) && !parseHeadingMarks(prefix + text) && !looksLikeNumberedLine(text)
   return prefix + formatNameAndAmount(item, language, roundTrips)
 }
 
 /** Formats an item, without its note, as quick-entry text that `parseQuickEntryText` parses back to the same item. */
-export function formatItemAsQuickEntry(rawItem: ItemToFormatAsText, language: 'pt' | 'en' | 'es'): string {
+export function formatItemAsQuickEntry(rawItem: ItemToFormatAsText, language: Language): string {
   const item = cleanItem(rawItem)
   // Each shop gets its own @, because a comma could start another item.
   const shops = splitShopNames(item.shop).map(shop => ` @${shop}`)
@@ -98,8 +97,7 @@ export function formatItemAsQuickEntry(rawItem: ItemToFormatAsText, language: 'p
   const buildLine = (text: string) => (item.done ? '[x] ' : '') + before + text + after
   const roundTrips = (text: string) => {
     const result = parseQuickEntryText(buildLine(text))
-    const [entry, second] = result.ok ? result.entries : []
-    return entry !== undefined && !second && isSameItem(entry, item) && entry.shop === item.shop
+    return result.ok && result.entries.length === 1 && isSameItem(result.entries[0], item, item.shop)
   }
   return buildLine(formatNameAndAmount(item, language, roundTrips))
 }
@@ -108,7 +106,7 @@ export function formatItemAsQuickEntry(rawItem: ItemToFormatAsText, language: 'p
  * Formats a list as plain text for sharing, grouped by shop, in the given order. `parseQuickEntryText` parses it back
  * to the same items: a name that would be misread is put in quotes.
  */
-export function formatListAsText(items: readonly ItemToFormatAsText[], language: 'pt' | 'en' | 'es'): string {
+export function formatListAsText(items: readonly ItemToFormatAsText[], language: Language): string {
   // Items without a shop come first, because every line below a heading belongs to that shop.
   const groups = new Map([['', { shop: '', lines: [] as string[] }]])
   // Most items share a few shops, so each key is computed once.

@@ -2,8 +2,8 @@
 
 import type { FieldError } from '../../shared/field-error.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import { type AmountContext, looksLikePrice, mayHaveAmount, parseNameAndAmount } from './amount.ts'
-import { MAX_TRAILING_COUNT } from './amount-notations.ts'
+import { looksLikePrice, mayHaveAmount, parseNameAndAmount } from './amount.ts'
+import { type AmountContext, MAX_TRAILING_COUNT } from './amount-notations.ts'
 import { isEveryWordDescriptor } from './descriptions.ts'
 import { splitOffExcess, splitOffPreparation } from './notes.ts'
 import { isArticle, NUMBERS_BY_WORD, toDigits } from './number-words.ts'
@@ -53,7 +53,7 @@ function findDoubt({ name, amount, text }: ItemText): FieldError | undefined {
 
 export function parseItemText(body: string, context: AmountContext): ItemText {
   const parse = (text: string): ItemText => {
-    const amount = parseNameAndAmount(text, context.placeholder, context)
+    const amount = parseNameAndAmount(text, context)
     return { name: amount?.name ?? text, amount, text }
   }
   const whole = parse(body)

@@ -13,20 +13,17 @@ import { joinShopNames, splitShopNames } from '../shops/shop-names.ts'
 import {
   ONLY_CHECK_MARKS_REGEX,
   ONLY_LIST_MARKERS_REGEX,
+  type StrippedLine,
   stripBulletsAndCheckboxes,
   stripLineNumbering,
   stripMarkdownEmphasis
 } from './bullets-and-checkboxes.ts'
 import { parseItemText } from './item-text.ts'
+import { joinPrintedThousands } from './money.ts'
 import { type MultiItemLineSplit, splitLineIntoItems } from './multi-item.ts'
 import { findPricePer } from './price-basis.ts'
-import { containsPrice, extractPrice, type WrittenPrice } from './prices.ts'
-import {
-  extractLeadingShops,
-  type KnownShopNameMap,
-  normalizeShopMentions,
-  splitLineIntoItemAndShops
-} from './shops.ts'
+import { extractPrice, type WrittenPrice } from './prices.ts'
+import { extractLeadingShops, type KnownShopNameMap, normalizeShopMentions, splitOffShops } from './shops.ts'
 import type { QuantityWithUnit } from './units.ts'
 import { ITEM_WORDS, PREPOSITIONS } from './words/index.ts'
 
@@ -58,6 +55,8 @@ export type ParsedQuickEntryItem = Omit<ParsedLine, 'note' | 'line'> & {
   note?: string
   doubt?: FieldError
 }
+
+type ItemResult = FieldValidationResult<ParsedQuickEntryItem>
 
 export interface LineParseOptions {
   knownShops?: KnownShopNameMap
@@ -98,23 +97,15 @@ function stripLeadingVerb(text: string): string {
     : text
 }
 
-/** A line split into its item text and its shops. */
-interface SplitLine {
-  body: string
-  shops: string[]
-  done: boolean
-  /** The quoted name, which `placeholder` replaces in `body`. */
-  quoted: string
-  placeholder: string
-}
-
-/** A line without list markers and emphasis, with any quoted name replaced by a placeholder. */
-type NormalizedLine = Pick<SplitLine, 'quoted' | 'placeholder'> & { text: string }
+/** A line without list markers and emphasis. In `text`, `placeholder` stands for the quoted name. */
+type NormalizedLine = Record<'text' | 'quoted' | 'placeholder', string>
 
 function normalizeLine(line: string, { isOwnFormat }: LineParseOptions): NormalizedLine {
   const placeholder = findUnusedCharacter(line)
   const [, , quoted = ''] = QUOTED_NAME.exec(line) ?? []
-  const text = stripMarkdownEmphasis(quoted ? line.replace(QUOTED_NAME, `$1${placeholder}`) : line)
+  const text = joinPrintedThousands(
+    stripMarkdownEmphasis(quoted ? line.replace(QUOTED_NAME, `$1${placeholder}`) : line)
+  )
     .replace(/\s+/g, ' ')
     .trim()
     // Drops a comma or semicolon at the end.
@@ -124,34 +115,21 @@ function normalizeLine(line: string, { isOwnFormat }: LineParseOptions): Normali
   return { text: hasFullStop ? text.slice(0, -1) : text, quoted, placeholder }
 }
 
-/** Splits a line, or a part of it, into item text and shops. */
-function splitPart(
-  { text, quoted, placeholder }: NormalizedLine,
-  knownShops: KnownShopNameMap
-): FieldValidationResult<SplitLine> {
-  const restoreQuoted = (part: string) => part.split(placeholder).join(quoted)
-  const split = splitLineIntoItemAndShops(normalizeShopMentions(text, knownShops), placeholder, knownShops)
+/** Parses an item and its shops, without looking for a price. */
+function parseItem(line: NormalizedLine, options: LineParseOptions, sharedShops: string[]): ItemResult {
+  const { quoted, placeholder } = line
+  const { knownShops, isOwnFormat = false, readsPrices = true } = options
+  const restoreQuoted = (part: string) => part.replace(placeholder, () => quoted)
+  const split = splitOffShops(normalizeShopMentions(line.text, knownShops), placeholder, knownShops)
   const shopGroups = split.shops.map(group => splitShopNames(restoreQuoted(group)))
-  const shops = shopGroups.every(group => group.length > 0 && group.every(isShop)) ? shopGroups.flat() : []
+  const hasShops = shopGroups.length > 0 && shopGroups.every(group => group.length > 0 && group.every(isShop))
+  const shops = hasShops ? shopGroups.flat() : sharedShops
   // Tick markers may also be on the item text, with the shop before or after: `@Lidl: [x] leite`, `~~leite~~ @Lidl`.
-  const { text: item, done } = shops.length > 0 ? stripBulletsAndCheckboxes(split.item) : { text, done: false }
-  if (item === '' && shops.length > 0) return createFieldErrorResult('quick.onlyShop')
-  return { value: { body: stripLeadingVerb(item), shops, done, quoted, placeholder } }
-}
-
-/** Parses one item from a whole line, or from one part of a line with several items. */
-function parseItem(
-  { body, shops, done, quoted, placeholder }: SplitLine,
-  { isOwnFormat = false, readsPrices = true }: LineParseOptions
-): FieldValidationResult<ParsedQuickEntryItem> {
-  const restoreQuoted = (part: string) => part.split(placeholder).join(quoted)
+  const { text: item, done } = hasShops ? stripBulletsAndCheckboxes(split.item) : { text: line.text, done: false }
+  if (item === '' && hasShops) return createFieldErrorResult('quick.onlyShop')
   // A quotation in a long remark counts towards the length.
-  const isLong = body.length > MAX_TEXT_FIELD_LENGTH / 2
-  const { name, amount, text, note, doubt } = parseItemText(isLong ? restoreQuoted(body) : body, {
-    placeholder,
-    isOwnFormat,
-    readsPrices
-  })
+  const body = stripLeadingVerb(item.length > MAX_TEXT_FIELD_LENGTH / 2 ? restoreQuoted(item) : item)
+  const { name, amount, text, note, doubt } = parseItemText(body, { placeholder, isOwnFormat, readsPrices })
   const { thousandths, unit } = amount ?? { thousandths: QUANTITY_SCALE, unit: '' }
   if (note && hasControlCharacters(restoreQuoted(note))) return createFieldErrorResult('field.controlCharacters')
   return validateItemNameAndShop({
@@ -182,39 +160,16 @@ export function toPriceFields(
   }
 }
 
-const EXPORTED_PRICE = /^(.+)( \d+[.,]\d\d (?:€|[A-Z]{3})(?:\/[\w., ]+)?)$/
-/** Matches the currencies that release 1.1 read. It exported `cucumber 89p` as a name without quotes. */
-const EXPORTED_CURRENCY = /[€$£¥₹]|\b[A-Z]{3} ?\d|\d ?(?:[A-Z]{3}|euros?|reais|d[oó]ll?are?s?|pesos)\b/
-
-function extractLinePrice(text: string, options: LineParseOptions): ReturnType<typeof extractPrice> | undefined {
-  const { knownShops, readsPrices = true, isOwnFormat, expectedCurrency } = options
-  if (!readsPrices || (isOwnFormat && !EXPORTED_CURRENCY.test(text))) return undefined
-  const [, rest = '', suffix] = (isOwnFormat && EXPORTED_PRICE.exec(text)) || []
-  const price = rest !== '' && containsPrice(rest) && extractPrice(`_${suffix}`).value?.price
-  return price ? { value: { price, rest } } : extractPrice(text, knownShops, expectedCurrency)
-}
-
 /**
  * Parses a line, or a part of it, with its price. A price that does not fit the item stays in the name.
  * @param sharedShops the shops of an item that names none
  */
-function parsePart(
-  line: NormalizedLine,
-  options: LineParseOptions,
-  sharedShops: string[] = []
-): FieldValidationResult<ParsedQuickEntryItem> {
-  const parse = (text: string) => {
-    const { value, error } = splitPart({ ...line, text }, options.knownShops ?? new Map())
-    return error
-      ? { error }
-      : parseItem({ ...value, shops: value.shops.length > 0 ? value.shops : sharedShops }, options)
-  }
-  const extracted = extractLinePrice(line.text, options)
-  if (extracted?.error) return extracted
-  const priced = extracted?.value
-  const item = priced && parse(priced.rest).value
+function parsePart(line: NormalizedLine, options: LineParseOptions, sharedShops: string[] = []): ItemResult {
+  const { value: priced, error } = extractPrice(line.text, options)
+  if (error) return { error }
+  const item = priced && parseItem({ ...line, text: priced.rest }, options, sharedShops).value
   const fields = priced && item && toPriceFields(priced.price, item, priced.rest)
-  if (!item || !fields) return parse(line.text)
+  if (!item || !fields) return parseItem(line, options, sharedShops)
   // A known name must not replace the unit that the price refers to.
   return { value: { ...item, ...fields, text: item.unit === '' ? item.text : '' } }
 }
@@ -229,10 +184,7 @@ export function validateItemNameAndShop<E extends { name: string; shop: string }
 }
 
 /** Strips a line's list markers and, in a numbered list, its number. A checkbox may come before or after the number. */
-export function stripMarkersAndNumbering(
-  content: string,
-  isNumbered: boolean
-): ReturnType<typeof stripBulletsAndCheckboxes> {
+export function stripMarkersAndNumbering(content: string, isNumbered: boolean): StrippedLine {
   const first = stripBulletsAndCheckboxes(content)
   if (!isNumbered) return first
   const { text, done, hasTick } = stripBulletsAndCheckboxes(stripLineNumbering(first.text))
@@ -240,14 +192,11 @@ export function stripMarkersAndNumbering(
 }
 
 /** Parses a line as a single item, including any leading checkbox. */
-export function parseItemLine(
-  content: string,
-  options: LineParseOptions = {}
-): FieldValidationResult<ParsedQuickEntryItem> {
+export function parseItemLine(content: string, options: LineParseOptions = {}): ItemResult {
   if (ONLY_LIST_MARKERS_REGEX.test(content)) return createFieldErrorResult('field.required')
   const { text, done } = stripMarkersAndNumbering(content, options.isNumbered ?? false)
   const parsed = parsePart(normalizeLine(text, options), options)
-  return parsed.error ? parsed : { value: { ...parsed.value, done: parsed.value.done || done } }
+  return parsed.value && done ? { value: { ...parsed.value, done } } : parsed
 }
 
 type MultiItemLine = Omit<MultiItemLineSplit, 'parts'> & { items: ParsedQuickEntryItem[] }
@@ -259,10 +208,9 @@ export const EMPTY_MULTI_ITEM_RESULT: MultiItemLine = { items: [], isCertain: fa
  * at the next comma. A shop at the start of the line applies to all items that name none.
  */
 export function parseMultiItemLine(content: string, options: LineParseOptions): MultiItemLine {
-  const { knownShops = new Map() } = options
   const line = normalizeLine(content, options)
-  const { shops: sharedShops, rest } = extractLeadingShops(normalizeShopMentions(line.text, knownShops), knownShops)
-  const { parts, ...flags } = splitLineIntoItems(rest, knownShops)
-  const items = parts.flatMap(text => parsePart({ ...line, text }, options, sharedShops).value ?? [])
-  return items.length === parts.length ? { ...flags, items } : EMPTY_MULTI_ITEM_RESULT
+  const { shops: sharedShops, item: rest } = extractLeadingShops(line.text, options.knownShops)
+  const split = splitLineIntoItems(rest, options)
+  const items = split?.parts.flatMap(text => parsePart({ ...line, text }, options, sharedShops).value ?? []) ?? []
+  return split?.parts.length === items.length ? { ...split, items } : EMPTY_MULTI_ITEM_RESULT
 }

@@ -3,7 +3,7 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { COMMON_CODES, CURRENCY_SIGNS, isIsoCode, resolveCurrency, WORDLIKE_SIGNS } from '../prices/currency.ts'
 import { centsToDecimal, isWrittenWithoutDecimals } from '../prices/price.ts'
-import { PRICE_WORDS, toPattern } from './words/index.ts'
+import { PRICE_WORDS, toMeanings, toPattern } from './words/index.ts'
 
 export interface WrittenMoney {
   start: number
@@ -14,11 +14,8 @@ export interface WrittenMoney {
   currency: string
 }
 
-const { euro, dollar, real, pound } = PRICE_WORDS
-const NAMES = { '€': euro, $: dollar, R$: real, GBP: [...pound, 'gbp'], USD: ['usd'], BRL: ['brl'], CHF: ['chf'] }
-export const CURRENCIES_BY_NAME: ReadonlyMap<string, string> = new Map(
-  Object.entries(NAMES).flatMap(([currency, names]) => [...names].map(name => [name, currency] as const))
-)
+export const CURRENCIES_BY_NAME = toMeanings(PRICE_WORDS.currencies)
+const DOLLAR_NAMES = [...CURRENCIES_BY_NAME.keys()].filter(name => CURRENCIES_BY_NAME.get(name)?.endsWith('$'))
 
 const SIGN = toPattern([...CURRENCY_SIGNS, 'r$'])
 const MARK = `${SIGN}|${toPattern(WORDLIKE_SIGNS)}|[A-Z]{3}`
@@ -29,7 +26,7 @@ const SPACED_THOUSANDS = /\d{2,3} [1-9]\d\d/
 /** The cents in `2€50` and `2 euros e 50`. */
 const SPOKEN_CENTS = String.raw`(?:(?: ${toPattern(PRICE_WORDS.and)} | (?=\d\d c[eêé]nt))?(\d\d|\d(?= c))(?: c[eêé]nt[a-z]*|(?=$|[,;] | @)))?`
 /** A code may say which currency a sign means: `$1.990 CLP`. */
-const CURRENCY_BEFORE = `(${MARK}) ?([-−]?)(${NUMBER})(?: (${toPattern([...COMMON_CODES, ...dollar, ...real])})(?! ?\\d))?`
+const CURRENCY_BEFORE = `(${MARK}) ?([-−]?)(${NUMBER})(?: (${toPattern([...COMMON_CODES, ...DOLLAR_NAMES])})(?! ?\\d))?`
 /** In `leite 2 € 1,29` and `leche 2 PEN 4.50`, the currency belongs to the second number. */
 const COUNT_BEFORE_MONEY = String.raw`\d+ (?:${SIGN} \d|(?:${MARK}) \d+[.,]\d\d)[\d.,]*(?:$| @|/| [·\p{L}])`
 const CURRENCY_AFTER = String.raw`(?!${COUNT_BEFORE_MONEY})(${NUMBER}|${SPACED_THOUSANDS.source}) ?(${MARK}|[¢pc]|\p{L}{3,8})${SPOKEN_CENTS}`
@@ -39,7 +36,10 @@ const MONEY = new RegExp(
 )
 /** Rules out most texts, and is much faster than MONEY. */
 const MAY_HAVE_MONEY = new RegExp(String.raw`${MARK}|\d ?(?:[¢pc]|[A-Za-zÀ-ÿ]{3})`)
-const NO_BREAK_THOUSANDS = new RegExp(String.raw`(\d)[\u00a0\u202f](?=\d{3}(?:\s\d{3})?(?:,\d+)?\s(?:${MARK}))`, 'g')
+const NO_BREAK_THOUSANDS = new RegExp(
+  String.raw`(\d)[\u00a0\u202f](?=\d{3}(?:\s\d{3})?(?:,\d+)?\s(?:${MARK}|F\sCFA))`,
+  'g'
+)
 
 /** Removes the no-break spaces in a printed `12 345,00 €`. As plain spaces, they would set off a quantity. */
 export const joinPrintedThousands = (text: string): string => text.replace(NO_BREAK_THOUSANDS, '$1')
@@ -86,15 +86,16 @@ function toMoney(match: RegExpExecArray, expected: string, isCell: boolean): Wri
 }
 
 /**
- * @param expectedCurrency the list's currency, or else the locale's
+ * @param expected the list's currency, or else the locale's
  * @param isCell whether the text has no name, to which a word such as `GEL` could belong
+ * @param accepts rules out money by how it is written
  */
-export function findMoney(text: string, expectedCurrency = '', isCell = false): WrittenMoney[] {
+export function findMoney(text: string, expected = '', isCell = false, accepts = (_: string) => true): WrittenMoney[] {
   const found: WrittenMoney[] = []
   if (!/\d/.test(text) || !MAY_HAVE_MONEY.test(text)) return found
   for (let match = MONEY.exec(text); match; match = MONEY.exec(text)) {
-    const money = toMoney(match, expectedCurrency, isCell)
-    if (money) found.push(money)
+    const money = toMoney(match, expected, isCell)
+    if (money && accepts(text.slice(money.start, money.end))) found.push(money)
     // A part of the match may start the next amount: `UHT 1,29 €`.
     else MONEY.lastIndex = match.index + (match[1]?.length ?? 0) + 1
   }

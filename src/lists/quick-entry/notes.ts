@@ -1,10 +1,10 @@
 /** Finds the end of an item's text that is its note. */
 
-import { countCodePoints, foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
+import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
 import { areOnlyDescriptorWords, isEveryWordDescriptor, isPreparation, stripPunctuation } from './descriptions.ts'
 import { isKitchenMeasure, isMeasureUnit } from './units.ts'
-import { AND_WORDS, ITEM_WORDS, PREPOSITIONS, toPattern } from './words/index.ts'
+import { AND_WORDS, getLastWord, ITEM_WORDS, PREPOSITIONS, toPattern } from './words/index.ts'
 
 /** @param unit undefined for an item without an amount */
 type NoteSplitter = (text: string, unit?: string) => { name: string; note: string } | undefined
@@ -31,16 +31,12 @@ export const splitOffPreparation: NoteSplitter = (text, unit) => {
   const hasAmount = unit !== undefined
   const isMeasured = hasAmount && unit !== 'kg' && isMeasureUnit(unit)
   const split = findSplits(text).find(({ name, note, isPunctuated }) => {
-    const last = foldCaseAndAccents(name.slice(name.lastIndexOf(' ') + 1))
+    const last = getLastWord(name)
     const clause = foldCaseAndAccents(/^\(?([^,;()]*)/.exec(note)?.[1] ?? '')
     if (PREPOSITIONS.has(last) || AND_WORDS.has(last)) return false
     if (ITEM_WORDS.closingRemarks.has(stripPunctuation(clause))) return isPunctuated || !note.startsWith('(')
-    if (!isPunctuated) {
-      const isIngredient = (isMeasured || unit === '') && ITEM_WORDS.cutAtHome.has(last.replace(/s$/, ''))
-      return (
-        isIngredient && areOnlyDescriptorWords(note.split(/,? /, 2).map(foldCaseAndAccents)) && isPreparation(clause)
-      )
-    }
+    const isIngredient = (isMeasured || unit === '') && ITEM_WORDS.cutAtHome.has(last.replace(/s$/, ''))
+    if (!isPunctuated) return isIngredient && areOnlyDescriptorWords(clause.split(' ')) && isPreparation(clause)
     if (/^(?:lim|lemon|[ln]aranja)/.test(last) && ITEM_WORDS.citrusParts.has(clause)) return hasAmount
     // `presente, para a Ana` is another item than `presente`.
     if (isMeasured && /^(?:for|para) /.test(clause)) return true
@@ -52,7 +48,8 @@ export const splitOffPreparation: NoteSplitter = (text, unit) => {
 
 /** Splits a text that is too long for a name at its first punctuation, or else after the last word that fits. */
 export const splitOffExcess: NoteSplitter = text => {
-  const splits = findSplits(text).filter(({ name }) => countCodePoints(name) <= MAX_TEXT_FIELD_LENGTH)
+  const longestName = [...text].slice(0, MAX_TEXT_FIELD_LENGTH).join('')
+  const splits = findSplits(text).filter(({ name }) => name.length <= longestName.length)
   const split = splits.find(({ name, isPunctuated }) => isPunctuated && !isEveryWordDescriptor(name)) ?? splits.pop()
   return split && { name: split.name, note: split.note }
 }

@@ -3,7 +3,7 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { QUANTITY_SCALE } from '../items/quantity.ts'
 import { parseAmountOnlyText, trimSeparators } from './amount.ts'
-import type { NamedAmount } from './amount-notations.ts'
+import type { NamedAmount } from './units.ts'
 
 const ENDS_WITH_NUMBER = /^\D+ \d+$/
 

@@ -60,11 +60,7 @@ export function findPricePer(
   if (count === undefined) return undefined
   // `2 l leite 0,89€ cada` are two litres, but the size of a piece in `500 g` or `1,5 l` is unknown.
   const isCounted = !isWeightOrVolume(unit) || (/^(?:kg|l)$/.test(unit) && thousandths % QUANTITY_SCALE === 0)
-  const pricePer =
-    basisUnit === '' && isCounted
-      ? count
-      : unit === '' && DOZEN_WORD.test(word)
-        ? count * 12
-        : convertQuantity(count, basisUnit, unit)
+  const converted = unit === '' && DOZEN_WORD.test(word) ? count * 12 : convertQuantity(count, basisUnit, unit)
+  const pricePer = basisUnit === '' && isCounted ? count : converted
   return pricePer !== undefined && isValidQuantity(pricePer) ? pricePer : undefined
 }

@@ -4,10 +4,10 @@ import type { FieldValidationResult } from '../../shared/field-error.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { resolveCurrency } from '../prices/currency.ts'
 import { parsePriceNumber } from '../prices/price.ts'
-import { findMoney } from './money.ts'
+import type { LineParseOptions } from './line.ts'
+import { CURRENCIES_BY_NAME, findMoney } from './money.ts'
 import { type PriceBasis, parsePriceBasis } from './price-basis.ts'
-import type { KnownShopNameMap } from './shops.ts'
-import { PREPOSITIONS, PRICE_WORDS, toPattern } from './words/index.ts'
+import { getLastWord, PREPOSITIONS, PRICE_WORDS, toPattern } from './words/index.ts'
 
 export interface WrittenPrice {
   cents: number
@@ -24,6 +24,17 @@ const LEAD_IN = new RegExp(`(?:(?:^| )(${toPattern([...PRICE_WORDS.at, ...PRICE_
 /** Matches what a row's label has between its total and its price: `4,00 € · 3 por 2,00 €`. */
 const LABEL_SEPARATOR = new RegExp(String.raw`^ · (?:([\d.,]+) ${toPattern(PRICE_WORDS.for)} )?$`)
 
+const CURRENCIES_OF_RELEASE_1_1 =
+  `€ £ $ US$ CA$ AU$ NZ$ MX$ R$ ¥ ₹ ₩ ₪ ₺ ₴ ₦ ₱ ₡ ₲ zł Kč EUR USD GBP BRL CHF CAD AUD NZD
+  MXN ARS CLP COP UYU AOA MZN CVE JPY CNY INR SEK NOK DKK PLN CZK HUF ZAR`.split(/\s+/)
+
+/** Returns whether release 1.1 read money as a price. It exported `cucumber 89p` and `voucher A$50` as unquoted names. */
+function isPriceInExports(money: string): boolean {
+  const [mark = ''] = /[^\d .,'’−-]+/.exec(money) ?? []
+  const isName = CURRENCIES_BY_NAME.has(foldCaseAndAccents(mark))
+  return isName || CURRENCIES_OF_RELEASE_1_1.includes(mark) || /^[\d .,]*[.,]\d\d ?[A-Z]{3}$/.test(money)
+}
+
 /** Joins the texts before and after a price, without the brackets and punctuation that belonged to it. */
 function joinAroundPrice(before: string, after: string): string {
   if (/[([]$/.test(before))
@@ -34,14 +45,14 @@ function joinAroundPrice(before: string, after: string): string {
 /**
  * Takes the price out of a line. Returns undefined if the line has none, or if it is uncertain: the line has several,
  * or the amount describes the item, as in `vale de 5€`.
- * @param expectedCurrency the list's currency, or else the locale's
  */
 export function extractPrice(
   text: string,
-  knownShops?: KnownShopNameMap,
-  expectedCurrency = ''
+  { knownShops, expectedCurrency = '', readsPrices = true, isOwnFormat }: LineParseOptions = {}
 ): FieldValidationResult<{ price: WrittenPrice; rest: string } | undefined> {
-  const amounts = findMoney(text, expectedCurrency)
+  const amounts = readsPrices
+    ? findMoney(text, expectedCurrency, false, isOwnFormat ? isPriceInExports : undefined)
+    : []
   if (amounts.length === 0) return { value: undefined }
   const skippedLength = PREFIX_WITHOUT_PRICE.exec(text)?.[0].length ?? 0
   const prices = []
@@ -59,7 +70,7 @@ export function extractPrice(
   if (!found || third || (second && !label)) return { value: undefined }
   const { 1: leadWord = '', index } = LEAD_IN.exec(text.slice(0, found.start)) as RegExpExecArray
   let before = text.slice(0, index)
-  const lastWord = foldCaseAndAccents(before.slice(before.lastIndexOf(' ') + 1))
+  const lastWord = getLastWord(before)
   if (leadWord === 'a' && lastWord.startsWith('vitamin')) before += ' a'
   else if (PREPOSITIONS.has(lastWord) || PRICE_WORDS.limit.has(lastWord)) return { value: undefined }
   const { cents, currency, end } = second ?? found
@@ -69,7 +80,8 @@ export function extractPrice(
 }
 
 /** Returns a text without its price, if it has a valid one. */
-export const stripPrice = (text: string): string => extractPrice(text).value?.rest ?? text
+export const stripPrice = (text: string, expectedCurrency = ''): string =>
+  extractPrice(text, { expectedCurrency }).value?.rest ?? text
 
 /** Returns whether a text contains an amount of money, valid or not. */
-export const containsPrice = (text: string): boolean => findMoney(text).length > 0
+export const containsPrice = (text: string, currency = ''): boolean => findMoney(text, currency).length > 0

@@ -95,10 +95,7 @@ const REWRITES: readonly Rewrite[] = [
   ],
   // Before a Portuguese or Spanish plural, `2/3` is a range.
   ['2/3 (?=\\p{L}+[aeo]s )(?!ounces)', () => '3 '],
-  [
-    '(?:(\\d{1,3}) ?(?=[⅓⅔⅙⅚])|(\\d{1,3}) )?([⅓⅔⅙⅚]|\\d[/⁄](?:3|6|16)(?!\\d))',
-    (a, b, fraction) => roundFraction(a || b, fraction)
-  ],
+  ['(?:(\\d{1,3})(?: |(?=[⅓⅔⅙⅚])))?([⅓⅔⅙⅚]|\\d[/⁄](?:3|6|16)(?!\\d))', roundFraction],
   // `200g/7oz`
   [
     `(${NUMBER} ?${UNIT})((?: ?/ ?${SIZE}){1,2})(?= )`,

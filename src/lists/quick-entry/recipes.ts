@@ -2,8 +2,8 @@
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../items/quantity.ts'
-import { areOnlyDescriptorWords } from './descriptions.ts'
-import { findRecipeUnitKind, toShortUnit } from './units.ts'
+import { isDescriptor } from './descriptions.ts'
+import { findRecipeUnitKind, type NamedAmount, type QuantityWithUnit, toShortUnit } from './units.ts'
 import { AND_WORDS, createLatinRegex, PREPOSITIONS, UNIT_WORDS } from './words/index.ts'
 
 /** Matches the folded words that make any unit before them a product: `2 dentes de leão`. */
@@ -29,11 +29,10 @@ const SIZE = '(sopa|ch[aá]|caf[eé]|sobremesa|postre)'
 /** Spoons and cups have a size: `colher de sopa`, `colher (chá)`, `c. sopa`, `cucharada de postre`. */
 const SIZED_UNIT = String.raw`(c|colh?|colher(?:e?s)?|cuchar\p{L}+|x[ií]c\p{L}*|ch[aá]v\p{L}*|tazas?|copos?)(?:\(e?s\))?\.?${HALF}${FULLNESS}(?: d[ea]s?)?(?: ?\( ?|[ /]|\b)(?:de )?${SIZE}${FULLNESS}(?: ?\))?`
 const PLAIN_UNIT = String.raw`(c[./] ?s\b|m[aã]os?[ -]cheias?|\p{L}+)(?:\(e?s\))?\.?${HALF}()`
-const [SIZED_MEASURE, PLAIN_MEASURE] = [SIZED_UNIT, PLAIN_UNIT].map(unit =>
-  createLatinRegex(
-    `^(${QUANTITY_REGEX_SOURCE}) ?(?:(?:heaped|heaping|level|rounded|buena?|bom|boa) )?${unit}${FULLNESS}${HALF} (?:(d[eoa]s?|del|of) )?(.+)$`
-  )
-) as [RegExp, RegExp]
+const COUNT = `^(${QUANTITY_REGEX_SOURCE}) ?(?:(?:heaped|heaping|level|rounded|buena?|bom|boa) )?`
+const INGREDIENT = `${FULLNESS}${HALF} (?:(d[eoa]s?|del|of) )?(.+)$`
+const SIZED_MEASURE = createLatinRegex(COUNT + SIZED_UNIT + INGREDIENT)
+const PLAIN_MEASURE = createLatinRegex(COUNT + PLAIN_UNIT + INGREDIENT)
 
 /** Returns the unit that a word stands for, with the size that follows it. A cup's size is left out. */
 function toUnit(word: string, size: string, ofWord: string): string {
@@ -58,7 +57,7 @@ function matchMeasure(text: string): RegExpExecArray | null {
  * Parses a measure before a name: `2 tbsp olive oil`, `1 pitada de sal`. `colheres de sopa` is too long for a unit,
  * and becomes `c. sopa`.
  */
-export function parseRecipeMeasure(text: string): { name: string; thousandths: number; unit: string } | undefined {
+export function parseRecipeMeasure(text: string): NamedAmount | undefined {
   const match = matchMeasure(text)
   if (!match) return undefined
   const [, digits = '', word = '', half, size = '', lateHalf, ofWord = '', name = ''] = match
@@ -83,7 +82,7 @@ function isUnitBefore(name: string, unit: string, thousandths: number, hasOfWord
     (hasOfWord
       ? (kind !== 'measure' || unit.startsWith('c. ')) && UNIT_WORDS.productsAfterOf.has(first)
       : (kind !== 'measure' || second === undefined) && UNIT_WORDS.products.has(first.replace(/s$/, ''))) ||
-    words.every(word => areOnlyDescriptorWords([word])) ||
+    words.every(isDescriptor) ||
     (isTableware && thousandths >= 6 * QUANTITY_SCALE && /^(?:vinho|vino|wine|cava|cha|cafe|te)$/.test(foldedName)) ||
     // `6 colheres de sopa` are cutlery.
     (foldedUnit.startsWith('colher') && /^(?:sopa|cha|cafe|sobremesa)$/.test(first) && !KIND_OF_COFFEE.test(name)) ||
@@ -97,6 +96,6 @@ function isUnitBefore(name: string, unit: string, thousandths: number, hasOfWord
 }
 
 /** Returns whether an amount without a name is more likely an item: `6 cups`, but not `2 tbsp` or `1 taza`. */
-export const mayBeTableware = ({ thousandths, unit }: { thousandths: number; unit: string }): boolean =>
+export const mayBeTableware = ({ thousandths, unit }: QuantityWithUnit): boolean =>
   thousandths >= 4 * QUANTITY_SCALE &&
   (unit === 'cups' || unit.startsWith('c. ') || TABLEWARE.test(foldCaseAndAccents(unit)))

@@ -11,10 +11,13 @@ const AMOUNT_AFTER_SHOP = new RegExp(
   String.raw`^(.+?) ((?:${QUANTITY_REGEX_SOURCE}) ?(?:[xX×]|\p{L}+\.?)|[x×] ?(?:${QUANTITY_REGEX_SOURCE}))$`,
   'u'
 )
+export const SHOP_MARKER = / @(?=[^\s@])/
 const SHOP_WITH_COLON = /^([^:]*[^:\s])\s*:\s*(\S.*)$/
 
 /** Maps the folded name of each of an account's shops to its original spelling. */
 export type KnownShopNameMap = ReadonlyMap<string, string>
+
+type ItemAndShops = { item: string; shops: string[] }
 
 const SHOP_PREPOSITIONS = OUTLINE_WORDS.shopPrepositions
 /**
@@ -27,9 +30,9 @@ export const POSSIBLE_SHOP_MENTION_REGEX = new RegExp(
 )
 
 /** Rewrites mentions of a known shop, such as `pão no Lidl`, `Lidl: pão` and `pão (Lidl)`, to the `@Lidl` form. */
-export function normalizeShopMentions(text: string, knownShops: KnownShopNameMap): string {
+export function normalizeShopMentions(text: string, knownShops?: KnownShopNameMap): string {
   const spaced = text.replace(/(\S) @ (?=\p{L})/gu, '$1 @')
-  if (knownShops.size === 0 || /(?:^| )@\S/.test(spaced)) return spaced
+  if (!knownShops?.size || /(?:^| )@\S/.test(spaced)) return spaced
   const findShop = (name: string) =>
     name.length > MAX_TEXT_FIELD_LENGTH ? undefined : knownShops.get(foldCaseAndAccents(name))
   const [, first = '', rest = ''] = /^([^:]+): ?([^:\s].*)$/.exec(text) ?? []
@@ -53,44 +56,36 @@ export function normalizeShopMentions(text: string, knownShops: KnownShopNameMap
  * Splits a line that starts with a shop, if it is certain where the item starts: after a colon or a known shop, or at
  * an amount or checkbox.
  */
-function splitLeadingShop(text: string, knownShops: KnownShopNameMap): { shop: string; item: string } | undefined {
+function splitLeadingShop(text: string, knownShops?: KnownShopNameMap): { shop: string; item: string } | undefined {
   const [, shopText, rest = ''] = SHOP_WITH_COLON.exec(text) ?? []
   // In `@Lidl leite: 2 L`, the colon precedes the amount, not the item.
   if (shopText !== undefined && !parseAmountOnlyText(rest)) return { shop: shopText, item: rest }
-  if (knownShops.has(foldCaseAndAccents(text))) return undefined
-  const words = text.split(' ')
-  const parts = words.slice(1).map((_, index) => ({
-    shop: words.slice(0, index + 1).join(' '),
-    item: words.slice(index + 1).join(' ')
-  }))
+  if (knownShops?.has(foldCaseAndAccents(text))) return undefined
+  const spaces = Array.from(text.matchAll(/ /g), ({ index = 0 }) => index)
+  const splits = spaces.map(index => ({ shop: text.slice(0, index), item: text.slice(index + 1) }))
   return (
-    parts.reverse().find(({ shop }) => knownShops.has(foldCaseAndAccents(shop))) ??
+    splits.filter(({ shop }) => knownShops?.has(foldCaseAndAccents(shop))).pop() ??
     // In `@Mercado alface, 2 kg peras`, it is unclear where the shop name ends.
-    parts
-      .reverse()
-      .find(({ shop, item }) => !shop.includes(',') && (LEADING_CHECKBOX_REGEX.test(item) || startsWithAmount(item)))
+    splits.find(
+      ({ shop, item }) => !shop.includes(',') && (LEADING_CHECKBOX_REGEX.test(item) || startsWithAmount(item))
+    )
   )
 }
 
 /** Extracts the shops at the start of a line, which apply to all its items: `@Lidl: leite, pão e ovos`. */
-export function extractLeadingShops(text: string, knownShops: KnownShopNameMap): { shops: string[]; rest: string } {
+export function extractLeadingShops(line: string, knownShops?: KnownShopNameMap): ItemAndShops {
+  const text = normalizeShopMentions(line, knownShops)
   const first = text.startsWith('@') ? splitLeadingShop(text.slice(1), knownShops) : undefined
-  return first
-    ? { shops: first.shop.split(/ @(?=[^\s@])/).flatMap(splitShopNames), rest: first.item }
-    : { shops: [], rest: text }
+  return { item: first?.item ?? text, shops: first?.shop.split(SHOP_MARKER).flatMap(splitShopNames) ?? [] }
 }
 
 /**
  * Splits a line into its item text and its shops. The shops may come first, or be followed by an amount (`pão @Lidl 2
  * kg`).
  */
-export function splitLineIntoItemAndShops(
-  text: string,
-  placeholder: string,
-  knownShops: KnownShopNameMap
-): { item: string; shops: string[] } {
+export function splitOffShops(text: string, placeholder: string, knownShops?: KnownShopNameMap): ItemAndShops {
   if (!text.includes('@')) return { item: text.trim(), shops: [] }
-  const [before = '', ...shops] = ` ${text}`.split(/ @(?=[^\s@])/)
+  const [before = '', ...shops] = ` ${text}`.split(SHOP_MARKER)
   const item = before.trim()
   const last = shops[shops.length - 1]
   if (last === undefined) return { item, shops }
@@ -100,11 +95,9 @@ export function splitLineIntoItemAndShops(
     return first ? { item: first.item, shops: [...otherShops, first.shop] } : { item, shops }
   }
   const [, shop = '', amount = ''] = AMOUNT_AFTER_SHOP.exec(last) ?? []
-  if (shop === '' || parseNameAndAmount(item, placeholder)) return { item, shops }
+  if (shop === '' || parseNameAndAmount(item, { placeholder })) return { item, shops }
   const itemWithAmount = [`${amount} ${item}`, `${item} ${amount}`].find(
-    text => parseNameAndAmount(text, placeholder)?.name === item
+    text => parseNameAndAmount(text, { placeholder })?.name === item
   )
   return itemWithAmount === undefined ? { item, shops } : { item: itemWithAmount, shops: [...otherShops, shop] }
 }
-
-export { formatExplicitShopHeading } from './headings.ts'

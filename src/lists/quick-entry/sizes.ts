@@ -25,16 +25,13 @@ function isSize(previous: string, phrase: string, product: string): boolean {
   if (number === undefined) return false
   if (isWeightOrVolume(word)) {
     const isVolume = convertQuantity(1, word, 'l') || convertQuantity(1, word, 'gallon')
-    return (
-      !/^\S+ (?:de|of) /.test(rest) && (isVolume ? BY_VOLUME.test(product) : word !== 'g' && BY_WEIGHT.test(product))
-    )
+    const isSized = isVolume ? BY_VOLUME.test(product) : word !== 'g' && BY_WEIGHT.test(product)
+    return isSized && !/^\S+ (?:de|of) /.test(rest)
   }
   // `1 little gem`, `2 pack de leite`, `5 spice jars` and `3 cheese` are counted.
   const isCount = /^(?:1 |12 frutos|[23] pack de |\d (?:spice|bean|seed|cheese) \w+s\b|\d cheese$)/.test(phrase)
-  return (
-    (NUMBERED_NAME.test(`${number} ${rest}`) && !isCount) ||
-    (packs.has(previous) && Number(number) >= MIN_PACK_SIZE && word !== 'x')
-  )
+  const isPackSize = packs.has(previous) && Number(number) >= MIN_PACK_SIZE && word !== 'x'
+  return isPackSize || (NUMBERED_NAME.test(`${number} ${rest}`) && !isCount)
 }
 
 /** Hides the numbers that are part of the name, until `unmaskSizes`. */

@@ -2,12 +2,14 @@
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { findStandardUnit, toUnitComparisonKey, UNIT_FORMS, UNITS_BY_ALIAS } from '../items/quantity.ts'
-import { UNIT_WORDS, type WordSet } from './words/index.ts'
+import { toMeanings, UNIT_WORDS, type WordSet } from './words/index.ts'
 
 export interface QuantityWithUnit {
   thousandths: number
   unit: string
 }
+export type NamedAmount = QuantityWithUnit & { name: string }
+
 /** Groups of units that convert exactly, each with its size in the group's smallest. */
 const UNIT_SIZES: readonly ReadonlyMap<string, number>[] = [
   { g: 1, kg: 1000 },
@@ -17,23 +19,15 @@ const UNIT_SIZES: readonly ReadonlyMap<string, number>[] = [
   { pint: 1, quart: 2, gallon: 8 }
 ].map(sizes => new Map(Object.entries(sizes)))
 
-function parseSpellings(entries: WordSet): [spelling: string, unit: string][] {
-  return Array.from(entries, entry => entry.split(': ')).flatMap(([unit = '', words = '']) =>
-    words.split(' ').map((word): [string, string] => [word, unit])
-  )
-}
-const shortFormsBySpelling = new Map(parseSpellings(UNIT_WORDS.spellings).flatMap(pair => [pair, [pair[1], pair[1]]]))
-export const UNITS_BY_SHORTHAND: ReadonlyMap<string, string> = new Map(parseSpellings(UNIT_WORDS.shorthand))
+const shortFormsBySpelling = new Map(toMeanings(UNIT_WORDS.spellings))
+for (const unit of [...shortFormsBySpelling.values()]) shortFormsBySpelling.set(unit, unit)
 
 /** Returns the form in which a recipe's unit is stored: `tbsp` for `Tablespoons`. Any other word stays as it is. */
 export const toShortUnit = (word: string): string => shortFormsBySpelling.get(foldCaseAndAccents(word)) ?? word
 
 /** The folded singular of each form and spelling of a unit. */
-const keysByWord = new Map(
-  [...UNIT_FORMS.flatMap(forms => forms.map(form => [form, forms[0]])), ...shortFormsBySpelling].map(
-    pair => pair.map(foldCaseAndAccents) as [string, string]
-  )
-)
+const keysByWord = new Map(UNIT_FORMS.flat().map(form => [foldCaseAndAccents(form), toUnitComparisonKey(form)]))
+for (const [word, unit] of shortFormsBySpelling) keysByWord.set(foldCaseAndAccents(word), foldCaseAndAccents(unit))
 
 function toKey(unit: string): string {
   const folded = foldCaseAndAccents(unit)

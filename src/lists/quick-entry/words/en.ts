@@ -112,10 +112,7 @@ export const unitWords = {
 
 export const priceWords = {
   /** The names of each currency, as dictation writes them. `pounds`, `libras` and `soles` have other meanings. */
-  euro: 'eur, euro, euros',
-  dollar: 'dollar, dollars',
-  real: '',
-  pound: 'quid',
+  currencies: '€: eur euro euros, $: dollar dollars, GBP: gbp quid, USD: usd, CHF: chf',
   /** Hundredths of a pound, and of any currency. */
   pence: 'p, pence',
   cents: 'c, cent, cents',

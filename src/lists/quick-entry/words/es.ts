@@ -64,10 +64,7 @@ export const unitWords = {
 }
 
 export const priceWords = {
-  euro: 'euro, euros',
-  dollar: 'dolar, dolares, pesos',
-  real: '',
-  pound: '',
+  currencies: '€: euro euros, $: dolar dolares pesos',
   pence: 'peniques',
   cents: 'centimo, centimos, centavo, centavos, cts, ctms, ctvs',
   at: 'a',

@@ -3,6 +3,7 @@
  * or phrases between commas, and `picad*` stands for its four endings. The languages are merged, because users mix them.
  */
 
+import { foldCaseAndAccents } from '../../../shared/text.ts'
 import * as en from './en.ts'
 import * as es from './es.ts'
 import * as pt from './pt.ts'
@@ -25,8 +26,16 @@ export const OUTLINE_WORDS = mergeWordLists(pt.outlineWords, en.outlineWords, es
 export const FIELD_WORDS = /* @__PURE__ */ mergeWordLists(en.fieldWords, pt.fieldWords, es.fieldWords)
 export const AND_WORDS = ITEM_WORDS.and
 export const PREPOSITIONS = ITEM_WORDS.prepositions
-/** The short units that are not standard. They are stored in lower case, and never start a name. */
-export const UNITS_ONLY_BEFORE_NAME = ['cl', 'dl', 'lb', 'lbs', 'oz']
+
+/** These return a word folded, as the lists have it. */
+export const getFirstWord = (text: string): string => foldCaseAndAccents(/^\p{L}[\p{L}\p{M}'’]+/u.exec(text)?.[0] ?? '')
+export const getLastWord = (text: string): string => foldCaseAndAccents(text.slice(text.lastIndexOf(' ') + 1))
+
+/** Maps each word to what it stands for, in a list with entries such as `oz: ounce ounces`. */
+export function toMeanings(entries: WordSet): ReadonlyMap<string, string> {
+  const pairs = Array.from(entries, entry => entry.split(': '))
+  return new Map(pairs.flatMap(([meaning = '', words = '']) => words.split(' ').map(word => [word, meaning] as const)))
+}
 
 /**
  * Compiles a case-insensitive pattern in which `\p{L}`, outside brackets, is a Latin letter. With all of Unicode's

@@ -68,10 +68,7 @@ export const unitWords = {
 }
 
 export const priceWords = {
-  euro: 'euro, euros',
-  dollar: 'dolar, dolares',
-  real: 'r$, reais',
-  pound: '',
+  currencies: '€: euro euros, $: dolar dolares, R$: r$ reais, BRL: brl',
   pence: '',
   cents: 'centimo, centimos, centavo, centavos',
   at: 'a',

@@ -5,21 +5,29 @@ import { priceTexts as es } from '../../../../src/i18n/es/prices.ts'
 import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
 import { priceTexts as pt } from '../../../../src/i18n/pt/prices.ts'
 import { parsePriceCell } from '../../../../src/lists/import-export/parsers/price-cells.ts'
+import { formatQuantityWithUnit } from '../../../../src/lists/items/quantity.ts'
 import { formatMoney, resolveCurrency } from '../../../../src/lists/prices/currency.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../../src/lists/prices/labels.ts'
 import { getPricePer, parsePriceField } from '../../../../src/lists/prices/price.ts'
+import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
 import { formatItemAsBulletLine } from '../../../../src/lists/quick-entry/format.ts'
-import { joinPrintedThousands } from '../../../../src/lists/quick-entry/money.ts'
-import { findPricePer } from '../../../../src/lists/quick-entry/price-basis.ts'
+import { parseItemLine } from '../../../../src/lists/quick-entry/line.ts'
 import { extractPrice } from '../../../../src/lists/quick-entry/prices.ts'
 import { fc } from '../../../helper/fast-check.ts'
 
-const extract = (text: string, expected: string) =>
-  extractPrice(joinPrintedThousands(text).replace(/\s/g, ' '), undefined, expected)
+/** Returns each item of a typed text as `amount|name|cents currency/quantity that they buy`. */
+function readItems(text: string, expectedCurrency: string): string[] {
+  const result = parseQuickEntryText(text, { expectedCurrency })
+  assert.ok(result.ok, text)
+  return result.entries.map(({ thousandths, unit, name, price, pricePer = null, currency = '' }) => {
+    const money = `${price} ${resolveCurrency(currency, expectedCurrency)}/${getPricePer({ pricePer, unit }) / 1000}`
+    return `${formatQuantityWithUnit(thousandths, unit, 'en')}|${name}|${price === undefined ? '' : money}`
+  })
+}
 
 /** Returns `rest = cents currency`, an error's key, or the text if it has no price. */
 function read(text: string, expected: string): string {
-  const { value, error } = extract(text, expected)
+  const { value, error } = extractPrice(text, { expectedCurrency: expected })
   if (!value) return error?.key ?? text
   return `${value.rest} = ${value.price.cents} ${resolveCurrency(value.price.currency, expected)}`
 }
@@ -98,16 +106,44 @@ test('printed money, labels and sent lines are read back, in every currency and 
         String({ pt, en, es }[language][key]).replace(/\{(\w+)\}/g, (_, name) => String(params[name]))
       const property = fc.property(prices, amounts, (price, amount) => {
         const money = formatMoney(price, currency, language)
-        assert.equal(read(`sal ${money}`, currency), `sal = ${price} ${currency}`, money)
+        assert.deepEqual(readItems(`sal ${money}`, currency), [`1|sal|${price} ${currency}/1`], money)
         assert.equal(parsePriceCell(money, currency)?.cents, price, money)
         const item = { ...amount, name: 'sal', shop: '', note: '', done: false, price, currency }
         const label = formatItemPriceLabel(item, { currency, language, t })
-        for (const line of [`sal ${label}`, formatItemAsBulletLine(item, language)]) {
-          const { value } = extract(line, currency)
-          assert.ok(value && read(line, currency).endsWith(` = ${price} ${currency}`), line)
-          assert.equal(findPricePer(value.price.basis, amount, ''), getPricePer(amount), line)
-        }
+        const quantity = formatQuantityWithUnit(amount.thousandths, amount.unit, 'en')
+        const expected = `${quantity}|sal|${price} ${currency}/${getPricePer(amount) / 1000}`
+        for (const line of [`${quantity} sal ${label}`, formatItemAsBulletLine(item, language)])
+          assert.deepEqual(readItems(line, currency), [expected], line)
       })
       fc.assert(property, { numRuns: 5 })
     }
+})
+
+test('a no-break space separates thousands, except in a quoted name', () => {
+  assert.deepEqual(readItems('sofá 12\u00a0345,00\u00a0€', 'EUR'), ['1|sofá|1234500 EUR/1'])
+  assert.deepEqual(readItems('"vale 12\u00a0345 €"', 'EUR'), ['1|vale 12\u00a0345 €|'])
+})
+
+test('prices are read alike in a line of one item and of several', () => {
+  const cases: Record<string, Record<string, string>> = {
+    CLP: { 'pan $1.990': '1|pan|199000 CLP/1', 'leche entera $1.090': '1|leche entera|109000 CLP/1' },
+    USD: { 'bananas 1 lb 59¢/lb': '1 lb|bananas|59 USD/1', 'gum 99¢': '1|gum|99 USD/1' },
+    PEN: { 'pan S/ 1.50': '1|pan|150 PEN/1', 'leche S/ 4.50': '1|leche|450 PEN/1' }
+  }
+  for (const [currency, items] of Object.entries(cases))
+    for (const separator of ['\n', ', ', ' y ', ' and '])
+      assert.deepEqual(readItems(Object.keys(items).join(separator), currency), Object.values(items))
+  assert.deepEqual(readItems('pan amasado $1.990, leche', 'CLP'), ['1|pan amasado|199000 CLP/1', '1|leche|'])
+})
+
+test('in an export, money is a price only if release 1.1 read it as one', () => {
+  const parse = (text: string) => {
+    const { value } = parseItemLine(`- [ ] ${text}`, { isOwnFormat: true, expectedCurrency: 'PEN' })
+    return [value?.name, value?.price]
+  }
+  for (const name of ['voucher A$50', 'vale HK$ 200', 'card JP¥500', 'yerba 15000 PYG', 'vale 20 PEN', 'gum 99¢']) {
+    assert.deepEqual(parse(name), [name, undefined])
+    assert.deepEqual(parse(`${name} 4,50 PEN`), [name, 450])
+  }
+  for (const price of ['$2', '2€', 'AU$2', '2 zł', '2 quid']) assert.deepEqual(parse(`tea ${price}`), ['tea', 200])
 })
