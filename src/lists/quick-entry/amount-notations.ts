@@ -20,6 +20,7 @@ import {
   ITEM_WORDS,
   PREPOSITIONS,
   toMeanings,
+  toPattern,
   UNIT_WORDS
 } from './words/index.ts'
 
@@ -98,7 +99,8 @@ export function parseLeadingUnit(text: string, { isOwnFormat }: AmountContext = 
   const folded = foldCaseAndAccents(expanded ?? word)
   const isTwo =
     /^(?:par|couple)$/.test(folded) && !ITEM_WORDS.soldInPairs.has(foldCaseAndAccents(rest.split(' ')[1] ?? ''))
-  const isWord = expanded !== undefined || text.startsWith(`${number} ${word} `)
+  // Releases up to 1.1 exported `eggs: ½ dozen` as a name.
+  const isWord = expanded || (text.startsWith(`${number} ${word} `) && (!isOwnFormat || /^\d\S*$/.test(number)))
   const multiple = isWord && UNIT_WORDS.dozens.has(folded) ? 12 : isWord && isTwo ? 2 : 1
   const other = UNITS_ONLY_BEFORE_NAME.includes(folded) ? folded : isContainer(word, !!ofWord) ? word : expanded
   const unit = multiple > 1 ? '' : (findUnitAfterNumber(expanded ?? word, number) ?? other)
@@ -132,8 +134,12 @@ function parseTrailingCount(text: string): NamedAmount | undefined {
   return { name, thousandths: Number(number) * QUANTITY_SCALE, unit: '' }
 }
 
+/** A quick test that spares `leite meio gordo` the notations. */
+const UNIT_WORD = new RegExp(`[\\d ]${toPattern([...ALL_UNIT_WORDS, ...UNITS_BY_SHORTHAND.keys(), 'c', 'couple'])}\\b`)
+
 /** Parses a number with any unit, unless it is more likely a size: `33cl`, `6 tazas`, `12 rolos`, `80 bags`. */
 function parseAnyUnit(text: string): Omit<NamedAmount, 'name'> | undefined {
+  if (!UNIT_WORD.test(foldCaseAndAccents(text))) return undefined
   const plain = `${text} de produto`
   const known = parseLeadingUnit(plain) ?? parseRecipeMeasure(plain)
   const [, number = '', word = ''] = /^(\d+) (\p{L}{3,})$/u.exec(text) ?? []

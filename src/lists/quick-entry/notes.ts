@@ -36,7 +36,10 @@ export const splitOffPreparation: NoteSplitter = (text, unit) => {
     if (PREPOSITIONS.has(last) || AND_WORDS.has(last)) return false
     if (ITEM_WORDS.closingRemarks.has(stripPunctuation(clause))) return isPunctuated || !note.startsWith('(')
     const isIngredient = (isMeasured || unit === '') && ITEM_WORDS.cutAtHome.has(last.replace(/s$/, ''))
-    if (!isPunctuated) return isIngredient && areOnlyDescriptorWords(clause.split(' ')) && isPreparation(clause)
+    if (!isPunctuated)
+      return (
+        isIngredient && areOnlyDescriptorWords(note.split(/,? /, 2).map(foldCaseAndAccents)) && isPreparation(clause)
+      )
     if (/^(?:lim|lemon|[ln]aranja)/.test(last) && ITEM_WORDS.citrusParts.has(clause)) return hasAmount
     // `presente, para a Ana` is another item than `presente`.
     if (isMeasured && /^(?:for|para) /.test(clause)) return true

@@ -128,6 +128,8 @@ test('a line that release 1.1 exported gives its item, which is now written so t
   const names = ['salt to taste', 'cucumber 89p', 'twenty eggs', 'um bolo', 'leche 6 bricks', 'two kg flour', 'Milk.']
   for (const [text, expected] of [
     ...names.flatMap(name => [name, `${name} 0,35 €`].map(text => [text, `|${name}`])),
+    ['eggs: ½ dozen', '|eggs: ½ dozen'],
+    ['⅓ kg "milk"', '|⅓ kg "milk"'],
     ['3 leeks, chopped', '3|leeks, chopped'],
     ['5 spice powder', '5|spice powder'],
     ['2 dz ovos', '2|dz ovos'],
