@@ -8,7 +8,7 @@ import {
   toUnitComparisonKey
 } from '../items/quantity.ts'
 import { isDescription } from './descriptions.ts'
-import type { LineParseOptions } from './line.ts'
+import type { LineParseOptions } from './line-options.ts'
 import { NUMBERS_BY_WORD, toDigits } from './number-words.ts'
 import { mayBeTableware, parseRecipeMeasure } from './recipes.ts'
 import { MIN_PACK_SIZE } from './sizes.ts'

@@ -19,13 +19,16 @@ import {
   stripMarkdownEmphasis
 } from './bullets-and-checkboxes.ts'
 import { parseItemText } from './item-text.ts'
+import type { LineParseOptions } from './line-options.ts'
 import { joinPrintedThousands } from './money.ts'
 import { type MultiItemLineSplit, splitLineIntoItems } from './multi-item.ts'
 import { findPricePer } from './price-basis.ts'
 import { extractPrice, type WrittenPrice } from './prices.ts'
-import { extractLeadingShops, type KnownShopNameMap, normalizeShopMentions, splitOffShops } from './shops.ts'
+import { extractLeadingShops, normalizeShopMentions, splitOffShops } from './shops.ts'
 import type { QuantityWithUnit } from './units.ts'
 import { ITEM_WORDS, PREPOSITIONS } from './words/index.ts'
+
+export type { LineParseOptions }
 
 export interface ParsedLine {
   name: string
@@ -57,21 +60,6 @@ export type ParsedQuickEntryItem = Omit<ParsedLine, 'note' | 'line'> & {
 }
 
 type ItemResult = FieldValidationResult<ParsedQuickEntryItem>
-
-export interface LineParseOptions {
-  knownShops?: KnownShopNameMap
-  /** Whether the line is one of a numbered list. */
-  isNumbered?: boolean
-  /**
-   * Set to false for an export without prices, which an earlier release may have written. There, `vale 5€` and a
-   * recipe's notation such as `2-3 cebolas` are names.
-   */
-  readsPrices?: boolean
-  /** Set for a line of an export or a sent list, which must give the item that its release wrote. */
-  isOwnFormat?: boolean
-  /** The currency of the list, or else of the user's locale. It decides between the meanings of `$`. */
-  expectedCurrency?: string | undefined
-}
 
 /** Returns a private-use character that does not occur in the text. */
 function findUnusedCharacter(text: string): string {

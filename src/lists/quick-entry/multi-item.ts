@@ -1,7 +1,7 @@
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH, stripInvisible } from '../../shared/text.ts'
 import { parseAmountOnlyText, parseMeasureOnlyText, parseNameAndAmount, startsWithAmount } from './amount.ts'
 import { areOnlyDescriptorWords, isDescription, isEveryWordDescriptor, isPreparation } from './descriptions.ts'
-import type { LineParseOptions } from './line.ts'
+import type { LineParseOptions } from './line-options.ts'
 import { NUMBERS_BY_WORD, toDigits } from './number-words.ts'
 import { containsPrice, stripPrice } from './prices.ts'
 import { mayBeTableware } from './recipes.ts'

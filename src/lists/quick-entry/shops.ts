@@ -3,6 +3,7 @@ import { QUANTITY_REGEX_SOURCE } from '../items/quantity.ts'
 import { splitShopNames } from '../shops/shop-names.ts'
 import { parseAmountOnlyText, parseNameAndAmount, startsWithAmount } from './amount.ts'
 import { LEADING_CHECKBOX_REGEX } from './bullets-and-checkboxes.ts'
+import type { KnownShopNameMap } from './line-options.ts'
 import { AND_WORDS, OUTLINE_WORDS } from './words/index.ts'
 
 /** Finds shop names in quick-entry text, within a line. */
@@ -13,9 +14,6 @@ const AMOUNT_AFTER_SHOP = new RegExp(
 )
 export const SHOP_MARKER = / @(?=[^\s@])/
 const SHOP_WITH_COLON = /^([^:]*[^:\s])\s*:\s*(\S.*)$/
-
-/** Maps the folded name of each of an account's shops to its original spelling. */
-export type KnownShopNameMap = ReadonlyMap<string, string>
 
 type ItemAndShops = { item: string; shops: string[] }
 
