@@ -2,11 +2,12 @@
  * `node --import ./scripts/typescript.mjs bench/fuzz.ts [MINUTES]`: fuzzes the parsers of files and typed lines. It fails
  * if one throws, returns an invalid item, or takes more than linear time. CARRINHO_TEST_SEED selects the inputs.
  */
+
 import assert from 'node:assert/strict'
 import { writeXlsx } from 'hucre/xlsx'
 import { decodeImportFileToText } from '../src/lists/import-export/parsers/decode.ts'
 import { parseImportText } from '../src/lists/import-export/parsers/parse.ts'
-import { parseQuickEntryText } from '../src/lists/quick-entry/entries.ts'
+import { parsePastedText } from '../src/lists/import-export/parsers/pasted-text.ts'
 import { fc } from '../test/helper/fast-check.ts'
 import {
   arbitraryDamagedWorkbook,
@@ -28,7 +29,7 @@ const MAX_MEASUREMENTS = 4
 function measureCpuMs(text: string): number {
   const before = process.cpuUsage()
   parseImportText(text)
-  parseQuickEntryText(text)
+  parsePastedText(text)
   const { user, system } = process.cpuUsage(before)
   return (user + system) / 1000
 }

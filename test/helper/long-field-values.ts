@@ -1,6 +1,6 @@
 import { loginForm, signupForm, toValidNameAndEmail } from '../../src/accounts/schema.ts'
+import { parsePastedText } from '../../src/lists/import-export/parsers/pasted-text.ts'
 import { itemFieldsForm } from '../../src/lists/items/schema.ts'
-import { parseQuickEntryText } from '../../src/lists/quick-entry/entries.ts'
 import type { AnyFormDefinition, RawFormValues } from '../../src/shared/form-schema.ts'
 
 const VALUE_BYTES = 60_000
@@ -32,7 +32,7 @@ export const WORST_CASE_FIELD_PARSER_CALLS: { label: string; run(): unknown }[] 
         run: () => form.check({ [field.name]: text })
       }))
     ),
-    { label: `${name} in a line`, run: () => parseQuickEntryText(text) },
+    { label: `${name} in a line`, run: () => parsePastedText(text) },
     { label: `${name} in an OpenID name`, run: () => toValidNameAndEmail(text, 'ana@example.org') },
     { label: `${name} in an OpenID e-mail address`, run: () => toValidNameAndEmail(undefined, `a@${text}`) }
   ]

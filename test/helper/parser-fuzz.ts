@@ -7,12 +7,12 @@ import { join } from 'node:path'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import { isAisle } from '../../src/lists/aisles/aisle.ts'
 import { parseImportText } from '../../src/lists/import-export/parsers/parse.ts'
+import { parsePastedText } from '../../src/lists/import-export/parsers/pasted-text.ts'
 import type { ImportExportItem } from '../../src/lists/import-export/types.ts'
 import { isValidQuantity, MAX_UNIT_LENGTH } from '../../src/lists/items/quantity.ts'
 import { MAX_NOTE_LENGTH } from '../../src/lists/limits.ts'
 import { isCurrencyCode } from '../../src/lists/prices/locale-currency.ts'
 import { CENTS_PER_UNIT, MAX_PRICE } from '../../src/lists/prices/price.ts'
-import { parseQuickEntryText } from '../../src/lists/quick-entry/entries.ts'
 import { listNameForm } from '../../src/lists/schema.ts'
 import {
   countCodePoints,
@@ -138,7 +138,7 @@ export function assertParsesToValidResult(text: string): void {
     assert.ok(currency === undefined || isCurrencyCode(currency), `currency ${currency}`)
     items.forEach(assertValidItem)
   }
-  const typed = parseQuickEntryText(text, { shops: ['Lidl'] })
+  const typed = parsePastedText(text, { shops: ['Lidl'] })
   if (typed.ok) [...typed.entries, ...typed.alternatives].forEach(assertValidItem)
   else assert.ok(typed.errors.length > 0)
 }

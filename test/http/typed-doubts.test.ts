@@ -113,6 +113,21 @@ forEachEngine('text that is added without a preview', engine => {
     for (const list of [byList, byLocale]) assert.equal((await list.getItem('pan')).price, 1990)
   })
 
+  test('reads the price field of an item’s forms in the list’s currency', async () => {
+    const list = await createTestList(site.users.ana)
+    await list.type('pan 500 CLP')
+    const submit = async (page: string, action: string, values: Record<string, string>) => {
+      const { text } = await list.user.get(page)
+      const form = getHtmlFormByAction(text, action).buildSubmission().form as Record<string, string>
+      assert.equal((await list.user.postRaw(action, { ...form, ...values })).status, 303)
+    }
+    const { items } = JSON.parse((await list.user.getJson(`${list.base}/`)).text)
+    const editPath = `${list.base}/artigo/${items[0].id}`
+    await submit(editPath, editPath, { price: '1.990' })
+    await submit(`${list.base}/novo`, `${list.base}/`, { product_type: 'sal', price: '$1.990' })
+    for (const name of ['pan', 'sal']) assert.equal((await list.getItem(name)).price, 1990)
+  })
+
   test('gives a listed item the lines of the note that it lacks, and says so', async () => {
     const list = await createTestList(site.users.ana)
     await list.add({ name: 'cebola', note: 'picada' })

@@ -14,11 +14,12 @@ import { formatPriceNumber, getDefaultPricePer, MAX_PRICE, parsePriceField } fro
 import { convertPriceToNewUnit } from '../../src/lists/prices/unit-change.ts'
 import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../src/shared/text.ts'
 import { type ItemRowTargetState, isTemporaryItemId } from '../outbox/entry.ts'
-import { createElement, createNonSubmitButton } from '../shared/dom.ts'
+import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../shared/dom.ts'
 import { isImeComposing } from '../shared/ime-composition.ts'
 import { ACCEPTED_IMAGE_TYPES, downscaleImageBeforeUpload } from '../shared/resize-image.ts'
 import { getPageLanguage, type MessageKey, t } from '../shared/texts.ts'
 import type { DisplayedItem } from './item-rows.ts'
+import { readExpectedCurrency } from './price-rows.ts'
 
 export interface ItemEditorHost {
   item: DisplayedItem
@@ -161,7 +162,10 @@ function showFields(panel: Element, host: ItemEditorHost, isPriceOnly: boolean):
     const read = (key: keyof typeof fields) => fields[key].control.value.trim()
     const { value: thousandths } = parseQuantityField(read('quantity'))
     const { value: unit } = parseUnitField(read('unit'))
-    const { value: price } = parsePriceField(read('price'))
+    const { value: price } = parsePriceField(
+      read('price'),
+      readExpectedCurrency(querySelectorOrThrow(document, 'item-list'))
+    )
     const pricePer = read('pricePer') === '' ? null : parseQuantityField(read('pricePer')).value
     if (!hasVisibleCharacters(read('name'))) return reject(fields.name, t('field.required'))
     if (thousandths === undefined) return reject(fields.quantity, t('field.amount', { max: MAX_QUANTITY }))

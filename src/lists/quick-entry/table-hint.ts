@@ -45,5 +45,7 @@ export function mayBeTable(text: string): boolean {
     .split(LINE_BREAK, SAMPLE_ROWS)
     .map(line => line.slice(0, MAX_QUICK_ENTRY_LINE_LENGTH))
   if (parsePastedChatMessage(lines[0] ?? '', lines[1])) return false
-  return lines.some(findRowDelimiter) || (lines.length > 1 && lines.some(mayBeRow))
+  // One line with punctuation among others is a remark: `salt; to taste`.
+  const hasRows = lines.filter(line => /[,;|]/.test(line)).length > 1 || lines.some(line => /[,;|]\S/.test(line))
+  return lines.some(findRowDelimiter) || (lines.length > 1 && hasRows && lines.some(mayBeRow))
 }

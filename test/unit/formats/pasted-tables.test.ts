@@ -91,6 +91,7 @@ test('recipes, chats, prices and word processors’ lists need no table reader',
     '•\tleite\n•\tpão',
     '1.\tleite\n2.\tpão',
     'leite; pão; ovos',
+    'salt; to taste\nmilk',
     '[10:33, 18/12/2026] Ana: leite, 2\n[10:34, 18/12/2026] Rui: pão; 3'
   ])
     assert.equal(mayBeTable(text), false, text)

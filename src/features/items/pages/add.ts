@@ -16,6 +16,7 @@ import {
   quickEntryToNewItems
 } from '../forms/entry-text.ts'
 import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
+import { readItemFormValues } from '../forms/price-input.ts'
 import { encodePreLoginTicks } from '../forms/row-forms.ts'
 import { type AddItemsInput, buildAddItemsResponse } from '../presenters/add-response.ts'
 import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
@@ -98,7 +99,7 @@ export function registerAddItemRoute(
 
   const addFromFields = async (request: FastifyRequest, reply: FastifyReply) => {
     const fields = getFormBody(request)
-    const checked = parseItemForm(fields)
+    const checked = parseItemForm(await readItemFormValues(request, itemService))
     if (!checked.ok) return rejectFields(request, reply, false, checked.errors)
     // Pages request merging. API clients that send only the legacy fields get a new row for each addition.
     const merge = rawValue(fields, 'merge') === '1' || fields.boxes !== undefined

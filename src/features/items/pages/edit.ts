@@ -25,6 +25,7 @@ import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { getFirstName } from '../../../shared/text.ts'
+import { readItemFormValues } from '../forms/price-input.ts'
 import { presentPriceBasis } from '../presenters/price-basis.ts'
 import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
 
@@ -161,8 +162,8 @@ export function registerEditItemRoutes(
     { config: { form: editForm, page: `${scope.prefix}/artigo/:item`, idempotencyKey: getEditIdempotencyKey } },
     async (request, reply) => {
       const { list } = request
-      const fields = getFormBody(request)
-      const form = itemFieldsForm.rawValues(fields)
+      const fields = await readItemFormValues(request, itemService)
+      const form = itemFieldsForm.rawValues(getFormBody(request))
       const checked = itemFieldsForm.check(fields)
       const pageWith = (state: EditPageState) => ({
         page: (formErrors: FormErrors) => renderPage(request, reply, state, formErrors)
@@ -198,7 +199,7 @@ export function registerEditItemRoutes(
           return [name, { value: checked.value[name], ...(isSeen && { seen: before.value[name] }) }]
         })
       )
-      const result = await itemService.edit(request.db, list, id, edits, getEditIdempotencyKey(request))
+      const result = await itemService.edit(request.db, list, id, edits, getEditIdempotencyKey(request, fields))
       if (result.status === 'notThere') return respondItemRemoved(request, reply)
       if (result.status === 'reused') {
         const item = await findItem(request)
@@ -273,8 +274,7 @@ function findChangedFields(fields: RawFormValues): ItemFieldKey[] {
   })
 }
 
-function getEditIdempotencyKey(request: FastifyRequest): string | undefined {
-  const fields = getFormBody(request)
+function getEditIdempotencyKey(request: FastifyRequest, fields = getFormBody(request)): string | undefined {
   const checked = itemFieldsForm.check(fields)
   if (!checked.ok) return undefined
   return formIdempotencyKey(
