@@ -43,7 +43,8 @@ export type QuickEntryParseResult = QuickEntry | { ok: false; errors: QuickEntry
 const createLengthError = (max: number): FieldError => ({ key: 'field.tooLong', params: { max } })
 
 function findHeadingError(heading: TrackedHeading): FieldError | undefined {
-  if (!heading.hasLines && isExplicit(heading) && heading.kind !== 'section') return { key: 'quick.onlyShop' }
+  const mayBeEmpty = heading.kind === 'section' || heading.kind === 'aisle' || !isExplicit(heading)
+  if (!heading.hasLines && !mayBeEmpty) return { key: 'quick.onlyShop' }
   return heading.kind === 'shop' ? validateItemNameAndShop({ name: heading.text, shop: '' }).error : undefined
 }
 
@@ -63,7 +64,7 @@ const isIgnored = ({ kind, text, aisle, isUsed }: TrackedHeading): boolean =>
 export function parseQuickEntryText(
   text: string,
   { maxLines = MAX_QUICK_ENTRY_LINES, ...options }: QuickEntryParseOptions = {},
-  readTable?: () => TextReading | undefined
+  readTable?: () => TextReading | 'tooManyRows' | undefined
 ): QuickEntryParseResult {
   const tooMany: FieldError = { key: 'quick.tooManyLines', params: { max: maxLines } }
   const decoded = decodeTextLines(text, maxLines)
@@ -71,24 +72,28 @@ export function parseQuickEntryText(
   const errors = decoded.longLines.map(({ line }) => ({ line, error: createLengthError(MAX_QUICK_ENTRY_LINE_LENGTH) }))
   if (errors.length > 0) return { ok: false, errors }
 
-  const { headings, asides, invalidLines, ...reading } = readTable?.() ?? readText(decoded, options, false)
+  const table = readTable?.()
+  if (table === 'tooManyRows') return { ok: false, errors: [{ line: 1, error: tooMany }] }
+  const { entries, texts, alternatives, doubts, headings, asides, invalidLines } =
+    table ?? readText(decoded, options, false)
   const addError = (line: number, error: FieldError | undefined) => error && errors.push({ line, error })
   for (const { line = 1, why } of invalidLines) addError(line, why)
   for (const heading of headings) addError(heading.line, findHeadingError(heading))
-  for (const { line, note } of reading.entries) addError(line, findNoteError(note))
-  if (reading.entries.length > maxLines) addError(1, tooMany)
-  if (reading.entries.length === 0 && errors.length === 0) addError(1, { key: 'field.required' })
+  for (const { line, note } of entries) addError(line, findNoteError(note))
+  if (entries.length > maxLines) addError(1, tooMany)
+  if (entries.length === 0 && errors.length === 0) addError(1, { key: 'field.required' })
   const byLine = (a: { line?: number }, b: { line?: number }) => (a.line ?? 0) - (b.line ?? 0)
   if (errors.length > 0) return { ok: false, errors: errors.sort(byLine) }
 
   for (const { kind, isUsed, line, text } of headings)
-    if (kind === 'label' && isUsed && labelToNote(text))
-      reading.doubts.push({ line, text, why: { key: 'doubt.js.label' } })
+    if (kind === 'label' && isUsed && labelToNote(text)) doubts.push({ line, text, why: { key: 'doubt.js.label' } })
   const ignored = [...asides, ...headings.filter(isIgnored)].sort(byLine).map(({ text }) => text)
   return {
     ok: true,
-    ...reading,
-    doubts: reading.doubts.sort(byLine),
+    entries,
+    texts,
+    alternatives,
+    doubts: doubts.sort(byLine),
     outline: [...asides, ...headings].sort(byLine).map(({ line, text, kind }) => ({ line, text, kind })),
     ignored: [...new Set(ignored)].filter(hasVisibleCharacters)
   }

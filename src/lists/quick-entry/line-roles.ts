@@ -24,7 +24,7 @@ export const markAsAside = (line: ClassifiedLine) => Object.assign(line, { headi
 /** Returns whether a line starts with a bullet, a list number or a checkbox. Tandoor indents its amounts instead. */
 export const isListEntry = (line: TextLine | undefined): boolean =>
   line !== undefined &&
-  (/^(?:(?:[-*+·–—]|\d{1,3}[.)]|\[[ xX]\])\s|[•◦☐☑✓✔\u25a0-\u25ff])/.test(line.content) ||
+  (/^(?:(?:[-*+·–—]|\d{1,3}[.)]|\[[ xX]\])\s|[•◦☐☑✓✔✅⬜\u25a0-\u25ff])/.test(line.content) ||
     (line.indent === 1 && /^\d/.test(line.content)))
 
 export const isCapitalised = (text: string): boolean => /^\P{L}*\p{Lu}/u.test(text)

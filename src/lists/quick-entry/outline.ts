@@ -11,7 +11,7 @@ import {
   toTitle,
   toUnmarkedHeading
 } from './headings.ts'
-import { type ClassifiedLine, isItemLine, isListEntry, isPlainLine, markAsAside } from './line-roles.ts'
+import { type ClassifiedLine, isCapitalised, isItemLine, isListEntry, isPlainLine, markAsAside } from './line-roles.ts'
 import type { OwnLayout } from './own-layouts.ts'
 import { classifyRecipeLines } from './recipe-outline.ts'
 import type { TextLine } from './text-lines.ts'
@@ -73,19 +73,22 @@ function classifyFirstLine([first, second, ...others]: Lines, { isShop, isFile }
   const marked = first.heading ?? toUnmarkedHeading(stripMarkdownEmphasis(first.content))
   const { text, mark, level } = marked
   if (isShop(text) || mark === 'atSign' || first.heading?.kind === 'aisle') return
+  const rest = [second, ...others]
   if (isNameHeader(text)) markAsAside(first)
   else if (first.heading) {
-    const isOnlyOfLevel = ![second, ...others].some(({ heading }) => heading?.mark === mark && heading.level <= level)
-    // `Here is your list:` above bold headings.
-    const isAboveHeadings = mark === 'hashes' ? second.heading : mark === 'colon' && second.heading?.mark === 'emphasis'
-    if (isOnlyOfLevel && isAboveHeadings && first.heading.kind !== 'section') first.heading = toTitle(marked)
+    const isOnlyOfLevel = !rest.some(({ heading }) => heading?.mark === mark && heading.level <= level)
+    // `Here is your list:` is no shop.
+    const introduces = second.heading
+      ? mark === 'hashes' || text.split(' ').length > 3
+      : isFile && mark === 'colon' && first.line === 1 && rest.every(isListEntry)
+    if (isOnlyOfLevel && introduces && first.heading.kind !== 'section') first.heading = toTitle(marked)
   } else {
     const isAboveList = isListEntry(second) && others.every(line => isListEntry(line) || !isItemLine(line))
     const isAboveHeading = second.heading && (second.heading.kind === 'aisle' || second.heading.mark === 'emphasis')
     const isAboveAmounts = [second, others[0]].every(line => /^\d/.test(line?.content ?? ''))
-    const isLikely = (isAboveList || isAboveHeading) && !/^\d/.test(text)
+    const isLikely = (isAboveList || (isAboveHeading && isCapitalised(text))) && !/^\d/.test(text)
     if (isListTitle(text) || (isLikely && isFile)) first.heading = toTitle(marked)
-    else if ((isLikely || isAboveAmounts) && /^\p{Lu}[^\d@]*$/u.test(text)) first.mayBeHeading = true
+    else if ((isLikely || isAboveAmounts) && /^\p{Lu}[^\d@]*(?:$|\()/u.test(text)) first.mayBeHeading = true
   }
 }
 

@@ -19,7 +19,7 @@ export const isLikelyShop = (name: string): boolean =>
 
 function isLineOfSentList({ content, startsParagraph, indent }: TextLine, index: number, lines: readonly TextLine[]) {
   if (/^# |^@.*:$/.test(content)) return startsParagraph && index < lines.length - 1
-  return /^- (?!\[ \])/.test(content) && (index === 0 || (!startsParagraph && indent === 0))
+  return /^- (?!\[ \]|\*\*[^*]+\*\*)/.test(content) && (index === 0 || (!startsParagraph && indent === 0))
 }
 
 function isLineOfExport({ content }: TextLine, index: number, lines: readonly TextLine[]) {

@@ -4,7 +4,7 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import { parseAmountOnlyText } from './amount.ts'
 import { stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
 import { type ShopPredicate, toHeadingWords, toTitle, toUnmarkedHeading } from './headings.ts'
-import { type ClassifiedLine, isCapitalised, isListEntry, isPlainLine, markAsAside } from './line-roles.ts'
+import { type ClassifiedLine, isCapitalised, isItemLine, isListEntry, isPlainLine, markAsAside } from './line-roles.ts'
 import { OUTLINE_WORDS, toPattern } from './words/index.ts'
 
 const { factLabels, factLeads, factUnits, forThe, ingredients, method, recipeParts, servingParts, step } = OUTLINE_WORDS
@@ -27,8 +27,8 @@ function isRecipeFact(content: string): boolean {
   return Boolean(colon || (number && (/^\d/.test(number) || parseAmountOnlyText(number.trim()))))
 }
 
-const isSentence = (text: string): boolean =>
-  (/ .*[.!?]$/.test(text) || text.split(' ').length > 7) && !/^\W*[\d¼-¾]+[ a-z]/.test(text)
+const hasAmount = (text: string): boolean => /^\W*[\d¼-¾](?:\S*[^\s.)])? \p{Ll}/u.test(text)
+const isSentence = (text: string): boolean => (/[.!?]$/.test(text) || text.split(' ').length > 7) && !hasAmount(text)
 const isStep = (text = ''): boolean => NUMBERED_STEP.test(text) || isSentence(text)
 
 type Lines = readonly ClassifiedLine[]
@@ -46,7 +46,7 @@ const MAX_INTRODUCTION_LINES = 20
 function classifyIntroduction(lines: Lines, start: number, isShop: ShopPredicate): void {
   const above = lines.slice(Math.max(0, start - MAX_INTRODUCTION_LINES), start)
   const isIngredient = (line: ClassifiedLine) =>
-    line.item || isListEntry(line) || /^[\d¼-¾]\S* \p{Ll}|@/u.test(line.content)
+    line.item || isListEntry(line) || hasAmount(line.content) || line.content.includes('@')
   const doubtful: ClassifiedLine[] = []
   const hasFacts = above.some(({ isAside }) => isAside)
   for (let line = above.pop(); line; line = above.pop()) {
@@ -70,9 +70,10 @@ function classifyIntroduction(lines: Lines, start: number, isShop: ShopPredicate
 function classifySteps(lines: Lines, start: number): void {
   for (let index = start; index < lines.length; index += 1) {
     const line = lines[index] as ClassifiedLine
+    const next = lines[index + 1]?.content ?? ''
     const startsOther = line.heading ? line.heading.kind !== 'section' : line.startsParagraph && index > start
-    const hasSteps = isStep(line.content) || isStep(lines[index + 1]?.content)
-    if (line.item || (startsOther && !hasSteps) || INGREDIENTS.test(getSectionWords(line))) return
+    const isOther = (startsOther && !isStep(next)) || hasAmount(line.content) || hasAmount(next)
+    if (line.item || (isOther && !isStep(line.content)) || INGREDIENTS.test(getSectionWords(line))) return
     markAsAside(line)
   }
 }
@@ -99,19 +100,23 @@ export function classifyRecipeLines(lines: Lines, isShop: ShopPredicate): void {
       markAsAside(line)
       if (!isRecipe && next) classifyIntroduction(lines, index + 1, isShop)
       isRecipe = true
-    } else if (INGREDIENTS.test(words) || (line.heading?.kind === 'section' && previous?.heading)) {
+    } else if (
+      INGREDIENTS.test(hasAmount(next) ? words.replace(/ d[aeo]l? .*/, '') : words) ||
+      (line.heading?.kind === 'section' && previous?.heading)
+    ) {
       markSection(line)
       classifyIntroduction(lines, index, isShop)
       isRecipe = true
     } else if (UNMARKED_SECTION.test(words) || (isRecipe && SECTION_IN_RECIPE.test(words))) markSection(line)
-    else if (isRecipe && recipeParts.has(words) && isCapitalised(content) && /^\W*\d/.test(next))
-      possibleParts.push(line)
+    else if (isRecipe && NUMBERED_STEP.test(content) && /^\S+ \p{Lu}.* .*\.$/u.test(content)) markAsAside(line)
+    else if (isRecipe && recipeParts.has(words) && isCapitalised(content) && hasAmount(next)) possibleParts.push(line)
     // `Pancakes (serves 4)`
-    else if (index === 0 && words && isRecipeFact(/[(–—] ?(.+)/.exec(content)?.[1] ?? ''))
+    else if (index === 0 && words && isRecipeFact(/[(–—] ?(\p{L}.+)/u.exec(content)?.[1] ?? ''))
       line.heading = toTitle(toUnmarkedHeading(content))
   }
+  const isDivided = possibleParts.length > 1 && possibleParts[0] === lines.find(isItemLine)
   for (const line of possibleParts) {
-    if (line.startsParagraph || possibleParts.length > 1) markSection(line)
+    if (line.startsParagraph || isDivided) markSection(line)
     else line.mayBeHeading = true
   }
 }

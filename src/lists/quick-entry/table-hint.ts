@@ -47,5 +47,6 @@ export function mayBeTable(text: string): boolean {
   if (parsePastedChatMessage(lines[0] ?? '', lines[1])) return false
   // One line with punctuation among others is a remark: `salt; to taste`.
   const hasRows = lines.filter(line => /[,;|]/.test(line)).length > 1 || lines.some(line => /[,;|]\S/.test(line))
-  return lines.some(findRowDelimiter) || (lines.length > 1 && hasRows && lines.some(mayBeRow))
+  const isHeader = lines[0]?.split(/[,;]/).some(isNameHeader) === true
+  return lines.some(findRowDelimiter) || ((lines.length > 1 || isHeader) && hasRows && lines.some(mayBeRow))
 }

@@ -1,7 +1,7 @@
 /** Reads the decoded lines of a typed or imported text: classifies them, and reads each item below its headings. */
 
 import type { FieldValidationResult } from '../../shared/field-error.ts'
-import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
+import { foldCaseAndAccents, hasVisibleCharacters } from '../../shared/text.ts'
 import { areLinesNumbered, stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
 import { createHeadingTracker, type TrackedHeading } from './heading-tracker.ts'
 import { createKnownShopCheck } from './headings.ts'
@@ -46,6 +46,9 @@ export interface TextReading {
 
 export const joinItemNotes = (...notes: string[]): string => notes.filter(hasVisibleCharacters).join('\n')
 
+/** Splitting is slow, so a line among others with more separators only gets a doubt. */
+const MAX_SEPARATORS = 4
+
 /**
  * Reads a line as one item or as several, and returns the other interpretation too.
  * @param maySplit whether the line stands alone. Among others, it is several items only if each has an amount.
@@ -57,18 +60,20 @@ export function readLine(
 ): FieldValidationResult<{ items: ParsedQuickEntryItem[]; others: ParsedQuickEntryItem[] }> {
   const whole = parseItemLine(content, options)
   const { text } = stripMarkersAndNumbering(content, options.isNumbered ?? false)
-  // Splitting is slow, so among others only short lines are tried.
-  const hasSeparator =
-    text.length <= MAX_TEXT_FIELD_LENGTH && /[,;]\D| (?:e|y|and) /i.test(text) && !options.isOwnFormat
+  const separatorCount = options.isOwnFormat ? 0 : (text.match(/[,;]\D| (?:e|y|and) /gi)?.length ?? 0)
+  const isLong = !maySplit && separatorCount > MAX_SEPARATORS
   const { items, isCertain, mayBeOne } =
-    maySplit || hasSeparator ? parseMultiItemLine(text, options) : EMPTY_MULTI_ITEM_RESULT
+    maySplit || (separatorCount > 0 && !isLong) ? parseMultiItemLine(text, options) : EMPTY_MULTI_ITEM_RESULT
   const areSeveral = items.length > 1
   const canSplit =
     text === content && (maySplit || (isCertain && areSeveral && items.every(({ explicit }) => explicit.quantity)))
   if (canSplit && (isCertain || (whole.error && areSeveral)))
     return { value: { items, others: whole.value && areSeveral && mayBeOne ? [whole.value] : [] } }
   if (whole.error) return whole
-  if (isCertain && areSeveral) whole.value.doubt = { key: 'doubt.js.severalItems' }
+  // `two milks and bread`
+  const isCounted = whole.value.explicit.quantity && whole.value.unit === ''
+  if ((isLong && !whole.value.note) || (areSeveral && (isCertain || isCounted)))
+    whole.value.doubt = { key: 'doubt.js.severalItems' }
   return { value: { items: [whole.value], others: canSplit && areSeveral ? items : [] } }
 }
 

@@ -3,7 +3,7 @@
  * the layout must repeat, or the name must be one that nobody would buy.
  */
 
-import { findAisleByHeading } from '../aisles/headings.ts'
+import { findAisleByHeading, isAisleNumber } from '../aisles/headings.ts'
 import { parseAmountOnlyText } from './amount.ts'
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
 import { classifyHeading, isOnlyPlace, type ShopPredicate, toUnmarkedHeading } from './headings.ts'
@@ -72,15 +72,14 @@ export function classifyUnmarkedAisles(lines: readonly ClassifiedLine[], isShop:
     for (const { line } of aisles) line.mayBeHeading ||= areCounted && (isRepeated || placeCount > 0)
     if (!isCertain) continue
     const isPeer = ({ line, text }: Candidate) =>
-      !isWeak &&
-      (line.startsParagraph || isTable) &&
-      line !== lines[0] &&
-      (layout === 'underlined' || isInCapitals(text))
-    for (const { line, text, inlineItems } of [...candidates.filter(isPeer), ...aisles])
+      (layout === 'aboveList' && /^\d+[.)]/.test(text)) ||
+      ((line.startsParagraph || isTable) && line !== lines[0] && (layout === 'underlined' || isInCapitals(text)))
+    for (const { line, text, inlineItems } of [...(isWeak ? [] : candidates.filter(isPeer)), ...aisles])
       Object.assign(line, { heading: classifyHeading(toUnmarkedHeading(text), isShop), inlineItems })
   }
+  const namesPlace = (text: string) => isAisleNumber(text) || isOnlyPlace(text.replace(/^[A-Z]{1,3}[.)] /, ''))
   const places = lines.filter(
-    line => isPlainLine(line) && /^[\d .)-]*\p{Lu}[^:]*$/u.test(line.content) && isOnlyPlace(line.content)
+    line => isPlainLine(line) && /^\P{L}*\p{Lu}[^:]*$/u.test(line.content) && namesPlace(line.content)
   )
-  for (const line of places) line.mayBeHeading ||= places.length > 1 || /^\d/.test(line.content)
+  for (const line of places) line.mayBeHeading ||= places.length > 1 || /\d/.test(line.content)
 }

@@ -8,6 +8,7 @@ test('a recipe gives only its ingredients, pasted or imported', () => {
     'Lemon drizzle cake\nServes 4\nIngredients\n…',
     'lemon cake\nserves four\n…',
     '3 ingredient pancakes\nMakes about 12\nIngredients\n…',
+    'Bolo\nIngredientes da massa\n…\n1. Bata os ovos.',
     'Pancakes (serves 4)\n…',
     'Cake\n\nA lovely cake for Sunday.\nBy Ana\nPrep: 15 mins\nEasy\nServings\n4\n\nIngredients\nFor the lemon icing\n…',
     '# Pancakes\n*Serves 4*\n## Ingredients\n…\n## Method\n1. Mix\n2. Fry\n## Notes\nKeeps for two days.',
@@ -28,6 +29,10 @@ test('items that resemble the lines of a recipe stay', () =>
     'milk\nMethod\nTempo 2\n4 porções de salmão': '«milk», «Method», 2 «Tempo», 4 «porções de salmão»',
     'Ingredientes\nmassa\n2 ovos\nmolho': '«massa», 2 «ovos», «molho»',
     'Ingredients\n2 eggs\nMethod\nBeat the eggs.\n\nsoap\nfoil': '2 «eggs», «soap», «foil»',
+    'Detergente (40 doses)\npão': '40 doses «Detergente», «pão»',
+    'Ingredientes\n3 ovos\nModo de preparo\nBata.\nCobertura:\n2 limões': '3 «ovos», 2 «limões»',
+    'Ingredientes\nsal\nSalsa\n6 ovos\nMassa\n2 limões':
+      '«sal», «Salsa», 6 «ovos», «Massa», 2 «limões» | doubt.js.mayBeHeading | doubt.js.mayBeHeading',
     'milk\nIngredients:\nflour': '«milk», «flour» | doubt.js.mayBeHeading'
   }))
 
@@ -39,6 +44,14 @@ test('a typed unknown heading goes into the notes, and becomes a shop once it is
       assert.equal(describeImport(text), `«sal» @${heading}`)
     }
   }
+})
+
+test('an introduction is no shop, and an empty aisle no error', () => {
+  assert.equal(describeImport('Here is your list:\n\n### Produce\n- figs'), 'Here is your list: «figs» #produce')
+  assertPastes({
+    'Frozen:\n\nDairy:\nmilk': '«milk» #dairy',
+    '- **Dairy**: milk, butter\n- **Produce**: figs': '«milk» #dairy, «butter» #dairy, «figs» #produce'
+  })
 })
 
 test('a pasted export or sent list keeps its shops and names', () =>
@@ -59,6 +72,7 @@ test('numbered aisles are headings, or else doubts', () =>
 
 test('a line among others is split only if each part has an amount', () =>
   assertPastes({
+    'two milks and bread\nrice': '2 «milks and bread», «rice» | doubt.js.severalItems',
     'two milks and six eggs\nrice': '2 «milks», 6 «eggs», «rice»',
     'leite, pão e ovos\narroz': '«leite, pão e ovos», «arroz» | doubt.js.severalItems'
   }))

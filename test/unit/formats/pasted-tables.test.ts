@@ -58,6 +58,9 @@ test('a table whose columns are recognised raises no doubt', () =>
     'milk,2,Lidl\nrice,1,Aldi': '2 «milk» @Lidl, «rice» @Aldi',
     'Artigo\tComprado\nsal\tok': '✓ «sal»',
     '- milk\t2\n- eggs\t6': '2 «milk», 6 «eggs»',
+    'bread,1\neggs,6\nItem,Qty\nmilk,2': '«bread», 6 «eggs», 2 «milk»',
+    'Name,Item,Qty\nAnn,beer,12': '12 «beer» (Name: Ann)',
+    '# Exported today\n# Source: app\nItem,Qty\nflour,1/2 cup': '0.5 cup «flour»',
     '3\tleite\t2,49': '3 «leite» 249¢'
   }))
 
@@ -68,6 +71,7 @@ test('an unknown layout keeps every product, and raises a doubt', () => {
     'lunes;martes\nleche;arroz': '«leche» (lunes), «arroz» (martes)',
     'Dairy,milk,butter\nProduce,apples,leeks': '«milk» #dairy, «apples» #produce, «butter», «leeks»',
     'Lácteos;leche;queso\nFrutas;manzanas': '«leche» #dairy, «manzanas» #produce, «queso»',
+    'Milk\t1.50\nBread\t2.00': '1.5 «Milk», 2 «Bread»',
     'Ana\tleite\t2\nRui\tarroz\t3': '2 «leite» (Ana), 3 «arroz» (Rui)',
     'milk\t2\tthe blue one': '2 «milk» (the blue one)'
   }))

@@ -1,6 +1,6 @@
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import { MAX_UNIT_LENGTH, parseUnitField, QUANTITY_SCALE } from '../../items/quantity.ts'
-import { parseAmountOnlyText } from '../../quick-entry/amount.ts'
+import { parseAmountOnlyText, parseMeasureOnlyText } from '../../quick-entry/amount.ts'
 import { type LineParseOptions, type ParsedQuickEntryItem, parseItemLine } from '../../quick-entry/line.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
 import { readLine } from '../../quick-entry/text-reader.ts'
@@ -56,7 +56,8 @@ export function parseItemCells(
   const { number, unit } = splitQuantityCell(quantity, cells.unit)
   const parsed = number === '' || unit === undefined ? undefined : parseQuantityCell(number, notation, delimiter)
   // A typed line has further notations: `½`, `meia dúzia`, `2 x`.
-  const combined = parsed || !quantity ? undefined : parseAmountOnlyText(`${quantity} ${cells.unit}`.trim())
+  const text = `${quantity} ${cells.unit}`.trim().slice(0, MAX_TEXT_FIELD_LENGTH)
+  const combined = parsed || !quantity ? undefined : (parseAmountOnlyText(text) ?? parseMeasureOnlyText(text))
   const amount = parsed ? { ...parsed, unit } : quantity ? (combined ?? parseAmountOnlyText(quantity)) : undefined
   const isLine = quantity === '' || hasMoreCodePointsThan(name, MAX_TEXT_FIELD_LENGTH)
   const line = isLine ? parseNameAsLine(name, !hasPrice && !unit && !quantity, options) : undefined

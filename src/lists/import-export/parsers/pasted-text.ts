@@ -16,6 +16,6 @@ export function parsePastedText(
 ): QuickEntryParseResult {
   return parseQuickEntryText(text, options, () => {
     const table = detectImportTable(stripCodeFences(normalizeLineEndings(text.replace(/^\ufeff/, ''))))
-    return table && readTable(table, options, false)
+    return table && (readTable(table, options, false) ?? 'tooManyRows')
   })
 }

@@ -8,7 +8,7 @@ import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
 import { isUnitWord } from './amount-cells.ts'
 import { isBoughtCell, parseBoughtCell } from './bought-column.ts'
 import { splitPriceCell } from './price-cells.ts'
-import { guessAisles } from './table-headings.ts'
+import { isProduct } from './table-headings.ts'
 import { type ColumnTitle, parseColumnTitle } from './table-titles.ts'
 import type { ImportColumnKind, TableColumn } from './table-types.ts'
 
@@ -65,7 +65,7 @@ const isText = (cell: string): boolean =>
 export const areTexts = (cells: readonly string[]): boolean => isMostly(cells, isText) && !areTicks(cells)
 
 export const areProducts = (cells: readonly string[]): boolean =>
-  isMostly(cells, cell => isText(cell) && guessAisles(cell).length > 0)
+  isMostly(cells, cell => isProduct(cell) && isText(cell))
 
 /** Returns whether the cells name aisles or shops. `Padaria` and `Talho` alone count as shops. */
 export function findPlaceKind(cells: readonly string[], isShop: ShopPredicate): 'aisle' | 'shop' | undefined {
@@ -129,6 +129,8 @@ function assignByTitles({ columns, open, find, assign }: Assignment, isShop: Sho
   const areNumbers = (cells: readonly string[]) => isMostly(cells, isNumberCell)
   const hasLetters = (cells: readonly string[]) => cells.some(cell => /\p{L}/u.test(cell))
 
+  // Beside `Item`, `Name` may be a person's.
+  assignTitled('name', ['name'], (cells, { isCertain }) => isCertain && areProducts(cells))
   assignTitled('name', ['name', 'description'], hasLetters)
   assignTitled('name', ['need'], areTexts)
   assignTitled('name', ['name'], (_, { isCertain }) => isCertain)
@@ -223,6 +225,8 @@ function assignByCells({ columns, open, find, assign }: Assignment, isShop: Shop
   const isPackSize = first !== undefined && first.index > nameIndex && isSecondCount && first.cells.every(hasUnit)
   assign('quantity', column => column === (isRowNumber || isPackSize ? second : first))
   assign('unit', column => column.index - 1 === find('quantity')?.index && areUnits(column))
+  const quantity = find('quantity')
+  if (quantity?.title === '' && !find('unit') && quantity.cells.some(looksLikePrice)) quantity.isDoubtful = true
 
   const isPrice = (column: TableColumn) =>
     isMostly(column.cells, hasCurrency) ||

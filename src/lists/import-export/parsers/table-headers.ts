@@ -16,7 +16,7 @@ import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
 import { isBoughtCell } from './bought-column.ts'
 import { MAX_CELLS } from './table-cells.ts'
 import { areProducts, areTexts, createColumns, findPlaceKind, isNumberCell, isVagueAmount } from './table-columns.ts'
-import { guessAisles, isInAisle } from './table-headings.ts'
+import { isInAisle, isProduct } from './table-headings.ts'
 import { parseColumnTitle } from './table-titles.ts'
 
 /** Finds the rows of a table that are headers. */
@@ -105,7 +105,7 @@ function isAboveNumbers(row: readonly string[], below: Rows): boolean {
   if (row.length > MAX_CELLS || row.some(cell => cell !== '' && isValue(cell))) return false
   // `Leite;Meio gordo` starts with a product.
   const first = row.find(Boolean) ?? ''
-  if (!row.some(parseColumnTitle) && guessAisles(first).length > 0) return false
+  if (!row.some(parseColumnTitle) && isProduct(first)) return false
   return createColumns(row, below).some(
     ({ title, cells }) =>
       /\p{L}/u.test(title) &&

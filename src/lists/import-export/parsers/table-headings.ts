@@ -20,12 +20,13 @@ import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
 export const createShopPredicate = (shops: readonly string[] = []): ShopPredicate =>
   createKnownShopCheck([...shops, ...FIELD_WORDS.chains])
 
-/** Returns the aisles that an item's name is in, in any language. With typos corrected, `martes` would be a product. */
-export const guessAisles = (name: string): Aisle[] =>
-  SUPPORTED_LANGUAGES.map(language => guessAisle(name, language, false)).filter(aisle => aisle !== 'other')
+/** Typos are not corrected, or `martes` would be a product. Any language serves, as the others are tried too. */
+export const isProduct = (name: string): boolean => guessAisle(name, 'en', false) !== 'other'
 
 export const isInAisle = (name: string, aisle: Aisle | undefined): boolean =>
-  aisle !== undefined && guessAisles(name).includes(aisle)
+  aisle !== undefined &&
+  aisle !== 'other' &&
+  SUPPORTED_LANGUAGES.some(language => guessAisle(name, language, false) === aisle)
 
 /**
  * Marks the rows that name a shop or an aisle. A row with nothing but a name is usually an item without a quantity, so

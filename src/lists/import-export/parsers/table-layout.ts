@@ -6,7 +6,7 @@ import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
 import type { ImportParseOptions } from '../types.ts'
 import { applyColumnChoices, type ColumnBlock, divideIntoBlocks } from './table-blocks.ts'
-import { createColumns, isNumberCell } from './table-columns.ts'
+import { areProducts, createColumns, isNumberCell } from './table-columns.ts'
 import type { DetectedImportTable } from './table-detection.ts'
 import {
   countFilledCells,
@@ -52,8 +52,6 @@ const FORMULA_ESCAPE = /^'(?='*[=+\-@\t\r＝＋－＠])/
 /** Matches what a formula or a checkbox leaves in a row without an item: `0,00 €`, `FALSE`. */
 const PLACEHOLDER = /^(?:(?:R\$)?[-\p{Sc}\s0.,]*|false|falso|☐)$/iu
 
-/** Further headers are read as rows, because guessing the columns below each takes a while. */
-const MAX_HEADERS = 500
 /** How many cells of a row below the first header are searched for titles. */
 const MAX_LATER_TITLES = 12
 
@@ -77,9 +75,14 @@ function findHeaders({ rows, ruledRows }: DetectedImportTable, isShop: ShopPredi
     return isRuled || isRepeated || rating === 'certain' || (rating === 'weak' && repeatsTitle()) ? 'titles' : undefined
   }
   const headers: TableHeader[] = []
+  // Guessing a column takes a while, so beyond this many, further headers are read as rows.
+  let remainingColumns = Math.min(maxRows / 2, 2000)
   for (const [index, row] of rows.slice(0, maxRows).entries()) {
     const kind = findKind(row, index)
-    if (kind && headers.push({ index, kind }) === MAX_HEADERS) break
+    if (!kind) continue
+    headers.push({ index, kind })
+    remainingColumns -= Math.max(row.length, rows[index + 1]?.length ?? 0)
+    if (remainingColumns <= 0) break
   }
   return headers
 }
@@ -155,7 +158,9 @@ export function divideIntoSections(
   const headers: (TableHeader | undefined)[] = isTodoist
     ? [{ index: todoistIndex, kind: 'titles' }]
     : findHeaders(table, isShop, maxRows)
-  if (headers.length === 0) headers.push(undefined)
+  // Sorting a sheet can move items above its header.
+  const isItem = ([name = '', amount = '']: readonly string[]) => isNumberCell(amount) && areProducts([name])
+  if (!headers[0] || rows.slice(0, Math.min(headers[0].index, SAMPLE_ROWS)).some(isItem)) headers.unshift(undefined)
   const listLines = (from: number, to: number): OutsideLine[] =>
     rows.slice(from, to).flatMap((row, position) => {
       const text = prose.get(from + position) ?? joinCells(row)

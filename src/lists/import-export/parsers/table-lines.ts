@@ -6,9 +6,11 @@
 import { createFieldErrorResult } from '../../../shared/field-error.ts'
 import { stripInvisible } from '../../../shared/text.ts'
 import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
+import { MAX_QUICK_ENTRY_LINES } from '../../quick-entry/entries.ts'
 import {
   classifyHeading,
   classifyPlace,
+  isListTitle,
   parseHeadingMarks,
   toTitle,
   toUnmarkedHeading
@@ -30,8 +32,6 @@ import { divideIntoSections, joinCells, type OutsideLine, type TableLine } from 
 import { isTotalRow } from './table-totals.ts'
 import type { TableRow } from './table-types.ts'
 
-/** More rows than this are more than the items of a list, with any headings and sums. */
-const MAX_TABLE_ROWS = 3 * MAX_ITEMS_PER_LIST
 /** Marks the rows that Koffan appends after its lists, one per previously bought item. */
 const KOFFAN_HISTORY_MARKER = '[HISTORY]'
 
@@ -64,9 +64,11 @@ export function readTable(
 ): TableReading | undefined {
   const isShop = createShopPredicate(options.shops)
   const isLiteral = isOwnExport(table.rows)
-  const sections = divideIntoSections(table, options, MAX_TABLE_ROWS)
+  // This allows for any headings and sums.
+  const maxRows = 3 * (isFile ? MAX_ITEMS_PER_LIST : MAX_QUICK_ENTRY_LINES)
+  const sections = divideIntoSections(table, options, maxRows)
   const allRows = sections.flatMap(({ blocks }) => blocks.flatMap(({ rows }) => rows))
-  if (allRows.length + table.prose.size >= MAX_TABLE_ROWS) return undefined
+  if (allRows.length + table.prose.size >= maxRows) return undefined
   const doubts: LineRemark[] = []
   const asides: OutlineLine[] = []
   const lines: FileLine[] = []
@@ -93,7 +95,11 @@ export function readTable(
     const headsOneOfSeveral = isAboveTable && sections.length > 2 && sections[1]?.preamble.length !== 0
     const isPlace =
       heading.mark === 'atSign' || (isMarked && classifyPlace(heading.text, isShop)) || isShop(heading.text)
-    const isTitle = !isPlace && (heading.level === 1 || (canHaveTitle && !headsOneOfSeveral))
+    const isLabel = headsOneOfSeveral || (!isFile && heading.mark === 'colon' && !isListTitle(heading.text))
+    // Outside Markdown, further lines with a hash are comments.
+    if (heading.level === 1 && table.prose.size === 0 && !canHaveTitle && !isPlace && !isLabel)
+      return { ...line, isAside: true }
+    const isTitle = !isPlace && (heading.level === 1 || (canHaveTitle && !isLabel))
     canHaveTitle &&= !isTitle
     if (isTitle) return { ...line, heading: toTitle(heading) }
     const isHeading = isMarked || headsOneOfSeveral || (isAboveTable && classifyPlace(heading.text, isShop))

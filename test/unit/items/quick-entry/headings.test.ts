@@ -61,7 +61,7 @@ test('a heading with no items below it is an error', () => {
     'leite\n# Lidl\n\n': [2],
     'Lidl:\nAldi:\nleite': [1],
     'Lidl:\n- [ ]\nAldi:\nleite': [1],
-    '# Lidl\n# Aldi\nleite\n## Fruta': [1, 4],
+    '# Lidl\n# Aldi\nleite\n## Praça': [1, 4],
     'Lidl:\nLista:\nleite': [1]
   }
   for (const [text, lines] of Object.entries(errorLines)) {
