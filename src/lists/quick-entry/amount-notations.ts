@@ -139,7 +139,7 @@ const UNIT_WORD = new RegExp(`[\\d ]${toPattern([...ALL_UNIT_WORDS, ...UNITS_BY_
 
 /** Parses a number with any unit, unless it is more likely a size: `33cl`, `6 tazas`, `12 rolos`, `80 bags`. */
 function parseAnyUnit(text: string): Omit<NamedAmount, 'name'> | undefined {
-  if (!UNIT_WORD.test(foldCaseAndAccents(text))) return undefined
+  if (!UNIT_WORD.test(foldCaseAndAccents(text)) || /^\d+ ?[ct]$/i.test(text)) return undefined
   const plain = `${text} de produto`
   const known = parseLeadingUnit(plain) ?? parseRecipeMeasure(plain)
   const [, number = '', word = ''] = /^(\d+) (\p{L}{3,})$/u.exec(text) ?? []
@@ -175,6 +175,11 @@ function parseTrailingPhrase(text: string): NamedAmount | undefined {
 
 /** Parses an amount after the name. Releases up to 1.1 exported a phrase as part of the name. */
 export function parseTrailingAmount(text: string, { isOwnFormat }: AmountContext): NamedAmount | undefined {
+  // `leche 6 bricks de 1L`
+  const [, counted = '', size] =
+    (!isOwnFormat && /^(.+ \d+ \p{L}{3,}) ((?:de |of )?[\d.,]+ ?(?:k?g|[mc]?l|oz))$/iu.exec(text)) || []
+  const packs = size && (parseTrailingUnit(counted) ?? parseTrailingPhrase(counted))
+  if (packs) return { ...packs, name: `${packs.name} ${size}` }
   const parseOther = isOwnFormat || / \d+$/.test(text) ? parseTrailingCount : parseTrailingPhrase
   const parsed = parseTrailingMultiplier(text) ?? parseTrailingUnit(text) ?? parseOther(text)
   return parsed && !hasEarlierCount(parsed.name) ? parsed : undefined

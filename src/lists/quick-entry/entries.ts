@@ -42,8 +42,8 @@ export type QuickEntryParseResult = QuickEntry | { ok: false; errors: QuickEntry
 
 const createLengthError = (max: number): FieldError => ({ key: 'field.tooLong', params: { max } })
 
-function findHeadingError(heading: TrackedHeading): FieldError | undefined {
-  const mayBeEmpty = heading.kind === 'section' || heading.kind === 'aisle' || !isExplicit(heading)
+function findHeadingError(heading: TrackedHeading, isInTable: boolean): FieldError | undefined {
+  const mayBeEmpty = isInTable || heading.kind === 'section' || heading.kind === 'aisle' || !isExplicit(heading)
   if (!heading.hasLines && !mayBeEmpty) return { key: 'quick.onlyShop' }
   return heading.kind === 'shop' ? validateItemNameAndShop({ name: heading.text, shop: '' }).error : undefined
 }
@@ -78,7 +78,7 @@ export function parseQuickEntryText(
     table ?? readText(decoded, options, false)
   const addError = (line: number, error: FieldError | undefined) => error && errors.push({ line, error })
   for (const { line = 1, why } of invalidLines) addError(line, why)
-  for (const heading of headings) addError(heading.line, findHeadingError(heading))
+  for (const heading of headings) addError(heading.line, findHeadingError(heading, table !== undefined))
   for (const { line, note } of entries) addError(line, findNoteError(note))
   if (entries.length > maxLines) addError(1, tooMany)
   if (entries.length === 0 && errors.length === 0) addError(1, { key: 'field.required' })

@@ -28,8 +28,6 @@ import { extractLeadingShops, normalizeShopMentions, splitOffShops } from './sho
 import type { QuantityWithUnit } from './units.ts'
 import { ITEM_WORDS, PREPOSITIONS } from './words/index.ts'
 
-export type { LineParseOptions }
-
 export interface ParsedLine {
   name: string
   thousandths: number

@@ -7,13 +7,13 @@ import { createHeadingTracker, type TrackedHeading } from './heading-tracker.ts'
 import { createKnownShopCheck } from './headings.ts'
 import {
   EMPTY_MULTI_ITEM_RESULT,
-  type LineParseOptions,
   type ParsedLine,
   type ParsedQuickEntryItem,
   parseItemLine,
   parseMultiItemLine,
   stripMarkersAndNumbering
 } from './line.ts'
+import type { LineParseOptions } from './line-options.ts'
 import { type ClassifiedLine, isItemLine } from './line-roles.ts'
 import { classifyLines } from './outline.ts'
 import { findOwnLayout } from './own-layouts.ts'
@@ -72,7 +72,7 @@ export function readLine(
   if (whole.error) return whole
   // `two milks and bread`
   const isCounted = whole.value.explicit.quantity && whole.value.unit === ''
-  if ((isLong && !whole.value.note) || (areSeveral && (isCertain || isCounted)))
+  if ((isLong && !whole.value.note) || text.includes('\t') || (areSeveral && (isCertain || isCounted)))
     whole.value.doubt = { key: 'doubt.js.severalItems' }
   return { value: { items: [whole.value], others: canSplit && areSeveral ? items : [] } }
 }

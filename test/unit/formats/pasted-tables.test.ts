@@ -61,6 +61,7 @@ test('a table whose columns are recognised raises no doubt', () =>
     'bread,1\neggs,6\nItem,Qty\nmilk,2': '«bread», 6 «eggs», 2 «milk»',
     'Name,Item,Qty\nAnn,beer,12': '12 «beer» (Name: Ann)',
     '# Exported today\n# Source: app\nItem,Qty\nflour,1/2 cup': '0.5 cup «flour»',
+    '| Item | Status |\n|-|-|\n| tea | incart |\n\nNotes:': '✓ «tea»',
     '3\tleite\t2,49': '3 «leite» 249¢'
   }))
 
@@ -82,6 +83,12 @@ test('choosing a column ends the doubt', () => {
   const text = 'sal\tZé\nmel\tZé'
   const id = summarizeImportTables(text, {})[0]?.[1]?.id ?? ''
   assertPastes({ [text]: '«sal» @Zé, «mel» @Zé' }, { columns: { [id]: 'shop' } })
+})
+
+test('a column that was read as items side by side can be given another role', () => {
+  const text = 'yogurt\tstrawberry\njam\tplum'
+  const id = summarizeImportTables(text, {})[0]?.[1]?.id ?? ''
+  assertPastes({ [text]: '«yogurt» (strawberry), «jam» (plum)' }, { columns: { [id]: 'note' } })
 })
 
 test('a row that may be a total stays an item, with a doubt', () =>

@@ -148,7 +148,7 @@ describe('items side by side', () => {
       ['✓;Producto 1;✓;Producto 2\nx;sal;;miel', '1 sal ✓; 1 miel'],
       ['Lidl;;;Limpeza;\nProduto;Qtd;;Produto;Qtd\nsal;2;;sabão;1', '2 sal @Lidl; 1 sabão #household'],
       ['Frutas;Qtd;Limpeza;Qtd\nmaçã;2;sabão;1', '2 maçã #produce; 1 sabão #household'],
-      ['Item,Qty,,Product,Amount\nrice,2,,soap,1', '2 rice; 1 soap'],
+      ['Item,Qty,,Product,Amount\nrice,2,,soap,1', '2 rice (Product: soap\nAmount: 1) ! 2 import.layout'],
       ['rice,2,,soap,1\nsalt,3,,foil,2', '2 rice; 3 salt; 1 soap; 2 foil ! 1 import.layout'],
       ['milk,2,Corner,1.29\nrice,1,Bob,0.99', '2 milk @Corner; 1 rice @Bob ! 1 import.layout'],
       ['Item,Price,Price\nrice,1.20,1.30', '1 rice (Price: 1.30)']

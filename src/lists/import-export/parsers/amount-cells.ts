@@ -1,7 +1,8 @@
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import { MAX_UNIT_LENGTH, parseUnitField, QUANTITY_SCALE } from '../../items/quantity.ts'
 import { parseAmountOnlyText, parseMeasureOnlyText } from '../../quick-entry/amount.ts'
-import { type LineParseOptions, type ParsedQuickEntryItem, parseItemLine } from '../../quick-entry/line.ts'
+import { type ParsedQuickEntryItem, parseItemLine } from '../../quick-entry/line.ts'
+import type { LineParseOptions } from '../../quick-entry/line-options.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
 import { readLine } from '../../quick-entry/text-reader.ts'
 import { ALL_UNIT_WORDS } from '../../quick-entry/units.ts'
@@ -25,7 +26,6 @@ type ItemCells = Record<'name' | 'quantity' | 'unit', string>
 
 interface CellOptions extends Pick<ImportParseOptions, 'expectedCurrency'> {
   notation: DecimalNotation
-  delimiter: string
   /** Set if another cell has a price. One in the name then stays there. */
   hasPrice: boolean
 }
@@ -48,13 +48,10 @@ function parseNameAsLine(
 }
 
 /** Without a quantity, the name is read as a typed line. With one, it stays as it is, unless it is too long. */
-export function parseItemCells(
-  cells: ItemCells,
-  { notation, delimiter, hasPrice, ...options }: CellOptions
-): CellReading {
+export function parseItemCells(cells: ItemCells, { notation, hasPrice, ...options }: CellOptions): CellReading {
   const { name, quantity } = cells
   const { number, unit } = splitQuantityCell(quantity, cells.unit)
-  const parsed = number === '' || unit === undefined ? undefined : parseQuantityCell(number, notation, delimiter)
+  const parsed = number === '' || unit === undefined ? undefined : parseQuantityCell(number, notation)
   // A typed line has further notations: `½`, `meia dúzia`, `2 x`.
   const text = `${quantity} ${cells.unit}`.trim().slice(0, MAX_TEXT_FIELD_LENGTH)
   const combined = parsed || !quantity ? undefined : (parseAmountOnlyText(text) ?? parseMeasureOnlyText(text))

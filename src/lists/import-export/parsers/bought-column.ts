@@ -2,20 +2,22 @@ import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { stripBulletsAndCheckboxes } from '../../quick-entry/bullets-and-checkboxes.ts'
 import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
 
-const TICKED_WORDS = new Set([...FIELD_WORDS.ticked, ...FIELD_WORDS.done, ...FIELD_WORDS.have])
-const UNTICKED_WORDS = new Set([...FIELD_WORDS.unticked, ...FIELD_WORDS.pending])
+/** Programs write `needs_action` and `notStarted`. */
+const toKey = (text: string): string => foldCaseAndAccents(text).replace(/[_ ]/g, '')
+const TICKED_WORDS = new Set([...FIELD_WORDS.ticked, ...FIELD_WORDS.done, ...FIELD_WORDS.have].map(toKey))
+const UNTICKED_WORDS = new Set([...FIELD_WORDS.unticked, ...FIELD_WORDS.pending].map(toKey))
 /** Matches a date, which in a column of ticks means that the item was bought. */
 const DATE = /^\d{1,4}[./-]\d{1,2}[./-]\d{1,4}\b/
 
 /** Returns whether a cell means ticked or unticked, or undefined if it means neither. */
 export function parseBoughtCell(cell: string): boolean | undefined {
-  const word = foldCaseAndAccents(cell.replace(/_|\ufe0f/g, ' '))
+  const word = toKey(cell)
   if (word === '' || UNTICKED_WORDS.has(word)) return false
-  if (TICKED_WORDS.has(word) || DATE.test(word)) return true
+  if (TICKED_WORDS.has(word) || DATE.test(cell)) return true
   const { text, done } = stripBulletsAndCheckboxes(cell)
   if (text === '') return done
   // `✅ Comprado`, `☐ To buy`.
-  const rest = foldCaseAndAccents(text)
+  const rest = toKey(text)
   return TICKED_WORDS.has(rest) || (UNTICKED_WORDS.has(rest) ? false : undefined)
 }
 
@@ -29,11 +31,7 @@ export const isBoughtCell = (cell: string): boolean =>
  * Creates a parser for a column of ticks, which returns undefined for an unclear cell. An x is a tick, unless the
  * column has other ticks: then it may mean "no".
  */
-export function createBoughtColumnParser(cells: Iterable<string>): (cell: string) => boolean | undefined {
-  let hasTicks = false
-  for (const cell of cells) {
-    hasTicks = !isCross(cell) && cell !== '' && parseBoughtCell(cell) === true
-    if (hasTicks) break
-  }
+export function createBoughtColumnParser(cells: readonly string[]): (cell: string) => boolean | undefined {
+  const hasTicks = cells.some(cell => parseBoughtCell(cell) === true)
   return cell => (isCross(cell) ? (hasTicks ? undefined : true) : parseBoughtCell(cell))
 }

@@ -90,7 +90,7 @@ export function collectJsonItem(collector: ImportCollector, list: ListData, valu
   const expectedCurrency = resolveCurrency(currency, group.expectedCurrency)
   const notation = detectDecimalNotation([splitQuantityCell(cells.quantity, cells.unit)], ',', {})
   const hasPrice = (members.price ?? members.total) !== undefined
-  const { item, unused, warning } = parseItemCells(cells, { notation, delimiter: ',', hasPrice, expectedCurrency })
+  const { item, unused, warning } = parseItemCells(cells, { notation, hasPrice, expectedCurrency })
   item.thousandths = thousandths ?? item.thousandths
   const notes = [item.note ?? '', ...NOTE_KINDS.map(getText), joinValues(unused.map(cell => cells[cell]))]
   const reportDoubt: ReportDoubt = (why, unusedText = '') => {
@@ -173,7 +173,7 @@ function parsePrice(
 }
 
 const parseTick = (value: unknown): boolean | undefined =>
-  typeof value === 'boolean' ? value : parseBoughtCell(jsonValueToText(value).replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2'))
+  typeof value === 'boolean' ? value : parseBoughtCell(jsonValueToText(value))
 
 function parseDone({ done, doneAt, open, status }: JsonMembers, reportDoubt: ReportDoubt): boolean {
   const isDone = parseTick(done)

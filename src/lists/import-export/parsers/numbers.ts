@@ -22,6 +22,8 @@ export interface DecimalNotation {
   decimal: DecimalSeparator
   /** Where the separator comes from: an unambiguous number in the file, the user's choice, or a heuristic. */
   source: 'file' | 'user' | 'guess'
+  /** The character between cells. */
+  delimiter: string
 }
 
 const LARGE_UNITS = new Set(['kg', 'l'])
@@ -31,7 +33,6 @@ const SMALL_UNITS = new Set(['g', 'ml'])
  * Determines a file's decimal separator from its numbers. Ambiguous ones are judged by their unit, since 1500 kg and
  * 1.5 g are unlikely, and then by the delimiter, since spreadsheets use semicolons where the comma is the decimal
  * separator.
- * @param delimiter the character between cells
  */
 export function detectDecimalNotation(
   amounts: readonly { number: string; unit: string | undefined }[],
@@ -40,15 +41,15 @@ export function detectDecimalNotation(
 ): DecimalNotation {
   const detected = new Set(amounts.flatMap(({ number }) => detectDecimalSeparator(number) ?? []))
   const [only] = detected
-  if (only && detected.size === 1) return { decimal: only, source: 'file' }
-  if (chosen) return { decimal: chosen, source: 'user' }
+  if (only && detected.size === 1) return { decimal: only, source: 'file', delimiter }
+  if (chosen) return { decimal: chosen, source: 'user', delimiter }
   let pointVotes = 0
   for (const { number, unit = '' } of amounts) {
     if (!hasAmbiguousDecimalSeparator(number) || !(LARGE_UNITS.has(unit) || SMALL_UNITS.has(unit))) continue
     pointVotes += number.includes('.') === LARGE_UNITS.has(unit) ? 1 : -1
   }
   const isPoint = pointVotes === 0 ? delimiter === ',' : pointVotes > 0
-  return { decimal: isPoint ? 'point' : 'comma', source: 'guess' }
+  return { decimal: isPoint ? 'point' : 'comma', source: 'guess', delimiter }
 }
 
 /** Returns whether the number has the decimal separator that usually goes with this delimiter. */
@@ -63,17 +64,13 @@ export interface ParsedNumber {
 }
 
 /** Parses a spreadsheet number into thousandths. Returns undefined if it is not a valid quantity. */
-export function parseQuantityCell(
-  text: string,
-  notation: DecimalNotation,
-  delimiter: string
-): ParsedNumber | undefined {
+export function parseQuantityCell(text: string, notation: DecimalNotation): ParsedNumber | undefined {
   const decimal = detectDecimalSeparator(text) ?? notation.decimal
   const normalized = text.replace(decimal === 'comma' ? /[.\s'’]/g : /[,\s'’]/g, '').replace(',', '.')
   const exact = Number(normalized) * QUANTITY_SCALE
   const thousandths = Math.round(exact)
   if (!isValidQuantity(thousandths)) return undefined
-  const isUsual = hasUsualSeparator(text, delimiter) && (decimal === 'comma') === text.includes(',')
+  const isUsual = hasUsualSeparator(text, notation.delimiter) && (decimal === 'comma') === text.includes(',')
   const isAmbiguous = hasAmbiguousDecimalSeparator(text) && !isUsual && notation.source !== 'file'
   if (Math.abs(exact - thousandths) > 1e-6) return { thousandths, warning: 'file.rounded' }
   return {

@@ -1,5 +1,3 @@
-import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
-import { ITEM_FIELDS, V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import {
   MAX_IMPORT_MB,
   MAX_IMPORTED_EXPORT_MB,
@@ -13,6 +11,7 @@ import { parseJsonImport } from './json.ts'
 import { parseOwnMarkdown } from './own-markdown.ts'
 import { iterateCsvRows } from './table-cells.ts'
 import { toCsvTable } from './table-detection.ts'
+import { isOwnExport } from './table-headers.ts'
 import { parseListsFromTable } from './text-lists.ts'
 
 /**
@@ -22,12 +21,8 @@ import { parseListsFromTable } from './text-lists.ts'
 
 const JSON_START = /^\{\r?\n {2}"lists": \[/
 const MARKDOWN_START = /^#[ \r\n]/
-/** The titles of the columns that every release writes first, in each language. */
-const CSV_STARTS = SUPPORTED_LANGUAGES.flatMap(language => {
-  const titles = V1_ITEM_FIELD_KEYS.map(key => getTranslatorForLanguage(language)(ITEM_FIELDS[key].columnTitle))
-  return [',', ';'].map(delimiter => ({ delimiter, start: titles.join(delimiter) + delimiter }))
-})
-const findCsvDelimiter = (text: string) => CSV_STARTS.find(({ start }) => text.startsWith(start))?.delimiter
+const findCsvDelimiter = (text: string) =>
+  [',', ';'].find(delimiter => isOwnExport([text.slice(0, 200).split(new RegExp(`[${delimiter}\r\n]`))]))
 
 export const TOO_LARGE_FAILURE = rejectFile('file.tooLarge', MAX_IMPORT_MB)
 

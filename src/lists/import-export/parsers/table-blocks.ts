@@ -2,7 +2,7 @@ import { classifyPlace, type ShopPredicate, stripHeadingMarks } from '../../quic
 import type { ColumnRole } from '../types.ts'
 import { areAmounts, areProducts, assignColumnKinds, findPlaceKind } from './table-columns.ts'
 import type { TableHeader } from './table-headers.ts'
-import { parseColumnTitle, splitTitleIntoWords } from './table-titles.ts'
+import { splitTitleIntoWords } from './table-titles.ts'
 import type { TableColumn } from './table-types.ts'
 
 /** Divides a table's columns into blocks that stand side by side. Each block has one column of names. */
@@ -30,19 +30,10 @@ const REPEATED_KINDS = new Set(['name', 'description', 'quantity', 'unit', 'pric
 
 /** Returns the first columns that have the same title, such as `Item` and `Item 2`. */
 function findRepeatedTitles(columns: readonly TableColumn[]): TableColumn[] {
-  const groups = new Map<string, TableColumn[]>()
-  for (const column of columns) {
-    if (!REPEATED_KINDS.has(parseColumnTitle(column.title)?.kind ?? '')) continue
-    const key = splitTitleIntoWords(column.title).join(' ')
-    groups.set(key, [...(groups.get(key) ?? []), column])
-  }
-  const repeated = [...groups.values()].find(({ length }) => length > 1)
-  // `Item,Qty,Product,Amount`.
-  const [names = [], quantities = []] = (['name', 'quantity'] as const).map(kind =>
-    columns.filter(({ title }) => parseColumnTitle(title)?.kind === kind && parseColumnTitle(title)?.isCertain)
-  )
-  const isAlternating = names.every(({ index }, at) => at === 0 || index > (quantities[at - 1]?.index ?? index))
-  return repeated ?? (names.length === quantities.length && isAlternating ? names : [])
+  const candidates = columns.filter(({ meaning }) => REPEATED_KINDS.has(meaning?.kind ?? ''))
+  const keys = candidates.map(({ title }) => splitTitleIntoWords(title).join(' '))
+  const repeated = keys.find((key, index) => keys.includes(key, index + 1))
+  return candidates.filter((_, index) => keys[index] === repeated)
 }
 
 /** Returns the columns of products in a table without a header. Either each has its own quantities, or none has. */
@@ -59,18 +50,13 @@ export function divideIntoBlocks(
   isShop: ShopPredicate
 ): ColumnBlock[] {
   if (header?.kind === 'places') {
-    const names = columns.filter(
-      ({ title, cells }) => title !== '' && !areAmounts(cells) && !parseColumnTitle(title)?.isCertain
-    )
+    const names = columns.filter(({ title, cells, meaning }) => title && !areAmounts(cells) && !meaning?.isCertain)
     const isDoubtful = !names.every(({ title }) => classifyPlace(stripHeadingMarks(title), isShop))
-    return splitAt(columns, names).map((part, index) => {
-      const titled = part.map(column => (column === names[index] ? { ...column, title: 'name', isDoubtful } : column))
-      const assigned = assignColumnKinds(titled, isShop).map((column, at) => ({
-        ...column,
-        title: part[at]?.title ?? ''
-      }))
-      return { heading: names[index]?.title, columns: assigned }
-    })
+    for (const name of names) Object.assign(name, { kind: 'name', isDoubtful })
+    return splitAt(columns, names).map(part => ({
+      heading: findName(part)?.title,
+      columns: assignColumnKinds(part, isShop)
+    }))
   }
   const anchors = header ? findRepeatedTitles(columns) : findProductColumns(columns, isShop)
   const parts = splitAt(columns, anchors).map(part => assignColumnKinds(part, isShop))
@@ -81,40 +67,38 @@ export function divideIntoBlocks(
     const name = findName(part)
     if (name && isDivided && !header) name.isDoubtful = true
     const title = name?.title ?? ''
-    const place = parseColumnTitle(title)?.isCertain ? undefined : classifyPlace(stripHeadingMarks(title), isShop)
+    const place = name?.meaning?.isCertain ? undefined : classifyPlace(stripHeadingMarks(title), isShop)
     return { columns: part, ...(place && { heading: title }) }
   })
 }
 
-const PRICE_ROLES = new Set<string>(['price', 'unitPrice'])
+/** The meanings that several columns of a block may have. */
+const SHARED_KINDS = new Set(['note', 'other', 'nothing'])
 
 /**
- * Applies the user's choices in their order. A column that loses its role to another goes into the note. Columns that
- * were all chosen as names stand side by side.
+ * Applies the user's choices. A column that loses its role to another goes into the note; the latest choice wins. The
+ * columns of names that remain stand side by side.
  * @param choices pairs of a column's index and its role
  */
-export function applyColumnChoices(
-  blocks: readonly ColumnBlock[],
-  choices: readonly (readonly [number, ColumnRole])[]
-): ColumnBlock[] {
-  const chosenNames = new Set(choices.filter(([, role]) => role === 'name').map(([index]) => index))
-  return blocks.flatMap(block => {
-    const columns = block.columns.map(column => ({ ...column, ...(choices.length > 0 && { isDoubtful: false }) }))
-    for (const column of columns) if (chosenNames.has(column.index)) column.kind = 'name'
-    const names = columns.filter(({ index }) => chosenNames.has(index))
-    const parts = names.length > 1 ? splitAt(columns, names) : [columns]
-    for (const part of parts) {
-      for (const [index, role] of choices) {
-        const chosen = part.find(column => column.index === index)
-        if (!chosen) continue
-        const isRival = ({ kind }: TableColumn) => kind === role || (PRICE_ROLES.has(kind) && PRICE_ROLES.has(role))
-        if (role !== 'note' && role !== 'nothing') for (const rival of part.filter(isRival)) rival.kind = 'other'
-        chosen.kind = role === 'note' && parseColumnTitle(chosen.title)?.kind !== 'note' ? 'other' : role
-      }
+export function applyColumnChoices(blocks: ColumnBlock[], choices: (readonly [number, ColumnRole])[]): ColumnBlock[] {
+  if (choices.length === 0) return blocks
+  const roles = new Map(choices)
+  const columns = blocks.flatMap(block => {
+    const hasChosenName = block.columns.some(({ index }) => roles.get(index) === 'name')
+    return block.columns.map((column): TableColumn => {
+      const kind = roles.get(column.index) ?? (hasChosenName && column.kind === 'name' ? 'other' : column.kind)
+      return { ...column, kind: kind === 'note' && column.meaning?.kind !== 'note' ? 'other' : kind, isDoubtful: false }
+    })
+  })
+  const names = columns.filter(({ kind }) => kind === 'name')
+  const getRank = (column: TableColumn) => choices.findIndex(([index]) => index === column.index)
+  return (names.length > 1 ? splitAt(columns, names) : [columns]).map(part => {
+    const taken = new Set<string>()
+    for (const column of part.toSorted((a, b) => getRank(b) - getRank(a))) {
+      const role = column.kind === 'unitPrice' ? 'price' : column.kind
+      if (taken.has(role) && !SHARED_KINDS.has(role)) column.kind = 'other'
+      taken.add(role)
     }
-    return parts.map(part => ({
-      columns: part,
-      ...(block.heading && findName(part)?.title === block.heading && { heading: block.heading })
-    }))
+    return { columns: part, heading: blocks.find(({ heading }) => heading === findName(part)?.title)?.heading }
   })
 }

@@ -9,8 +9,8 @@ import { isUnitWord } from './amount-cells.ts'
 import { isBoughtCell, parseBoughtCell } from './bought-column.ts'
 import { splitPriceCell } from './price-cells.ts'
 import { isProduct } from './table-headings.ts'
-import { type ColumnTitle, parseColumnTitle } from './table-titles.ts'
-import type { ImportColumnKind, TableColumn } from './table-types.ts'
+import { parseColumnTitle } from './table-titles.ts'
+import type { ColumnTitle, ImportColumnKind, TableColumn } from './table-types.ts'
 
 /** Decides what the columns of a table contain, from their titles and their cells. */
 
@@ -84,6 +84,7 @@ export function createColumns(titles: readonly string[], sample: readonly (reado
   return Array.from({ length }, (_, index) => ({
     index,
     title: titles[index] ?? '',
+    meaning: parseColumnTitle(titles[index] ?? ''),
     kind: 'other',
     cells: sample.flatMap(row => row[index]?.slice(0, MAX_EXAMINED_LENGTH) || []).slice(0, MAX_EXAMINED_CELLS / length)
   }))
@@ -92,7 +93,7 @@ export function createColumns(titles: readonly string[], sample: readonly (reado
 /** Tracks which columns have been given a meaning. */
 function createAssignment(source: readonly TableColumn[]) {
   const columns = source.map(column => ({ ...column }))
-  const open = new Set(columns)
+  const open = new Set(columns.filter(({ kind }) => kind === 'other'))
   const find = (kind: ImportColumnKind) => columns.find(column => column.kind === kind)
   return {
     columns,
@@ -111,7 +112,6 @@ type Assignment = ReturnType<typeof createAssignment>
 
 /** Assigns the columns whose titles are known, and whose cells do not contradict them. */
 function assignByTitles({ columns, open, find, assign }: Assignment, isShop: ShopPredicate): void {
-  const titles = new Map(columns.map(column => [column, parseColumnTitle(column.title)]))
   const assignTitled = (
     kind: ImportColumnKind,
     titleKinds: readonly ColumnTitle['kind'][],
@@ -119,10 +119,11 @@ function assignByTitles({ columns, open, find, assign }: Assignment, isShop: Sho
   ) => {
     for (const titleKind of titleKinds) {
       for (const isCertain of [true, false]) {
-        assign(kind, column => {
-          const title = titles.get(column)
-          return title?.kind === titleKind && title.isCertain === isCertain && matches(column.cells, title)
-        })
+        assign(
+          kind,
+          ({ meaning, cells }) =>
+            meaning?.kind === titleKind && meaning.isCertain === isCertain && matches(cells, meaning)
+        )
       }
     }
   }
@@ -144,7 +145,7 @@ function assignByTitles({ columns, open, find, assign }: Assignment, isShop: Sho
   assignTitled('quantity', ['unit', 'need'], cells => areNumbers(cells) && !isMostly(cells, hasCurrency))
   const nameIndex = find('name')?.index ?? columns.findIndex(({ cells }) => areTexts(cells))
   for (const column of open) {
-    const title = titles.get(column)
+    const title = column.meaning
     const isBeforeName = column.index < nameIndex && !title?.unit
     const countsRows = areRowNumbers(column.cells) || find('quantity') || column.cells.length === 1
     if (title?.kind === 'note') column.kind = 'note'
@@ -177,11 +178,10 @@ function assignByTitles({ columns, open, find, assign }: Assignment, isShop: Sho
   assignTitled('shop', ['shop'], (cells, { isCertain }) => isCertain || areTexts(cells))
   assignTitled('shop', ['group'], cells => findPlaceKind(cells, isShop) === 'shop')
   for (const kind of UNCHECKED_KINDS) assignTitled(kind, [kind])
-  for (const [column, title] of titles) {
-    if (!title) continue
-    Object.assign(column, { unit: title.unit, currency: title.currency })
+  for (const column of open) {
     // Other titles may still be those of the names: `Bought for the party`, `Tipo`.
-    if (column.kind !== 'other' || (title.isCertain && title.kind !== 'group')) open.delete(column)
+    if (column.meaning?.isCertain && column.meaning.kind !== 'group') open.delete(column)
+    column.isDoubtful = column.meaning?.kind === 'name' && areProducts(column.cells)
   }
 }
 
@@ -237,7 +237,7 @@ function assignByCells({ columns, open, find, assign }: Assignment, isShop: Shop
   // What is left has not been recognised. After a quantity, proper names are most likely shops.
   for (const column of open) {
     const { title, cells, index } = column
-    column.isDoubtful = cells.length > 0 && (isUntitled(column) || (!parseColumnTitle(title) && areProducts(cells)))
+    column.isDoubtful = cells.length > 0 && (isUntitled(column) || (!column.meaning && areProducts(cells)))
     const followsQuantity = title === '' && index > Math.max(nameIndex, find('quantity')?.index ?? index)
     if (followsQuantity && areTexts(cells) && cells.every(isCapitalised) && !areProducts(cells))
       assign('shop', other => other === column)

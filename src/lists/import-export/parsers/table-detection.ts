@@ -9,15 +9,9 @@ import {
   isNumberCell,
   isVagueAmount
 } from './table-columns.ts'
-import {
-  countFilledCells,
-  findFirstHeader,
-  findFirstItem,
-  isOwnExport,
-  MAX_HEADER_SEARCH_ROWS,
-  rateTitles
-} from './table-headers.ts'
+import { countFilledCells, findFirstHeader, findFirstItem, isOwnExport, rateTitles } from './table-headers.ts'
 import { createShopPredicate } from './table-headings.ts'
+import { convertTodoistRows } from './table-todoist.ts'
 
 /** Detects whether a text is a table, as a spreadsheet saves it or as Markdown, and splits it into cells. */
 
@@ -97,7 +91,7 @@ function findTable(source: string): DetectedImportTable | undefined {
   const parse = (table: string, delimiter: string) =>
     delimiter === '|' && isMarkdown
       ? parseMarkdownTable(table)
-      : toCsvTable([...iterateCsvRows(table, delimiter)], delimiter)
+      : toCsvTable(convertTodoistRows([...iterateCsvRows(table, delimiter)]), delimiter)
   const isShop = createShopPredicate()
   const candidates = (declared ? [declared] : DELIMITERS)
     .filter(delimiter => lines.some(line => line.includes(delimiter)))
@@ -110,18 +104,14 @@ function findTable(source: string): DetectedImportTable | undefined {
       const isCertain = header !== undefined && rateTitles(rows[header.index] ?? []) === 'certain'
       // A single known word before a comma could be part of a sentence.
       const isCredible = isCertain || (header !== undefined && header.kind !== 'guess' && !isSpaced)
-      const [ruled] = sample.ruledRows
-      const index = Math.min(
-        isCredible ? header.index : Infinity,
-        ruled !== undefined && ruled < MAX_HEADER_SEARCH_ROWS ? ruled : Infinity
-      )
+      const index = isCredible ? header.index : Infinity
       return { delimiter, sample, isSpaced, index, isCertain }
     })
   // The earliest header wins, as a cell further down may look like one.
   const headed = candidates.filter(({ index }) => index < Infinity).sort((a, b) => a.index - b.index)
   const found =
     candidates.find(({ sample }) => isOwnExport(sample.rows)) ??
-    headed.find(({ sample }) => sample.ruledRows.size > 0) ??
+    candidates.find(({ sample }) => sample.ruledRows.size > 0) ??
     headed.find(({ isCertain }) => isCertain) ??
     headed[0] ??
     candidates.find(({ sample, isSpaced }) => isHeaderlessTable(sample, isSpaced)) ??

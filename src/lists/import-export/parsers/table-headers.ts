@@ -107,12 +107,12 @@ function isAboveNumbers(row: readonly string[], below: Rows): boolean {
   const first = row.find(Boolean) ?? ''
   if (!row.some(parseColumnTitle) && isProduct(first)) return false
   return createColumns(row, below).some(
-    ({ title, cells }) =>
+    ({ title, cells, meaning }) =>
       /\p{L}/u.test(title) &&
-      cells.length >= (parseColumnTitle(title) ? 1 : 2) &&
+      cells.length >= (meaning ? 1 : 2) &&
       cells.every(isNumberCell) &&
       // `Tea,loads` is an item. A title is written like the first one.
-      (parseColumnTitle(title) !== undefined || /^\p{Lu}/u.test(title) || cells.length > 4)
+      (meaning !== undefined || /^\p{Lu}/u.test(title) || cells.length > 4)
   )
 }
 

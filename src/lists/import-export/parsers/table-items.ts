@@ -28,7 +28,7 @@ const listNotes = ({ cells, columns }: TableRow, unused: readonly ImportColumnKi
 /** Returns a row's unit, which for a bare number may be that of the title `Quantidade (kg)`. */
 const getUnitText = ({ getCell, getColumn }: TableRow): string =>
   getCell('unit') ||
-  (/^\P{L}+$/u.test(getCell('quantity')) && getColumn('quantity')?.unit?.replace(/^\d+ .*/, '')) ||
+  (/^\P{L}+$/u.test(getCell('quantity')) && getColumn('quantity')?.meaning?.unit?.replace(/^\d+ .*/, '')) ||
   ''
 
 /**
@@ -61,19 +61,12 @@ export function createItemReader(
     }
     const name = toSingleLine(getCell('name'))
     const stripped = isLiteral ? undefined : stripMarkersAndNumbering(name, isNumbered)
-    const {
-      item,
-      unused: unusedAmount,
-      warning,
-      isAmbiguous
-    } = parseItemCells(
-      { name: stripped?.text || name, quantity: getCell('quantity'), unit: getUnitText(row) },
-      { ...options, notation, delimiter, hasPrice: PRICE_COLUMNS.some(getCell) }
-    )
+    const cells = { name: stripped?.text || name, quantity: getCell('quantity'), unit: getUnitText(row) }
+    const { item, ...amount } = parseItemCells(cells, { ...options, notation, hasPrice: PRICE_COLUMNS.some(getCell) })
     const { value: price, ...priceRemarks } = parsePrice(row, item)
-    const unused: ImportColumnKind[] = [...unusedAmount, ...priceRemarks.unusedColumns]
-    hasAmbiguousNumber ||= isAmbiguous === true
-    warn(warning)
+    const unused: ImportColumnKind[] = [...amount.unused, ...priceRemarks.unusedColumns]
+    hasAmbiguousNumber ||= amount.isAmbiguous === true
+    warn(amount.warning)
     warn(priceRemarks.warning, price && '')
     // Extra cells appear when, for example, an unquoted `1,5` is in a comma-separated file.
     if (row.isTooLong) warn('file.moreCells')

@@ -6,7 +6,7 @@ import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
 import type { ImportParseOptions } from '../types.ts'
 import { applyColumnChoices, type ColumnBlock, divideIntoBlocks } from './table-blocks.ts'
-import { areProducts, createColumns, isNumberCell } from './table-columns.ts'
+import { createColumns, isNumberCell } from './table-columns.ts'
 import type { DetectedImportTable } from './table-detection.ts'
 import {
   countFilledCells,
@@ -14,14 +14,12 @@ import {
   findFirstItem,
   isOwnExport,
   isPlacesHeader,
-  MAX_HEADER_SEARCH_ROWS,
   rateTitles,
   type TableHeader
 } from './table-headers.ts'
-import { createShopPredicate } from './table-headings.ts'
+import { createShopPredicate, isProduct } from './table-headings.ts'
 import { parseColumnTitle } from './table-titles.ts'
-import { convertTodoistRows, isTodoistHeader, toTodoistColumns } from './table-todoist.ts'
-import type { ImportColumnKind, TableRow } from './table-types.ts'
+import type { ImportColumnKind, TableColumn, TableRow } from './table-types.ts'
 
 /** Divides a sheet into sections, one below each header, and those into blocks of columns that stand side by side. */
 
@@ -104,41 +102,32 @@ function findPreambleStart(table: DetectedImportTable, from: number, header: num
   return standsApart || (end === header && cells.every(isHeading)) ? skipEmpty(end - 1) : end
 }
 
-function createRows(
-  { rows, prose }: DetectedImportTable,
-  { columns }: ColumnBlock,
-  { start, end, width, isLast, max }: { start: number; end: number; width: number; isLast: boolean; max: number }
-): TableRow[] {
+/** Returns whether a cell says nothing about an item but its name. */
+function isBareCell(cell: string, kind: ImportColumnKind | undefined): boolean {
+  if (kind === 'name') return cell.length <= MAX_QUICK_ENTRY_LINE_LENGTH
+  return NON_ITEM_COLUMNS.has(kind) || (kind === 'quantity' ? cell === '' : PLACEHOLDER.test(cell))
+}
+
+/** Returns a block's part of a row. The last block also gets the cells beyond its columns. */
+function createRow(
+  table: DetectedImportTable,
+  index: number,
+  columns: TableColumn[],
+  isLast: boolean
+): TableRow | undefined {
   const offset = columns[0]?.index ?? 0
-  const columnsByKind = new Map(columns.toReversed().map(column => [column.kind, column]))
-  const getColumn = (kind: ImportColumnKind) => columnsByKind.get(kind)
-  const result: TableRow[] = []
-  for (let index = start; index < end && result.length < max; index += 1) {
-    // Markdown text between the rows is read as a name.
-    const text = offset === 0 ? prose.get(index) : undefined
-    const row = text ? columns.map(({ kind }) => (kind === 'name' ? text : '')) : (rows[index] ?? [])
-    const cells = row
-      .slice(offset, isLast ? undefined : offset + columns.length)
-      .map(cell => cell.replace(FORMULA_ESCAPE, ''))
-    if (!cells.some(hasVisibleCharacters)) continue
-    const isFiller = (cell: string, position: number) => {
-      const kind = columns[position]?.kind
-      return (
-        kind === 'name' || NON_ITEM_COLUMNS.has(kind) || (kind !== 'quantity' ? PLACEHOLDER.test(cell) : cell === '')
-      )
-    }
-    result.push({
-      line: index + 1,
-      text: joinCells(cells),
-      columns,
-      cells,
-      getCell: kind => cells[(getColumn(kind)?.index ?? -1) - offset] ?? '',
-      getColumn,
-      isBare: cells.every(isFiller) && cells.every(({ length }) => length <= MAX_QUICK_ENTRY_LINE_LENGTH),
-      isTooLong: isLast && width > 0 && row.slice(width).some(Boolean)
-    })
-  }
-  return result
+  // Markdown text between the rows is read as a name.
+  const prose = offset === 0 ? table.prose.get(index) : undefined
+  const row = prose ? columns.map(({ kind }) => (kind === 'name' ? prose : '')) : (table.rows[index] ?? [])
+  const cells = row
+    .slice(offset, isLast ? undefined : offset + columns.length)
+    .map(cell => cell.replace(FORMULA_ESCAPE, ''))
+  const text = joinCells(cells)
+  if (text === '') return undefined
+  const getColumn = (kind: ImportColumnKind) => columns.find(column => column.kind === kind)
+  const getCell = (kind: ImportColumnKind) => cells[(getColumn(kind)?.index ?? -1) - offset] ?? ''
+  const isBare = cells.every((cell, position) => isBareCell(cell, columns[position]?.kind))
+  return { line: index + 1, text, columns, cells, getCell, getColumn, isBare }
 }
 
 /**
@@ -146,20 +135,15 @@ function createRows(
  * Markdown text below the tables.
  */
 export function divideIntoSections(
-  source: DetectedImportTable,
+  table: DetectedImportTable,
   options: ImportParseOptions,
   maxRows: number
 ): TableSection[] {
   const isShop = createShopPredicate(options.shops)
-  const todoistIndex = source.rows.slice(0, MAX_HEADER_SEARCH_ROWS).findIndex(isTodoistHeader)
-  const isTodoist = todoistIndex >= 0
-  const table = isTodoist ? { ...source, rows: convertTodoistRows(source.rows, todoistIndex) } : source
   const { rows, prose } = table
-  const headers: (TableHeader | undefined)[] = isTodoist
-    ? [{ index: todoistIndex, kind: 'titles' }]
-    : findHeaders(table, isShop, maxRows)
+  const headers: (TableHeader | undefined)[] = findHeaders(table, isShop, maxRows)
   // Sorting a sheet can move items above its header.
-  const isItem = ([name = '', amount = '']: readonly string[]) => isNumberCell(amount) && areProducts([name])
+  const isItem = ([name = '', amount = '']: readonly string[]) => isNumberCell(amount) && isProduct(name)
   if (!headers[0] || rows.slice(0, Math.min(headers[0].index, SAMPLE_ROWS)).some(isItem)) headers.unshift(undefined)
   const listLines = (from: number, to: number): OutsideLine[] =>
     rows.slice(from, to).flatMap((row, position) => {
@@ -180,8 +164,7 @@ export function divideIntoSections(
     const choices = Object.entries(options.columns ?? {})
       .filter(([id]) => id.startsWith(`${tableId}-`))
       .map(([id, role]) => [Number(id.slice(tableId.length + 1)), role] as const)
-    const guessed = isTodoist ? [{ columns: toTodoistColumns(columns) }] : divideIntoBlocks(columns, header, isShop)
-    const blocks = applyColumnChoices(guessed, choices)
+    const blocks = applyColumnChoices(divideIntoBlocks(columns, header, isShop), choices)
     const preamble = listLines(from, header?.index ?? start)
     // Blocks side by side may each have a heading in the row above the header.
     const hasHeadings = blocks.length > 1 && preamble.at(-1)?.cellCount === blocks.length && !blocks[0]?.heading
@@ -192,14 +175,11 @@ export function divideIntoSections(
       ...(header && { header: { kind: header.kind, line: start, text: joinCells(titles) } }),
       id: tableId,
       blocks: blocks.map((block, index) => {
-        const isLast = index === blocks.length - 1
-        const blockRows = createRows(table, block, {
-          start,
-          end,
-          width: titles.length,
-          isLast,
-          max: maxRows - rowCount
-        })
+        const blockRows: TableRow[] = []
+        for (let at = start; at < end && rowCount + blockRows.length < maxRows; at += 1) {
+          const row = createRow(table, at, block.columns, block === blocks.at(-1))
+          if (row) blockRows.push({ ...row, isTooLong: header && rows[at]?.slice(titles.length).some(Boolean) })
+        }
         rowCount += blockRows.length
         return { ...block, heading: block.heading ?? headings?.[index], rows: blockRows }
       })

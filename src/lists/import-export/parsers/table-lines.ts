@@ -3,7 +3,7 @@
  * name is a plain line, and any other row comes with its item.
  */
 
-import { createFieldErrorResult } from '../../../shared/field-error.ts'
+import { createFieldErrorResult, type FieldError } from '../../../shared/field-error.ts'
 import { stripInvisible } from '../../../shared/text.ts'
 import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
 import { MAX_QUICK_ENTRY_LINES } from '../../quick-entry/entries.ts'
@@ -23,10 +23,9 @@ import { isTotalLine } from '../../quick-entry/totals.ts'
 import type { DecimalSeparator, ImportParseOptions } from '../types.ts'
 import { parseBoughtCell } from './bought-column.ts'
 import type { FileLine } from './collector.ts'
-import { areProducts } from './table-columns.ts'
 import type { DetectedImportTable } from './table-detection.ts'
 import { isOwnExport } from './table-headers.ts'
-import { createShopPredicate, markHeadingRows } from './table-headings.ts'
+import { createShopPredicate, isProduct, markHeadingRows } from './table-headings.ts'
 import { createItemReader } from './table-items.ts'
 import { divideIntoSections, joinCells, type OutsideLine, type TableLine } from './table-layout.ts'
 import { isTotalRow } from './table-totals.ts'
@@ -43,14 +42,10 @@ interface TableReading extends TextReading {
 
 /** Our own exports number the lists if several have the same name. */
 function findNamedList({ getCell }: TableRow): FileLine['namedList'] {
-  const [name, number, isTemplate] = [
-    getCell('list'),
-    getCell('number'),
-    parseBoughtCell(getCell('template')) !== false
-  ]
-  return name || number || isTemplate
-    ? { key: JSON.stringify([number, name, isTemplate]), name, isTemplate }
-    : undefined
+  const [name, number] = [getCell('list'), getCell('number')]
+  const isTemplate = parseBoughtCell(getCell('template')) !== false
+  if (!name && !number && !isTemplate) return undefined
+  return { key: JSON.stringify([number, name, isTemplate]), name, isTemplate }
 }
 
 /**
@@ -70,6 +65,7 @@ export function readTable(
   const allRows = sections.flatMap(({ blocks }) => blocks.flatMap(({ rows }) => rows))
   if (allRows.length + table.prose.size >= maxRows) return undefined
   const doubts: LineRemark[] = []
+  const addDoubt = ({ line, text }: TableLine, key: FieldError['key']) => doubts.push({ line, text, why: { key } })
   const asides: OutlineLine[] = []
   const lines: FileLine[] = []
   const items = createItemReader(allRows, { delimiter: table.delimiter, isLiteral }, options, doubts)
@@ -91,7 +87,7 @@ export function readTable(
     const { heading, ...line } = toHeadingLine(source)
     if (!heading || source.cellCount > 1 || isTotalLine(line.content)) return { ...line, isAside: true }
     const isMarked = heading.mark !== 'none'
-    if (isListEntry(line) || (!isMarked && !isCapitalised(line.content) && areProducts([line.content]))) return line
+    if (isListEntry(line) || (!isMarked && !isCapitalised(line.content) && isProduct(line.content))) return line
     const headsOneOfSeveral = isAboveTable && sections.length > 2 && sections[1]?.preamble.length !== 0
     const isPlace =
       heading.mark === 'atSign' || (isMarked && classifyPlace(heading.text, isShop)) || isShop(heading.text)
@@ -114,7 +110,7 @@ export function readTable(
     // Every row that we export has a quantity, so one without it was added in a spreadsheet.
     const isTotal = !(isLiteral && getCell('quantity')) && isTotalRow(row, isShop)
     if (isTotal) return { ...line, isAside: true }
-    if (isTotal === undefined) doubts.push({ line: row.line, text, why: { key: 'import.total' } })
+    if (isTotal === undefined) addDoubt(row, 'import.total')
     if (namedList) asides.push({ line: row.line, text: namedList.name, kind: 'title' })
     if (isBare && !(isLiteral && name)) return { ...toLine({ ...row, text: name }), namedList }
     if (name !== '') return { ...line, namedList, ...items.read(row) }
@@ -130,22 +126,14 @@ export function readTable(
     canHaveTitle = false
     const [first] = blocks.flatMap(({ rows }) => rows.slice(0, 1))
     if (header && header.kind !== 'places') asides.push({ ...header, kind: 'section' })
-    if (header?.kind === 'guess') doubts.push({ line: header.line, text: header.text, why: { key: 'import.header' } })
+    if (header?.kind === 'guess') addDoubt(header, 'import.header')
     if (first && blocks.some(({ columns }) => columns.some(({ isDoubtful }) => isDoubtful)))
-      doubts.push({
-        line: first.line,
-        text: joinCells(table.rows[first.line - 1] ?? []),
-        why: { key: 'import.layout' }
-      })
+      addDoubt({ line: first.line, text: joinCells(table.rows[first.line - 1] ?? []) }, 'import.layout')
     for (const { heading, rows } of blocks) {
       // An empty heading ends that of the block before.
       if (heading || blocks.length > 1) lines.push(toHeadingLine({ line: header?.line ?? 1, text: heading ?? '' }))
-      lines.push(
-        ...markHeadingRows(
-          rows.map(row => decodeRow(row, header !== undefined)),
-          isShop
-        )
-      )
+      const rowLines = rows.map(row => decodeRow(row, header !== undefined))
+      lines.push(...markHeadingRows(rowLines, isShop))
     }
   }
   const decoded = { lines: lines.filter(({ content, heading }) => content || heading), longLines: [], asides }

@@ -58,12 +58,12 @@ export function createRowPriceParser(rows: readonly TableRow[], expectedCurrency
   function readCell({ getCell, getColumn }: TableRow, kind: 'price' | 'unitPrice' | 'total') {
     if (getCell(kind) === '') return undefined
     const named = findCurrency(getCell('currency')) ?? findCurrency(getCell('currency').toUpperCase())
-    const stated = named ?? getColumn(kind)?.currency ?? ''
+    const stated = named ?? getColumn(kind)?.meaning?.currency ?? ''
     const expected = resolveCurrency(stated, expectedCurrency)
     const cell = parsePriceCell(getCell(kind), expected, decimal)
     if (!cell) return undefined
     const sign = named ?? (cell.currency || stated)
-    const per = getCell('pricePer') || getColumn(kind)?.unit
+    const per = getCell('pricePer') || getColumn(kind)?.meaning?.unit
     const basis = cell.basis ?? (per === undefined ? undefined : toPriceBasis(per))
     return { price: cell.cents, basis, currency: sign ? resolveCurrency(sign, expected) : undefined }
   }

@@ -6,7 +6,7 @@ import { CURRENCIES_BY_NAME } from '../../quick-entry/money.ts'
 import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
 import { isUnitWord } from './amount-cells.ts'
 import { findCurrencyInTitle } from './table-prices.ts'
-import type { ImportColumnKind } from './table-types.ts'
+import type { ColumnTitle, ImportColumnKind } from './table-types.ts'
 
 /** Reads what a column's title says about its cells. */
 
@@ -31,25 +31,7 @@ const TITLE_WORDS = {
   count: ['number', 'weight', 'pieces'],
   group: ['type', 'group', 'label', 'area']
 } as const
-const TITLE_FILLERS = new Set([
-  ...FIELD_WORDS.fillers,
-  ...FIELD_WORDS.qualifiers,
-  ...FIELD_WORDS.links,
-  ...FIELD_WORDS.each
-])
-
-type TitleWordKind = keyof typeof TITLE_WORDS
-
-export interface ColumnTitle {
-  /** `description`, `need`, `count` and `group` depend on the cells and on the other columns. */
-  kind: ImportColumnKind | TitleWordKind
-  /** Set if every word is known, so that the text is unlikely to be an item. */
-  isCertain: boolean
-  /** The unit of the column's quantities, or the one that its prices are for. */
-  unit?: string | undefined
-  /** The sign or code of the column's prices. */
-  currency?: string | undefined
-}
+const TITLE_FILLERS = (['fillers', 'qualifiers', 'links', 'each'] as const).flatMap(list => [...FIELD_WORDS[list]])
 
 const MAX_TITLE_LENGTH = 60
 const MAX_TITLE_WORDS = 6
@@ -75,7 +57,7 @@ const KINDS_BY_PHRASE = new Map(
   ].map(([title, kind]): [string, ImportColumnKind] => [splitTitleIntoWords(title).join(' '), kind])
 )
 
-const WORD_KINDS = Object.keys(TITLE_WORDS) as TitleWordKind[]
+const WORD_KINDS = Object.keys(TITLE_WORDS) as (keyof typeof TITLE_WORDS)[]
 const KINDS_BY_WORD = new Map(
   WORD_KINDS.flatMap(kind =>
     TITLE_WORDS[kind].flatMap(list => [...FIELD_WORDS[list]]).map(word => [word, kind] as const)
@@ -128,7 +110,7 @@ export function parseColumnTitle(title: string): ColumnTitle | undefined {
   if (!kind) return undefined
   const remark = new Set(splitTitleIntoWords(/[([].*/.exec(title)?.[0] ?? ''))
   const isKnown = (word: string) =>
-    KINDS_BY_WORD.has(word) || TITLE_FILLERS.has(word) || units.includes(word) || remark.has(word)
+    KINDS_BY_WORD.has(word) || TITLE_FILLERS.includes(word) || units.includes(word) || remark.has(word)
   const hasOwnWord = words.some(word => KINDS_BY_WORD.has(word) && !remark.has(word))
   return { kind, isCertain: hasOwnWord && words.every(isKnown) && !/^\d/.test(title), unit, currency }
 }

@@ -1,45 +1,24 @@
-import type { ImportColumnKind, TableColumn } from './table-types.ts'
+import { MAX_HEADER_SEARCH_ROWS } from './table-headers.ts'
 
-/** Reads Todoist's CSV, in which a row is a task, a section, a comment on the task above, or a setting. */
+const TITLES = ['TYPE', 'CONTENT', 'DESCRIPTION', 'DATE', 'DEADLINE']
 
-const findColumn = (header: readonly string[], title: string): number =>
-  header.findIndex(cell => cell.toUpperCase() === title)
-
-export const isTodoistHeader = (row: readonly string[]): boolean =>
-  ['TYPE', 'CONTENT', 'PRIORITY'].every(title => findColumn(row, title) >= 0)
-
-/** The other columns hold priorities, people and time zones, and have a value in every row. */
-const KINDS_BY_TITLE = new Map<string, ImportColumnKind>([
-  ['CONTENT', 'name'],
-  ['DESCRIPTION', 'note'],
-  ['DATE', 'other'],
-  ['DEADLINE', 'other']
-])
-
-export const toTodoistColumns = (columns: readonly TableColumn[]): TableColumn[] =>
-  columns.map(column => ({ ...column, kind: KINDS_BY_TITLE.get(column.title.toUpperCase()) ?? 'nothing' }))
-
-/** Turns sections into headings and comments into descriptions, and empties the settings. No row changes its index. */
-export function convertTodoistRows(rows: readonly string[][], headerIndex: number): string[][] {
-  const titles = rows[headerIndex] ?? []
-  const header = findColumn(titles, 'DESCRIPTION') < 0 ? [...titles, 'DESCRIPTION'] : titles
-  const [type, content, description] = [
-    findColumn(header, 'TYPE'),
-    findColumn(header, 'CONTENT'),
-    findColumn(header, 'DESCRIPTION')
-  ]
+/**
+ * Converts Todoist's CSV, in which a row is a task, a section, a comment on the task above, or a setting, to an ordinary
+ * table. Its other columns hold priorities, people and time zones. Returns any other table unchanged.
+ */
+export function convertTodoistRows(rows: string[][]): string[][] {
+  const header = rows.slice(0, MAX_HEADER_SEARCH_ROWS).find(row => /^type,content,.*\bpriority\b/i.test(row.join()))
+  if (!header) return rows
+  const start = rows.indexOf(header)
+  const indexes = TITLES.map(title => header.findIndex(cell => cell.toUpperCase() === title))
   let task: string[] | undefined
-  return rows.map((row, index) => {
-    if (index <= headerIndex) return index < headerIndex ? row : header
-    const text = row[content] ?? ''
-    if (row[type] === 'meta') return []
-    if (row[type] === 'section' && text !== '') return row.with(content, `${text}:`)
-    if (row[type] === 'note' && task) {
-      task[description] = `${task[description]}\n${text}`
-      return []
-    }
-    if (text === '') return row
-    task = Array.from({ length: Math.max(row.length, description + 1) }, (_, column) => row[column] ?? '')
+  return rows.map((row, at) => {
+    if (at <= start) return at < start ? row : ['CONTENT', 'NOTES', 'DATE', 'DEADLINE']
+    const [type, text = '', ...details] = indexes.map(index => row[index] ?? '')
+    if (type === 'section' && text !== '') return [`${text}:`]
+    if (type === 'note' && task) task[1] += `\n${text}`
+    if (type === 'meta' || (type === 'note' && task)) return []
+    task = [text, ...details]
     return task
   })
 }

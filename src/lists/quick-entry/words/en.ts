@@ -243,7 +243,7 @@ export const fieldWords = {
   /** Besides the words for `done` and `have`. */
   ticked: 'true, yes, y, 1, closed, finished, acquired',
   /** Besides the words for `pending`. */
-  unticked: `false, f, no, n, 0, -, ✗, ✘, ❌, ❎, ✖, buy, need, need to buy, needs action, needsaction, not started,
+  unticked: `false, f, no, n, 0, -, ✗, ✘, ❌, ❎, ✖, buy, need, need to buy, needs action, not started,
     not bought, not purchased, not yet, open, active, todo, to do, incomplete, unchecked, missing`,
   /** Large chains, which a table may name although the account does not know them yet. */
   chains: `lidl, aldi, spar, tesco, sainsbury's, sainsburys, asda, morrisons, waitrose, co-op, m&s, costco, walmart,

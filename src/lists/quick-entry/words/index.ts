@@ -14,7 +14,9 @@ function mergeWordLists<Name extends string>(...languages: Record<Name, string>[
   const inflect = (list: string) => list.replace(/\b(\w+)\*([^,]*)/g, '$1o$2, $1a$2, $1os$2, $1as$2')
   const split = (list: string) => list.split(',').flatMap(word => word.trim().replace(/\s+/g, ' ') || [])
   const names = Object.keys(languages[0] ?? {}) as Name[]
-  const merged = names.map(name => [name, new Set(languages.flatMap(lists => split(inflect(lists[name]))))])
+  // The first words of all languages come first, because in JSON an earlier word wins.
+  const merge = (lists: string[][]) => new Set([...lists.flatMap(words => words.slice(0, 1)), ...lists.flat()])
+  const merged = names.map(name => [name, merge(languages.map(lists => split(inflect(lists[name]))))])
   return Object.fromEntries(merged)
 }
 

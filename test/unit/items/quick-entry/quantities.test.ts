@@ -192,3 +192,10 @@ test('reports which fields were explicit, so that the others can be filled in', 
   assert.deepEqual(explicitParts('1 kg arroz @Lidl'), { quantity: true, unit: true, shop: true })
   assert.deepEqual(explicitParts('@Lidl:\narroz'), { quantity: false, unit: false, shop: true })
 })
+
+test('containers after a name may have a size, and a lone letter there is no unit', () =>
+  assertEachQuickEntryParsesTo({
+    'leche 6 bricks de 1L': '6 bricks|leche de 1L',
+    'tomatoes 2 cans 400g': '2 cans|tomatoes 400g',
+    'pilhas 2 C': '|pilhas 2 C'
+  }))
