@@ -131,7 +131,7 @@ function assignByTitles({ columns, open, find, assign }: Assignment, isShop: Sho
   const hasLetters = (cells: readonly string[]) => cells.some(cell => /\p{L}/u.test(cell))
 
   // Beside `Item`, `Name` may be a person's.
-  assignTitled('name', ['name'], (cells, { isCertain }) => isCertain && areProducts(cells))
+  if (columns.filter(({ meaning }) => meaning?.kind === 'name').length > 1) assignTitled('name', ['name'], areProducts)
   assignTitled('name', ['name', 'description'], hasLetters)
   assignTitled('name', ['need'], areTexts)
   assignTitled('name', ['name'], (_, { isCertain }) => isCertain)

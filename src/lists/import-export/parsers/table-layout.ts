@@ -40,7 +40,7 @@ export interface TableSection {
   blocks: (ColumnBlock & { rows: TableRow[] })[]
 }
 
-export const joinCells = (cells: readonly string[]): string => cells.filter(hasVisibleCharacters).join(' ')
+export const joinCells = (cells: readonly string[]): string => cells.filter(Boolean).join(' ')
 
 /** Columns that hold no item data. */
 const NON_ITEM_COLUMNS = new Set<ImportColumnKind | undefined>(['list', 'template', 'number', 'nothing'])
@@ -123,7 +123,7 @@ function createRow(
     .slice(offset, isLast ? undefined : offset + columns.length)
     .map(cell => cell.replace(FORMULA_ESCAPE, ''))
   const text = joinCells(cells)
-  if (text === '') return undefined
+  if (!hasVisibleCharacters(text)) return undefined
   const getColumn = (kind: ImportColumnKind) => columns.find(column => column.kind === kind)
   const getCell = (kind: ImportColumnKind) => cells[(getColumn(kind)?.index ?? -1) - offset] ?? ''
   const isBare = cells.every((cell, position) => isBareCell(cell, columns[position]?.kind))
