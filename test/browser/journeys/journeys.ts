@@ -57,6 +57,17 @@ export function defineJourneys(engine: BrowserEngine, scheme: 'HTTP' | 'HTTPS'):
       await expectList(['✓ 1 leite', '1 sal'])
     })
 
+    test('a shared recipe is previewed, and only its checked ingredients are added', async t => {
+      const { ana, expectList } = await startShopping(t, ['leite'])
+      await ana.open(
+        `/receber?${new URLSearchParams({ text: 'Bolo\nRende 8 porções\nIngredientes\nleite\n3 ovos\nsal' })}`
+      )
+      await ana.expectText('entry-preview', /ovos/)
+      await ana.click('entry-preview li:last-child input')
+      await ana.click('#quick .send')
+      await expectList(['1 leite', '3 ovos'])
+    })
+
     test('changes are saved after leaving the list and returning, by a link and by Back', async t => {
       const { ana, expectList } = await startShopping(t, ['leite', 'sal'])
       const leave = async () => {
