@@ -73,6 +73,7 @@ test('an unknown layout keeps every product, and raises a doubt', () => {
     'Dairy,milk,butter\nProduce,apples,leeks': '«milk» #dairy, «apples» #produce, «butter», «leeks»',
     'Lácteos;leche;queso\nFrutas;manzanas': '«leche» #dairy, «manzanas» #produce, «queso»',
     'Milk\t1.50\nBread\t2.00': '1.5 «Milk», 2 «Bread»',
+    'Item,Monday\nmilk,2': '«milk» (Monday: 2)',
     'Ana\tleite\t2\nRui\tarroz\t3': '2 «leite» (Ana), 3 «arroz» (Rui)',
     'milk\t2\tthe blue one': '2 «milk» (the blue one)'
   }))

@@ -237,7 +237,8 @@ function assignByCells({ columns, open, find, assign }: Assignment, isShop: Shop
   // What is left has not been recognised. After a quantity, proper names are most likely shops.
   for (const column of open) {
     const { title, cells, index } = column
-    column.isDoubtful = cells.length > 0 && (isUntitled(column) || (!column.meaning && areProducts(cells)))
+    const mayMatter = () => (!quantity && areAmounts(cells)) || areProducts(cells)
+    column.isDoubtful = cells.length > 0 && (isUntitled(column) || (!column.meaning && mayMatter()))
     const followsQuantity = title === '' && index > Math.max(nameIndex, find('quantity')?.index ?? index)
     if (followsQuantity && areTexts(cells) && cells.every(isCapitalised) && !areProducts(cells))
       assign('shop', other => other === column)
