@@ -198,6 +198,7 @@ async function callEveryQuery(store: Store): Promise<string[]> {
     await items.findListWithItems(db, where)
     await items.findListWithItems(db, where, 1)
     await items.findList(db, where)
+    await items.findShopFields(db, where)
     await items.findPage(db, where, { before: item.id, limit: 10 })
     await items.findByIds(db, where, [item.id])
     await items.findListWithOrders(db, { ...where, actorId: id, role: 'owner' })
