@@ -93,7 +93,10 @@ test('a column that was read as items side by side can be given another role', (
 })
 
 test('a row that may be a total stays an item, with a doubt', () =>
-  assertPastes({ 'Item,Qty\nrice,2\nTotal Ana,2': '2 «rice», 2 «Total Ana» | import.total' }))
+  assertPastes({
+    'Item,Qty\nrice,2\nTotal Ana,2': '2 «rice», 2 «Total Ana» | import.total',
+    'Item,Qty\nrice,2\nAna total,2': '2 «rice», 2 «Ana total» | import.total'
+  }))
 
 test('recipes, chats, prices and word processors’ lists need no table reader', () => {
   for (const text of [

@@ -1,6 +1,7 @@
 import { isOnlyPlace, type ShopPredicate } from '../../quick-entry/headings.ts'
 import { isTotalLabel, splitTotalLabel } from '../../quick-entry/totals.ts'
 import { OUTLINE_WORDS } from '../../quick-entry/words/index.ts'
+import { isProduct } from './table-headings.ts'
 import type { TableRow } from './table-types.ts'
 
 /** Returns whether a row adds up the others; undefined if its name, such as `Total Ana`, leaves that open. */
@@ -15,7 +16,8 @@ export function isTotalRow(
   if (others.length === 0) return isTotalLabel(name)
   if (!words.some(word => OUTLINE_WORDS.sums.has(word))) return false
   if (words.some(word => word.startsWith('subtota')) || isOnlyPlace(others.join(' '), isShop)) return true
-  if (words[0] === others[0]) return false
+  // `Colgate Total` is a product.
+  if (words[0] === others[0]) return isProduct(others.join(' ')) ? false : undefined
   const lacksQuantity = getColumn('quantity') !== undefined && getCell('quantity') === '' && !isBare
   return words[1] !== others[0] || lacksQuantity || undefined
 }
