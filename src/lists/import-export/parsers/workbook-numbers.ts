@@ -12,7 +12,7 @@ const DAYS_FROM_1900_TO_1904 = 1462
 /** Returns a format's code without thousands separators and locale. Returns an empty string if it formats nothing. */
 function toPlainCode(numberFormat: NumberFormat): string {
   if (typeof numberFormat === 'number' && !(numberFormat <= MAX_BUILT_IN_ID)) return ''
-  // A built-in format shows the currency of whoever opens the file.
+  // A built-in format takes its currency from the system's locale.
   const written = typeof numberFormat === 'number' ? getFormatFromId(numberFormat).replaceAll('$', '') : numberFormat
   if (written.length > MAX_FORMAT_LENGTH || /^(?:general|@)$/i.test(written)) return ''
   // Programs omit the quotes in `0.0 "kg"`, without which some letters are parts of a date.
