@@ -2,8 +2,10 @@
  * Measures a list of 30 items on a slow phone: a CPU at a quarter of this machine's speed, a round trip of 400 ms and
  * 400 kbit/s. Chromium is throttled through the DevTools protocol.
  */
+
 import type { Browser, BrowserContext, CDPSession } from 'playwright-core'
 import { chromium } from 'playwright-core'
+import { waitForPageCondition } from '../test/helper/page-condition.ts'
 import { formatBenchNumber, median, quantile, recordBenchResult } from './results.ts'
 import type { BenchHttpClient } from './visitor.ts'
 
@@ -127,7 +129,7 @@ async function measureVisit(context: BrowserContext, url: string): Promise<Visit
   })
   await page.addInitScript({ content: OBSERVE_LONG_TASKS_SCRIPT })
   await page.goto(`${url}/carrinho/`, { waitUntil: 'networkidle' })
-  await page.waitForFunction("performance.getEntriesByName('first-contentful-paint').length > 0")
+  await waitForPageCondition(page, "performance.getEntriesByName('first-contentful-paint').length > 0")
   const { paint, loaded, longTaskEnd } =
     await page.evaluate<Record<'paint' | 'loaded' | 'longTaskEnd', number>>(READ_TIMINGS_SCRIPT)
   const threadMs = (await threadAtReady) ?? Number.NaN

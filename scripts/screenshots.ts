@@ -11,6 +11,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core'
 import sharp from 'sharp'
+import { waitForPageCondition } from '../test/helper/page-condition.ts'
 import { reserveFreePort } from './ports.mjs'
 import { startTestDependencies } from './servers.mjs'
 
@@ -150,7 +151,7 @@ async function captureOfflineFlow(browser: Browser, baseURL: string): Promise<vo
   await signUp(page, 'Inês', 'ines.sem@exemplo.pt')
   await addEntries(page, SHORT_LIST)
   // Wait until the service worker has cached what the page needs.
-  await page.waitForFunction("caches.match('/sem-ligacao').then(Boolean)")
+  await waitForPageCondition(page, "caches.match('/sem-ligacao').then(Boolean)")
   await page.reload()
   await page.waitForLoadState('networkidle')
 

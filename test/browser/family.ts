@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
+import { waitForPageCondition } from '../helper/page-condition.ts'
 import { createSignedInClient, eventually, shareFirstListViaForms } from '../helper.ts'
 import { openIsolatedPage, openListAndAwaitEventStream } from './browser.ts'
 import { locateQuickEntryField } from './list-page.ts'
@@ -61,7 +62,10 @@ export async function openFamilyList(
 export async function loadLazyScripts(page: Page): Promise<void> {
   await locateQuickEntryField(page).press('Shift')
   await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
-  await page.waitForFunction("performance.getEntriesByType('resource').some(({ name }) => name.includes('/morph.'))")
+  await waitForPageCondition(
+    page,
+    "performance.getEntriesByType('resource').some(({ name }) => name.includes('/morph.'))"
+  )
 }
 
 export async function goOffline(page: Page): Promise<void> {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
+import { waitForPageCondition } from '../helper/page-condition.ts'
 import { eventually, setUpSuiteSite } from '../helper.ts'
 import { findAxeViolations, findOverflowingElements } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
@@ -111,7 +112,8 @@ describe('prices', BROWSER_SUITE_OPTIONS, () => {
     await expectSum(page, 'Cesto 0,00 € de 7,40 €, 1 sem preço')
     assert.equal(await locateQuickEntryField(page).inputValue(), '')
     await expectListCached(page)
-    await page.waitForFunction(
+    await waitForPageCondition(
+      page,
       "caches.match('/carrinho/', { ignoreVary: true }).then(r => r.text()).then(html => html.includes('ovos'))"
     )
     dropAllRequests(proxy)

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
+import { waitForPageCondition } from '../helper/page-condition.ts'
 import { setUpSuiteSite } from '../helper.ts'
 import { BROWSER_SUITE_OPTIONS } from './browser.ts'
 import { goOffline, locateRow, openFamilyList, refreshListNow, WEEKLY_LIST } from './family.ts'
@@ -25,7 +26,7 @@ describe('refreshing a list', BROWSER_SUITE_OPTIONS, () => {
     })
     await page.context().setOffline(false)
     await expectAllSavedMessage(page)
-    await page.waitForFunction("!document.querySelector('#list .unsent, #list .latest')")
+    await waitForPageCondition(page, "!document.querySelector('#list .unsent, #list .latest')")
     assert.equal(await page.locator('#list li').count(), lines.length + 1)
     assert.ok(fetchCount < lines.length / 2, `the list was fetched ${fetchCount} times`)
   })

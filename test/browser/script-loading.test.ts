@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { createInvitationLinkViaForm, eventually, setUpSuiteSite } from '../helper.ts'
+import { createInvitationLinkViaForm, eventually, setUpSuiteSite, sleepMs } from '../helper.ts'
 import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage } from './browser.ts'
+import { goOffline, locateRow } from './family.ts'
 import { expectItemsOnServer, locateItemCheckbox } from './list-page.ts'
-import { dropAllRequests, openCachedPage, openListBehindTestProxy } from './outbox.ts'
+import { dropAllRequests, openCachedPage, openListBehindTestProxy, submitQuickEntry } from './outbox.ts'
 
 const NEXT_SCRIPT = '/static/app.NEXTNEXT.js'
 
@@ -24,6 +25,18 @@ describe("a page's scripts", BROWSER_SUITE_OPTIONS, () => {
       await locateItemCheckbox(page, 'Chá').waitFor()
     })
   }
+
+  test('work offline once a slow lazy script has arrived', async t => {
+    const { page } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'Leite' }], allowsNetworkErrors: true })
+    await page.route('**/static/morph.*', async route => {
+      await sleepMs(2000)
+      await route.continue()
+    })
+    await page.goto('/carrinho/')
+    await goOffline(page)
+    await submitQuickEntry(page, 'Chá')
+    await locateRow(page, 'Chá').waitFor()
+  })
 
   for (const isAvailable of [true, false]) {
     test(`work offline after a refresh has fetched a new release's page, whose script is ${isAvailable ? 'available' : 'unavailable'}`, async t => {

@@ -250,6 +250,10 @@ describe('the whole repository', () => {
     )
   })
 
+  test('waits for a page with waitForPageCondition, which works under the Content Security Policy', () => {
+    assertNoViolations(allFiles, ({ text }) => findMatches(text, /\.waitForFunction\(/))
+  })
+
   test('spreads no object literal into another', () => {
     assertNoViolations(allFiles, ({ text }) => findMatches(text, /\.{3}\{/))
   })
