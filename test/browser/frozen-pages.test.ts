@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { eventually, setUpSuiteSite } from '../helper.ts'
+import { eventually, setUpSuiteSite, sleepMs } from '../helper.ts'
 import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
 import { clickRemoveItem, expectItemsOnServer, locateItemCheckbox } from './list-page.ts'
 import {
@@ -84,28 +84,40 @@ describe('beside a frozen page', BROWSER_SUITE_OPTIONS, () => {
     })
   })
 
-  test('a write that completes after its deadline is not sent again by another tab', async t => {
-    const { page, client, proxy } = await openListBehindTestProxy(t, site, { items: [{ tipo: 'Leite', local: '' }] })
-    const release = await blockStorage(page)
-    // This addition changes nothing, so the server does not record its idempotency key.
-    await submitQuickEntry(page, 'Leite')
-    await eventually(() => assert.ok(proxy.requests.some(line => line.startsWith('POST'))))
-    await locateNoticeByText(page, translateToPortuguese('list.js.notLasting')).waitFor()
-    await waitUntilTappable(page)
-    await clickRemoveItem(page, 'Leite')
-    await expectItemsOnServer(client, [])
-    // The page can no longer correct the record that it is about to write.
-    await page.evaluate("dispatchEvent(new Event('pagehide'))")
-    await release()
-    const other = await openEmptyTab(page)
-    assert.deepEqual(
-      (await readOutboxEntries(other)).map(({ name }) => name),
-      ['Leite']
-    )
-    await other.goto('/carrinho/')
-    await expectOutboxDrained(other)
-    await expectItemsOnServer(client, [])
-  })
+  for (const [speed, delayMs] of Object.entries({ fast: 0, slow: 3000 })) {
+    test(`a write that completes after its deadline is not sent again by another tab, with a ${speed} server`, async t => {
+      const { page, client } = await openListBehindTestProxy(t, site, { items: [{ tipo: 'Leite', local: '' }] })
+      const release = await blockStorage(page)
+      await page.route('**/listas/*/', async route => {
+        const response = await route.fetch()
+        await sleepMs(delayMs)
+        await route.fulfill({ response })
+      })
+      // This addition changes nothing, so the server does not record its idempotency key.
+      await submitQuickEntry(page, 'Leite')
+      await page
+        .getByText(translateToPortuguese('flash.again', { type: 'Leite' }))
+        .first()
+        .waitFor()
+      // A slow addition has a row of its own until the list is refreshed.
+      await page.locator('#list .unsent').waitFor({ state: 'detached' })
+      await locateNoticeByText(page, translateToPortuguese('list.js.notLasting')).waitFor()
+      await waitUntilTappable(page)
+      await clickRemoveItem(page, 'Leite')
+      await expectItemsOnServer(client, [])
+      // The page can no longer correct the record that it is about to write.
+      await page.evaluate("dispatchEvent(new Event('pagehide'))")
+      await release()
+      const other = await openEmptyTab(page)
+      assert.deepEqual(
+        (await readOutboxEntries(other)).map(({ name }) => name),
+        ['Leite']
+      )
+      await other.goto('/carrinho/')
+      await expectOutboxDrained(other)
+      await expectItemsOnServer(client, [])
+    })
+  }
 
   test('an unindexed change of a release 1.1 tab pauses a page whose storage hangs, until the user overrides that', async t => {
     const { page, client } = await openListBehindTestProxy(t, site)
