@@ -109,8 +109,11 @@ export function startDatabaseMonitor(
     nextPeerCheckAt = performance.now() + PEER_CHECK_INTERVAL_MS
     if (server !== undefined && before !== 'peerOnly') onChange({ reachable: false, peerWithDatabase: server })
   }
+  /** The database's silence, excluding the time in which this process was stalled and could not query it. */
+  let observedSilenceMs = 0
   const silenceTimer = setInterval(() => {
     const silentMs = store.dialect.msSinceLastResponse()
+    observedSilenceMs = Math.min(silentMs, observedSilenceMs + SILENCE_CHECK_INTERVAL_MS)
     if (silentMs <= SILENCE_THRESHOLD_MS) {
       serverState.markDatabaseReachable()
       nextPeerCheckAt = 0
@@ -118,7 +121,7 @@ export function startDatabaseMonitor(
     }
     serverState.markDatabaseUnresponsive()
     if (reachable && !isPolling) void poll()
-    const isDue = silentMs > PEER_CHECK_DELAY_MS && performance.now() >= nextPeerCheckAt
+    const isDue = observedSilenceMs > PEER_CHECK_DELAY_MS && performance.now() >= nextPeerCheckAt
     if (isDue && !isCheckingPeers && serverState.peerCount > 0) void checkPeers()
   }, SILENCE_CHECK_INTERVAL_MS)
   silenceTimer.unref()

@@ -12,7 +12,8 @@ import {
   skipWithoutDumpProgram,
   startTestServerProcess,
   TestClient,
-  type TestDatabase
+  type TestDatabase,
+  type TestServer
 } from '../helper.ts'
 
 interface Changes {
@@ -45,11 +46,14 @@ forEachEngine('migrate --after-restore', engine => {
   }
 
   /** Creates an account, a list and two items, and returns their ids and the version of Ana's first list. */
-  async function issueIds(t: TestContext, server: { url: string }, ana: TestClient, entry: string) {
+  async function issueIds(t: TestContext, server: TestServer, ana: TestClient, entry: string) {
     ana.moveTo(server)
     const [, account] = /data-user="(\d+)"/.exec((await createSignedInClient(t, server)).page) ?? []
     const list = await postLikeOutbox(ana, '/listas/', { name: entry.slice(0, 2) })
-    const { ids, version } = await postLikeOutbox(ana, '/carrinho/', { entry })
+    const addition = await postLikeOutbox(ana, '/carrinho/', { entry })
+    for (const response of [list, addition])
+      assert.ok(response.code < 300, [JSON.stringify(response), ...server.logs].join('\n'))
+    const { ids, version } = addition
     return { account: Number(account), list: list.id, item: Math.min(...ids), lastItem: Math.max(...ids), version }
   }
 
