@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { SUPPORTED_LANGUAGES } from '../src/i18n/index.ts'
-import { QUANTITY_SCALE, toUnitComparisonKey } from '../src/lists/items/quantity.ts'
+import { QUANTITY_SCALE, toUnitComparisonKey } from '../src/lists/amounts/quantity.ts'
 import { parseQuickEntryText } from '../src/lists/quick-entry/entries.ts'
 import type { ParsedLine } from '../src/lists/quick-entry/line.ts'
 import { recordBenchResult } from './results.ts'

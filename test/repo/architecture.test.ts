@@ -172,13 +172,13 @@ const isIsomorphic = (path: string) =>
     'src/lists/limits.ts',
     'src/lists/aisles/aisle.ts',
     'src/lists/aisles/headings.ts',
-    'src/lists/items/name-stems.ts',
-    'src/lists/items/quantity.ts',
+    'src/lists/names/stems.ts',
+    'src/lists/amounts/quantity.ts',
     'src/lists/prices/currency.ts',
     'src/lists/prices/labels.ts',
     'src/lists/prices/price.ts',
     'src/lists/prices/sum.ts',
-    'src/lists/prices/unit-change.ts',
+    'src/lists/prices/conversion.ts',
     'src/lists/shops/shop-names.ts'
   ].includes(path)
 

@@ -1,6 +1,6 @@
 // Reads the text of the quick-entry field as the server will, as far as the page knows the account's shops and names.
 
-import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../src/lists/items/quantity.ts'
+import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../src/lists/amounts/quantity.ts'
 import { parseQuickEntryText, type QuickEntryParseResult } from '../../src/lists/quick-entry/entries.ts'
 import type { ParsedLine } from '../../src/lists/quick-entry/line.ts'
 import { findKnownNameWithNumber } from '../../src/lists/quick-entry/numbered-names.ts'

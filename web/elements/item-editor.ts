@@ -8,10 +8,10 @@ import {
   parseQuantityField,
   parseUnitField,
   toUnitComparisonKey
-} from '../../src/lists/items/quantity.ts'
+} from '../../src/lists/amounts/quantity.ts'
 import { MAX_NOTE_LENGTH } from '../../src/lists/limits.ts'
+import { convertPriceToNewUnit } from '../../src/lists/prices/conversion.ts'
 import { formatPriceNumber, getDefaultPricePer, MAX_PRICE, parsePriceField } from '../../src/lists/prices/price.ts'
-import { convertPriceToNewUnit } from '../../src/lists/prices/unit-change.ts'
 import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../src/shared/text.ts'
 import { type ItemRowTargetState, isTemporaryItemId } from '../outbox/entry.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../shared/dom.ts'

@@ -1,4 +1,4 @@
-import { getQuantityStep } from '../../src/lists/items/quantity.ts'
+import { getQuantityStep } from '../../src/lists/amounts/quantity.ts'
 import { querySelectorOrThrow } from '../shared/dom.ts'
 import { isImeComposing } from '../shared/ime-composition.ts'
 import {

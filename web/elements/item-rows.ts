@@ -1,6 +1,6 @@
 // Reads and changes the rows that views/partials/rows.njk renders.
 
-import { formatItemQuantityLabel } from '../../src/lists/items/quantity.ts'
+import { formatItemQuantityLabel } from '../../src/lists/amounts/quantity.ts'
 import type { ItemRowTargetState } from '../outbox/entry.ts'
 import { parseQuantityLabel } from '../outbox/optimistic-row-states.ts'
 import { createElement } from '../shared/dom.ts'

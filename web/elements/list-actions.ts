@@ -1,4 +1,4 @@
-import { MAX_QUANTITY, QUANTITY_SCALE } from '../../src/lists/items/quantity.ts'
+import { MAX_QUANTITY, QUANTITY_SCALE } from '../../src/lists/amounts/quantity.ts'
 import {
   createOutboxEntry,
   getOutboxEntryListVersion,

@@ -1,8 +1,8 @@
 // Predicts what an addition does with each item of a text (src/lists/items/known-names.ts and merge.ts).
 
-import { stemItemName } from '../../src/lists/items/name-stems.ts'
+import { toUnitComparisonKey } from '../../src/lists/amounts/quantity.ts'
 import type { PreviewResponse } from '../../src/lists/items/preview-format.ts'
-import { toUnitComparisonKey } from '../../src/lists/items/quantity.ts'
+import { stemItemName } from '../../src/lists/names/stems.ts'
 import type { ParsedLine } from '../../src/lists/quick-entry/line.ts'
 import { toShopsComparisonKey } from '../../src/lists/shops/shop-names.ts'
 import { foldCaseAndAccents } from '../../src/shared/text.ts'

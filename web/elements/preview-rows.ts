@@ -1,6 +1,6 @@
 // Renders the lines of a preview.
 
-import { formatItemQuantityLabel } from '../../src/lists/items/quantity.ts'
+import { formatItemQuantityLabel } from '../../src/lists/amounts/quantity.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../src/lists/prices/labels.ts'
 import type { QuickEntryLineError, QuickEntryParseResult } from '../../src/lists/quick-entry/entries.ts'
 import { formatExplicitShopHeading } from '../../src/lists/quick-entry/headings.ts'

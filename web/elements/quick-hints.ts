@@ -1,4 +1,4 @@
-import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../src/lists/items/quantity.ts'
+import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../src/lists/amounts/quantity.ts'
 import { formatItemAsQuickEntry } from '../../src/lists/quick-entry/format.ts'
 import type { ParsedLine } from '../../src/lists/quick-entry/line.ts'
 import { foldCaseAndAccents } from '../../src/shared/text.ts'

@@ -1,4 +1,4 @@
-import { stemItemName } from '../../src/lists/items/name-stems.ts'
+import { stemItemName } from '../../src/lists/names/stems.ts'
 import { findItemRowCheckbox, readItemNameFromRow } from './item-rows.ts'
 
 /** Adds the regulars of an empty list through the outbox, and keeps their buttons in place while the list fills. */

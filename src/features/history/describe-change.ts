@@ -1,4 +1,5 @@
 import type { I18nMessageParams, Language, MessageKey, TranslateFunction } from '../../i18n/index.ts'
+import { formatItemQuantityLabel, formatQuantityWithUnit, QUANTITY_SCALE } from '../../lists/amounts/quantity.ts'
 import {
   type ChangeDetail,
   type ItemChange,
@@ -13,7 +14,6 @@ import {
   ITEM_FIELD_KEYS,
   type ItemFieldValue
 } from '../../lists/items/fields.ts'
-import { formatItemQuantityLabel, formatQuantityWithUnit, QUANTITY_SCALE } from '../../lists/items/quantity.ts'
 import { isolateBidi } from '../../shared/text.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
 

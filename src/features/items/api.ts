@@ -36,9 +36,9 @@ import {
   WRITE_ERROR_STATUSES
 } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
+import { MAX_QUANTITY, toThousandths } from '../../lists/amounts/quantity.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import { MAX_DATABASE_ID } from '../../lists/ids.ts'
-import { MAX_QUANTITY, toThousandths } from '../../lists/items/quantity.ts'
 import type { ChangeApplied, ChangeRejected, Item, ItemEditRejection, ItemService } from '../../lists/items/service.ts'
 import { toAddedItemsJson } from './api-bulk.ts'
 import { type AddItemBody, itemOpenApiSchemas } from './api-schema.ts'

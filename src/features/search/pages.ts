@@ -4,7 +4,7 @@ import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { getSearchText, searchForm } from '../../http/request/search-form.ts'
 import { sendRouteOutcome } from '../../http/response/respond.ts'
-import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../lists/items/quantity.ts'
+import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../lists/amounts/quantity.ts'
 import type { SearchService } from '../../lists/search/service.ts'
 import type { RawFormValues } from '../../shared/form-schema.ts'
 

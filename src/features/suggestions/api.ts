@@ -6,7 +6,7 @@ import { createSchemaRef, responseSchemas } from '../../http/api/response-schema
 import { checkListAccess, parseListId } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { completeProductName } from '../../lists/aisles/completions.ts'
-import { QUANTITY_SCALE } from '../../lists/items/quantity.ts'
+import { QUANTITY_SCALE } from '../../lists/amounts/quantity.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
 import { DEFAULT_SUGGESTION_COUNT, type SuggestionService } from '../../lists/suggestions/service.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'

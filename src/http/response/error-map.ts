@@ -1,6 +1,6 @@
 import { MAX_TOKENS_PER_ACCOUNT } from '../../accounts/tokens/service.ts'
 import type { I18nMessageParams, MessageKey } from '../../i18n/index.ts'
-import { MAX_QUANTITY } from '../../lists/items/quantity.ts'
+import { MAX_QUANTITY } from '../../lists/amounts/quantity.ts'
 import {
   MAX_ITEMS_PER_LIST,
   MAX_JOINED_LISTS,

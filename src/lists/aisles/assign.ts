@@ -2,8 +2,8 @@
 
 import { type Language, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
 import type { Db } from '../../store/db.ts'
-import { toStoredNameStem } from '../items/name-stems.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
+import { toStoredNameStem } from '../names/stems.ts'
 import type { Aisle } from './aisle.ts'
 import { aisleCorrectionQueries } from './corrections.ts'
 import { guessAisle } from './guess.ts'

@@ -1,6 +1,6 @@
 import type { Language } from '../../i18n/index.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { stemItemName } from '../items/name-stems.ts'
+import { stemItemName } from '../names/stems.ts'
 import { AISLES } from './aisle.ts'
 import { listProductNames } from './lexicon.ts'
 

@@ -4,8 +4,8 @@ import { and, desc, eq, inArray, lte, sql } from 'drizzle-orm'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { createArrayPlaceholders, definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import { aisleCorrections } from '../../store/tables.ts'
-import { toStoredNameStem } from '../items/name-stems.ts'
 import { MAX_AISLE_CORRECTIONS_PER_LIST } from '../limits.ts'
+import { toStoredNameStem } from '../names/stems.ts'
 import type { Aisle } from './aisle.ts'
 
 /** The effect of a change on the correction for one name; null means none. Stored in `changes.detail`. */

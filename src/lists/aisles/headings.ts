@@ -1,7 +1,7 @@
 // Recognises the names of aisles in headings and category columns. This module also runs in browsers.
 
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import { stemItemName } from '../items/name-stems.ts'
+import { stemItemName } from '../names/stems.ts'
 import { AISLES, type Aisle } from './aisle.ts'
 
 /** The folded names of each aisle besides its key, in singular or plural. A heading may combine several with "and". */

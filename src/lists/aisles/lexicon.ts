@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import type { Language } from '../../i18n/index.ts'
 import { resolveFromPackageRoot } from '../../shared/release.ts'
-import { stemWord } from '../items/name-stems.ts'
+import { stemWord } from '../names/stems.ts'
 import { AISLES, type Aisle } from './aisle.ts'
 import { normalizeForLexicon, splitIntoTokens, toPhraseKey, toWords } from './words.ts'
 

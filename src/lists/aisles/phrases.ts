@@ -1,7 +1,7 @@
 // Divides the words of a name into the phrases that a lexicon knows.
 
 import type { Language } from '../../i18n/index.ts'
-import { stemWord } from '../items/name-stems.ts'
+import { stemWord } from '../names/stems.ts'
 import type { Aisle } from './aisle.ts'
 import { getLexicon } from './lexicon.ts'
 import { toPhraseKey, type Word } from './words.ts'

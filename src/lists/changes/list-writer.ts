@@ -19,8 +19,8 @@ import {
   matchesListSql
 } from '../access.ts'
 import { withGuessedAisle } from '../aisles/assign.ts'
+import { getRowQuantityInThousandths, toLegacyQuantity } from '../amounts/quantity.ts'
 import { type ItemRef, isItemId, isItemUid } from '../ids.ts'
-import { getRowQuantityInThousandths, toLegacyQuantity } from '../items/quantity.ts'
 import { dropConflictingUids } from '../items/uids.ts'
 import { type ItemChange, type ItemContent, isEffectiveChange, type ListSettings } from './diff.ts'
 

@@ -5,6 +5,7 @@ import type { ListAccess } from '../access.ts'
 import type { Aisle } from '../aisles/aisle.ts'
 import { findAisleAfterRename } from '../aisles/assign.ts'
 import { type AisleCorrectionChange, aisleCorrectionQueries } from '../aisles/corrections.ts'
+import { isValidQuantity, toUnitComparisonKey } from '../amounts/quantity.ts'
 import {
   type ChangeApplied,
   type ChangeDraft,
@@ -22,11 +23,10 @@ import { diffItemContent, type FieldEditConflict, getChangedItemId, type ItemCon
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { toItemEditDigestInput } from '../frozen-formats.ts'
 import type { ItemRef } from '../ids.ts'
+import { convertPriceToNewUnit, withCanonicalPricePer } from '../prices/conversion.ts'
 import { ensureListCurrency } from '../prices/list-currency.ts'
-import { convertPriceToNewUnit, withCanonicalPricePer } from '../prices/unit-change.ts'
 import type { ListStore } from '../store.ts'
 import type { EditableItem, ItemFieldKey, ItemFieldValue } from './fields.ts'
-import { isValidQuantity, toUnitComparisonKey } from './quantity.ts'
 import type { ItemWithSharedFlag } from './queries.ts'
 
 /**

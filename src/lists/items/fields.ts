@@ -14,6 +14,15 @@ import {
 import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { AISLES, isAisle } from '../aisles/aisle.ts'
 import { formatAisle } from '../aisles/labels.ts'
+import {
+  formatQuantity,
+  MAX_QUANTITY,
+  MAX_UNIT_LENGTH,
+  parseQuantityField,
+  parseUnitField,
+  QUANTITY_SCALE,
+  toThousandths
+} from '../amounts/quantity.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
 import { centsToJson, formatPriceNumber, getPricePer, MAX_PRICE, parsePriceField } from '../prices/price.ts'
@@ -28,15 +37,6 @@ import {
   mergeShops,
   mergeUnits
 } from './merge-rules.ts'
-import {
-  formatQuantity,
-  MAX_QUANTITY,
-  MAX_UNIT_LENGTH,
-  parseQuantityField,
-  parseUnitField,
-  QUANTITY_SCALE,
-  toThousandths
-} from './quantity.ts'
 
 /** The fields of an item that a user sets directly. A new column of the table `items` becomes one. */
 export type EditableItem = Omit<ItemContent, 'uid' | 'doneAt' | 'pictures'>

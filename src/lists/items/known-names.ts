@@ -3,10 +3,10 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { Db } from '../../store/db-session.ts'
 import { withGuessedAisle } from '../aisles/assign.ts'
 import type { ItemContent } from '../changes/diff.ts'
+import { stemItemName } from '../names/stems.ts'
 import { findKnownNameWithNumber, findParsesWithNumberInName } from '../quick-entry/numbered-names.ts'
 import type { ListStore } from '../store.ts'
 import { mergeKey } from './merge.ts'
-import { stemItemName } from './name-stems.ts'
 
 /** The width of the column for folded names. */
 const MAX_FOLDED_LENGTH = 140

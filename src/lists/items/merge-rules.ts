@@ -1,10 +1,10 @@
 // How each field of an item is combined when an addition is merged into an existing item.
 
 import { hasMoreCodePointsThan } from '../../shared/text.ts'
+import { inflectUnit } from '../amounts/quantity.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
-import { inflectUnit } from './quantity.ts'
 
 /** The two items of a merge, for a rule that depends on another field. */
 interface MergedPair {

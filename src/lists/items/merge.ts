@@ -1,10 +1,10 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
+import { isValidQuantity, toUnitComparisonKey } from '../amounts/quantity.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { MAX_PICTURES_PER_ITEM } from '../limits.ts'
 import { joinPictureHashes, parsePictureHashes } from '../pictures/hashes.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
 import { buildRecordFromItemFields } from './fields.ts'
-import { isValidQuantity, toUnitComparisonKey } from './quantity.ts'
 
 /** An existing item and its content after the merge. */
 interface MergedItem<I> {

@@ -9,7 +9,7 @@ import type { Aisle } from '../aisles/aisle.ts'
 import { aisleCorrectionQueries } from '../aisles/corrections.ts'
 import { type Item, isOnLockedListSql, type LockedList, listWriter } from '../changes/list-writer.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
-import { toStoredNameStem } from './name-stems.ts'
+import { toStoredNameStem } from '../names/stems.ts'
 
 export interface Namesakes {
   /** The list's items whose name has the stem of one of the names, newest first. They are locked. */

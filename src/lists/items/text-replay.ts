@@ -5,10 +5,10 @@ import { computeSha256Digest } from '../../shared/crypto.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { isFirstListId, type ListAccess } from '../access.ts'
+import { QUANTITY_SCALE } from '../amounts/quantity.ts'
 import type { RecordedChange } from '../changes/change-log.ts'
 import type { ListStore } from '../store.ts'
 import type { SubmittedItemFields } from './fields.ts'
-import { QUANTITY_SCALE } from './quantity.ts'
 
 /** The text of a typed addition, and any other parameter of the request that changes what the text does. */
 export interface TypedRequest {

@@ -1,6 +1,6 @@
 /** Prices as shoppers read them. This module runs on the server and in all supported browsers, including the oldest. */
 
-import { formatQuantity, formatQuantityWithUnit, inflectUnit, QUANTITY_SCALE } from '../items/quantity.ts'
+import { formatQuantity, formatQuantityWithUnit, inflectUnit, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { formatMoney } from './currency.ts'
 import { computeRowTotal, getDefaultPricePer, getPricePer, type PricedAmount } from './price.ts'
 import type { PriceSum } from './sum.ts'

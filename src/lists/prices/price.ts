@@ -5,7 +5,7 @@
 
 import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
 import { isTextTooLongToClean, stripInvisible } from '../../shared/text.ts'
-import { QUANTITY_SCALE } from '../items/quantity.ts'
+import { QUANTITY_SCALE } from '../amounts/quantity.ts'
 
 export const CENTS_PER_UNIT = 100
 /** The highest price, in whole units of the currency. */

@@ -6,7 +6,7 @@ import {
   QUANTITY_REGEX_SOURCE,
   QUANTITY_SCALE,
   toUnitComparisonKey
-} from '../items/quantity.ts'
+} from '../amounts/quantity.ts'
 import { isDescription } from './descriptions.ts'
 import type { LineParseOptions } from './line-options.ts'
 import { NUMBERS_BY_WORD, toDigits } from './number-words.ts'

@@ -6,7 +6,7 @@ import {
   parseUnitField,
   QUANTITY_REGEX_SOURCE,
   QUANTITY_SCALE
-} from '../items/quantity.ts'
+} from '../amounts/quantity.ts'
 import {
   type AmountContext,
   hasEarlierCount,

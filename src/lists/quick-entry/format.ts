@@ -1,5 +1,5 @@
 import { stripInvisible } from '../../shared/text.ts'
-import { formatRoundTripQuantity, inflectUnit, QUANTITY_SCALE } from '../items/quantity.ts'
+import { formatRoundTripQuantity, inflectUnit, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { FALLBACK_CURRENCY } from '../prices/currency.ts'
 import { formatPriceNumber, getPricePer } from '../prices/price.ts'
 import { pickShopSpelling, splitShopNames, toShopsComparisonKey } from '../shops/shop-names.ts'

@@ -7,7 +7,7 @@ import {
   MAX_TEXT_FIELD_LENGTH,
   stripInvisible
 } from '../../shared/text.ts'
-import { QUANTITY_SCALE } from '../items/quantity.ts'
+import { QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { getDefaultPricePer } from '../prices/price.ts'
 import { joinShopNames, splitShopNames } from '../shops/shop-names.ts'
 import {

@@ -1,7 +1,7 @@
 /** Recognises names that contain a number, which the parser would otherwise read as a quantity. */
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { QUANTITY_SCALE } from '../items/quantity.ts'
+import { QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { parseAmountOnlyText, trimSeparators } from './amount.ts'
 import type { NamedAmount } from './units.ts'
 

@@ -7,7 +7,7 @@ import {
   parseThousandthsWithUnitHint,
   QUANTITY_REGEX_SOURCE,
   QUANTITY_SCALE
-} from '../items/quantity.ts'
+} from '../amounts/quantity.ts'
 import { convertQuantity, isKnownUnit, isMeasureUnit, isWeightOrVolume, type QuantityWithUnit } from './units.ts'
 import { createLatinRegex, PRICE_WORDS, toPattern } from './words/index.ts'
 

@@ -1,6 +1,6 @@
 /** Rewrites the many ways in which recipes state an amount to the plain `number unit name (remark)`. */
 
-import { parseQuantityToThousandths, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../items/quantity.ts'
+import { parseQuantityToThousandths, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { convertQuantity, findRecipeUnitKind, isKnownUnit, isWeightOrVolume } from './units.ts'
 import { createLatinRegex } from './words/index.ts'
 

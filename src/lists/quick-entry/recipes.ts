@@ -1,7 +1,7 @@
 /** Recognises the measures of recipes. */
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../items/quantity.ts'
+import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { isDescriptor } from './descriptions.ts'
 import { findRecipeUnitKind, type NamedAmount, type QuantityWithUnit, toShortUnit } from './units.ts'
 import { AND_WORDS, createLatinRegex, PREPOSITIONS, UNIT_WORDS } from './words/index.ts'

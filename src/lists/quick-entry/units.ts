@@ -1,7 +1,7 @@
 /** The units that the parser knows, and how they convert. */
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { findStandardUnit, toUnitComparisonKey, UNIT_FORMS, UNITS_BY_ALIAS } from '../items/quantity.ts'
+import { findStandardUnit, toUnitComparisonKey, UNIT_FORMS, UNITS_BY_ALIAS } from '../amounts/quantity.ts'
 import { toMeanings, UNIT_WORDS, type WordSet } from './words/index.ts'
 
 export interface QuantityWithUnit {

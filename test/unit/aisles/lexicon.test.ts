@@ -5,7 +5,7 @@ import { AISLES } from '../../../src/lists/aisles/aisle.ts'
 import { completeProductName } from '../../../src/lists/aisles/completions.ts'
 import { guessAisle } from '../../../src/lists/aisles/guess.ts'
 import { listProductNames, readLexiconFiles } from '../../../src/lists/aisles/lexicon.ts'
-import { stemItemName } from '../../../src/lists/items/name-stems.ts'
+import { stemItemName } from '../../../src/lists/names/stems.ts'
 
 for (const language of SUPPORTED_LANGUAGES) {
   describe(`the lexicon (${language})`, () => {

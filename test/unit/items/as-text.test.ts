@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
-import { inflectUnit, MAX_QUANTITY, parseUnitField, QUANTITY_SCALE } from '../../../src/lists/items/quantity.ts'
+import { inflectUnit, MAX_QUANTITY, parseUnitField, QUANTITY_SCALE } from '../../../src/lists/amounts/quantity.ts'
 import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 import { formatListAsText, type ItemToFormatAsText } from '../../../src/lists/quick-entry/format.ts'
 import { pickShopSpelling, toShopsComparisonKey } from '../../../src/lists/shops/shop-names.ts'

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { formatQuantityWithUnit, inflectUnit, toUnitComparisonKey } from '../../../src/lists/amounts/quantity.ts'
 import type { ItemContent } from '../../../src/lists/changes/diff.ts'
 import { withItemFieldDefaults } from '../../../src/lists/items/fields.ts'
 import { planItemMerge } from '../../../src/lists/items/merge.ts'
-import { formatQuantityWithUnit, inflectUnit, toUnitComparisonKey } from '../../../src/lists/items/quantity.ts'
 import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 
 const item = (name: string, overrides: Partial<ItemContent> = {}): ItemContent => ({

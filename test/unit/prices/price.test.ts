@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { convertPriceToNewUnit } from '../../../src/lists/prices/conversion.ts'
 import { formatMoney, resolveCurrency } from '../../../src/lists/prices/currency.ts'
 import { getLocaleCurrency } from '../../../src/lists/prices/locale-currency.ts'
 import { centsToJson, computeRowTotal, formatPriceNumber, parsePriceField } from '../../../src/lists/prices/price.ts'
-import { convertPriceToNewUnit } from '../../../src/lists/prices/unit-change.ts'
 import { fc } from '../../helper/fast-check.ts'
 
 const RUNS = { numRuns: 2000 }

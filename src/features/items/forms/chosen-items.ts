@@ -1,4 +1,4 @@
-import { isValidQuantity } from '../../../lists/items/quantity.ts'
+import { isValidQuantity } from '../../../lists/amounts/quantity.ts'
 import { parseItemForm } from '../../../lists/items/schema.ts'
 import type { NewItem } from '../../../lists/items/service.ts'
 import { isCurrencyCode } from '../../../lists/prices/locale-currency.ts'

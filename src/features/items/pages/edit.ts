@@ -6,6 +6,7 @@ import { getRequestLanguage, getRequestTranslator, wantsJson } from '../../../ht
 import { formIdempotencyKey, rejectForm } from '../../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
 import { hasRole } from '../../../lists/access.ts'
+import { formatQuantityWithUnit, getQuantityStep } from '../../../lists/amounts/quantity.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
 import {
@@ -17,7 +18,6 @@ import {
   type ItemFieldValue,
   toItemFormValue
 } from '../../../lists/items/fields.ts'
-import { formatQuantityWithUnit, getQuantityStep } from '../../../lists/items/quantity.ts'
 import { itemFieldsForm, parseItemForm } from '../../../lists/items/schema.ts'
 import type { Item, ItemService, ItemWithSharedFlag } from '../../../lists/items/service.ts'
 import { parsePictureHashes } from '../../../lists/pictures/hashes.ts'

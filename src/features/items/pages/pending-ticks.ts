@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import { setFlashMessage } from '../../../http/response/flash.ts'
-import { formatItemQuantityLabel } from '../../../lists/items/quantity.ts'
+import { formatItemQuantityLabel } from '../../../lists/amounts/quantity.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'

@@ -1,6 +1,6 @@
 import { isLayoutDoubt } from '../../../http/request/column-choices.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
-import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../lists/items/quantity.ts'
+import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../lists/amounts/quantity.ts'
 import type { AddedItem, AddItemsResult, DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import type { QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
 import type { LineRemark } from '../../../lists/quick-entry/remarks.ts'

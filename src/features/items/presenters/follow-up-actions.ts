@@ -1,7 +1,7 @@
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
+import { formatItemQuantityLabel } from '../../../lists/amounts/quantity.ts'
 import type { LabelledItems } from '../../../lists/items/labels.ts'
-import { formatItemQuantityLabel } from '../../../lists/items/quantity.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import type { ItemPrice } from '../../../lists/prices/price.ts'
 import { formatListAsText, type ItemToFormatAsText } from '../../../lists/quick-entry/format.ts'

@@ -1,7 +1,7 @@
 import { getTranslatorForLanguage } from '../../../i18n/index.ts'
 import { showsAisles } from '../../../lists/aisles/groups.ts'
 import { formatAisle } from '../../../lists/aisles/labels.ts'
-import { formatItemQuantityLabel } from '../../../lists/items/quantity.ts'
+import { formatItemQuantityLabel } from '../../../lists/amounts/quantity.ts'
 import type { Item, ListInfo } from '../../../lists/items/service.ts'
 import { formatItemPriceLabel, formatPriceSum, type PriceFormat } from '../../../lists/prices/labels.ts'
 import { serializePriceSum, subtractPriceSums, sumPrices } from '../../../lists/prices/sum.ts'

@@ -1,5 +1,5 @@
 import type { Language } from '../../../i18n/index.ts'
-import { formatQuantityWithUnit, parseUnitField } from '../../../lists/items/quantity.ts'
+import { formatQuantityWithUnit, parseUnitField } from '../../../lists/amounts/quantity.ts'
 import { getDefaultPricePer } from '../../../lists/prices/price.ts'
 
 /**

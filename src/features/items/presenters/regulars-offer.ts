@@ -1,8 +1,8 @@
 import type { FastifyRequest } from 'fastify'
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import { sortItemsByAisle } from '../../../lists/aisles/groups.ts'
-import { stemItemName } from '../../../lists/items/name-stems.ts'
 import type { Item } from '../../../lists/items/service.ts'
+import { stemItemName } from '../../../lists/names/stems.ts'
 import { formatItemAsQuickEntry } from '../../../lists/quick-entry/format.ts'
 import type { ListSuggestionService } from '../../../lists/suggestions/list-service.ts'
 

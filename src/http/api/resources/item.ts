@@ -2,6 +2,7 @@ import type { FastifyRequest } from 'fastify'
 import Type, { type Static, type TOptional } from 'typebox'
 import type { ListId } from '../../../lists/access.ts'
 import { withGuessedAisle } from '../../../lists/aisles/assign.ts'
+import { MAX_QUANTITY } from '../../../lists/amounts/quantity.ts'
 import { type ItemRef, isItemId, parseNumericId } from '../../../lists/ids.ts'
 import {
   buildRecordFromItemFields,
@@ -13,7 +14,6 @@ import {
   type SubmittedItemFields,
   V1_ITEM_FIELD_KEYS
 } from '../../../lists/items/fields.ts'
-import { MAX_QUANTITY } from '../../../lists/items/quantity.ts'
 import { itemFieldsForm } from '../../../lists/items/schema.ts'
 import type { ChangeApplied, Item, ItemEdits, ItemService, NewItem } from '../../../lists/items/service.ts'
 import { centsToJson, computeRowTotal } from '../../../lists/prices/price.ts'

@@ -1,6 +1,6 @@
 import type { FieldError } from '../../../shared/field-error.ts'
 import { findAisleByHeading } from '../../aisles/headings.ts'
-import { getRowQuantityInThousandths, QUANTITY_SCALE, toThousandths } from '../../items/quantity.ts'
+import { getRowQuantityInThousandths, QUANTITY_SCALE, toThousandths } from '../../amounts/quantity.ts'
 import { resolveCurrency } from '../../prices/currency.ts'
 import { getDefaultPricePer } from '../../prices/price.ts'
 import { parseAmountOnlyText } from '../../quick-entry/amount.ts'

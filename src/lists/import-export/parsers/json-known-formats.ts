@@ -1,4 +1,4 @@
-import { QUANTITY_SCALE } from '../../items/quantity.ts'
+import { QUANTITY_SCALE } from '../../amounts/quantity.ts'
 import { centsToDecimal, getDefaultPricePer } from '../../prices/price.ts'
 import { joinItemNotes } from '../../quick-entry/text-reader.ts'
 import { type ImportCollector, MAX_FILE_LISTS } from './collector.ts'

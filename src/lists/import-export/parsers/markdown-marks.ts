@@ -1,7 +1,7 @@
 import { getTranslatorForLanguage, type Language, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
 import { AISLES } from '../../aisles/aisle.ts'
 import { formatAisle } from '../../aisles/labels.ts'
-import { formatQuantity, parseQuantityToThousandths } from '../../items/quantity.ts'
+import { formatQuantity, parseQuantityToThousandths } from '../../amounts/quantity.ts'
 import { isCurrencyCode } from '../../prices/locale-currency.ts'
 import type { ParsedLine } from '../../quick-entry/line.ts'
 import type { ListData } from '../types.ts'

@@ -1,7 +1,7 @@
 import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { findStandardUnit } from '../../amounts/quantity.ts'
 import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
-import { findStandardUnit } from '../../items/quantity.ts'
 import { CURRENCIES_BY_NAME } from '../../quick-entry/money.ts'
 import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
 import { isUnitWord } from './amount-cells.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
+import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../../src/lists/amounts/quantity.ts'
 import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
-import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../../src/lists/items/quantity.ts'
 import type { ParsedLine } from '../../../../src/lists/quick-entry/line.ts'
 
 /** Parses quick-entry text, and fails the test if it is rejected. */

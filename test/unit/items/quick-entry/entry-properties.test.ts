@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
-import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
 import {
   formatQuantityWithUnit,
   formatRoundTripQuantity,
@@ -9,7 +8,8 @@ import {
   MAX_QUANTITY,
   MAX_UNIT_LENGTH,
   QUANTITY_SCALE
-} from '../../../../src/lists/items/quantity.ts'
+} from '../../../../src/lists/amounts/quantity.ts'
+import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
 import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
 import { formatItemAsQuickEntry, formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
 import { containsPrice } from '../../../../src/lists/quick-entry/prices.ts'

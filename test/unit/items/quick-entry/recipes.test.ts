@@ -6,7 +6,7 @@ import {
   parseUnitField,
   toUnitComparisonKey,
   UNIT_FORMS
-} from '../../../../src/lists/items/quantity.ts'
+} from '../../../../src/lists/amounts/quantity.ts'
 import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
 import { formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
 import {

@@ -1,4 +1,4 @@
-import { isValidQuantity } from '../items/quantity.ts'
+import { isValidQuantity } from '../amounts/quantity.ts'
 import { convertQuantity } from '../quick-entry/units.ts'
 import {
   CENTS_PER_UNIT,
