@@ -16,6 +16,7 @@ import {
   mails,
   members,
   passwordResets,
+  priceBases,
   servers,
   sessions,
   tokens
@@ -83,7 +84,15 @@ async function deleteLists(db: Db, isExpired: SQL, limit: number): Promise<numbe
   const found = await db.select({ id: lists.id }).from(lists).where(isExpired).limit(limit)
   if (found.length === 0) return 0
   const ids = padSqlParamsToPowerOfTwo(found.map(({ id }) => id))
-  for (const table of [members, invitations, directInvitations, aisleCorrections, lastPrices, hiddenSuggestions])
+  for (const table of [
+    members,
+    invitations,
+    directInvitations,
+    aisleCorrections,
+    lastPrices,
+    priceBases,
+    hiddenSuggestions
+  ])
     await db.delete(table).where(inArray(table.listId, ids))
   return (await db.delete(lists).where(and(inArray(lists.id, ids), isExpired))).affectedRows
 }

@@ -51,6 +51,9 @@ export const items = table('compras', {
   price: number('price'),
   /** The quantity that the price buys, in thousandths; null for the unit's default. See `getPricePer`. */
   pricePer: number('price_per'),
+  /** The price of one `shelfUnit` in cents, while the item's amount is in an unrelated unit. See `ShelfPrice`. */
+  shelfPrice: number('shelf_price'),
+  shelfUnit: text('shelf_unit').notNull(),
   /** When the item was ticked; null if it is still to buy. */
   doneAt: number('done_at'),
   /** The hashes of the item's pictures, separated by spaces; null if it has none. */
@@ -85,10 +88,20 @@ export const lists = table('lists', {
 /** The aisles that a list's users chose for item names. */
 export const aisleCorrections = table('aisle_corrections', {
   listId: number('list_id').notNull(),
-  /** See `toStoredNameStem`. */
+  /** See `toProductKey`. */
   stem: text('stem').notNull(),
   aisle: text('aisle').notNull(),
   /** The list version that stored the correction. */
+  version: number('version').notNull()
+})
+
+/** Whether a list's users chose that a product's typed price is for each piece or for all. */
+export const priceBases = table('price_bases', {
+  listId: number('list_id').notNull(),
+  /** See `toProductKey`. */
+  stem: text('stem').notNull(),
+  basis: text('basis').notNull(),
+  /** The list version that stored the choice. */
   version: number('version').notNull()
 })
 
@@ -109,7 +122,7 @@ export const lastPrices = table('last_prices', {
 /** The names that a shared list does not suggest until they are bought again. */
 export const hiddenSuggestions = table('hidden_suggestions', {
   listId: number('list_id').notNull(),
-  /** See `toStoredNameStem`. */
+  /** See `toProductKey`. */
   stem: text('stem').notNull(),
   /** Purchases up to this time are not suggested. */
   boughtAt: number('bought_at').notNull()
@@ -206,6 +219,10 @@ export const changes = table('changes', {
    * set it, and 1.1 only for a typed addition.
    */
   textDigest: text('text_digest'),
+  /** The list's former currency, if it changed as a side effect: with a first price, or with the undo of one. */
+  currencyBefore: text('currency_before'),
+  /** What the change did to the prices that the list remembers, as JSON. See `SideEffects`. */
+  sideEffects: text('side_effects'),
   kind: text('kind').$type<ListChangeKind>().notNull(),
   /** The affected item, if the change concerns a single one. */
   itemId: number('item_id'),
@@ -406,6 +423,7 @@ export const NON_LEGACY_TABLES: readonly PgTable[] = [
   lists,
   aisleCorrections,
   lastPrices,
+  priceBases,
   hiddenSuggestions,
   members,
   invitations,
@@ -560,6 +578,13 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     excludedFromExport: ['itemKey']
   },
   {
+    name: 'priceBases',
+    table: priceBases,
+    ownerColumn: priceBases.listId,
+    keyColumn: priceBases.stem,
+    excludedFromExport: []
+  },
+  {
     name: 'hiddenSuggestions',
     table: hiddenSuggestions,
     ownerColumn: hiddenSuggestions.listId,
@@ -592,7 +617,7 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     table: changes,
     ownerColumn: changes.listId,
     keyColumn: changes.version,
-    excludedFromExport: ['accountId', 'key', 'digest', 'textDigest'],
+    excludedFromExport: ['accountId', 'key', 'digest', 'textDigest', 'currencyBefore', 'sideEffects'],
     largeColumn: changes.detail
   }
 ]

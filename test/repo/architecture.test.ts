@@ -161,7 +161,7 @@ const BROWSER_LAYERS = [['entries', 'service-worker.ts'], ['elements', 'cluster'
 
 /** The server's modules that are also bundled for the browser. */
 const isIsomorphic = (path: string) =>
-  path.startsWith('src/lists/quick-entry/') ||
+  /^src\/lists\/(quick-entry|amounts|names)\//.test(path) ||
   [
     'src/shared/text.ts',
     'src/shared/field-error.ts',
@@ -172,8 +172,7 @@ const isIsomorphic = (path: string) =>
     'src/lists/limits.ts',
     'src/lists/aisles/aisle.ts',
     'src/lists/aisles/headings.ts',
-    'src/lists/names/stems.ts',
-    'src/lists/amounts/quantity.ts',
+    'src/lists/prices/basis.ts',
     'src/lists/prices/currency.ts',
     'src/lists/prices/labels.ts',
     'src/lists/prices/price.ts',

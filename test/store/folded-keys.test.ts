@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { foldItemName } from '../../src/lists/items/known-names.ts'
+import { foldItemName } from '../../src/lists/names/fold.ts'
 import { createShopService } from '../../src/lists/shops/service.ts'
 import { foldCaseAndAccents } from '../../src/shared/text.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'

@@ -10,7 +10,7 @@ import {
   toUnitComparisonKey
 } from '../../src/lists/amounts/quantity.ts'
 import { MAX_NOTE_LENGTH } from '../../src/lists/limits.ts'
-import { convertPriceToNewUnit } from '../../src/lists/prices/conversion.ts'
+import { convertPrice } from '../../src/lists/prices/conversion.ts'
 import { formatPriceNumber, getDefaultPricePer, MAX_PRICE, parsePriceField } from '../../src/lists/prices/price.ts'
 import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../src/shared/text.ts'
 import { type ItemRowTargetState, isTemporaryItemId } from '../outbox/entry.ts'
@@ -79,7 +79,7 @@ function saveChanges({ item, save, close }: ItemEditorHost, edited: DisplayedIte
       id: item.id,
       ...Object.fromEntries(keys.map(key => [key, edited[key]])),
       ...(hasNewAmount && { thousandths, unit }),
-      ...(convertsPricePer && convertPriceToNewUnit(item, edited))
+      ...(convertsPricePer && convertPrice(item, edited))
     }
   )
 }

@@ -31,8 +31,8 @@ export interface FlashMessage extends MessageDescriptor {
   undo?: { path: string; version: number }
   /** A follow-up action to offer. JSON responses carry it as `action`. */
   action?: FlashActionButton
-  /** A less urgent action, which only pages show. */
-  secondAction?: FlashActionButton
+  /** Less urgent actions. JSON responses carry them as `moreActions`. */
+  moreActions?: FlashActionButton[]
 }
 
 /** Sets up flash messages. They travel in a signed cookie, because any web server may render the next page. */
@@ -40,8 +40,8 @@ export function registerFlashMessages(app: FastifyInstance, { config }: { config
   app.decorate('flashSigner', createHmacSigner(deriveSigningKeys('flash', config.sessionSecrets)))
 }
 
-export const getFlashButtons = ({ action, secondAction }: FlashMessage): FlashActionButton[] =>
-  [action, secondAction].filter(button => button !== undefined)
+export const getFlashButtons = ({ action, moreActions = [] }: FlashMessage): FlashActionButton[] =>
+  action ? [action, ...moreActions] : []
 
 /** Converts a flash message's button to the translated form that templates and scripts use. */
 export const translateFlashButton = (t: TranslateFunction, action: FlashActionButton) => {
@@ -53,8 +53,8 @@ export const translateFlashButton = (t: TranslateFunction, action: FlashActionBu
 function encodeFlashMessage(flash: FlashMessage): string {
   const text = Buffer.from(JSON.stringify(flash)).toString('base64url')
   if (text.length <= MAX_ENCODED_LENGTH) return text
-  const { action, secondAction, ...message } = flash
-  if (action) return encodeFlashMessage(secondAction ? { ...message, action } : message)
+  const { action, moreActions, ...message } = flash
+  if (action) return encodeFlashMessage(moreActions ? { ...message, action } : message)
   return message.also?.length ? encodeFlashMessage({ ...message, also: message.also.slice(0, -1) }) : text
 }
 

@@ -1,7 +1,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { FieldErrors } from '../../shared/form-schema.ts'
 import { getRequestTranslator, wantsJson } from '../request/language.ts'
-import { type FlashMessage, setFlashMessage, translateFlashButton } from './flash.ts'
+import { type FlashMessage, getFlashButtons, setFlashMessage, translateFlashButton } from './flash.ts'
 
 /** A form's validation errors, translated into the user's language. */
 export interface FormErrors {
@@ -53,9 +53,11 @@ export function sendRouteOutcome(request: FastifyRequest, reply: FastifyReply, o
   if (isJson && outcome.json !== undefined) {
     reply.header('cache-control', 'no-store')
     if (!('redirectTo' in outcome)) return outcome.json()
-    const flashAction = outcome.flash?.action
-    const action = flashAction && { action: translateFlashButton(getRequestTranslator(request), flashAction) }
-    return reply.status(outcome.status ?? 200).send({ ...outcome.json, ...action })
+    const buttons = outcome.flash ? getFlashButtons(outcome.flash) : []
+    const [action, ...moreActions] = buttons.map(button => translateFlashButton(getRequestTranslator(request), button))
+    return reply
+      .status(outcome.status ?? 200)
+      .send({ ...outcome.json, ...(action && { action }), ...(moreActions.length > 0 && { moreActions }) })
   }
   if (!('redirectTo' in outcome)) return outcome.page()
   if (outcome.flash) setFlashMessage(reply, outcome.flash)

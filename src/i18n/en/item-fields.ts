@@ -35,5 +35,11 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
 
   'label.pricePer': 'Quantity that the price is for (optional)',
   'history.field.pricePer': 'price per: {before} → {after}',
-  'file.column.pricePer': 'Price per'
+  'file.column.pricePer': 'Price per',
+  'label.shelfPrice': 'Price by weight or volume (optional)',
+  'history.field.shelfPrice': 'shelf price: {before} → {after}',
+  'file.column.shelfPrice': 'Price by measure',
+  'label.shelfUnit': 'Measure of the price',
+  'history.field.shelfUnit': 'price per: {before} → {after}',
+  'file.column.shelfUnit': 'Measure of the price'
 }

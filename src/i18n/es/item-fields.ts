@@ -35,5 +35,11 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
 
   'label.pricePer': 'Cantidad a la que corresponde el precio (opcional)',
   'history.field.pricePer': 'precio por: {before} → {after}',
-  'file.column.pricePer': 'Precio por'
+  'file.column.pricePer': 'Precio por',
+  'label.shelfPrice': 'Precio por peso o volumen (opcional)',
+  'history.field.shelfPrice': 'precio de etiqueta: {before} → {after}',
+  'file.column.shelfPrice': 'Precio por medida',
+  'label.shelfUnit': 'Medida del precio',
+  'history.field.shelfUnit': 'precio por: {before} → {after}',
+  'file.column.shelfUnit': 'Medida del precio'
 }

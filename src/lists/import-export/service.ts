@@ -17,7 +17,7 @@ import { toFrozenImportFormat } from '../frozen-formats.ts'
 import type { NewItem } from '../items/add.ts'
 import { withItemFieldDefaults } from '../items/fields.ts'
 import { assertCanOwnMoreLists, type ListLimitExceeded } from '../list-quota.ts'
-import { withCanonicalPricePer } from '../prices/conversion.ts'
+import { normalizePrice } from '../prices/conversion.ts'
 import { FALLBACK_CURRENCY } from '../prices/currency.ts'
 import type { ListService } from '../service.ts'
 import type { ListStore } from '../store.ts'
@@ -77,7 +77,7 @@ export async function withGuessedAisles(lists: readonly ListData[], language?: L
 }
 
 const toImportedContent = (item: ImportExportItem, at: number): ItemContent =>
-  withCanonicalPricePer({ ...withItemFieldDefaults(item), uid: null, doneAt: item.done ? at : null, pictures: null })
+  normalizePrice({ ...withItemFieldDefaults(item), uid: null, doneAt: item.done ? at : null, pictures: null })
 
 /** Creates the service that imports lists atomically and undoes imports. */
 export function createImportService(store: ListStore, { remove }: Pick<ListService, 'remove'>) {

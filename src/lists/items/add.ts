@@ -7,7 +7,7 @@ import { type ChangeApplied, type ChangeRejected, createChangeRequest } from '..
 import type { AlreadyListedItem, ChangeDetail, ItemChange, ItemContent } from '../changes/diff.ts'
 import { type Item, listWriter } from '../changes/list-writer.ts'
 import { computeLegacyAddDigest, toAddItemsDigestInput } from '../frozen-formats.ts'
-import { withCanonicalPricePer } from '../prices/conversion.ts'
+import { normalizePrice } from '../prices/conversion.ts'
 import { ensureListCurrency, type OtherCurrencyRejection } from '../prices/list-currency.ts'
 import { findParsesWithNumberInName } from '../quick-entry/numbered-names.ts'
 import type { TextEntry } from '../quick-entry/text-reader.ts'
@@ -25,6 +25,8 @@ export type NewItem = SubmittedItemFields &
     done?: boolean
     /** The sign or ISO 4217 code that the price came with. Without it, the price is in the list's currency. */
     currency?: string | undefined
+    /** Set if the user did not say what the price buys. */
+    isBasisAssumed?: boolean
     /**
      * The line as the user entered it. The whole line may turn out to be a known item name.
      * @see createKnownItemNameResolver
@@ -37,7 +39,7 @@ export const toNewItem = ({ explicit: _explicit, line: _line, label: _label, ...
 
 /** Completes an item to add with the defaults. `at` is the time of the tick, if the item is ticked. */
 const toContent = (item: NewItem, at: number): ItemContent =>
-  withCanonicalPricePer({
+  normalizePrice({
     uid: item.uid ?? null,
     ...withItemFieldDefaults(item),
     doneAt: item.done ? at : null,

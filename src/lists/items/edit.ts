@@ -23,7 +23,7 @@ import { diffItemContent, type FieldEditConflict, getChangedItemId, type ItemCon
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { toItemEditDigestInput } from '../frozen-formats.ts'
 import type { ItemRef } from '../ids.ts'
-import { convertPriceToNewUnit, withCanonicalPricePer } from '../prices/conversion.ts'
+import { updatePriceAfterEdit } from '../prices/conversion.ts'
 import { ensureListCurrency } from '../prices/list-currency.ts'
 import type { ListStore } from '../store.ts'
 import type { EditableItem, ItemFieldKey, ItemFieldValue } from './fields.ts'
@@ -218,8 +218,8 @@ function applyEdits(
       after[field] = before[field]
     }
   }
-  const setsPricePer = fields.pricePer !== undefined && fields.pricePer.value !== fields.pricePer.seen
-  if (!setsPricePer && toUnitComparisonKey(after.unit) !== toUnitComparisonKey(before.unit))
-    Object.assign(after, convertPriceToNewUnit(before, after))
-  return { after: withCanonicalPricePer(after), conflicts }
+  const isSet = (field: 'price' | 'pricePer') =>
+    fields[field]?.value === after[field] && fields[field]?.seen !== after[field]
+  const sets = { price: isSet('price'), pricePer: isSet('pricePer') }
+  return { after: updatePriceAfterEdit(before, after, sets), conflicts }
 }

@@ -25,7 +25,15 @@ import {
 } from '../amounts/quantity.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
-import { centsToJson, formatPriceNumber, getPricePer, MAX_PRICE, parsePriceField } from '../prices/price.ts'
+import {
+  centsToJson,
+  DEFAULT_SHELF_UNIT,
+  formatPriceNumber,
+  getPricePer,
+  MAX_PRICE,
+  parsePriceField,
+  SHELF_UNITS
+} from '../prices/price.ts'
 import {
   type ItemFieldMergeRule,
   keepExistingOnMerge,
@@ -75,6 +83,12 @@ function parseJsonQuantity(quantity: unknown): FieldValidationResult<number> {
   const value = toThousandths(Number(quantity))
   return value ? { value } : createFieldErrorResult('field.amount', { max: MAX_QUANTITY })
 }
+
+const createPriceInput = (field: string, label: MessageKey) =>
+  integerField({ field, label, default: '', minimum: 0, maximum: MAX_PRICE, errorKey: 'field.price' })
+
+const formatPrice = (cents: number | null, language: Language): string =>
+  cents === null ? '' : formatPriceNumber(cents, language)
 
 /** Every editable field of an item, in the order of forms and API responses. */
 export const ITEM_FIELDS = {
@@ -172,16 +186,9 @@ export const ITEM_FIELDS = {
   },
   price: {
     default: null,
-    form: integerField({
-      field: 'price',
-      label: 'label.price',
-      default: '',
-      minimum: 0,
-      maximum: MAX_PRICE,
-      errorKey: 'field.price'
-    }),
+    form: createPriceInput('price', 'label.price'),
     parse: (raw: unknown) => parsePriceField(raw),
-    format: (cents: number | null, language: Language) => (cents === null ? '' : formatPriceNumber(cents, language)),
+    format: formatPrice,
     apiName: 'price',
     apiSchema: Type.Unsafe<number | null>({
       type: ['number', 'null'],
@@ -222,6 +229,38 @@ export const ITEM_FIELDS = {
     merge: mergePricePer,
     historyText: 'history.field.pricePer',
     columnTitle: 'file.column.pricePer'
+  },
+  shelfPrice: {
+    default: null,
+    form: createPriceInput('shelf_price', 'label.shelfPrice'),
+    parse: (raw: unknown) => parsePriceField(raw),
+    format: formatPrice,
+    apiName: 'shelfPrice',
+    apiSchema: Type.Unsafe<number | null>({
+      type: ['number', 'null'],
+      description:
+        'The price of one `shelfUnit`, for an item that has no weight or volume yet. It gives no total, and moves to ' +
+        '`price` when the item gets a related unit.'
+    }),
+    apiExample: null,
+    toJson: centsToJson,
+    merge: mergePrices,
+    historyText: 'history.field.shelfPrice',
+    columnTitle: 'file.column.shelfPrice'
+  },
+  shelfUnit: {
+    default: DEFAULT_SHELF_UNIT,
+    form: optionalTextField({ field: 'shelf_unit', label: 'label.shelfUnit' }),
+    parse: (raw: unknown): FieldValidationResult<string> => {
+      const value = SHELF_UNITS.find(unit => unit === (raw || DEFAULT_SHELF_UNIT))
+      return value ? { value } : createFieldErrorResult('field.invalid')
+    },
+    apiName: 'shelfUnit',
+    apiSchema: Type.String({ enum: [...SHELF_UNITS], description: 'The unit of `shelfPrice`; by default `kg`.' }),
+    apiExample: DEFAULT_SHELF_UNIT,
+    merge: keepExistingOnMerge,
+    historyText: 'history.field.shelfUnit',
+    columnTitle: 'file.column.shelfUnit'
   }
 } as const satisfies { [K in ItemFieldKey]: FieldSpec<EditableItem[K]> }
 

@@ -3,25 +3,11 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { Db } from '../../store/db-session.ts'
 import { withGuessedAisle } from '../aisles/assign.ts'
 import type { ItemContent } from '../changes/diff.ts'
+import { foldItemName } from '../names/fold.ts'
 import { stemItemName } from '../names/stems.ts'
 import { findKnownNameWithNumber, findParsesWithNumberInName } from '../quick-entry/numbered-names.ts'
 import type { ListStore } from '../store.ts'
 import { mergeKey } from './merge.ts'
-
-/** The width of the column for folded names. */
-const MAX_FOLDED_LENGTH = 140
-
-/**
- * Normalises an item name into the key under which its suggestion is stored: folded, with single spaces between words.
- */
-export const foldItemName = (name: string): string =>
-  [
-    ...foldCaseAndAccents(name)
-      .replace(/[\p{Cc}\s\p{Pd}/()"'«»<>]+/gu, ' ')
-      .trim()
-  ]
-    .slice(0, MAX_FOLDED_LENGTH)
-    .join('')
 
 interface EnteredItems {
   contents: readonly ItemContent[]

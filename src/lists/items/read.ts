@@ -2,10 +2,10 @@ import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import type { Item, ListRow } from '../changes/list-writer.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
+import { foldItemName } from '../names/fold.ts'
 import { splitShopNames } from '../shops/shop-names.ts'
 import { buildShopAndItemOrdering, type ShopAndItemOrdering } from '../shops/sort-order-format.ts'
 import type { ListStore } from '../store.ts'
-import { foldItemName } from './known-names.ts'
 import type { ItemWithSharedFlag, ViewerState } from './queries.ts'
 
 /** How many items are read per query. A long list is streamed to API clients in batches. */

@@ -42,8 +42,9 @@ export const stemItemName = (name: string): string =>
   foldCaseAndAccents(name).replace(/-/g, ' ').split(' ').map(stemWord).join(' ')
 
 /**
- * Returns a name's stem, cut to the width of the columns that store it: folding may lengthen a text. It has no trailing
- * space, which MariaDB alone would ignore.
+ * Cuts a key to the width of the columns that store it: folding may lengthen a text. It has no trailing space, which
+ * MariaDB alone would ignore.
  */
-export const toStoredNameStem = (name: string): string =>
-  [...stemItemName(name)].slice(0, MAX_TEXT_FIELD_LENGTH).join('').trimEnd()
+export const toStoredKey = (key: string): string => [...key].slice(0, MAX_TEXT_FIELD_LENGTH).join('').trimEnd()
+
+export const toStoredNameStem = (name: string): string => toStoredKey(stemItemName(name))

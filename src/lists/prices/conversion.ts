@@ -1,31 +1,86 @@
+/** Carries prices from one unit to another. This module also runs in browsers. */
+
 import { isValidQuantity } from '../amounts/quantity.ts'
-import { convertQuantity } from '../quick-entry/units.ts'
+import { type Amount, areUnitsRelated, convertQuantity, toCanonicalUnit } from '../amounts/units.ts'
+import { toPricePer } from './basis.ts'
 import {
   CENTS_PER_UNIT,
+  computeRowTotal,
+  DEFAULT_SHELF_UNIT,
   getDefaultPricePer,
   getPricePer,
   type ItemPrice,
   MAX_PRICE,
-  type PricedAmount
+  type PricedAmount,
+  type ShelfPrice
 } from './price.ts'
 
-/** Returns the item with null in place of a `pricePer` that is its unit's default, so that each price has one form. */
-export const withCanonicalPricePer = <I extends Pick<PricedAmount, 'pricePer' | 'unit'>>(item: I): I =>
-  item.pricePer === getDefaultPricePer(item.unit) ? { ...item, pricePer: null } : item
+/** A price with the unit of the quantity that it buys. */
+export type PriceInUnit = ItemPrice & { unit: string }
+
+type PricedItem = PricedAmount & ShelfPrice
+
+const NO_PRICE: ItemPrice = { price: null, pricePer: null }
+const NO_SHELF_PRICE: ShelfPrice = { shelfPrice: null, shelfUnit: DEFAULT_SHELF_UNIT }
+
+/** Returns a price at which an amount costs `cents`: for each if one gives that total, or else for all. */
+export function findPriceForTotal(cents: number, amount: Amount): ItemPrice {
+  const { thousandths, unit } = amount
+  const total = Math.round(cents)
+  const each = { price: Math.round((cents * getDefaultPricePer(unit)) / thousandths), pricePer: null }
+  const all = { price: total, pricePer: toPricePer('all', amount) }
+  const valid = [each, all].filter(({ price }) => price <= MAX_PRICE * CENTS_PER_UNIT)
+  return valid.find(price => computeRowTotal({ thousandths, unit, ...price }) === total) ?? valid[0] ?? NO_PRICE
+}
+
+/** Restates a price for an amount. Gives no price if their units are unrelated. */
+export function convertPrice(source: PriceInUnit, amount: Amount): ItemPrice {
+  const { price } = source
+  const pricePer = convertQuantity(getPricePer(source), source.unit, amount.unit)
+  if (pricePer === undefined) return NO_PRICE
+  if (isValidQuantity(pricePer))
+    return { price, pricePer: pricePer === getDefaultPricePer(amount.unit) ? null : pricePer }
+  // A kilogram is 2.20462… lb, which has too many decimals for a quantity.
+  return price === null ? NO_PRICE : findPriceForTotal((price * amount.thousandths) / pricePer, amount)
+}
+
+export const shelfPriceToPriceInUnit = ({ shelfPrice, shelfUnit }: ShelfPrice): PriceInUnit => ({
+  price: shelfPrice,
+  pricePer: null,
+  unit: shelfUnit
+})
+
+export const canApplyShelfPrice = ({ shelfPrice, shelfUnit }: ShelfPrice, unit: string): boolean =>
+  shelfPrice !== null && areUnitsRelated(shelfUnit, unit)
 
 /**
- * Returns the price fields to set for an item's new unit, such that the same amount costs the same. Between units that
- * cannot be converted, a price of the whole amount stays one, and any other gets the new unit's default.
+ * Returns an item with its price in the one form that is stored. A default `pricePer` is null, and a shelf price that
+ * suits the item's unit becomes its price, unless it has one.
  */
-export function convertPriceToNewUnit(before: PricedAmount, after: PricedAmount): Partial<ItemPrice> {
-  const { price } = after
+export function normalizePrice<I extends PricedItem>(item: I): I {
+  const isApplied = canApplyShelfPrice(item, item.unit)
+  const source = isApplied && item.price === null ? shelfPriceToPriceInUnit(item) : item
+  return { ...item, ...convertPrice(source, item), ...((isApplied || item.shelfPrice === null) && NO_SHELF_PRICE) }
+}
+
+/**
+ * Completes an edit of an item with what follows for its price. A related unit converts the price, and any other keeps
+ * the total.
+ * @param sets whether the user gave these fields a value, which then stays
+ */
+export function updatePriceAfterEdit<I extends PricedItem>(
+  before: PricedItem,
+  after: I,
+  sets: Record<keyof ItemPrice, boolean>
+): I {
+  const complete = (price: Partial<ItemPrice>) => normalizePrice({ ...after, ...price })
+  if (!sets.price && canApplyShelfPrice(after, after.unit)) return complete(NO_PRICE)
+  if (sets.pricePer || toCanonicalUnit(before.unit) === toCanonicalUnit(after.unit)) return complete({})
   const converted = convertQuantity(getPricePer(before), before.unit, after.unit)
-  if (converted && isValidQuantity(converted)) return { pricePer: converted }
-  if (before.pricePer === before.thousandths) return { pricePer: after.thousandths }
-  // An ounce is 0.0625 lb, which has too many decimals for a quantity. So convert the price, unless the edit sets it.
-  if (converted && price !== null && price === before.price) {
-    const unitPrice = Math.round((price * getDefaultPricePer(after.unit)) / converted)
-    if (unitPrice <= MAX_PRICE * CENTS_PER_UNIT) return { price: unitPrice, pricePer: null }
-  }
-  return { pricePer: null }
+  const total = computeRowTotal(before)
+  const wasForAll = before.pricePer === before.thousandths
+  if (converted !== undefined && isValidQuantity(converted)) return complete({ pricePer: converted })
+  if (sets.price || total === null) return complete({ pricePer: wasForAll ? after.thousandths : null })
+  if (converted !== undefined) return complete(convertPrice(before, after))
+  return complete(wasForAll ? { pricePer: after.thousandths } : findPriceForTotal(total, after))
 }

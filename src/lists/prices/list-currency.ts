@@ -2,6 +2,7 @@ import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import { type LockedList, listWriter } from '../changes/list-writer.ts'
 import { FALLBACK_CURRENCY, resolveCurrency } from './currency.ts'
+import { hasAnyPrice } from './price.ts'
 
 /** The rejection of a price that names another currency than the list's, which is `currency`. */
 export interface OtherCurrencyRejection {
@@ -26,7 +27,7 @@ export async function ensureListCurrency(
   inputs: readonly PricedInput[],
   assumed: string | undefined
 ): Promise<string> {
-  const priced = inputs.filter(({ price }) => typeof price === 'number')
+  const priced = inputs.filter(hasAnyPrice)
   if (priced.length === 0) return list.currency
   const named = priced.flatMap(({ currency }) => currency || [])
   const fallback = assumed || FALLBACK_CURRENCY

@@ -20,6 +20,21 @@ export interface ItemPrice {
   pricePer: number | null
 }
 
+/** The units for which shelf labels state prices. */
+export const SHELF_UNITS: readonly string[] = ['kg', 'lb', 'l']
+export const DEFAULT_SHELF_UNIT = 'kg'
+
+/** A price such as `8,99 €/kg` on an item that has no weight yet. It gives no total. See `normalizePrice`. */
+export interface ShelfPrice {
+  /** The price of one `shelfUnit`, in cents; null if the item has none. */
+  shelfPrice: number | null
+  shelfUnit: string
+}
+
+/** Returns whether an item has a price of either kind, and so needs a currency. */
+export const hasAnyPrice = (item: Partial<Record<'price' | 'shelfPrice', number | null | undefined>>): boolean =>
+  typeof (item.price ?? item.shelfPrice) === 'number'
+
 /** The fields of an item that determine its total. */
 export interface PricedAmount extends ItemPrice {
   thousandths: number

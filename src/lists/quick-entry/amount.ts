@@ -7,6 +7,7 @@ import {
   QUANTITY_REGEX_SOURCE,
   QUANTITY_SCALE
 } from '../amounts/quantity.ts'
+import type { Amount } from '../amounts/units.ts'
 import {
   type AmountContext,
   hasEarlierCount,
@@ -20,7 +21,7 @@ import { isArticle, NUMBERS_BY_WORD, parseNumberWords, toDigits } from './number
 import { normalizeRecipeAmount } from './recipe-notation.ts'
 import { mayBeTableware, parseRecipeMeasure } from './recipes.ts'
 import { maskSizes, unmaskSizes } from './sizes.ts'
-import { ALL_UNIT_WORDS, isContainer, type NamedAmount, type QuantityWithUnit } from './units.ts'
+import { ALL_UNIT_WORDS, isContainer, type NamedAmount } from './units.ts'
 import { AND_WORDS, getFirstWord, ITEM_WORDS, PREPOSITIONS, toPattern, UNIT_WORDS } from './words/index.ts'
 
 /** Splits a text into an amount and a name, by trying each notation in turn. */
@@ -142,7 +143,7 @@ function parseBesideProduct(parsers: AmountParser[], text: string, context: Amou
 }
 
 /** Parses a text that is only an amount, such as `2 L`, `x3` or `meia dúzia`. Returns undefined for any other text. */
-export function parseAmountOnlyText(text: string, context: AmountContext = {}): QuantityWithUnit | undefined {
+export function parseAmountOnlyText(text: string, context: AmountContext = {}): Amount | undefined {
   // In `vitamina: A`, the letter is not the English article.
   if (text.length > MAX_AMOUNT_LENGTH || isArticle(text) || !mayHaveAmount(text)) return undefined
   const number = parseNumber(text, context)
@@ -157,7 +158,7 @@ export function parseAmountOnlyText(text: string, context: AmountContext = {}): 
 }
 
 /** Parses a text that is only a recipe's measure, such as `2 colheres de sopa`. */
-export const parseMeasureOnlyText = (text: string, context: AmountContext = {}): QuantityWithUnit | undefined =>
+export const parseMeasureOnlyText = (text: string, context: AmountContext = {}): Amount | undefined =>
   parseBesideProduct([parseRecipeMeasure], normalizeRecipeAmount(withDigits(`${text} de ${PRODUCT}`, context)), context)
 
 /** Parses a name and an amount with a separator between them: `leite: 2 L`, `leite – 2`, `2 L | leite`. */

@@ -2,6 +2,7 @@
 
 import type { FieldError } from '../../shared/field-error.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
+import type { Amount } from '../amounts/units.ts'
 import { looksLikePrice, mayHaveAmount, parseNameAndAmount } from './amount.ts'
 import { type AmountContext, MAX_TRAILING_COUNT } from './amount-notations.ts'
 import { isEveryWordDescriptor } from './descriptions.ts'
@@ -9,12 +10,12 @@ import { splitOffExcess, splitOffPreparation } from './notes.ts'
 import { isArticle, NUMBERS_BY_WORD, toDigits } from './number-words.ts'
 import { containsPrice } from './prices.ts'
 import { maskSizes } from './sizes.ts'
-import { ALL_UNIT_WORDS, type QuantityWithUnit } from './units.ts'
+import { ALL_UNIT_WORDS } from './units.ts'
 import { AND_WORDS, ITEM_WORDS, PREPOSITIONS } from './words/index.ts'
 
 interface ItemText {
   name: string
-  amount: QuantityWithUnit | undefined
+  amount: Amount | undefined
   /** The text without its note. */
   text: string
   note?: string

@@ -8,6 +8,7 @@ import {
   stripInvisible
 } from '../../shared/text.ts'
 import { QUANTITY_SCALE } from '../amounts/quantity.ts'
+import type { Amount } from '../amounts/units.ts'
 import { getDefaultPricePer } from '../prices/price.ts'
 import { joinShopNames, splitShopNames } from '../shops/shop-names.ts'
 import {
@@ -25,7 +26,6 @@ import { type MultiItemLineSplit, splitLineIntoItems } from './multi-item.ts'
 import { findPricePer } from './price-basis.ts'
 import { extractPrice, type WrittenPrice } from './prices.ts'
 import { extractLeadingShops, normalizeShopMentions, splitOffShops } from './shops.ts'
-import type { QuantityWithUnit } from './units.ts'
 import { ITEM_WORDS, PREPOSITIONS } from './words/index.ts'
 
 export interface ParsedLine {
@@ -40,6 +40,8 @@ export interface ParsedLine {
   price?: number
   /** The quantity that the price buys, in thousandths of `unit`, if that is not the unit's default. */
   pricePer?: number
+  /** Set if the line does not say what the price of a counted item buys, so that the list's choice decides. */
+  isBasisAssumed?: true
   /** The price's sign or upper-case ISO 4217 code, for `resolveCurrency`. */
   currency?: string
   /** The aisle that a heading above the line names. */
@@ -134,7 +136,7 @@ function parseItem(line: NormalizedLine, options: LineParseOptions, sharedShops:
 /** Returns the fields that a price gives an item; undefined if what the price buys does not fit the item's unit. */
 export function toPriceFields(
   { cents, currency, basis }: WrittenPrice,
-  amount: QuantityWithUnit,
+  amount: Amount,
   text: string
 ): Pick<ParsedLine, 'price' | 'pricePer' | 'currency'> | undefined {
   const pricePer = findPricePer(basis, amount, text)

@@ -8,11 +8,13 @@ import {
   QUANTITY_REGEX_SOURCE,
   QUANTITY_SCALE
 } from '../amounts/quantity.ts'
-import { convertQuantity, isKnownUnit, isMeasureUnit, isWeightOrVolume, type QuantityWithUnit } from './units.ts'
+import type { Amount } from '../amounts/units.ts'
+import { convertQuantity } from '../amounts/units.ts'
+import { isKnownUnit, isMeasureUnit, isWeightOrVolume, toUnitKey } from './units.ts'
 import { createLatinRegex, PRICE_WORDS, toPattern } from './words/index.ts'
 
 /** What a line says that its price buys. A missing unit is the item's own. */
-export type PriceBasis = 'each' | 'total' | { number: string; unit: string | undefined }
+export type WrittenBasis = 'each' | 'total' | { number: string; unit: string | undefined }
 
 const END = '(?=$|[ ,;)\\]])'
 const UNIT = String.raw`((?:fl |c\. )?\p{L}+)\.?`
@@ -25,7 +27,7 @@ const TOTAL = new RegExp(`^ (?:${toPattern(PRICE_WORDS.total)}|total(?=$|[,;)]| 
 const DOZEN_WORD = new RegExp(String.raw`\b${toPattern(PRICE_WORDS.dozen)}\b`)
 
 /** Parses what follows a price: `/kg`, `/100 g`, `per lb`, `o quilo`, `cada`, `in total`. */
-export function parsePriceBasis(text: string): { basis?: PriceBasis; rest: string } {
+export function parsePriceBasis(text: string): { basis?: WrittenBasis; rest: string } {
   const [amount = '', per, number = '1', counted, unit = counted] = AMOUNT.exec(text) ?? []
   const hasUnit =
     unit !== undefined &&
@@ -46,8 +48,8 @@ export function parsePriceBasis(text: string): { basis?: PriceBasis; rest: strin
  * @param text the item as written, which shows whether it was counted in dozens
  */
 export function findPricePer(
-  basis: PriceBasis | undefined,
-  { thousandths, unit }: QuantityWithUnit,
+  basis: WrittenBasis | undefined,
+  { thousandths, unit }: Amount,
   text: string
 ): number | undefined {
   const dozen = 12 * QUANTITY_SCALE
@@ -60,7 +62,8 @@ export function findPricePer(
   if (count === undefined) return undefined
   // `2 l leite 0,89€ cada` are two litres, but the size of a piece in `500 g` or `1,5 l` is unknown.
   const isCounted = !isWeightOrVolume(unit) || (/^(?:kg|l)$/.test(unit) && thousandths % QUANTITY_SCALE === 0)
-  const converted = unit === '' && DOZEN_WORD.test(word) ? count * 12 : convertQuantity(count, basisUnit, unit)
+  const converted =
+    unit === '' && DOZEN_WORD.test(word) ? count * 12 : convertQuantity(count, toUnitKey(basisUnit), toUnitKey(unit))
   const pricePer = basisUnit === '' && isCounted ? count : converted
   return pricePer !== undefined && isValidQuantity(pricePer) ? pricePer : undefined
 }

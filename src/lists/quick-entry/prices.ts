@@ -6,7 +6,7 @@ import { resolveCurrency } from '../prices/currency.ts'
 import { parsePriceNumber } from '../prices/price.ts'
 import type { LineParseOptions } from './line-options.ts'
 import { CURRENCIES_BY_NAME, findMoney } from './money.ts'
-import { type PriceBasis, parsePriceBasis } from './price-basis.ts'
+import { parsePriceBasis, type WrittenBasis } from './price-basis.ts'
 import { getLastWord, PREPOSITIONS, PRICE_WORDS, toPattern } from './words/index.ts'
 
 export interface WrittenPrice {
@@ -14,7 +14,7 @@ export interface WrittenPrice {
   /** A sign or an upper-case ISO 4217 code; empty if the text names no currency. */
   currency: string
   /** What the price buys, if the line says so. */
-  basis: PriceBasis | undefined
+  basis: WrittenBasis | undefined
 }
 
 /** Matches leading shops, and a quoted name's placeholder with its amount, whose unit may be `euros`. */

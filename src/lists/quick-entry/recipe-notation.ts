@@ -1,7 +1,8 @@
 /** Rewrites the many ways in which recipes state an amount to the plain `number unit name (remark)`. */
 
 import { parseQuantityToThousandths, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../amounts/quantity.ts'
-import { convertQuantity, findRecipeUnitKind, isKnownUnit, isWeightOrVolume } from './units.ts'
+import { convertQuantity } from '../amounts/units.ts'
+import { findRecipeUnitKind, isKnownUnit, isWeightOrVolume, toUnitKey } from './units.ts'
 import { createLatinRegex } from './words/index.ts'
 
 const NUMBER = `(?:(?:\\d{1,4} ?)?[⅓⅔]|${QUANTITY_REGEX_SOURCE})`
@@ -89,7 +90,10 @@ const REWRITES: readonly Rewrite[] = [
   [
     `(${NUMBER})(?: ?(\\p{L}+))?${RANGE_WORD}(${NUMBER})(?= |\\p{L})( ?\\p{L}*)`,
     (from, unit, to, next) => {
-      const end = unit === '' || convertQuantity(1, unit, next.trim()) === 1 ? pickUpperEnd(from, to) : undefined
+      const end =
+        unit === '' || convertQuantity(1, toUnitKey(unit), toUnitKey(next.trim())) === 1
+          ? pickUpperEnd(from, to)
+          : undefined
       return end && end + next
     }
   ],

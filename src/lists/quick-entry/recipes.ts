@@ -2,8 +2,9 @@
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../amounts/quantity.ts'
+import type { Amount } from '../amounts/units.ts'
 import { isDescriptor } from './descriptions.ts'
-import { findRecipeUnitKind, type NamedAmount, type QuantityWithUnit, toShortUnit } from './units.ts'
+import { findRecipeUnitKind, type NamedAmount, toShortUnit } from './units.ts'
 import { AND_WORDS, createLatinRegex, PREPOSITIONS, UNIT_WORDS } from './words/index.ts'
 
 /** Matches the folded words that make any unit before them a product: `2 dentes de leão`. */
@@ -96,6 +97,6 @@ function isUnitBefore(name: string, unit: string, thousandths: number, hasOfWord
 }
 
 /** Returns whether an amount without a name is more likely an item: `6 cups`, but not `2 tbsp` or `1 taza`. */
-export const mayBeTableware = ({ thousandths, unit }: QuantityWithUnit): boolean =>
+export const mayBeTableware = ({ thousandths, unit }: Amount): boolean =>
   thousandths >= 4 * QUANTITY_SCALE &&
   (unit === 'cups' || unit.startsWith('c. ') || TABLEWARE.test(foldCaseAndAccents(unit)))

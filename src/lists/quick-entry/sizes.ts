@@ -1,8 +1,9 @@
 /** Finds the numbers that describe a product instead of counting it: `12 pack cola`, `sacos do lixo 30L`, `5 spice`. */
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
+import { areUnitsRelated } from '../amounts/units.ts'
 import { toDigits } from './number-words.ts'
-import { convertQuantity, isWeightOrVolume } from './units.ts'
+import { isWeightOrVolume, toUnitKey } from './units.ts'
 import { ITEM_WORDS, toPattern } from './words/index.ts'
 
 const { numberedNames, packs, sizedByVolume, sizedByWeight } = ITEM_WORDS
@@ -24,7 +25,7 @@ function isSize(previous: string, phrase: string, product: string): boolean {
   const [, number, rest = '', word = ''] = /^([\d.,]+)[ -]?(([a-z]*).*)/.exec(toDigits(phrase)) ?? []
   if (number === undefined) return false
   if (isWeightOrVolume(word)) {
-    const isVolume = convertQuantity(1, word, 'l') || convertQuantity(1, word, 'gallon')
+    const isVolume = ['l', 'gallon'].some(unit => areUnitsRelated(toUnitKey(word), unit))
     const isSized = isVolume ? BY_VOLUME.test(product) : word !== 'g' && BY_WEIGHT.test(product)
     return isSized && !/^\S+ (?:de|of) /.test(rest)
   }

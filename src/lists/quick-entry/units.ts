@@ -1,23 +1,11 @@
-/** The units that the parser knows, and how they convert. */
+/** The words that the parser reads as units. */
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { findStandardUnit, toUnitComparisonKey, UNIT_FORMS, UNITS_BY_ALIAS } from '../amounts/quantity.ts'
+import { type Amount, findDimension } from '../amounts/units.ts'
 import { toMeanings, UNIT_WORDS, type WordSet } from './words/index.ts'
 
-export interface QuantityWithUnit {
-  thousandths: number
-  unit: string
-}
-export type NamedAmount = QuantityWithUnit & { name: string }
-
-/** Groups of units that convert exactly, each with its size in the group's smallest. */
-const UNIT_SIZES: readonly ReadonlyMap<string, number>[] = [
-  { g: 1, kg: 1000 },
-  { ml: 1, cl: 10, dl: 100, l: 1000 },
-  { oz: 1, lb: 16, pound: 16, libra: 16 },
-  { 'fl oz': 1 },
-  { pint: 1, quart: 2, gallon: 8 }
-].map(sizes => new Map(Object.entries(sizes)))
+export type NamedAmount = Amount & { name: string }
 
 const shortFormsBySpelling = new Map(toMeanings(UNIT_WORDS.spellings))
 for (const unit of [...shortFormsBySpelling.values()]) shortFormsBySpelling.set(unit, unit)
@@ -29,7 +17,8 @@ export const toShortUnit = (word: string): string => shortFormsBySpelling.get(fo
 const keysByWord = new Map(UNIT_FORMS.flat().map(form => [foldCaseAndAccents(form), toUnitComparisonKey(form)]))
 for (const [word, unit] of shortFormsBySpelling) keysByWord.set(foldCaseAndAccents(word), foldCaseAndAccents(unit))
 
-function toKey(unit: string): string {
+/** Returns the folded singular of the unit that a written word means: `kg` for `Quilos`. */
+export function toUnitKey(unit: string): string {
   const folded = foldCaseAndAccents(unit)
   return keysByWord.get(folded) ?? UNITS_BY_ALIAS.get(folded.replace(/\.$/, '')) ?? folded
 }
@@ -40,7 +29,7 @@ export const ALL_UNIT_WORDS: WordSet = new Set([...keysByWord.keys(), ...UNITS_B
 const RECIPE_UNIT_KINDS = ['measure', 'measureBeforeOf', 'measureOrName', 'piece', 'pieceBeforeOf'] as const
 
 export function findRecipeUnitKind(word: string): (typeof RECIPE_UNIT_KINDS)[number] | undefined {
-  const key = toKey(word)
+  const key = toUnitKey(word)
   return RECIPE_UNIT_KINDS.find(kind => UNIT_WORDS[kind].has(key))
 }
 
@@ -51,7 +40,10 @@ export function isContainer(word: string, hasOfWord = false): boolean {
   return UNIT_WORDS.container.has(key) || (hasOfWord && /^(?:pint|pound|loaf|pai?r)$/.test(key))
 }
 
-export const isWeightOrVolume = (unit: string): boolean => UNIT_SIZES.some(sizes => sizes.has(toKey(unit)))
+export function isWeightOrVolume(unit: string): boolean {
+  const dimension = findDimension(toUnitKey(unit))
+  return dimension !== undefined && dimension !== 'count' && dimension !== 'spoons'
+}
 
 /** Returns whether a unit measures an amount, as opposed to counting pieces or containers. */
 export const isMeasureUnit = (unit: string): boolean =>
@@ -61,16 +53,7 @@ export const isKitchenMeasure = (unit: string): boolean => isMeasureUnit(unit) &
 
 /** Returns whether a unit is a spoon or a cup, which recipes use and shopping lists do not. */
 export const isSpoonOrCup = (unit: string): boolean =>
-  /^(?:tb?sp|cup|c\. |colher|xicara|chavena|cuchar|cdt?a|taza)/.test(toKey(unit))
+  /^(?:tb?sp|cup|c\. |colher|xicara|chavena|cuchar|cdt?a|taza)/.test(toUnitKey(unit))
 
 export const isKnownUnit = (word: string): boolean =>
   findStandardUnit(word) !== undefined || findRecipeUnitKind(word) !== undefined || isContainer(word, true)
-
-/** Converts a quantity to another unit. The result may be a fraction, and is undefined for unrelated units. */
-export function convertQuantity(quantity: number, from: string, to: string): number | undefined {
-  const [fromKey, toUnitKey] = [toKey(from), toKey(to)]
-  if (fromKey === toUnitKey) return quantity
-  const sizes = UNIT_SIZES.find(group => group.has(fromKey))
-  const [fromSize, toSize] = [sizes?.get(fromKey), sizes?.get(toUnitKey)]
-  return fromSize && toSize && (quantity * fromSize) / toSize
-}

@@ -2,8 +2,9 @@
 
 import { DAY_MS } from '../../shared/time.ts'
 import type { Db } from '../../store/db-session.ts'
+import { toProductKey } from '../aisles/product-key.ts'
+import { toUnitComparisonKey } from '../amounts/quantity.ts'
 import type { ItemContent } from '../changes/diff.ts'
-import { mergeKey } from '../items/merge.ts'
 import { toStoredNameStem } from '../names/stems.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
 import type { ListStore } from '../store.ts'
@@ -64,5 +65,7 @@ export function rankPurchases(purchases: readonly Purchase[]): Map<string, Purch
 export function selectLastTrip(purchases: readonly Purchase[]): Purchase[] {
   const end = purchases.reduce((latest, { doneAt }) => Math.max(latest, doneAt), 0)
   const trip = purchases.filter(({ doneAt }) => doneAt > end - TRIP_MS).sort((a, b) => a.doneAt - b.doneAt)
-  return [...new Map(trip.map(item => [`${mergeKey(item)}\n${toShopsComparisonKey(item.shop)}`, item])).values()]
+  const toKey = ({ name, unit, shop }: Purchase) =>
+    [toProductKey(name), toUnitComparisonKey(unit), toShopsComparisonKey(shop)].join('\n')
+  return [...new Map(trip.map(item => [toKey(item), item])).values()]
 }

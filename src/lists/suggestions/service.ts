@@ -5,7 +5,7 @@ import type { ListChangeKind } from '../../store/tables.ts'
 import { inflectUnit } from '../amounts/quantity.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
 import type { ItemContent } from '../changes/diff.ts'
-import { foldItemName } from '../items/known-names.ts'
+import { foldItemName } from '../names/fold.ts'
 import type { ListStore } from '../store.ts'
 import { getPurchaseRecencyScore, type SuggestionRecord } from './queries.ts'
 

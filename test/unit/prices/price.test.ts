@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { convertPriceToNewUnit } from '../../../src/lists/prices/conversion.ts'
+import { convertPrice } from '../../../src/lists/prices/conversion.ts'
 import { formatMoney, resolveCurrency } from '../../../src/lists/prices/currency.ts'
 import { getLocaleCurrency } from '../../../src/lists/prices/locale-currency.ts'
 import { centsToJson, computeRowTotal, formatPriceNumber, parsePriceField } from '../../../src/lists/prices/price.ts'
@@ -26,7 +26,7 @@ describe('a row’s total', () => {
     ] as const) {
       const before = { price: 400, pricePer: null, thousandths: 2000, unit: from }
       const after = { ...before, thousandths, unit }
-      assert.equal(computeRowTotal({ ...after, ...convertPriceToNewUnit(before, after) }), 800, unit)
+      assert.equal(computeRowTotal({ ...after, ...convertPrice(before, after) }), 800, unit)
     }
   })
 

@@ -111,13 +111,15 @@ export function buildAddItemsResponse(
   const quantityDropped = added.again?.some(isQuantityDropped) ?? false
   const itemButton = !isPlainReplay(result) && chooseFollowUpAction({ base, language }, added, resolved, input)
   const shopButton = buildLabelsToShopsButton(base, findLabelledItems(added, input.parsed?.entries ?? []))
-  const [action, secondAction] = (quantityDropped ? [itemButton, shopButton] : [shopButton, itemButton]).filter(Boolean)
+  const [action, ...moreActions] = (quantityDropped ? [itemButton, shopButton] : [shopButton, itemButton]).flatMap(
+    button => button || []
+  )
   const flash: FlashMessage = {
     kind: result.status === 'again' ? 'info' : 'success',
     ...message,
     ...(isNew && { undo: { path: `${base}/anular`, version: result.version } }),
     ...(action && { action }),
-    ...(secondAction && { secondAction })
+    ...(moreActions.length > 0 && { moreActions })
   }
   return {
     flash,

@@ -3,7 +3,7 @@
 import { resolveCurrency } from '../../prices/currency.ts'
 import { parsePriceNumber } from '../../prices/price.ts'
 import { findCurrency, findMoney } from '../../quick-entry/money.ts'
-import { type PriceBasis, parsePriceBasis } from '../../quick-entry/price-basis.ts'
+import { parsePriceBasis, type WrittenBasis } from '../../quick-entry/price-basis.ts'
 import type { WrittenPrice } from '../../quick-entry/prices.ts'
 import type { DecimalSeparator } from '../types.ts'
 
@@ -13,7 +13,7 @@ interface PriceCell {
   number: string
   /** Undefined for a bare number. */
   currency: string | undefined
-  basis: PriceBasis | undefined
+  basis: WrittenBasis | undefined
 }
 
 /** Splits a cell such as `1,29`, `$2.50 each` or `8,99 €/kg`. Returns undefined if it is no price. */

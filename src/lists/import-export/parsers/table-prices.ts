@@ -1,9 +1,10 @@
+import type { Amount } from '../../amounts/units.ts'
 import { CURRENCY_SIGNS, resolveCurrency } from '../../prices/currency.ts'
 import { computeRowTotal, getDefaultPricePer } from '../../prices/price.ts'
 import type { ParsedLine } from '../../quick-entry/line.ts'
 import { findCurrency } from '../../quick-entry/money.ts'
-import { findPricePer, type PriceBasis } from '../../quick-entry/price-basis.ts'
-import { isWeightOrVolume, type QuantityWithUnit } from '../../quick-entry/units.ts'
+import { findPricePer, type WrittenBasis } from '../../quick-entry/price-basis.ts'
+import { isWeightOrVolume } from '../../quick-entry/units.ts'
 import type { DecimalSeparator } from '../types.ts'
 import { detectDecimalSeparator } from './numbers.ts'
 import { MAX_PRICE_CELL_LENGTH, parsePriceCell, splitPriceCell } from './price-cells.ts'
@@ -16,7 +17,7 @@ export const findCurrencyInTitle = (title: string): string | undefined =>
   CURRENCY_SIGNS.find(sign => title.includes(sign)) ?? findCurrency(/[([]([A-Z]{3})\b/.exec(title)?.[1] ?? '')
 
 /** Parses what a title or a column `Price per` says that a price buys: `kg`, `100 g`, `500`. */
-function toPriceBasis(text: string): PriceBasis {
+function toPriceBasis(text: string): WrittenBasis {
   const [, number = '', unit] = /^([\d.,/]*) ?(.*)/.exec(text) ?? []
   if (unit) return { number: number || '1', unit }
   // The leading zero makes `1,125` a decimal number, as it is in our exports.
@@ -24,7 +25,7 @@ function toPriceBasis(text: string): PriceBasis {
 }
 
 /** In a table, the price of a piece whose size is unknown, as with `500 g`, is that of the row's amount. */
-const findRowPricePer = (basis: PriceBasis, amount: QuantityWithUnit): number | undefined =>
+const findRowPricePer = (basis: WrittenBasis, amount: Amount): number | undefined =>
   findPricePer(basis, amount, '') ??
   (findPricePer(basis, { ...amount, unit: '' }, '') === getDefaultPricePer('') ? amount.thousandths : undefined)
 
@@ -68,7 +69,7 @@ export function createRowPriceParser(rows: readonly TableRow[], expectedCurrency
     return { price: cell.cents, basis, currency: sign ? resolveCurrency(sign, expected) : undefined }
   }
 
-  return (row: TableRow, amount: QuantityWithUnit): RowPrice => {
+  return (row: TableRow, amount: Amount): RowPrice => {
     if (PRICE_COLUMNS.every(kind => row.getCell(kind) === '')) return { unusedColumns: [] }
     const isFilled = (kind: (typeof PRICE_COLUMNS)[number]) =>
       row.getCell(kind).length > MAX_PRICE_CELL_LENGTH || !NO_PRICE.test(row.getCell(kind))

@@ -1,0 +1,101 @@
+/** Converts and adds amounts. This module also runs in browsers. */
+
+import { inflectUnit, isValidQuantity, QUANTITY_SCALE, toUnitComparisonKey } from './quantity.ts'
+
+export interface Amount {
+  thousandths: number
+  unit: string
+}
+
+/**
+ * Units convert only within their dimension. Pints, fluid ounces, spoons and cups differ between countries, so they
+ * convert neither to litres nor to each other.
+ */
+type Dimension = 'count' | 'weight' | 'volume' | 'pints' | 'fluidOunces' | 'spoons'
+
+interface Unit {
+  name: string
+  dimension: Dimension
+  /** The size, in the unit of its dimension whose factor is 1. */
+  factor: number
+  /** Other names, in the form of `toUnitComparisonKey`. */
+  aliases?: readonly string[]
+  isMetric?: true
+}
+
+const UNITS: readonly Unit[] = [
+  { name: '', dimension: 'count', factor: 1 },
+  { name: 'dozen', dimension: 'count', factor: 12, aliases: ['duzia', 'docena', 'doz', 'dz'] },
+  { name: 'g', dimension: 'weight', factor: 1, isMetric: true },
+  { name: 'kg', dimension: 'weight', factor: 1000, isMetric: true },
+  { name: 'oz', dimension: 'weight', factor: 28.349523125, aliases: ['ounce', 'ounces', 'onza', 'onzas'] },
+  { name: 'lb', dimension: 'weight', factor: 453.59237, aliases: ['pound', 'libra'] },
+  { name: 'ml', dimension: 'volume', factor: 1, isMetric: true },
+  { name: 'cl', dimension: 'volume', factor: 10, isMetric: true },
+  { name: 'dl', dimension: 'volume', factor: 100, isMetric: true },
+  { name: 'l', dimension: 'volume', factor: 1000, isMetric: true },
+  { name: 'pint', dimension: 'pints', factor: 1 },
+  { name: 'quart', dimension: 'pints', factor: 2, aliases: ['qt'] },
+  { name: 'gallon', dimension: 'pints', factor: 8, aliases: ['gal'] },
+  { name: 'fl oz', dimension: 'fluidOunces', factor: 1 },
+  { name: 'tsp', dimension: 'spoons', factor: 1, aliases: ['teaspoon', 'c. cha', 'cucharadita', 'cdta'] },
+  { name: 'dsp', dimension: 'spoons', factor: 2, aliases: ['c. sobremesa', 'c. postre'] },
+  { name: 'tbsp', dimension: 'spoons', factor: 3, aliases: ['tablespoon', 'c. sopa', 'cucharada', 'cda'] }
+]
+
+const unitsByName = new Map(UNITS.flatMap(unit => [unit.name, ...(unit.aliases ?? [])].map(name => [name, unit])))
+
+const findUnit = (unit: string): Unit | undefined => unitsByName.get(unit) ?? unitsByName.get(toUnitComparisonKey(unit))
+
+export const findDimension = (unit: string): Dimension | undefined => findUnit(unit)?.dimension
+
+/** Returns one name for all spellings of a unit: `lb` for `Pounds`. */
+export const toCanonicalUnit = (unit: string): string => findUnit(unit)?.name ?? toUnitComparisonKey(unit)
+
+/** Returns the canonical names of the units that a unit converts to, including its own. */
+export function listRelatedUnits(unit: string): string[] {
+  const dimension = findDimension(unit)
+  const related = UNITS.filter(other => other.dimension === dimension)
+  return dimension ? related.map(({ name }) => name) : [toUnitComparisonKey(unit)]
+}
+
+/** Returns a key that is equal for units that convert to each other. */
+export const toUnitGroupKey = (unit: string): string => findDimension(unit) ?? `unit ${toUnitComparisonKey(unit)}`
+
+export const areUnitsRelated = (a: string, b: string): boolean => a === b || toUnitGroupKey(a) === toUnitGroupKey(b)
+
+const getFactor = (unit: string): number => findUnit(unit)?.factor ?? 1
+
+/** Removes the error of floating-point arithmetic, so that an exact result is an integer. */
+const removeFloatError = (value: number): number => Number(value.toPrecision(13))
+
+/** Converts a quantity to another unit. The result may be a fraction, and is undefined for unrelated units. */
+export const convertQuantity = (quantity: number, from: string, to: string): number | undefined =>
+  areUnitsRelated(from, to) ? removeFloatError((quantity * getFactor(from)) / getFactor(to)) : undefined
+
+/** Every sum of a recipe's halves, thirds and eighths is a multiple of this. */
+const FRACTION_STEP = QUANTITY_SCALE / 24
+
+/** Returns the thousandths that an amount stands for: 0.333 cups are a third, whereas 0.333 kg are 333 g. */
+function getExactThousandths({ thousandths, unit }: Amount): number {
+  const fraction = Math.round(thousandths / FRACTION_STEP) * FRACTION_STEP
+  return Math.round(fraction) === thousandths && !findUnit(unit)?.isMetric ? fraction : thousandths
+}
+
+/**
+ * Adds two amounts of related units. The sum has the larger unit if it is exact and at least 1 in that, or else the
+ * smaller if it is exact in that, or else it is rounded in the unit of `a`. It may exceed the maximum quantity.
+ */
+export function addAmounts(a: Amount, b: Amount): Amount {
+  const total = getExactThousandths(a) * getFactor(a.unit) + getExactThousandths(b) * getFactor(b.unit)
+  const getSumIn = (unit: string) => removeFloatError(total / getFactor(unit))
+  const [larger, smaller] = getFactor(b.unit) > getFactor(a.unit) ? [b.unit, a.unit] : [a.unit, b.unit]
+  const preferred = getSumIn(larger) >= QUANTITY_SCALE ? [larger, smaller] : [smaller]
+  const unit =
+    getFactor(larger) === getFactor(smaller)
+      ? a.unit
+      : (preferred.find(candidate => isValidQuantity(getSumIn(candidate))) ??
+        (isValidQuantity(Math.round(getSumIn(a.unit))) ? a.unit : larger))
+  const thousandths = Math.round(getSumIn(unit))
+  return { thousandths, unit: inflectUnit(thousandths, unit) }
+}
