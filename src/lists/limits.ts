@@ -17,8 +17,8 @@ export const MAX_ITEMS_PER_LIST = 10_000
 /** The maximum number of characters in an item's note. */
 export const MAX_NOTE_LENGTH = 500
 
-/** The maximum number of aisle corrections that a list remembers. Beyond it, the oldest is deleted. */
-export const MAX_AISLE_CORRECTIONS_PER_LIST = 2000
+/** The maximum number of aisle corrections that a list remembers, and of price bases. The oldest is deleted first. */
+export const MAX_PRODUCT_CHOICES_PER_LIST = 2000
 /** The maximum number of removed items whose price a list remembers. Beyond it, the oldest are deleted. */
 export const MAX_LAST_PRICES_PER_LIST = 2000
 

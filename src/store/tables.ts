@@ -418,6 +418,9 @@ export const migrations = table('schema_migrations', {
   serves: text('serves')
 })
 
+/** A table of what lists remember about products. Each row has the list version that stored it. */
+export type ListMemoryTable = PgTable & Record<'listId' | 'version', PgColumn>
+
 /** The tables that this application creates in addition to the legacy ones. */
 export const NON_LEGACY_TABLES: readonly PgTable[] = [
   lists,

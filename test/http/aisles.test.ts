@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { AISLES } from '../../src/lists/aisles/aisle.ts'
-import { MAX_AISLE_CORRECTIONS_PER_LIST } from '../../src/lists/limits.ts'
+import { MAX_PRODUCT_CHOICES_PER_LIST } from '../../src/lists/limits.ts'
 import {
   assertProblemResponse,
   createSharedTestList,
@@ -204,7 +204,7 @@ forEachEngine('aisles', engine => {
       await list.add('leite', 'pão')
       const oldest = await list.edit('leite', { aisle: 'drinks' })
       const rows = Array.from(
-        { length: MAX_AISLE_CORRECTIONS_PER_LIST - 1 },
+        { length: MAX_PRODUCT_CHOICES_PER_LIST - 1 },
         (_, n) => `(${list.id}, 'name ${n}', 'pets', ${oldest + 1})`
       )
       await site.database.query(`insert into aisle_corrections (list_id, stem, aisle, version) values ${rows.join()}`)
@@ -212,7 +212,7 @@ forEachEngine('aisles', engine => {
       await list.edit('pão', { aisle: 'frozen' })
       assert.deepEqual([await addAndGetAisle(list, 'Leite'), await addAndGetAisle(list, 'Pão')], ['dairy', 'frozen'])
       const [row] = await site.database.query(`select count(*) as n from aisle_corrections where list_id = ${list.id}`)
-      assert.equal(Number(row?.n), MAX_AISLE_CORRECTIONS_PER_LIST)
+      assert.equal(Number(row?.n), MAX_PRODUCT_CHOICES_PER_LIST)
     })
   })
 

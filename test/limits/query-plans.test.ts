@@ -6,10 +6,12 @@ import { aisleCorrectionQueries } from '../../src/lists/aisles/corrections.ts'
 import { buildMemberChangeDetail } from '../../src/lists/changes/diff.ts'
 import { createHistoryQuotaEnforcer } from '../../src/lists/changes/history-limit.ts'
 import { type LockedList, listWriter } from '../../src/lists/changes/list-writer.ts'
+import { revertSideEffects } from '../../src/lists/history/undo-side-effects.ts'
 import { readNamesakes } from '../../src/lists/items/namesakes.ts'
 import { findItemIdsByUid } from '../../src/lists/items/uids.ts'
 import { findReadableVersions } from '../../src/lists/live/queries.ts'
-import { findLastPrices, storeLastPrices } from '../../src/lists/prices/last-prices.ts'
+import { priceBasisQueries } from '../../src/lists/prices/basis-choices.ts'
+import { hasLastPrices, readLastPrices, storeLastPrices } from '../../src/lists/prices/last-price-queries.ts'
 import { createStore, type Store } from '../../src/open-store.ts'
 import { getPruneCutoffs } from '../../src/pruning.ts'
 import { openDialect } from '../../src/store/database.ts'
@@ -293,7 +295,6 @@ async function callEveryQuery(store: Store): Promise<string[]> {
   await remembered.trim(db, id, 1)
   await hiddenSuggestions.findAll(db, id)
   await aisleCorrections.findByStems(db, id, ['leite'])
-  await aisleCorrections.findForNames(db, id, ['Leite', 'Pão'])
 
   const order = { name: '', ordered: '[]', byHand: 0, trips: '[]', learns: 1, version: 1 }
   await shopOrders.findAll(db, id)
@@ -369,7 +370,11 @@ async function callEveryQuery(store: Store): Promise<string[]> {
     await aisleCorrections.revert(tx, list, [await aisleCorrections.set(tx, list, 'Pão', 'frozen')])
     const priced = { ...item, price: 100 }
     await storeLastPrices(tx, { ...list, currency: 'EUR' }, [priced])
-    await findLastPrices(tx, list, [priced], [])
+    await readLastPrices(tx, list, Array(100).fill(priced))
+    await hasLastPrices(tx, list)
+    await priceBasisQueries.set(tx, list, 'count: ovo', 'all')
+    for (const after of [priced, null])
+      await revertSideEffects(tx, { ...otherList, currency: 'EUR' }, { first: 1, last: 2 }, [{ id, before: {}, after }])
     await readNamesakes(tx, list, ['Leite', 'Pão'])
     await rows.findAll(tx, list)
     await rows.findByIds(tx, list, [item.id])

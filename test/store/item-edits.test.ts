@@ -127,10 +127,11 @@ forEachEngine('adding items', engine => {
       'Pão 1000 '
     ])
     assert.ok(items.every(({ doneAt }) => doneAt === null))
+    const { currency: _currency, ...recorded } = outcome
     assert.deepEqual(await deviceB.itemService.addItems(deviceB.db, access, added, { merge: true, key: 'k' }), {
-      ...outcome,
-      // Only the original response includes the shop of the merged item.
-      items: outcome.items.map(({ shop: _, ...rest }) => rest),
+      ...recorded,
+      // Only the original result has the currency and the whole rows.
+      items: outcome.items.map(({ row: _, ...rest }) => rest),
       status: 'already'
     })
     assert.equal((await deviceB.history.undo(deviceB.db, access, assertAppliedAndGetVersion(outcome))).status, 'done')

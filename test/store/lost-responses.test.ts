@@ -87,8 +87,12 @@ forEachEngine(
       store.changes.listen(({ added }) => notifiedNames.push(...added.map(({ name }) => name)))
       key = 'lost-entry-key'
       losesCommit = true
-      const options = { key, merge: true, isUserEntry: true, alwaysUsesKey: true }
-      await itemService.addEnteredItems(db(), where, [buildItem('Mel')], options)
+      await itemService.add(
+        db(),
+        where,
+        { items: [buildItem('Mel')], ifListed: 'report' },
+        { key, alwaysUsesKey: true }
+      )
       assert.deepEqual(notifiedNames, ['Mel'], 'listeners get the attempt that was committed, not its retry')
 
       let count = 1

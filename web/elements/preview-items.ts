@@ -1,4 +1,4 @@
-// Predicts what an addition does with each item of a text (src/lists/items/known-names.ts and merge.ts).
+// Predicts what an addition does with each item of a text (src/lists/items/add/complete.ts and merge.ts).
 
 import { toUnitComparisonKey } from '../../src/lists/amounts/quantity.ts'
 import type { PreviewResponse } from '../../src/lists/items/preview-format.ts'

@@ -225,7 +225,7 @@ export function registerImportExportApiRoutes(
   ) {
     const items = toItemsForExistingList(lists)
     if (!items?.length) throw invalidBodyProblem({ key: items ? 'file.nothing' : 'file.tooLargeToAdd' })
-    const options = { key: getIdempotencyKey(request), merge: true, isCopy: true, textDigest }
+    const options = { key: getIdempotencyKey(request), merge: true, source: 'copy', textDigest } as const
     const outcome = await itemService.addItems(request.db, access, items, options)
     if (!('items' in outcome)) throw problemForReason(outcome.status)
     return { status: outcome.status, lists: [await listService.findAtVersion(request.db, access, outcome)] }

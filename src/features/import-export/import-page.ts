@@ -333,7 +333,7 @@ export async function registerImportRoutes(
     const result = await itemService.addItems(request.db, await checkListAccess(request, target.id), items, {
       ...importRequest,
       merge: true,
-      isCopy: true
+      source: 'copy'
     })
     if (result.status === 'otherCurrency') {
       const [currency = '', another] = new Set(items.flatMap(item => item.currency ?? []))

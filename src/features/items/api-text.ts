@@ -35,9 +35,14 @@ export async function addItemsFromText(
   const key = getIdempotencyKey(request)
   const typed = { text, variant: `api ${merge}` }
   const parsed = await parseEntryText(request, { itemService, shopService }, text)
-  const options = { key, typed, merge: merge ?? true, isUserEntry: merge === undefined, alwaysUsesKey: true }
+  const ifListed = merge === undefined ? 'report' : merge ? 'sum' : 'separate'
   const result = parsed.ok
-    ? await itemService.addEnteredItems(db, list, quickEntryToNewItems(parsed), options)
+    ? await itemService.add(
+        db,
+        list,
+        { items: quickEntryToNewItems(parsed), ifListed },
+        { key, typed, alwaysUsesKey: true }
+      )
     : await itemService.replayTypedAddition(db, list, key, typed)
   if (!result) {
     const t = getTranslatorForLanguage(getApiLanguage(request))

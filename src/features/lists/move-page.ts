@@ -3,6 +3,7 @@ import { listBasePath, listDisplayName } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
+import { buildMergeButton } from '../../http/response/merge-button.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import { hasRole } from '../../lists/access.ts'
 import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
@@ -113,13 +114,17 @@ export function registerMoveItemsRoutes(
     const all = await listService.findAll(db, list.actorId)
     const target = findListById(all, to)
     const name = target ? listDisplayName(request, target) : t('list.title')
+    const { also = [] } = buildCurrencyNotice(findListById(all, list.id), target)
+    const mergeableIds = ('missing' in result && result.mergeableIds) || []
+    if (mergeableIds.length > 0) also.push({ key: 'flash.movedTwins', params: { count: mergeableIds.length } })
     return sendRouteOutcome(request, reply, {
       redirectTo: `${list.base}/`,
       flash: {
         kind: 'success',
         key: action === 'mover' ? 'flash.moved' : 'flash.copied',
         params: { count, name },
-        ...buildCurrencyNotice(findListById(all, list.id), target),
+        also,
+        ...(mergeableIds.length > 0 && { action: buildMergeButton(listBasePath(to), mergeableIds) }),
         // A move is undone on the source list, a copy on the target list.
         undo: { path: `${action === 'mover' ? list.base : listBasePath(to)}/anular`, version: result.version }
       },

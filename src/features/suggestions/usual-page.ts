@@ -112,7 +112,7 @@ export function registerUsualItemsRoutes(
     if (items?.length === 0) return rejectEmptySelection(request, reply)
     // A regular brings its own shop, or none. The account's usual shop may come from a private list.
     const result = items
-      ? await itemService.addEnteredItems(db, list, items, { key, typed, merge: true, isUserEntry: true, shop: '' })
+      ? await itemService.add(db, list, { items, ifListed: 'report', shop: '' }, { key, typed })
       : typed && (await itemService.replayTypedAddition(db, list, key, typed))
     if (!result) throw badRequestError('bad_field')
     if (result.status === 'again') {

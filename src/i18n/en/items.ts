@@ -167,5 +167,21 @@ export const itemTexts: Translations<typeof pt> = {
   'flash.raised': '“{type}” went up from {seen} to {amount} since you saw it.',
   'flash.raisedMany': 'The quantity of {count} of them went up since you saw them.',
   'offer.keepRest': 'Keep {amount} on the list',
-  'offer.keepRests': 'Keep the rest on the list'
+  'offer.keepRests': 'Keep the rest on the list',
+  'offer.sum': 'Add up: {amount}',
+  'offer.sums': 'Add up the amounts',
+  'offer.merge': 'Merge them',
+  'flash.listedTwice': 'It is on the list twice.',
+  'flash.movedTwins': { one: '{count} was already there.', other: '{count} were already there.' },
+  'flash.rowMerged': '“{type}” is now one item: {amount}.',
+  'flash.rowsMerged': 'The duplicates were merged.',
+  'flash.nothingToMerge': 'There is nothing left to merge.',
+  'offer.basis.each': 'It’s {price}',
+  'offer.basis.all': 'It’s {price} for all',
+  'offer.basisOfItem.each': '{type}: {price}',
+  'offer.basisOfItem.all': '{type}: {price} for all',
+  'flash.priceSwitched': '“{type}”: {price}. The list will remember this.',
+  'flash.noPriceToSwitch': 'That item or its price was removed.',
+  'flash.totalKept': 'The units do not convert, so the total stays the same: {price}.',
+  'flash.priceRemoved': 'The price was removed.'
 }

@@ -177,5 +177,21 @@ export const itemTexts: Translations<typeof pt> = {
   'flash.raised': 'La cantidad de «{type}» ha subido entretanto de {seen} a {amount}.',
   'flash.raisedMany': 'Entretanto ha subido la cantidad de {count} artículos.',
   'offer.keepRest': 'Dejar {amount} en la lista',
-  'offer.keepRests': 'Dejar el resto en la lista'
+  'offer.keepRests': 'Dejar el resto en la lista',
+  'offer.sum': 'Sumar: {amount}',
+  'offer.sums': 'Sumar las cantidades',
+  'offer.merge': 'Juntarlos',
+  'flash.listedTwice': 'Está dos veces en la lista.',
+  'flash.movedTwins': { one: '{count} ya estaba allí.', other: '{count} ya estaban allí.' },
+  'flash.rowMerged': '«{type}» ha quedado en una sola línea: {amount}.',
+  'flash.rowsMerged': 'Se han juntado los artículos repetidos.',
+  'flash.nothingToMerge': 'Ya no hay nada que juntar.',
+  'offer.basis.each': 'Es a {price}',
+  'offer.basis.all': 'Es {price} en total',
+  'offer.basisOfItem.each': '{type} a {price}',
+  'offer.basisOfItem.all': '{type}: {price} en total',
+  'flash.priceSwitched': '«{type}»: {price}. Se recordará para la próxima vez.',
+  'flash.noPriceToSwitch': 'Se ha quitado ese artículo o su precio.',
+  'flash.totalKept': 'Las unidades no se pueden convertir, así que el total se mantiene: {price}.',
+  'flash.priceRemoved': 'Se ha quitado el precio.'
 }

@@ -168,5 +168,21 @@ export const itemTexts = {
   'flash.raised': 'A quantidade de «{type}» passou entretanto de {seen} para {amount}.',
   'flash.raisedMany': 'Entretanto aumentou a quantidade de {count} artigos.',
   'offer.keepRest': 'Deixar {amount} na lista',
-  'offer.keepRests': 'Deixar o resto na lista'
+  'offer.keepRests': 'Deixar o resto na lista',
+  'offer.sum': 'Somar: {amount}',
+  'offer.sums': 'Somar as quantidades',
+  'offer.merge': 'Juntar',
+  'flash.listedTwice': 'Está duas vezes na lista.',
+  'flash.movedTwins': { one: '{count} já lá estava.', other: '{count} já lá estavam.' },
+  'flash.rowMerged': '«{type}» ficou numa só linha: {amount}.',
+  'flash.rowsMerged': 'Os artigos repetidos ficaram juntos.',
+  'flash.nothingToMerge': 'Já não há nada para juntar.',
+  'offer.basis.each': 'É a {price}',
+  'offer.basis.all': 'É {price} no total',
+  'offer.basisOfItem.each': '{type} a {price}',
+  'offer.basisOfItem.all': '{type}: {price} no total',
+  'flash.priceSwitched': '«{type}»: {price}. Fica assim para a próxima vez.',
+  'flash.noPriceToSwitch': 'Esse artigo ou o seu preço foi removido.',
+  'flash.totalKept': 'As unidades não se convertem, por isso o total mantém-se: {price}.',
+  'flash.priceRemoved': 'O preço foi removido.'
 } as const

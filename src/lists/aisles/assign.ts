@@ -3,9 +3,8 @@
 import { type Language, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
 import type { Db } from '../../store/db.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
-import { toStoredNameStem } from '../names/stems.ts'
 import type { Aisle } from './aisle.ts'
-import { aisleCorrectionQueries } from './corrections.ts'
+import { findCorrectedAisle, readAisleCorrections } from './corrections.ts'
 import { guessAisle } from './guess.ts'
 
 /** An item whose aisle is empty if it has none yet. */
@@ -35,24 +34,15 @@ export const withGuessedAisle = <I extends NamedItem>(item: I, language?: Langua
     ? { ...item, aisle: language ? guessAisle(item.name, language) : getFallbackGuess(item.name) }
     : item
 
-/**
- * Gives items the list's corrected aisle for their names.
- * @param replacesAisles whether a correction also replaces the aisle that an item has, such as a copy from another list
- * @param loaded the list's corrections for these names by stem, if they are already loaded
- */
+/** Gives items the list's corrected aisle for their names, where it has one. */
 export async function applyAisleCorrections<I extends NamedItem>(
   db: Db,
   listId: number,
-  items: readonly I[],
-  replacesAisles = false,
-  loaded?: ReadonlyMap<string, Aisle>
+  items: readonly I[]
 ): Promise<I[]> {
-  const stems = items.map(({ name }) => toStoredNameStem(name))
-  const corrections = loaded ?? (await aisleCorrectionQueries.findByStems(db, listId, stems))
-  return items.map((item, index) => {
-    const aisle = corrections.get(stems[index] as string)
-    return aisle && (replacesAisles || item.aisle === '') ? { ...item, aisle } : item
-  })
+  const names = items.map(({ name }) => name)
+  const corrections = await readAisleCorrections(db, listId, names)
+  return items.map(item => ({ ...item, aisle: findCorrectedAisle(corrections, item.name) ?? item.aisle }))
 }
 
 /** Returns the aisle of a renamed item. An aisle that was only guessed is guessed again; a chosen one stays. */
@@ -63,9 +53,10 @@ export async function findAisleAfterRename(
   name: string,
   language: Language = FALLBACK_LANGUAGE
 ): Promise<Aisle> {
-  const [correction, oldCorrection] = await aisleCorrectionQueries.findForNames(db, listId, [name, item.name])
+  const corrections = await readAisleCorrections(db, listId, [name, item.name])
+  const oldCorrection = findCorrectedAisle(corrections, item.name)
   // The user who added the item may have used another language.
   const wasGuessed =
     item.aisle !== oldCorrection && SUPPORTED_LANGUAGES.some(other => item.aisle === guessAisle(item.name, other))
-  return correction ?? (wasGuessed ? guessAisle(name, language) : (item.aisle as Aisle))
+  return findCorrectedAisle(corrections, name) ?? (wasGuessed ? guessAisle(name, language) : (item.aisle as Aisle))
 }

@@ -10,6 +10,7 @@ import { parseChangeDetail, serializeChangeDetail } from '../frozen-formats.ts'
 import type { ChangeDetail, ItemContent } from './diff.ts'
 import { createHistoryQuotaEnforcer, HistoryQuotaExceededError } from './history-limit.ts'
 import { type LockedList, listWriter } from './list-writer.ts'
+import { type SideEffects, toSideEffectColumns } from './side-effects.ts'
 
 export interface ChangeRequest {
   /** The account that requests the change, which need not own the list. The idempotency key belongs to this account. */
@@ -18,7 +19,7 @@ export interface ChangeRequest {
   key: string
   /** A digest of the request's parameters, 43 characters. */
   digest: string
-  /** A digest of a typed text or an import as it was sent. See `createTextReplayFinder` and `ImportRequest`. */
+  /** A digest of a typed text or an import as it was sent. See `createRetryRecognizer` and `ImportRequest`. */
   textDigest?: string
   at: number
 }
@@ -36,16 +37,19 @@ export interface RecordedChange {
  * applied it. `reused`: the idempotency key was used for a different request. `noList`: the list does not exist, or the
  * actor may not write to it. In the last two cases nothing changed.
  */
-export type ChangeOutcome<Rejection extends { status: string } = never> =
-  | ({ status: 'done' | 'already' } & RecordedChange)
+export type ChangeOutcome<Rejection extends { status: string } = never, Report = never> =
+  | ({ status: 'done' | 'already'; report?: Report | undefined } & RecordedChange)
   | { status: 'reused' }
   | { status: 'noList' }
   | Rejection
 
 /** Describes what an operation did to a list, before it is written to the change log. */
-export interface ChangeDraft {
+export interface ChangeDraft<Report = never> {
   kind: ListChangeKind
   detail: ChangeDetail
+  sideEffects?: SideEffects
+  /** What the response needs beyond `detail`. It is not stored, so the outcome of a retried request has none. */
+  report?: Report
   /** The additions as requested, before any was merged into an existing item. A renamed item counts as one. */
   added?: readonly ItemContent[]
   /**
@@ -56,7 +60,7 @@ export interface ChangeDraft {
 }
 
 /** A committed change, as passed to change listeners. For a move, `detail.pair` identifies the other list. */
-export interface ListChangeEvent extends RecordedChange, Required<Omit<ChangeDraft, 'isExempt'>> {
+export interface ListChangeEvent extends RecordedChange, Required<Pick<ChangeDraft, 'kind' | 'added'>> {
   /** The account that requested the change, or `GUEST_ACTOR_ID`. */
   actorId: number
 }
@@ -121,9 +125,9 @@ export type ChangeRejected = { status: 'reused' } | { status: 'noList' }
  * Converts a change outcome into a service result: the list id and version plus the fields from `getExtra`, or the
  * rejection unchanged.
  */
-export function toChangeResult<R extends { status: string }, Extra = object>(
-  outcome: ChangeOutcome<R>,
-  getExtra: (change: RecordedChange) => Extra = () => ({}) as Extra
+export function toChangeResult<R extends { status: string }, Extra = object, Report = unknown>(
+  outcome: ChangeOutcome<R, Report>,
+  getExtra: (change: RecordedChange & { report?: Report | undefined }) => Extra = () => ({}) as Extra
 ): ChangeApplied<Extra> | ChangeRejected | R {
   if (!('detail' in outcome)) return outcome
   const { status, listId, version } = outcome as { status: 'done' | 'already' } & RecordedChange
@@ -163,7 +167,9 @@ const insertChange = definePrebuiltSqlWrite(db =>
         'kind',
         'at',
         'itemId',
-        'detail'
+        'detail',
+        'currencyBefore',
+        'sideEffects'
       ])
     )
 )
@@ -248,12 +254,14 @@ export function createChangeLogQueries(historyLimitBytes: number) {
     tx: Db,
     { actorId, key, digest, textDigest, at }: ChangeRequest,
     { id: listId, version, ownerId }: LockedList,
-    { kind, detail, isExempt }: ChangeDraft
+    { kind, detail, sideEffects, isExempt }: ChangeDraft<unknown>
   ): Promise<RecordedChange> => {
     const isEmpty = detail.items.length === 0 && Object.keys(detail).length === 1
     const itemId = detail.items.length === 1 ? (detail.items[0]?.id ?? null) : null
     const text = isEmpty ? null : serializeChangeDetail(detail)
-    if (!isExempt) await countUsage(tx, { actorId, ownerId, kind, at, bytes: Buffer.byteLength(text ?? '') })
+    const effectColumns = toSideEffectColumns(sideEffects)
+    const bytes = Buffer.byteLength(text ?? '') + Buffer.byteLength(effectColumns.sideEffects ?? '')
+    if (!isExempt) await countUsage(tx, { actorId, ownerId, kind, at, bytes })
     try {
       await insertChange(tx, {
         listId,
@@ -265,7 +273,8 @@ export function createChangeLogQueries(historyLimitBytes: number) {
         kind,
         at,
         itemId,
-        detail: text
+        detail: text,
+        ...effectColumns
       })
     } catch (error) {
       throw db.isDuplicate(error, 'change') ? new KeyAlreadyUsed(undefined) : error
@@ -274,7 +283,11 @@ export function createChangeLogQueries(historyLimitBytes: number) {
   }
 
   const listeners: { listener: ChangeListener; onError: (error: unknown) => void }[] = []
-  const notifyListeners = (actorId: number, change: RecordedChange, { kind, added = [] }: ChangeDraft): void => {
+  const notifyListeners = (
+    actorId: number,
+    change: RecordedChange,
+    { kind, added = [] }: ChangeDraft<unknown>
+  ): void => {
     const { listId, version, detail } = change
     for (const { listener, onError } of listeners) {
       try {
@@ -290,15 +303,15 @@ export function createChangeLogQueries(historyLimitBytes: number) {
    * throws `Rollback` with its own outcome, nothing changes and the idempotency key stays unused. Every change but the
    * main one needs a `part`, from which its own idempotency key is derived.
    */
-  const applyToLists = async <Rejection extends { status: string } = never>(
+  const applyToLists = async <Rejection extends { status: string } = never, Report = never>(
     db: DbSession,
     changeRequest: ChangeRequest,
     work: (
       tx: Db,
-      recordChange: (list: LockedList, draft: ChangeDraft, part?: string) => Promise<RecordedChange>
+      recordChange: (list: LockedList, draft: ChangeDraft<Report>, part?: string) => Promise<RecordedChange>
     ) => Promise<RecordedChange>
-  ): Promise<ChangeOutcome<Rejection>> => {
-    let draft: ChangeDraft | undefined
+  ): Promise<ChangeOutcome<Rejection, Report>> => {
+    let draft: ChangeDraft<Report> | undefined
     const outcome = await applyOnce<Rejection>(db, changeRequest, () =>
       db.transaction(tx =>
         work(tx, async (list, currentDraft, part) => {
@@ -315,8 +328,9 @@ export function createChangeLogQueries(historyLimitBytes: number) {
         })
       )
     )
-    if (draft && outcome.status === 'done') notifyListeners(changeRequest.actorId, outcome as RecordedChange, draft)
-    return outcome
+    if (!draft || outcome.status !== 'done') return outcome
+    notifyListeners(changeRequest.actorId, outcome as RecordedChange, draft)
+    return draft.report === undefined ? outcome : { ...outcome, report: draft.report }
   }
 
   return {
@@ -340,13 +354,13 @@ export function createChangeLogQueries(historyLimitBytes: number) {
     },
 
     /** Runs `applyToLists` for a single list, which is locked before `work` runs. */
-    applyToList: <Rejection extends { status: string } = never>(
+    applyToList: <Rejection extends { status: string } = never, Report = never>(
       db: DbSession,
       changeRequest: ChangeRequest,
       list: ListRef,
-      work: (tx: Db, list: LockedList) => Promise<ChangeDraft>
-    ): Promise<ChangeOutcome<Rejection>> =>
-      applyToLists<Rejection>(db, changeRequest, async (tx, recordChange) => {
+      work: (tx: Db, list: LockedList) => Promise<ChangeDraft<Report>>
+    ): Promise<ChangeOutcome<Rejection, Report>> =>
+      applyToLists<Rejection, Report>(db, changeRequest, async (tx, recordChange) => {
         const [locked] = (await listWriter.lock(tx, [list], changeRequest.at)) as [LockedList]
         return recordChange(locked, await work(tx, locked))
       }),

@@ -4,7 +4,13 @@ import { Rollback } from '../../store/errors.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
 import { hasRole, type ListAccess, type ListRole } from '../access.ts'
 import { type AisleCorrectionChange, aisleCorrectionQueries } from '../aisles/corrections.ts'
-import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
+import {
+  type ChangeApplied,
+  type ChangeDraft,
+  type ChangeRejected,
+  createChangeRequest,
+  toChangeResult
+} from '../changes/change-log.ts'
 import {
   type ChangeDetail,
   diffItemContent,
@@ -15,9 +21,11 @@ import {
   revertChanges
 } from '../changes/diff.ts'
 import { indexItemContentsById, type LockedList, listWriter, toListSettings } from '../changes/list-writer.ts'
+import { hasAnyPrice } from '../prices/price.ts'
 import type { ListStore } from '../store.ts'
 import type { ChangeWithAuthor, HistoryChange } from './queries.ts'
 import { applyItemChanges, revertItemMove } from './undo-items.ts'
+import { revertSideEffects } from './undo-side-effects.ts'
 
 /** How long a change can be undone. */
 export const UNDO_WINDOW_MS = 30 * DAY_MS
@@ -67,11 +75,24 @@ const isUndoable = ({ detail, kind }: HistoryChange, role: ListRole): boolean =>
 export const canUndoChange = (change: HistoryChange, role: ListRole): boolean =>
   change.undoneBy === null && change.at >= Date.now() - UNDO_WINDOW_MS && isUndoable(change, role)
 
-/** Builds the fields of an undo's detail that refer to the undone change. */
-const buildUndoDetail = ({ version, detail }: HistoryChange) => ({
-  undoes: version,
-  ...(detail.undoes !== undefined && !detail.again && { again: true as const })
-})
+/** Reverts a change's side effects after its items, and returns the undo to record. */
+async function finishUndo(
+  tx: Db,
+  list: LockedList,
+  { version, kind, detail }: HistoryChange,
+  items: ItemChange[],
+  otherDetail: Partial<ChangeDetail>
+): Promise<ChangeDraft> {
+  const isRedo = detail.undoes !== undefined && !detail.again
+  return {
+    kind: 'undo',
+    detail: { items, undoes: version, ...(isRedo && { again: true }), ...otherDetail },
+    sideEffects: await revertSideEffects(tx, list, { first: version, last: version }, items),
+    isExempt: kind !== 'undo'
+  }
+}
+
+const toPair = ({ id, version }: LockedList): { pair: MovePair } => ({ pair: { listId: id, version } })
 
 /** Reverts aisle corrections, given latest first, and returns the fields of the undo's detail that record this. */
 async function revertAisleCorrections(tx: Db, list: LockedList, corrections: readonly AisleCorrectionChange[]) {
@@ -111,8 +132,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
     const isUnchanged = Object.entries(after).every(([field, value]) => current[field as keyof ListSettings] === value)
     if (!isUnchanged) throw undoError('overtaken')
     // A list that had no currency may have got prices since, which need one.
-    if (before.currency === '' && (await listWriter.findAll(tx, list)).some(({ price }) => price !== null))
-      throw undoError('overtaken')
+    if (before.currency === '' && (await listWriter.findAll(tx, list)).some(hasAnyPrice)) throw undoError('overtaken')
     await listWriter.updateList(tx, list, before)
   }
 
@@ -171,7 +191,6 @@ export function createUndoOperations({ accounts, changes, history, items, member
         if (!change || version >= list.version || !isUndoable(change, listAccess.role)) throw undoError('notThere')
         await checkAndMarkUndone(tx, list, change, changeRequest.at)
         const { pair } = change.detail
-        const undone = { kind: 'undo', isExempt: change.kind !== 'undo' } as const
         if (pair && otherList) {
           const pairedChange = await history.find(tx, otherList.id, pair.version)
           if (!pairedChange) throw undoError('notThere')
@@ -183,21 +202,9 @@ export function createUndoOperations({ accounts, changes, history, items, member
           const isSource = change.detail.items.some(({ after }) => after === null)
           const sides = isSource ? { source: thisSide, target: otherSide } : { source: otherSide, target: thisSide }
           const { source, target } = await revertItemMove(tx, sides, changeRequest)
-          const buildDetail = (
-            undoneChange: HistoryChange,
-            items: ItemChange[],
-            { id: listId, version }: LockedList
-          ) => ({
-            items,
-            ...buildUndoDetail(undoneChange),
-            pair: { listId, version }
-          })
-          await recordChange(
-            otherList,
-            { ...undone, detail: buildDetail(pairedChange, isSource ? target : source, list) },
-            'pair'
-          )
-          return recordChange(list, { ...undone, detail: buildDetail(change, isSource ? source : target, otherList) })
+          const [here, there] = isSource ? [source, target] : [target, source]
+          await recordChange(otherList, await finishUndo(tx, otherList, pairedChange, there, toPair(list)), 'pair')
+          return recordChange(list, await finishUndo(tx, list, change, here, toPair(otherList)))
         }
         const reverted = await applyItemChanges(
           tx,
@@ -208,10 +215,8 @@ export function createUndoOperations({ accounts, changes, history, items, member
         const listChange = change.detail.list && { before: change.detail.list.after, after: change.detail.list.before }
         if (change.detail.list) await revertListSettings(tx, list, change.detail.list)
         const aisles = await revertAisleCorrections(tx, list, change.detail.aisles ?? [])
-        return recordChange(list, {
-          ...undone,
-          detail: { items: reverted, ...buildUndoDetail(change), ...(listChange && { list: listChange }), ...aisles }
-        })
+        const settings = { ...(listChange && { list: listChange }), ...aisles }
+        return recordChange(list, await finishUndo(tx, list, change, reverted, settings))
       })
       return toChangeResult(outcome, ({ detail }) => ({
         kind: summary?.kind ?? 'undo',
@@ -302,7 +307,8 @@ export function createUndoOperations({ accounts, changes, history, items, member
         const applied = await applyItemChanges(tx, list, itemChanges, id => moved.has(id))
         await history.markUndone(tx, list, { after: version, before: list.version }, NON_ITEM_KINDS)
         const aisles = await revertAisleCorrections(tx, list, corrections)
-        return { kind: 'undo', detail: { items: applied, since: version, ...aisles }, isExempt }
+        const sideEffects = await revertSideEffects(tx, list, { first: version + 1, last: list.version - 1 }, applied)
+        return { kind: 'undo', detail: { items: applied, since: version, ...aisles }, sideEffects, isExempt }
       })
       return toChangeResult(outcome, ({ detail }) => ({ kind: 'undo' as const, items: detail.items }))
     }

@@ -14,7 +14,7 @@ import {
 import type { ItemContent } from '../changes/diff.ts'
 import { listWriter } from '../changes/list-writer.ts'
 import { toFrozenImportFormat } from '../frozen-formats.ts'
-import type { NewItem } from '../items/add.ts'
+import type { NewItem } from '../items/add/types.ts'
 import { withItemFieldDefaults } from '../items/fields.ts'
 import { assertCanOwnMoreLists, type ListLimitExceeded } from '../list-quota.ts'
 import { normalizePrice } from '../prices/conversion.ts'

@@ -19,7 +19,7 @@ import {
 } from '../changes/diff.ts'
 import { type Item, listWriter } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
-import { storeLastPrices } from '../prices/last-prices.ts'
+import { storeLastPrices } from '../prices/last-price-queries.ts'
 import type { ListStore } from '../store.ts'
 import type { StaleItemRejection } from './edit.ts'
 
@@ -94,8 +94,8 @@ export function createBulkItemOperations({ changes }: ListStore) {
           if (found.length === 0) throw new Rollback<ItemsNotFound>({ status: 'notThere', missing: refs })
           const staleItem = found.find(({ version }) => failsVersionPrecondition(precondition, version))
           if (staleItem) throw new Rollback<StaleItemRejection>({ status: 'stale', item: staleItem })
-          await storeLastPrices(tx, list, found)
-          return { kind: 'remove', detail: { items: await listWriter.removeAll(tx, list, found) } }
+          const sideEffects = { lastPrices: await storeLastPrices(tx, list, found) }
+          return { kind: 'remove', detail: { items: await listWriter.removeAll(tx, list, found) }, sideEffects }
         }
       )
       return toChangeResult(outcome, ({ detail }) => ({ missing: filterItemRefsNotInChange(refs, detail) }))
@@ -144,10 +144,10 @@ export function createBulkItemOperations({ changes }: ListStore) {
           }
           const existing = dedupeItemsById(found.values())
           const cleared = existing.filter(({ id }) => unchangedIds.has(id))
-          await storeLastPrices(tx, list, cleared)
+          const sideEffects = { lastPrices: await storeLastPrices(tx, list, cleared) }
           const removed = await listWriter.removeAll(tx, list, cleared)
           const kept = existing.filter(({ id }) => !unchangedIds.has(id))
-          return { kind: 'clear', detail: { items: [...removed, ...kept.map(toUnchangedEntry)] } }
+          return { kind: 'clear', detail: { items: [...removed, ...kept.map(toUnchangedEntry)] }, sideEffects }
         }
       )
       return toChangeResult(outcome, ({ detail }) => {

@@ -5,6 +5,7 @@ import type { ListAccess } from '../access.ts'
 import type { Aisle } from '../aisles/aisle.ts'
 import { findAisleAfterRename } from '../aisles/assign.ts'
 import { type AisleCorrectionChange, aisleCorrectionQueries } from '../aisles/corrections.ts'
+import { toProductKey } from '../aisles/product-key.ts'
 import { isValidQuantity, toUnitComparisonKey } from '../amounts/quantity.ts'
 import {
   type ChangeApplied,
@@ -23,10 +24,14 @@ import { diffItemContent, type FieldEditConflict, getChangedItemId, type ItemCon
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { toItemEditDigestInput } from '../frozen-formats.ts'
 import type { ItemRef } from '../ids.ts'
+import { findPriceBasis, hasBasisChoice, type PriceBasis, toPricePer } from '../prices/basis.ts'
+import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
 import { updatePriceAfterEdit } from '../prices/conversion.ts'
-import { ensureListCurrency } from '../prices/list-currency.ts'
+import { chooseListCurrency, type OtherCurrencyRejection, writeListCurrency } from '../prices/list-currency.ts'
+import type { ChoiceChange } from '../product-choices.ts'
 import type { ListStore } from '../store.ts'
 import type { EditableItem, ItemFieldKey, ItemFieldValue } from './fields.ts'
+import { findMergeableIds } from './merge-rows.ts'
 import type { ItemWithSharedFlag } from './queries.ts'
 
 /**
@@ -41,6 +46,15 @@ interface FieldEdit<V> {
 /** The fields of an item to set, and its ticked state. */
 export type ItemEdits = { [K in ItemFieldKey]?: FieldEdit<EditableItem[K]> } & { done?: FieldEdit<boolean> }
 
+/** What an edit did, for its confirmation. */
+export interface EditReport {
+  before: ItemContent
+  after: ItemContent
+  currency: string
+  /** Set if the edit made the item the same as another row. */
+  canMerge: boolean
+}
+
 export type ItemNotFound = { status: 'notThere' }
 /** The rejection when an item is not at the version that the precondition requires. */
 export type StaleItemRejection = { status: 'stale'; item: Item }
@@ -53,15 +67,15 @@ type ConflictRejection = { status: 'conflict'; conflicts: FieldEditConflict[] }
  */
 export const createItemChangeRunner =
   ({ changes }: Pick<ListStore, 'changes'>) =>
-  <R extends { status: string }>(
+  <R extends { status: string }, Report = never>(
     db: DbSession,
     changeRequest: ChangeRequest,
     list: ListAccess,
     ref: ItemRef,
     precondition: Precondition,
-    apply: (tx: Db, list: LockedList, item: Item) => Promise<ChangeDraft>
+    apply: (tx: Db, list: LockedList, item: Item) => Promise<ChangeDraft<Report>>
   ) =>
-    changes.applyToList<R | ItemNotFound | StaleItemRejection>(db, changeRequest, list, async (tx, locked) => {
+    changes.applyToList<R | ItemNotFound | StaleItemRejection, Report>(db, changeRequest, list, async (tx, locked) => {
       const item = (await listWriter.find(tx, locked, [ref])).get(ref)
       if (!item) throw new Rollback<ItemNotFound>({ status: 'notThere' })
       if (failsVersionPrecondition(precondition, item.version))
@@ -99,7 +113,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
 
     /**
      * Sets fields of an item. A field with `seen` is set only if it still has that value, which prevents lost updates.
-     * Two users may concurrently edit different fields of one item.
+     * Two users may concurrently edit different fields of one item. `currency` is the sign or code of a typed price.
      */
     async edit(
       db: DbSession,
@@ -107,9 +121,9 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
       ref: ItemRef,
       fields: ItemEdits,
       key?: string,
-      precondition: Precondition = {}
+      { currency: typedCurrency, ...precondition }: Precondition & { currency?: string | undefined } = {}
     ): Promise<
-      | ChangeApplied<{ id: number; item: ItemWithSharedFlag | undefined }>
+      | ChangeApplied<{ id: number; item: ItemWithSharedFlag | undefined; report?: EditReport }>
       | {
           status: 'conflict'
           version: number | undefined
@@ -129,7 +143,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
         toItemEditDigestInput(fields)
       )
       const { language, localeCurrency } = list
-      const outcome = await changeItem<OutOfBounds | ConflictRejection>(
+      const outcome = await changeItem<OutOfBounds | ConflictRejection | OtherCurrencyRejection, EditReport>(
         db,
         changeRequest,
         list,
@@ -142,8 +156,11 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
           const diff = diffItemContent(before, after)
           if (conflicts.length > 0 && !diff) throw new Rollback<ConflictRejection>({ status: 'conflict', conflicts })
           if (!isValidQuantity(after.thousandths)) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
-          await ensureListCurrency(tx, list, [after], localeCurrency)
+          const currency = chooseListCurrency(list.currency, [{ ...after, currency: typedCurrency }], localeCurrency)
+          const priceBases = fields.pricePer ? await rememberPriceBasis(tx, list, before, after) : []
           if (diff) await listWriter.update(tx, list, item.id, after)
+          const mayHaveTwin = after.name !== before.name || after.unit !== before.unit || after.shop !== before.shop
+          const canMerge = mayHaveTwin && (await findMergeableIds(tx, list, [item.id])).length > 0
           return {
             kind: 'edit',
             detail: {
@@ -151,7 +168,9 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
               ...(conflicts.length > 0 && { conflicts }),
               ...(aisles && { aisles })
             },
-            added: after.name === before.name ? [] : [after]
+            sideEffects: { priceBases, ...(await writeListCurrency(tx, list, currency)) },
+            added: after.name === before.name ? [] : [after],
+            report: { before, after, currency, canMerge }
           }
         }
       )
@@ -163,13 +182,49 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
       if (conflicts.length > 0) {
         return { status: 'conflict', version: isRecorded ? outcome.version : undefined, item, conflicts }
       }
-      return toChangeResult(outcome as ChangeOutcome, change => ({ item, id: getChangedItemId(change) }))
+      return toChangeResult(outcome as ChangeOutcome<never, EditReport>, change => ({
+        item,
+        id: getChangedItemId(change),
+        ...(change.report && { report: change.report })
+      }))
+    },
+
+    /** Makes an item's price one for each or for all of its amount. An item without a price stays as it is. */
+    async setPriceBasis(
+      db: DbSession,
+      list: ListAccess,
+      id: number,
+      basis: PriceBasis,
+      key?: string
+    ): Promise<ChangeApplied | ChangeRejected | ItemNotFound> {
+      const changeRequest = createChangeRequest(list.actorId, key, 'price basis', list.id, id, basis)
+      const outcome = await changeItem(db, changeRequest, list, id, {}, async (tx, list, item) => {
+        const before = toItemContent(item)
+        const after = item.price === null ? before : { ...before, pricePer: toPricePer(basis, item) }
+        const diff = diffItemContent(before, after)
+        if (diff) await listWriter.update(tx, list, id, after)
+        const sideEffects = { priceBases: await rememberPriceBasis(tx, list, before, after) }
+        return { kind: 'edit', detail: { items: [{ id, before: {}, after: {}, ...diff }] }, sideEffects }
+      })
+      return toChangeResult(outcome as ChangeOutcome<ItemNotFound>)
     }
   }
 }
 
 /** The reasons why an edit of an item is rejected. */
-export type ItemEditRejection = ItemNotFound | OutOfBounds | StaleItemRejection
+export type ItemEditRejection = ItemNotFound | OutOfBounds | StaleItemRejection | OtherCurrencyRejection
+
+/** Stores an edit's switch between each and for all as the list's choice for the product, and returns that change. */
+async function rememberPriceBasis(
+  tx: Db,
+  list: LockedList,
+  before: ItemContent,
+  after: ItemContent
+): Promise<ChoiceChange<PriceBasis>[]> {
+  const basis = after.price !== null && hasBasisChoice(after) && findPriceBasis(after)
+  if (!basis || after.pricePer === before.pricePer || basis === findPriceBasis(before)) return []
+  return [await priceBasisQueries.set(tx, list, toPriceBasisKey(after), basis)]
+}
 
 /**
  * Stores a changed aisle as the list's correction for the item's name, and returns that change. If the edit only renames
@@ -183,7 +238,7 @@ async function updateAisle(
   language: Language | undefined
 ): Promise<AisleCorrectionChange[] | undefined> {
   if (after.aisle !== before.aisle)
-    return [await aisleCorrectionQueries.set(tx, list, after.name, after.aisle as Aisle)]
+    return [await aisleCorrectionQueries.set(tx, list, toProductKey(after.name), after.aisle as Aisle)]
   if (after.name !== before.name && !hasAisleEdit)
     after.aisle = await findAisleAfterRename(tx, list.id, before, after.name, language)
   return undefined

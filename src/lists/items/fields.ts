@@ -34,17 +34,7 @@ import {
   parsePriceField,
   SHELF_UNITS
 } from '../prices/price.ts'
-import {
-  type ItemFieldMergeRule,
-  keepExistingOnMerge,
-  mergeAisles,
-  mergeNotes,
-  mergePricePer,
-  mergePrices,
-  mergeQuantities,
-  mergeShops,
-  mergeUnits
-} from './merge-rules.ts'
+import { type ItemFieldMergeRule, keepExistingOnMerge, mergeAisles, mergeNotes, mergeShops } from './merge-rules.ts'
 
 /** The fields of an item that a user sets directly. A new column of the table `items` becomes one. */
 export type EditableItem = Omit<ItemContent, 'uid' | 'doneAt' | 'pictures'>
@@ -71,8 +61,8 @@ export interface FieldSpec<V> {
   /** Convert between the stored value and the API's, if the two differ. */
   toJson?(value: V, item: Partial<EditableItem>): unknown
   fromJson?(json: unknown): FieldValidationResult<V>
-  /** Combines the values of two items when an addition is merged into an existing item. */
-  merge: ItemFieldMergeRule<V>
+  /** Combines the values of two merged items. Null for the amount and the price, whose fields are merged together. */
+  merge: ItemFieldMergeRule<V> | null
   /** Describes an edit in the history, with `{before}` and `{after}`. Null for the two parts of the amount. */
   historyText: MessageKey | null
   /** The heading of the field's column in CSV files. */
@@ -123,7 +113,7 @@ export const ITEM_FIELDS = {
     apiExample: 1.5,
     toJson: (thousandths: number) => thousandths / QUANTITY_SCALE,
     fromJson: parseJsonQuantity,
-    merge: mergeQuantities,
+    merge: null,
     historyText: null,
     columnTitle: 'file.column.quantity'
   },
@@ -137,7 +127,7 @@ export const ITEM_FIELDS = {
       description: `\`kg\`, \`g\`, \`l\`, \`ml\`, or a custom unit of up to ${MAX_UNIT_LENGTH} characters; empty for pieces.`
     }),
     apiExample: 'kg',
-    merge: mergeUnits,
+    merge: null,
     historyText: null,
     columnTitle: 'file.column.unit'
   },
@@ -198,7 +188,7 @@ export const ITEM_FIELDS = {
     }),
     apiExample: 1.99,
     toJson: centsToJson,
-    merge: mergePrices,
+    merge: null,
     historyText: 'history.field.price',
     columnTitle: 'file.column.price'
   },
@@ -226,7 +216,7 @@ export const ITEM_FIELDS = {
     toJson: (pricePer: number | null, { unit = '' }: Partial<EditableItem>) =>
       getPricePer({ pricePer, unit }) / QUANTITY_SCALE,
     fromJson: parseJsonQuantity,
-    merge: mergePricePer,
+    merge: null,
     historyText: 'history.field.pricePer',
     columnTitle: 'file.column.pricePer'
   },
@@ -244,7 +234,7 @@ export const ITEM_FIELDS = {
     }),
     apiExample: null,
     toJson: centsToJson,
-    merge: mergePrices,
+    merge: null,
     historyText: 'history.field.shelfPrice',
     columnTitle: 'file.column.shelfPrice'
   },
@@ -258,7 +248,7 @@ export const ITEM_FIELDS = {
     apiName: 'shelfUnit',
     apiSchema: Type.String({ enum: [...SHELF_UNITS], description: 'The unit of `shelfPrice`; by default `kg`.' }),
     apiExample: DEFAULT_SHELF_UNIT,
-    merge: keepExistingOnMerge,
+    merge: null,
     historyText: 'history.field.shelfUnit',
     columnTitle: 'file.column.shelfUnit'
   }

@@ -12,18 +12,29 @@ import { filterItemRefsNotInChange, type ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent, toLockedList } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
 import { collectPictureHashes, copyPicturesToAccount, type PictureQuotaExceeded } from '../pictures/quota.ts'
-import { storeLastPrices } from '../prices/last-prices.ts'
-import { ensureListCurrency } from '../prices/list-currency.ts'
+import { storeLastPrices } from '../prices/last-price-queries.ts'
+import { chooseListCurrency, writeListCurrency } from '../prices/list-currency.ts'
 import type { ListStore } from '../store.ts'
-import { type AddItemsResult, toAddItemsResult } from './add.ts'
-import { addOrMergeItems, assertCapacity } from './add-or-merge.ts'
+import { type AddItemsResult, toAddItemsResult } from './add/result.ts'
+import { addToLockedList } from './add/service.ts'
+import type { Addition, NewItem } from './add/types.ts'
 import { dedupeItemsById, type ItemsNotFound, type NothingToDoResult, type StrictBulkChangeOption } from './bulk.ts'
+import { assertCapacity } from './capacity.ts'
+import { findMergeableIds } from './merge-rows.ts'
 
 type CopyRejection = { status: 'full' | 'sameList' | 'outOfBounds' } | PictureQuotaExceeded
 type MoveRejection = { status: 'full' | 'sameList' | 'uidTaken' } | PictureQuotaExceeded | ItemsNotFound
 
+/** The moved items whose product was already on the target list. */
+type MoveReport = { mergeableIds: number[] }
+
+/** A copy is unticked. If it has no price, it may get its last one. */
+const toCopy = ({ price, uid: _, ...item }: Item): NewItem => (price === null ? item : { ...item, price })
+
 /** Creates the operations that move or copy items between lists that an account can access. */
-export function createItemMoveCopyOperations({ items, changes, members }: ListStore) {
+export function createItemMoveCopyOperations(store: ListStore) {
+  const { items, changes, members } = store
+
   return {
     /**
      * Moves items to another list that the actor may write to. An item loses its uid if that is in use there. With
@@ -37,39 +48,55 @@ export function createItemMoveCopyOperations({ items, changes, members }: ListSt
       key?: string,
       { strict = false }: StrictBulkChangeOption = {}
     ): Promise<
-      | ChangeApplied<{ missing: R[]; to: { listId: number; version: number } | undefined }>
+      | ChangeApplied<Partial<MoveReport> & { missing: R[]; to: { listId: number; version: number } | undefined }>
       | ChangeRejected
       | MoveRejection
     > {
       const changeRequest = createChangeRequest(list.actorId, key, 'move', list.id, to, refs.join())
       const targetAccess = await members.resolveAccess(db, list.actorId, to)
-      const outcome = await changes.applyToLists<MoveRejection>(db, changeRequest, async (tx, recordChange) => {
-        const [from, target] = (await listWriter.lock(tx, [list, targetAccess], changeRequest.at)) as [
-          LockedList,
-          LockedList
-        ]
-        if (from.id === target.id) throw new Rollback({ status: 'sameList' })
-        const found = await findRequestedItems(tx, from, refs, strict)
-        await assertCapacity(tx, target, found.length)
-        await copyPicturesToAccount(tx, collectPictureHashes(found), from.ownerId, {
-          ownerId: target.ownerId,
-          ...changeRequest
-        })
-        await storeLastPrices(tx, from, found)
-        await ensureListCurrency(tx, target, found, from.currency)
-        const arrived = await listWriter.move(tx, from, target, found)
-        if (strict && arrived.some(({ after }, index) => after?.uid !== found[index]?.uid)) {
-          throw new Rollback<MoveRejection>({ status: 'uidTaken' })
+      const outcome = await changes.applyToLists<MoveRejection, MoveReport>(
+        db,
+        changeRequest,
+        async (tx, recordChange) => {
+          const [from, target] = (await listWriter.lock(tx, [list, targetAccess], changeRequest.at)) as [
+            LockedList,
+            LockedList
+          ]
+          if (from.id === target.id) throw new Rollback({ status: 'sameList' })
+          const found = await findRequestedItems(tx, from, refs, strict)
+          assertCapacity(await listWriter.count(tx, target), found.length)
+          await copyPicturesToAccount(tx, collectPictureHashes(found), from.ownerId, {
+            ownerId: target.ownerId,
+            ...changeRequest
+          })
+          const lastPrices = await storeLastPrices(tx, from, found)
+          const sideEffects = await writeListCurrency(
+            tx,
+            target,
+            chooseListCurrency(target.currency, found, from.currency)
+          )
+          const arrived = await listWriter.move(tx, from, target, found)
+          if (strict && arrived.some(({ after }, index) => after?.uid !== found[index]?.uid)) {
+            throw new Rollback<MoveRejection>({ status: 'uidTaken' })
+          }
+          const departed = found.map(item => ({ id: item.id, before: toItemContent(item), after: null }))
+          const movedIds = found.map(({ id }) => id)
+          const pair = { listId: from.id, version: from.version }
+          const targetChange = await recordChange(
+            target,
+            { kind: 'move', detail: { items: arrived, pair }, sideEffects },
+            'pair'
+          )
+          return recordChange(from, {
+            kind: 'move',
+            detail: { items: departed, pair: { listId: targetChange.listId, version: targetChange.version } },
+            sideEffects: { lastPrices },
+            report: { mergeableIds: await findMergeableIds(tx, target, movedIds) }
+          })
         }
-        const departed = found.map(item => ({ id: item.id, before: toItemContent(item), after: null }))
-        const pair = { listId: from.id, version: from.version }
-        const targetChange = await recordChange(target, { kind: 'move', detail: { items: arrived, pair } }, 'pair')
-        return recordChange(from, {
-          kind: 'move',
-          detail: { items: departed, pair: { listId: targetChange.listId, version: targetChange.version } }
-        })
-      })
-      return toChangeResult(outcome, ({ detail }) => ({
+      )
+      return toChangeResult(outcome, ({ detail, report }) => ({
+        ...report,
         missing: filterItemRefsNotInChange(refs, detail),
         to: detail.pair
       }))
@@ -108,7 +135,7 @@ export function createItemMoveCopyOperations({ items, changes, members }: ListSt
     ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | CopyRejection | NothingToDoResult> {
       const changeRequest = createChangeRequest(list.actorId, key, 'fill', list.id, from, String(merge))
       const source = await members.resolveAccess(db, list.actorId, from)
-      return copyItems(db, changeRequest, source, list, { merge, strict }, (tx, sourceList) =>
+      return copyItems(db, changeRequest, source, list, { merge, strict, isFill: true }, (tx, sourceList) =>
         listWriter.findAll(tx, sourceList)
       )
     }
@@ -135,7 +162,7 @@ export function createItemMoveCopyOperations({ items, changes, members }: ListSt
     changeRequest: ChangeRequest,
     source: ListAccess,
     target: ListAccess,
-    { merge, strict }: { merge: boolean; strict: boolean },
+    { merge, strict, isFill }: { merge: boolean; strict: boolean; isFill?: boolean },
     readItems: (tx: Db, from: LockedList) => Promise<readonly Item[]>
   ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | CopyRejection | NothingToDoResult | R> {
     // The source list does not change, so its row in `lists` is read without a lock.
@@ -149,15 +176,19 @@ export function createItemMoveCopyOperations({ items, changes, members }: ListSt
         if (list.id === from.id) throw new Rollback<CopyRejection>({ status: 'sameList' })
         const found = await readItems(tx, toLockedList(from))
         if (found.length === 0 && !strict) throw new Rollback<NothingToDoResult>({ status: 'nothing' })
-        const copies = found.map(item => ({ ...toItemContent(item), uid: null, doneAt: null }))
-        await ensureListCurrency(tx, list, found, from.currency)
-        const result = await addOrMergeItems(tx, list, copies, merge, { isCopy: true })
-        const pictures = collectPictureHashes(result.items.map(({ after }) => after))
+        const addition: Addition = {
+          items: found.map(toCopy),
+          ifListed: merge ? 'sum' : 'separate',
+          source: isFill || from.isTemplate ? 'template' : 'copy'
+        }
+        const context = { ...changeRequest, assumedCurrency: from.currency }
+        const { detail, sideEffects } = await addToLockedList(store, tx, list, addition, context)
+        const pictures = collectPictureHashes(detail.items.map(({ after }) => after))
         await copyPicturesToAccount(tx, pictures, from.ownerId, { ownerId: list.ownerId, ...changeRequest })
-        const added = result.items.flatMap(({ before, after }) =>
+        const added = detail.items.flatMap(({ before, after }) =>
           before === null && after ? [after as ItemContent] : []
         )
-        return { kind: 'copy', detail: { ...result, from: from.id }, added }
+        return { kind: 'copy', detail: { ...detail, from: from.id }, added, ...(sideEffects && { sideEffects }) }
       }
     )
     return toChangeResult(outcome, toAddItemsResult)

@@ -1,35 +1,22 @@
-// Reads what an addition needs to know about a list. An item can affect an addition only if their names have the same
-// stem, so all other items are read by name alone. SQL cannot compute stems, and older releases would not store them.
+// Reads what an addition needs to know about a list. An item can affect an addition only if it is the same product,
+// so all other items are read by name alone. SQL cannot compute product keys, and older releases would not store them.
 
 import { and, eq, inArray, sql } from 'drizzle-orm'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { createArrayPlaceholders, definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import { aisleCorrections, items } from '../../store/tables.ts'
 import type { Aisle } from '../aisles/aisle.ts'
-import { aisleCorrectionQueries } from '../aisles/corrections.ts'
+import { type AisleCorrections, aisleCorrectionQueries } from '../aisles/corrections.ts'
+import { listStoredProductKeys, toProductKey } from '../aisles/product-key.ts'
 import { type Item, isOnLockedListSql, type LockedList, listWriter } from '../changes/list-writer.ts'
-import { MAX_ITEMS_PER_LIST } from '../limits.ts'
-import { toStoredNameStem } from '../names/stems.ts'
 
 export interface Namesakes {
-  /** The list's items whose name has the stem of one of the names, newest first. They are locked. */
+  /** The list's items that are one of the named products, newest first. They are locked. */
   items: Item[]
-  /** The list's aisle corrections for the names, by stem. */
-  corrections: Map<string, Aisle>
+  /** The list's aisle corrections for the names. */
+  corrections: AisleCorrections
   /** The number of all items on the list. */
   itemCount: number
-}
-
-/** Every addition needs the stem of every name on its list, so they are cached by name. */
-const cachedStems = new Map<string, string>()
-
-function getCachedStem(name: string): string {
-  const cached = cachedStems.get(name)
-  if (cached !== undefined) return cached
-  if (cachedStems.size >= 2 * MAX_ITEMS_PER_LIST) cachedStems.clear()
-  const stem = toStoredNameStem(name)
-  cachedStems.set(name, stem)
-  return stem
 }
 
 /** Each table has its own columns in the union, because their collations differ. */
@@ -52,8 +39,8 @@ const selectNamesAndCorrections = definePrebuiltSqlQuery((db, length: number) =>
 
 /** Reads what a locked list holds under these names, in one statement if none of them is on it. */
 export async function readNamesakes(tx: Db, list: LockedList, names: readonly string[]): Promise<Namesakes> {
-  const wanted = new Set(names.map(toStoredNameStem))
-  const [firstChunk = [], ...otherChunks] = chunkSqlParams([...wanted])
+  const wanted = new Set(names.map(toProductKey))
+  const [firstChunk = [], ...otherChunks] = chunkSqlParams([...new Set(names.flatMap(listStoredProductKeys))])
   const stems = padSqlParamsToPowerOfTwo(firstChunk)
   const rows = (await selectNamesAndCorrections(tx, { list, stems }, stems.length)) as NameOrCorrectionRow[]
   const corrections = await aisleCorrectionQueries.findByStems(tx, list.id, otherChunks.flat())
@@ -63,7 +50,7 @@ export async function readNamesakes(tx: Db, list: LockedList, names: readonly st
     if (id === null) corrections.set(stem, aisle)
     else {
       itemCount++
-      if (wanted.has(getCachedStem(name))) ids.push(id)
+      if (wanted.has(toProductKey(name))) ids.push(id)
     }
   }
   const found = await listWriter.findByIds(tx, list, ids)

@@ -1,18 +1,21 @@
 import type { ListStore } from '../store.ts'
-import { createAddItemOperations } from './add.ts'
+import { createAddItemOperations } from './add/service.ts'
 import { createBulkItemOperations } from './bulk.ts'
 import { createSingleItemOperations } from './edit.ts'
 import { createLabelOperations } from './labels.ts'
+import { createRowMergeOperations } from './merge-rows.ts'
 import { createItemMoveCopyOperations } from './move-copy.ts'
 import { createItemReadOperations } from './read.ts'
 
 export type { ChangeApplied, ChangeRejected } from '../changes/change-log.ts'
 export type { Item } from '../changes/list-writer.ts'
-export { type AddedItem, type AddItemsResult, type DuplicateItem, type NewItem, toNewItem } from './add.ts'
-export type { ItemEditRejection, ItemEdits } from './edit.ts'
+export type { AddedItem, AddItemsResult, DuplicateItem } from './add/result.ts'
+export type { TypedRequest } from './add/retries.ts'
+export { toNewItem } from './add/service.ts'
+export type { Addition, NewItem } from './add/types.ts'
+export type { EditReport, ItemEditRejection, ItemEdits } from './edit.ts'
 export type { ItemWithSharedFlag } from './queries.ts'
 export { type ItemBatchWithCursor, type ListInfo, toListInfo } from './read.ts'
-export type { TypedRequest } from './text-replay.ts'
 
 export type ItemService = ReturnType<typeof createItemService>
 
@@ -23,5 +26,6 @@ export const createItemService = (store: ListStore) => ({
   ...createAddItemOperations(store),
   ...createBulkItemOperations(store),
   ...createLabelOperations(store),
+  ...createRowMergeOperations(store),
   ...createItemMoveCopyOperations(store)
 })

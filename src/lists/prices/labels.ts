@@ -18,7 +18,11 @@ const LARGE_UNITS = new Map([
 ])
 
 /** Formats a price with the quantity that it buys: `8,99 €/kg`, `4,50 €/500 g`, `0,35 € cada` or `3 por 2,00 €`. */
-function formatPriceWithBasis(cents: number, item: PricedAmount, { currency, language, t }: PriceFormat): string {
+export function formatPriceWithBasis(
+  cents: number,
+  item: PricedAmount,
+  { currency, language, t }: PriceFormat
+): string {
   const { unit } = item
   const price = formatMoney(cents, currency, language)
   const per = getPricePer(item)

@@ -13,27 +13,37 @@ export interface OtherCurrencyRejection {
 /** Something that is written to a list. `currency` is the sign or code that its price came with, if any. */
 interface PricedInput {
   price?: number | null | undefined
+  shelfPrice?: number | null | undefined
   currency?: string | undefined
 }
 
 /**
- * Gives a list its currency when it gets its first price: the one that the prices name, or else `assumed`. Returns
- * the list's currency, which is empty if it still has none.
+ * Returns a list's currency once these inputs are written; empty if it still has none. Its first price gives it the one
+ * that the prices name, or else `assumed`.
  * @throws `Rollback` if a price names another currency than the list's, because the sum would be wrong
  */
-export async function ensureListCurrency(
-  tx: Db,
-  list: LockedList,
+export function chooseListCurrency(
+  current: string,
   inputs: readonly PricedInput[],
   assumed: string | undefined
-): Promise<string> {
+): string {
   const priced = inputs.filter(hasAnyPrice)
-  if (priced.length === 0) return list.currency
+  if (priced.length === 0) return current
   const named = priced.flatMap(({ currency }) => currency || [])
   const fallback = assumed || FALLBACK_CURRENCY
-  const currency = list.currency || resolveCurrency(named[0] ?? fallback, fallback)
+  const currency = current || resolveCurrency(named[0] ?? fallback, fallback)
   if (named.some(signOrCode => resolveCurrency(signOrCode, currency) !== currency))
     throw new Rollback<OtherCurrencyRejection>({ status: 'otherCurrency', currency })
-  if (list.currency === '') await listWriter.updateList(tx, list, { currency })
   return currency
+}
+
+/** Sets a list's currency as a side effect of a change, and returns what the change records of that. */
+export async function writeListCurrency(
+  tx: Db,
+  list: LockedList,
+  currency: string
+): Promise<{ currencyBefore?: string }> {
+  if (currency === list.currency) return {}
+  await listWriter.updateList(tx, list, { currency })
+  return { currencyBefore: list.currency }
 }

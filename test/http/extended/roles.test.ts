@@ -151,11 +151,13 @@ const ROUTES_BY_ACCESS = {
     POST /listas/:list/historico/:version/anular
     POST /listas/:list/historico/:version/repor
     POST /listas/:list/idioma
+    POST /listas/:list/juntar
     POST /listas/:list/limpar
     POST /listas/:list/mais
     POST /listas/:list/marcar
     GET POST /listas/:list/mover
     GET /listas/:list/novo
+    POST /listas/:list/preco
     POST /listas/:list/quantidade
     POST /listas/:list/rever
     POST /listas/:list/sair

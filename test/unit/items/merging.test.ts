@@ -3,7 +3,7 @@ import { describe, test } from 'node:test'
 import { formatQuantityWithUnit, inflectUnit, toUnitComparisonKey } from '../../../src/lists/amounts/quantity.ts'
 import type { ItemContent } from '../../../src/lists/changes/diff.ts'
 import { withItemFieldDefaults } from '../../../src/lists/items/fields.ts'
-import { planItemMerge } from '../../../src/lists/items/merge.ts'
+import { mergeAdditions } from '../../../src/lists/items/merge.ts'
 import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 
 const item = (name: string, overrides: Partial<ItemContent> = {}): ItemContent => ({
@@ -17,10 +17,14 @@ const item = (name: string, overrides: Partial<ItemContent> = {}): ItemContent =
 const formatItem = ({ name, thousandths, shop, doneAt }: ItemContent) =>
   `${doneAt === null ? '' : 'x '}${thousandths / 1000} ${name}${shop && ` @${shop}`}`
 
-function listAfter(existing: ItemContent[], added: ItemContent[]): string[] {
-  const plan = planItemMerge(existing, added, content => content)
-  assert.ok(plan)
-  return [...plan.changed.map(({ content }) => content), ...plan.newItems].map(formatItem)
+/** Returns the rows after a merge, the listed ones first. */
+function merge(existing: ItemContent[], added: ItemContent[]): ItemContent[] {
+  const listed = existing.map((content, id) => ({ ...content, id, version: 1, quantity: 1 }))
+  const rows = [...new Set(mergeAdditions(listed, added, true).map(({ row }) => row))]
+  return [
+    ...listed.map(listedItem => rows.find(row => row.item === listedItem)?.content ?? listedItem),
+    ...rows.filter(row => !row.item).map(({ content }) => content)
+  ]
 }
 
 describe('merging added items into a list', () => {
@@ -83,20 +87,11 @@ describe('merging added items into a list', () => {
     ]
   ]
   for (const [title, existing, added, after] of cases)
-    test(title, () => assert.deepEqual(listAfter(existing, added), after))
+    test(title, () => assert.deepEqual(merge(existing, added).map(formatItem), after))
 
   test('combines notes, or adds a separate row if they would be too long', () => {
-    const notes = (existing: string, added: string) => {
-      const plan = planItemMerge(
-        [item('Leite', { note: existing })],
-        [item('Leite', { note: added })],
-        content => content
-      )
-      return [
-        ...(plan?.changed ?? []).map(({ content }) => content.note),
-        ...(plan?.newItems ?? []).map(({ note }) => note)
-      ]
-    }
+    const notes = (existing: string, added: string) =>
+      merge([item('Leite', { note: existing })], [item('Leite', { note: added })]).map(({ note }) => note)
     assert.deepEqual(notes('magro', 'sem lactose'), ['magro\nsem lactose'])
     assert.deepEqual(notes('magro', ''), ['magro'])
     assert.deepEqual(notes('', 'magro'), ['magro'])
@@ -114,8 +109,7 @@ describe('merging added items into a list', () => {
         const [number = '', unit = '', done] = text.split(' ')
         return item('Ovos', { thousandths: Number(number) * 1000, unit, doneAt: done ? 5 : null })
       })
-      const plan = planItemMerge(first ? [first] : [], additions, content => content)
-      return [...(plan?.changed ?? []).map(({ content }) => content), ...(plan?.newItems ?? [])]
+      return merge(first ? [first] : [], additions)
         .map(({ thousandths, unit }) => formatQuantityWithUnit(thousandths, unit, 'en'))
         .join(', ')
     }
@@ -154,13 +148,8 @@ describe('merging added items into a list', () => {
     const hash = (digit: string) => digit.repeat(64)
     const [a, b, c, d] = ['a', 'b', 'c', 'd'].map(hash) as [string, string, string, string]
     const row = (...pictures: string[]) => item('Leite', { pictures: pictures.join(' ') || null })
-    const pictures = (existing: ItemContent, ...added: ItemContent[]) => {
-      const plan = planItemMerge([existing], added, content => content)
-      assert.ok(plan)
-      return [...plan.changed.map(({ content }) => content), ...plan.newItems].map(content =>
-        content.pictures?.split(' ')
-      )
-    }
+    const pictures = (existing: ItemContent, ...added: ItemContent[]) =>
+      merge([existing], added).map(content => content.pictures?.split(' '))
     assert.deepEqual(pictures(row(), row(a, b)), [[a, b]])
     assert.deepEqual(pictures(row(a, b), row()), [[a, b]])
     assert.deepEqual(pictures(row(a), row(b)), [[a, b]])
@@ -171,13 +160,6 @@ describe('merging added items into a list', () => {
     assert.deepEqual(pictures(row(a, b), row(b, a, c)), [[a, b, c]])
     assert.deepEqual(pictures(row(a, b, c), row(d)), [[a, b, c], [d]])
     assert.deepEqual(pictures(row(), row(a), row(b), row(c), row(d)), [[a, b, c], [d]])
-    assert.equal(planItemMerge([row()], [row()], content => content)?.changed[0]?.content.pictures, null)
-  })
-
-  test('returns undefined when the sum exceeds the maximum quantity', () => {
-    assert.equal(
-      planItemMerge([item('Leite', { thousandths: 9_999_000 })], [item('Leite')], content => content),
-      undefined
-    )
+    assert.equal(merge([row()], [row()])[0]?.pictures, null)
   })
 })

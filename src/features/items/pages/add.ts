@@ -143,16 +143,9 @@ export function registerAddItemRoute(
     const fields = getFormBody(request)
     const { shop } = parsePageAndShopFilter(fields)
     // A form post gets a notice that the item is already on the list; a JSON request increases its quantity.
-    const isUserEntry = merge && !hasJsonBody(request)
-    const addOptions = {
-      key: getRawFormIdempotencyKey(request),
-      merge,
-      isUserEntry,
-      shop,
-      typed,
-      alwaysUsesKey: isFromBrowserOutbox(request)
-    }
-    const result = await itemService.addEnteredItems(db, list, input.items, addOptions)
+    const ifListed = !merge ? 'separate' : hasJsonBody(request) ? 'sum' : 'report'
+    const identity = { key: getRawFormIdempotencyKey(request), typed, alwaysUsesKey: isFromBrowserOutbox(request) }
+    const result = await itemService.add(db, list, { items: input.items, ifListed, shop }, identity)
     if (!('items' in result || 'again' in result)) {
       const submitted = getAddItemFormState(fields, input.isQuick)
       if (result.status === 'reused') {

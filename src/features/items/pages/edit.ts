@@ -26,6 +26,7 @@ import { notFoundError } from '../../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { getFirstName } from '../../../shared/text.ts'
 import { readItemFormValues } from '../forms/price-input.ts'
+import { buildEditResponse } from '../presenters/edit-response.ts'
 import { presentPriceBasis } from '../presenters/price-basis.ts'
 import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
 
@@ -228,15 +229,10 @@ export function registerEditItemRoutes(
         if (result.status === 'noList') throw notFoundError()
         throw new Error(`unexpected result of a validated edit: ${result.status}`)
       }
-      const { status, version } = result
-      const isCorrection = changed.join() === 'aisle'
-      const key = isCorrection ? 'aisles.corrected' : 'flash.edited'
-      const aisle = formatItemFieldValue('aisle', checked.value.aisle, getRequestLanguage(request))
-      const params = { type: result.item?.name ?? checked.value.name, ...(isCorrection && { aisle }) }
+      const correctedAisle = changed.join() === 'aisle' ? checked.value.aisle : undefined
       return sendRouteOutcome(request, reply, {
         redirectTo: `${list.base}/`,
-        flash: { kind: 'success', key, params, undo: { path: `${list.base}/anular`, version } },
-        json: { status, version, ...(isCorrection && { message: getRequestTranslator(request)(key, params) }) }
+        ...buildEditResponse(request, result, result.item?.name ?? checked.value.name, correctedAisle)
       })
     }
   )

@@ -46,8 +46,8 @@ export function registerFollowUpButtonRoute(
     if (!parsed.ok && !replay) throw badRequestError()
     const also = await saveTicksSentWithOtherAction(itemService, request)
     const items = parsed.ok ? parsed.entries.map(toNewItem) : []
-    const addOptions = { key, merge: true, insteadOf, typed, isUserEntry: insteadOf.length > 0 }
-    const result = replay ?? (await itemService.addEnteredItems(db, list, items, addOptions))
+    const ifListed = insteadOf.length > 0 ? 'report' : 'sum'
+    const result = replay ?? (await itemService.add(db, list, { items, ifListed, insteadOf }, { key, typed }))
     const redirectTo = buildListUrlWithDraft(list, fields)
     if (!('items' in result || 'again' in result)) return rejectAction(request, reply, result.status, { redirectTo })
     const response = buildAddItemsResponse(request, legacyListJson, result, {

@@ -97,12 +97,8 @@ export async function registerGuestLinkRoutes(
       return { message: describeAddItemsResult(request, replay, { items, isQuick: true }) }
     }
     const items = quickEntryToNewItems(parsed)
-    const result = await itemService.addEnteredItems(request.db, request.list, items, {
-      key,
-      merge: true,
-      isUserEntry: true,
-      typed: { text: entry }
-    })
+    const typed = { text: entry }
+    const result = await itemService.add(request.db, request.list, { items, ifListed: 'report' }, { key, typed })
     if (result.status === 'otherCurrency')
       return reject({ key: 'currency.guest', params: { currency: result.currency } })
     if (!('items' in result || 'again' in result)) {

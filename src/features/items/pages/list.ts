@@ -14,7 +14,7 @@ import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
 import { createListPageRenderer, getAddItemFormState, type ListPageRendererDeps } from '../presenters/list-html.ts'
 import { registerAddItemRoute } from './add.ts'
 import { registerFollowUpButtonRoute } from './follow-up.ts'
-import { registerLabelButtonRoute } from './label-shops.ts'
+import { registerMessageButtonRoutes } from './message-buttons.ts'
 import { registerEntryPreviewRoute } from './preview.ts'
 
 interface ListPageDeps extends ListPageRendererDeps {
@@ -58,6 +58,6 @@ export function registerListPageRoutes(scope: FastifyInstance, deps: ListPageDep
 
   registerAddItemRoute(scope, { itemService, shopService, legacyListJson, renderList })
   registerFollowUpButtonRoute(scope, { itemService, legacyListJson })
-  registerLabelButtonRoute(scope, deps)
+  registerMessageButtonRoutes(scope, deps)
   registerEntryPreviewRoute(scope, deps)
 }

@@ -13,7 +13,7 @@ import { isolateBidi } from '../../../shared/text.ts'
 const MAX_NAMED_ITEMS = 3
 const MAX_NAME_LENGTH = 30
 
-const truncateName = (name: string): string => {
+export const truncateName = (name: string): string => {
   const characters = [...name]
   return characters.length > MAX_NAME_LENGTH ? `${characters.slice(0, MAX_NAME_LENGTH - 1).join('')}…` : name
 }
@@ -128,7 +128,7 @@ const describeManyGainedShops = (shops: readonly string[]): MessageDescriptor =>
  * message names that shop, because the user would not expect the addition there.
  */
 const getMergedShop = (requested: NewItem | undefined, addition: AddedItem): string =>
-  requested?.shop === '' && addition.merged && !hasGainedShop(addition) ? (addition.shop ?? '') : ''
+  requested?.shop === '' && addition.merged && !hasGainedShop(addition) ? (addition.row?.shop ?? '') : ''
 
 /** Joins the first few distinct texts with middle dots, because they may contain commas. */
 export function joinFirstFew(texts: readonly string[]): string {
@@ -143,16 +143,16 @@ function describeSingleAddition(
   language: Language,
   isQuick: boolean
 ): MessageDescriptor {
-  const { name, thousandths, unit, shop, done } = requested
+  const { shop, done } = requested
+  const { name, thousandths, unit } = { ...requested, ...addition.after, ...addition.row }
   if (!isQuick && !addition.merged) return { key: 'flash.added', params: { type: name } }
-  const total = addition.after?.thousandths ?? thousandths
-  const amount = formatQuantityWithUnit(total, unit, language)
+  const amount = formatQuantityWithUnit(thousandths, unit, language)
   const params = { type: name, amount, shop }
   const mergedShop = getMergedShop(requested, addition)
   const shopNotice: MessageDescriptor[] = mergedShop ? [{ key: 'flash.keptShop', params: { shop: mergedShop } }] : []
   if (done) return { key: 'flash.quickDone', params, also: shopNotice }
   if (!addition.merged) {
-    const isOne = total === QUANTITY_SCALE && unit === ''
+    const isOne = thousandths === QUANTITY_SCALE && unit === ''
     if (shop === '') return { key: isOne ? 'flash.added' : 'flash.quick', params }
     return { key: isOne ? 'flash.addedAt' : 'flash.quickAt', params }
   }

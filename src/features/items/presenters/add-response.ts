@@ -4,19 +4,23 @@ import type { FlashActionButton, FlashMessage } from '../../../http/response/fla
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import { type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
 import { QUANTITY_SCALE } from '../../../lists/amounts/quantity.ts'
+import { convertQuantity } from '../../../lists/amounts/units.ts'
 import type { LabelledItems } from '../../../lists/items/labels.ts'
 import type { AddItemsResult, ChangeApplied, DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import type { TextEntry } from '../../../lists/quick-entry/text-reader.ts'
 import { buildItemsAddedMessage, describeDoubts, type QuickEntryParseInfo } from './add-message.ts'
-import { describeAddedPrices } from './add-price-message.ts'
+import { buildPriceBasisButtons, describeAddedPrices } from './add-price-message.ts'
 import {
-  buildAddMoreOfItemButton,
   buildAlternativeParseButton,
   buildClearAutofilledShopButton,
+  buildDuplicateButtons,
   buildLabelsToShopsButton,
   type FollowUpButtonContext
 } from './follow-up-actions.ts'
 import type { LegacyListJsonPresenter } from './legacy-list-json.ts'
+
+/** More buttons would not fit beside Undo on a phone. */
+const MAX_BUTTONS = 3
 
 export interface AddItemsInput extends QuickEntryParseInfo {
   items: readonly NewItem[]
@@ -37,8 +41,8 @@ function resolveAdditions(result: AddResult, { items }: Pick<AddItemsInput, 'ite
   const added: AddItemsResult =
     'items' in result ? result : { items: [], each: items.map(() => -1), again: result.again }
   const resolved = items.map((item, index) => {
-    const { name, thousandths, unit, shop } = added.resolved?.[index] ?? item
-    return { ...item, name, thousandths, unit, shop }
+    const { name, thousandths, unit, shop, pricePer = null } = added.completed?.[index] ?? item
+    return { ...item, name, thousandths, unit, shop, pricePer }
   })
   return { added, resolved }
 }
@@ -58,7 +62,7 @@ const describeRows = ({ items, each, again: duplicates = [] }: AddItemsResult, r
   resolved.map(({ name, thousandths, unit, done = false }, index) => {
     const existing = duplicates.find(duplicate => duplicate.index === index)?.item
     const added = items[each[index] ?? -1]
-    const row = { name, thousandths, unit, ...(existing ?? added?.after) }
+    const row = { name, thousandths, unit, ...(existing ?? added?.row ?? added?.after) }
     const outcome = existing ? 'present' : added?.merged === false ? 'created' : 'merged'
     const { price, pricePer } = added?.after ?? {}
     return {
@@ -73,7 +77,8 @@ const describeRows = ({ items, each, again: duplicates = [] }: AddItemsResult, r
 
 /** Whether the user wrote a quantity that the item on the list does not have. */
 const isQuantityDropped = ({ requested, item }: DuplicateItem): boolean =>
-  requested.thousandths !== item.thousandths && (requested.thousandths !== QUANTITY_SCALE || requested.unit !== '')
+  convertQuantity(requested.thousandths, requested.unit, item.unit) !== item.thousandths &&
+  (requested.thousandths !== QUANTITY_SCALE || requested.unit !== '')
 
 /**
  * Builds the message that reports what happened to each requested item, or that a retried request was already applied.
@@ -94,8 +99,8 @@ export function describeAddItemsResult(
 }
 
 /**
- * Builds the response to an addition: status, JSON body, and a flash message with an undo and an optional follow-up
- * button.
+ * Builds the response to an addition: status, JSON body, and a flash message with an undo and any follow-up
+ * buttons.
  */
 export function buildAddItemsResponse(
   request: FastifyRequest,
@@ -109,11 +114,13 @@ export function buildAddItemsResponse(
   const { added, resolved } = resolveAdditions(result, input)
   const isNew = result.status === 'done'
   const quantityDropped = added.again?.some(isQuantityDropped) ?? false
-  const itemButton = !isPlainReplay(result) && chooseFollowUpAction({ base, language }, added, resolved, input)
-  const shopButton = buildLabelsToShopsButton(base, findLabelledItems(added, input.parsed?.entries ?? []))
-  const [action, ...moreActions] = (quantityDropped ? [itemButton, shopButton] : [shopButton, itemButton]).flatMap(
-    button => button || []
-  )
+  const buttons = [
+    ...buildDuplicateButtons({ base, language }, added.again ?? []),
+    buildLabelsToShopsButton(base, findLabelledItems(added, input.parsed?.entries ?? [])),
+    isPlainReplay(result) ? undefined : chooseFollowUpAction({ base, language }, added, resolved, input),
+    ...buildPriceBasisButtons(base, resolved, added, getPriceFormat(request, { currency: result.currency ?? '' }))
+  ]
+  const [action, ...moreActions] = buttons.filter(button => button !== undefined).slice(0, MAX_BUTTONS)
   const flash: FlashMessage = {
     kind: result.status === 'again' ? 'info' : 'success',
     ...message,
@@ -148,16 +155,15 @@ function findLabelledItems(added: AddItemsResult, entries: readonly TextEntry[])
   return Array.from(idsByLabel, ([label, ids]) => ({ label, ids }))
 }
 
-/** Chooses the button that corrects a quantity, the parse of a line, or a filled-in shop. */
+/** Chooses the button that corrects the parse of a line, or a filled-in shop. */
 function chooseFollowUpAction(
   context: FollowUpButtonContext,
   { items, again: duplicates = [] }: AddItemsResult,
   resolved: readonly NewItem[],
   input: AddItemsInput
 ): FlashActionButton | undefined {
-  if (duplicates.length > 0) return buildAddMoreOfItemButton(context, duplicates)
   const createdIds = items.filter(({ merged }) => !merged).map(({ id }) => id)
-  if (createdIds.length === 0) return undefined
+  if (createdIds.length === 0 || duplicates.length > 0) return undefined
   const { items: requested, parsed, shop = '' } = input
   const alternatives = parsed?.alternatives ?? []
   if (alternatives.length > 0)

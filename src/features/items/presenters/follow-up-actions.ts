@@ -1,6 +1,7 @@
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
-import { formatItemQuantityLabel } from '../../../lists/amounts/quantity.ts'
+import { formatItemQuantityLabel, formatQuantityWithUnit, isValidQuantity } from '../../../lists/amounts/quantity.ts'
+import { type Amount, addAmounts, areUnitsRelated, convertQuantity } from '../../../lists/amounts/units.ts'
 import type { LabelledItems } from '../../../lists/items/labels.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import type { ItemPrice } from '../../../lists/prices/price.ts'
@@ -9,9 +10,6 @@ import { formatLabelButtonValue, LABEL_BUTTON_TARGET } from '../forms/label-butt
 
 /** The route and the field to which a flash message's follow-up button posts the items that it adds. */
 export const FOLLOW_UP_BUTTON_TARGET = { page: 'mais', field: 'linhas' }
-
-/** The maximum size of a follow-up button's value, because its flash message has to fit into a cookie. */
-const MAX_VALUE_BYTES = 1500
 
 type FollowUpItem = Pick<ItemToFormatAsText, 'name' | 'thousandths' | 'unit' | 'shop'> &
   Partial<ItemPrice> &
@@ -23,27 +21,25 @@ export interface FollowUpButtonContext {
   language: Language
 }
 
-/** Builds a button that adds items, replacing those in `replacedIds`. Returns undefined if the items do not fit. */
+/** Builds a button that adds items, replacing those in `replacedIds`. */
 export function buildAddItemsButton(
   { base, language }: FollowUpButtonContext,
   label: MessageDescriptor,
   items: readonly FollowUpItem[],
   replacedIds: readonly number[] = []
-): FlashActionButton | undefined {
-  const lines = items.map(({ name, thousandths, unit, shop, note = '', price = null, pricePer = null, currency }) => ({
+): FlashActionButton {
+  const lines = items.map(({ name, thousandths, unit, shop, note = '', ...prices }) => ({
+    // Only a typed price has a currency. Any other is the item's own, which it keeps or gets again as its last price.
+    ...(prices.currency && { ...prices, currency: prices.currency }),
     name,
     thousandths,
     unit,
     shop,
-    // Only a typed price has a currency. Any other is the item's own, which it keeps or gets again as its last price.
-    ...(currency && { price, pricePer, currency }),
     note,
     done: false
   }))
   const value = `${replacedIds.join()}:${formatListAsText(lines, language)}`
-  return Buffer.byteLength(JSON.stringify(value)) > MAX_VALUE_BYTES
-    ? undefined
-    : { ...label, path: `${base}/${FOLLOW_UP_BUTTON_TARGET.page}`, name: FOLLOW_UP_BUTTON_TARGET.field, value }
+  return { ...label, path: `${base}/${FOLLOW_UP_BUTTON_TARGET.page}`, name: FOLLOW_UP_BUTTON_TARGET.field, value }
 }
 
 /**
@@ -55,29 +51,46 @@ export function parseFollowUpButtonValue(value: string): { ids: string[]; text: 
   return text === undefined ? undefined : { ids: ids.split(',').filter(Boolean), text }
 }
 
-/**
- * Builds the button for items that are already on the list: it adds more of them, or sets the quantity that was
- * entered.
- */
-export function buildAddMoreOfItemButton(
+/** Builds the button that gives a listed item the amount that was entered, in the item's own unit. */
+function buildSetQuantityButton(
+  { base, language }: FollowUpButtonContext,
+  { requested, item }: DuplicateItem
+): FlashActionButton[] {
+  const thousandths = Math.round(convertQuantity(requested.thousandths, requested.unit, item.unit) ?? 0)
+  if (!isValidQuantity(thousandths) || thousandths === item.thousandths) return []
+  const params = { amount: formatQuantityWithUnit(thousandths, item.unit, language) }
+  return [
+    { key: 'offer.quantity', params, path: `${base}/quantidade`, name: 'step', value: `${item.id}=${thousandths}` }
+  ]
+}
+
+/** Builds the buttons for items that are already on the list: one adds the amounts up, and one sets the entered amount. */
+export function buildDuplicateButtons(
   context: FollowUpButtonContext,
-  duplicates: readonly DuplicateItem[]
-): FlashActionButton | undefined {
-  const items = duplicates.map(({ requested: { thousandths }, item: { name, unit, shop } }) => ({
+  allDuplicates: readonly DuplicateItem[]
+): FlashActionButton[] {
+  // A line with only a shelf price has no amount to add.
+  const duplicates = allDuplicates.filter(({ requested, item }) => areUnitsRelated(requested.unit, item.unit))
+  const [only, second] = duplicates
+  if (!only) return []
+  const items = duplicates.map(({ requested: { thousandths, unit }, item: { name, shop } }) => ({
     name,
     thousandths,
     unit,
     shop
   }))
-  const [only, second] = duplicates
-  if (!only || second) return buildAddItemsButton(context, { key: 'offer.each' }, items)
-  const { requested, item } = only
-  const amount = formatItemQuantityLabel(requested.thousandths, item.unit, context.language)
-  if (amount === '') return buildAddItemsButton(context, { key: 'offer.one' }, items)
-  if (requested.thousandths === item.thousandths)
-    return buildAddItemsButton(context, { key: 'offer.amount', params: { amount } }, items)
-  const value = `${item.id}=${requested.thousandths}`
-  return { key: 'offer.quantity', params: { amount }, path: `${context.base}/quantidade`, name: 'step', value }
+  const addUp = (label: MessageDescriptor) => buildAddItemsButton(context, label, items)
+  const format = ({ thousandths, unit }: Amount) => formatItemQuantityLabel(thousandths, unit, context.language)
+  if (items.every(item => format(item) === '')) return [addUp({ key: second ? 'offer.each' : 'offer.one' })]
+  if (second) return [addUp({ key: 'offer.sums' })]
+  if (format(only.requested) === format(only.item))
+    return [addUp({ key: 'offer.amount', params: { amount: format(only.item) } })]
+  const sum = addAmounts(only.item, only.requested)
+  const amount = formatQuantityWithUnit(sum.thousandths, sum.unit, context.language)
+  return [
+    ...(isValidQuantity(sum.thousandths) ? [addUp({ key: 'offer.sum', params: { amount } })] : []),
+    ...buildSetQuantityButton(context, only)
+  ]
 }
 
 /**

@@ -1,0 +1,53 @@
+import type { FastifyRequest } from 'fastify'
+import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
+import type { FlashMessage } from '../../../http/response/flash.ts'
+import { buildMergeButton } from '../../../http/response/merge-button.ts'
+import { getPriceFormat } from '../../../http/response/price-format.ts'
+import { type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
+import { formatAisle } from '../../../lists/aisles/labels.ts'
+import { areUnitsRelated, toCanonicalUnit } from '../../../lists/amounts/units.ts'
+import type { ChangeApplied, EditReport } from '../../../lists/items/service.ts'
+import { formatItemPriceLabel } from '../../../lists/prices/labels.ts'
+import { computeRowTotal } from '../../../lists/prices/price.ts'
+
+/** Says what a change of the unit did to the price. */
+function describePriceInNewUnit(request: FastifyRequest, report: EditReport): MessageDescriptor[] {
+  const { before, after } = report
+  if (toCanonicalUnit(before.unit) === toCanonicalUnit(after.unit)) return []
+  if (after.price === null) return before.price === null ? [] : [{ key: 'flash.priceRemoved' }]
+  const isKept = !areUnitsRelated(before.unit, after.unit) && computeRowTotal(before) === computeRowTotal(after)
+  const price = formatItemPriceLabel(after, getPriceFormat(request, report))
+  return [{ key: isKept ? 'flash.totalKept' : 'flash.price', params: { price } }]
+}
+
+/**
+ * Builds the flash message and the JSON body after an edit. The JSON has a message only if there is more to say than the
+ * script's own text.
+ * @param correctedAisle the new aisle, if the edit changed nothing else
+ */
+export function buildEditResponse(
+  request: FastifyRequest,
+  { status, version, id, report }: ChangeApplied<{ id: number; report?: EditReport }>,
+  name: string,
+  correctedAisle: string | undefined
+): { flash: FlashMessage; json: object } {
+  const { base } = request.list
+  const also = report ? describePriceInNewUnit(request, report) : []
+  if (report?.canMerge) also.push({ key: 'flash.listedTwice' })
+  const message: MessageDescriptor = correctedAisle
+    ? {
+        key: 'aisles.corrected',
+        params: { type: name, aisle: formatAisle(correctedAisle, getRequestLanguage(request)) }
+      }
+    : { key: 'flash.edited', params: { type: name }, also }
+  const hasNews = Boolean(correctedAisle) || also.length > 0
+  return {
+    flash: {
+      kind: 'success',
+      ...message,
+      undo: { path: `${base}/anular`, version },
+      ...(report?.canMerge && { action: buildMergeButton(base, [id]) })
+    },
+    json: { status, version, ...(hasNews && { message: translateMessage(getRequestTranslator(request), message) }) }
+  }
+}

@@ -1,0 +1,100 @@
+// Takes back what undone changes did to a list's last prices, price bases and currency.
+
+import { and, asc, between, desc, eq, gte, isNotNull, isNull, or } from 'drizzle-orm'
+import type { Db } from '../../store/db.ts'
+import { Rollback } from '../../store/errors.ts'
+import { changes } from '../../store/tables.ts'
+import type { ItemChange } from '../changes/diff.ts'
+import { type LockedList, listWriter } from '../changes/list-writer.ts'
+import type { SideEffects } from '../changes/side-effects.ts'
+import { priceBasisQueries } from '../prices/basis-choices.ts'
+import { hasLastPrices, type LastPriceChange, revertLastPrices } from '../prices/last-price-queries.ts'
+import { writeListCurrency } from '../prices/list-currency.ts'
+import { hasAnyPrice } from '../prices/price.ts'
+
+/** A range of versions that includes both ends. */
+interface UndoneVersions {
+  first: number
+  last: number
+}
+
+/** The batches are small, because clearing a long list can replace all its last prices. */
+const BATCH_ROWS = 20
+
+const { listId, version, kind, undoneBy, currencyBefore, sideEffects } = changes
+
+/** Yields the stored side effects, latest first. */
+async function* iterateSideEffects(
+  tx: Db,
+  list: LockedList,
+  { first, last }: UndoneVersions
+): AsyncGenerator<SideEffects> {
+  for (let end = last; end >= first; ) {
+    const rows = await tx
+      .select({ version, sideEffects })
+      .from(changes)
+      .where(and(eq(listId, list.id), between(version, first, end), isNotNull(sideEffects)))
+      .orderBy(desc(version))
+      .limit(BATCH_ROWS)
+    for (const row of rows) yield JSON.parse(row.sideEffects as string)
+    end = (rows[BATCH_ROWS - 1]?.version ?? first) - 1
+  }
+}
+
+/**
+ * Returns the currency of prices that return from before a version. An undo may have taken it from the list since.
+ * @throws `Rollback` if the list then got another
+ */
+async function findCurrencyOfRestoredPrices(tx: Db, list: LockedList, since: number): Promise<string> {
+  const [change] = await tx
+    .select({ currencyBefore })
+    .from(changes)
+    .where(and(eq(listId, list.id), gte(version, since), isNotNull(currencyBefore)))
+    .orderBy(asc(version))
+    .limit(1)
+  const currency = change?.currencyBefore || list.currency
+  if (list.currency !== '' && list.currency !== currency) throw new Rollback({ status: 'overtaken' })
+  return currency
+}
+
+/** Returns whether the list's currency came with a price that was undone, and no other price needs it. */
+async function isCurrencyUndone(tx: Db, list: LockedList): Promise<boolean> {
+  if (await hasLastPrices(tx, list)) return false
+  const isOwnersChoice = and(eq(kind, 'currency'), isNull(undoneBy))
+  const [latest] = await tx
+    .select({ undoneBy })
+    .from(changes)
+    .where(and(eq(listId, list.id), or(isNotNull(currencyBefore), isOwnersChoice)))
+    .orderBy(desc(version))
+    .limit(1)
+  return Boolean(latest?.undoneBy) && !(await listWriter.findAll(tx, list)).some(hasAnyPrice)
+}
+
+/**
+ * Reverts the side effects of changes that are marked as undone, and returns those of the undo.
+ * @param items what the undo did to the items
+ */
+export async function revertSideEffects(
+  tx: Db,
+  list: LockedList,
+  undone: UndoneVersions,
+  items: readonly ItemChange[]
+): Promise<SideEffects> {
+  const priceChanges = new Map<string, LastPriceChange>()
+  const basisChanges = []
+  for await (const { lastPrices = [], priceBases = [] } of iterateSideEffects(tx, list, undone)) {
+    basisChanges.push(...priceBases)
+    for (const change of lastPrices)
+      priceChanges.set(change.itemKey, { ...(priceChanges.get(change.itemKey) ?? change), before: change.before })
+  }
+  const lastPrices = await revertLastPrices(tx, list, [...priceChanges.values()])
+  const priceBases = await priceBasisQueries.revert(tx, list, basisChanges)
+
+  const restoresPrices = items.some(({ after }) => after && hasAnyPrice(after)) || lastPrices.some(({ after }) => after)
+  const mayRemovePrices = undone.first < undone.last || items.some(({ before }) => before && hasAnyPrice(before))
+  let { currency } = list
+  if (restoresPrices) currency = await findCurrencyOfRestoredPrices(tx, list, undone.first)
+  else if (currency !== '' && (mayRemovePrices || lastPrices.length > 0) && (await isCurrencyUndone(tx, list)))
+    currency = ''
+  return { lastPrices, priceBases, ...(await writeListCurrency(tx, list, currency)) }
+}

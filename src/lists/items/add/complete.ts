@@ -1,0 +1,70 @@
+// Completes requested items with defaults, known names and usual shops.
+
+import { groupBy } from '../../../shared/group-by.ts'
+import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { toProductKey } from '../../aisles/product-key.ts'
+import type { ItemContent } from '../../changes/diff.ts'
+import { normalizePrice } from '../../prices/conversion.ts'
+import { findKnownNameWithNumber, findParsesWithNumberInName } from '../../quick-entry/numbered-names.ts'
+import { withItemFieldDefaults } from '../fields.ts'
+import { toMergeKey } from '../merge.ts'
+import { canMergeAmounts } from '../merge-rules.ts'
+import type { Addition, ListState, NewItem } from './types.ts'
+
+type KnownItems = Pick<ListState, 'listed' | 'replaced'>
+
+/** Completes an item with the defaults. `at` is the time of the tick, if the item is ticked. */
+export const toContent = (item: NewItem, at = 0): ItemContent =>
+  normalizePrice({
+    uid: item.uid ?? null,
+    ...withItemFieldDefaults(item),
+    doneAt: item.done ? at : null,
+    pictures: item.pictures ?? null
+  })
+
+/** Returns the names that an item has if a number belongs to the name: `19 Crimes` is a wine, not 19 of something. */
+export const listNumberedNames = ({ written }: NewItem): string[] =>
+  written ? findParsesWithNumberInName(written).map(({ name }) => name) : []
+
+const foldNames = (items: readonly { name: string }[]): Set<string> =>
+  new Set(items.map(({ name }) => foldCaseAndAccents(name)))
+
+/** Keeps a leading or trailing number in each name that is known with it. */
+export function applyKnownNames(items: readonly NewItem[], known: readonly { name: string }[]): NewItem[] {
+  const names = foldNames(known)
+  return items.map(item => {
+    const numbered = item.written && names.size > 0 && findKnownNameWithNumber(item.written, item.name, names)
+    if (!numbered) return item
+    const { name, thousandths, unit } = numbered
+    // A price for all of them is one for the amount that the item really has.
+    return { ...item, name, thousandths, unit, ...(item.pricePer === item.thousandths && { pricePer: thousandths }) }
+  })
+}
+
+/** Creates a check whether an item is to get its usual shop. One that is already on the list keeps its own. */
+function createShopCheck({ ifListed, shop }: Addition, { listed, replaced }: KnownItems): (item: NewItem) => boolean {
+  if (ifListed !== 'report' || shop !== undefined) return () => false
+  const known = groupBy([...listed, ...replaced], toMergeKey)
+  return item => item.shop === '' && !known.get(toMergeKey(item))?.some(row => canMergeAmounts(row, toContent(item)))
+}
+
+/** Returns the names that must be looked up among those that the user has bought. */
+export function listNamesToLookUp(addition: Addition, known: KnownItems): string[] {
+  const needsShop = createShopCheck(addition, known)
+  const listedNames = foldNames([...known.listed, ...known.replaced])
+  return addition.items.flatMap(item => {
+    const names = [item.name, ...listNumberedNames(item)]
+    if (names.length > 1 && !names.some(name => listedNames.has(foldCaseAndAccents(name)))) return names
+    return needsShop(item) ? item.name : []
+  })
+}
+
+export function completeItems(addition: Addition, known: KnownItems & Pick<ListState, 'remembered'>): NewItem[] {
+  const { listed, replaced, remembered } = known
+  const needsShop = createShopCheck(addition, known)
+  const usual = groupBy(remembered, ({ name }) => toProductKey(name))
+  return applyKnownNames(addition.items, [...listed, ...replaced, ...remembered]).map(item => {
+    const shop = needsShop(item) ? usual.get(toProductKey(item.name))?.[0]?.shop : item.shop || addition.shop
+    return { ...item, shop: shop ?? '' }
+  })
+}

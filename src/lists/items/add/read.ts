@@ -1,0 +1,53 @@
+// The first step of an addition: reads what its plan needs, under the list's lock.
+
+import type { Db } from '../../../store/db.ts'
+import { readAisleCorrections } from '../../aisles/corrections.ts'
+import { type LockedList, listWriter } from '../../changes/list-writer.ts'
+import { priceBasisQueries, toPriceBasisKey } from '../../prices/basis-choices.ts'
+import { readLastPrices } from '../../prices/last-price-queries.ts'
+import { createLastPriceFinder, listItemPrices } from '../../prices/last-prices.ts'
+import type { ListStore } from '../../store.ts'
+import { findRememberedNames } from '../../suggestions/remembered-names.ts'
+import { type Namesakes, readNamesakes } from '../namesakes.ts'
+import { completeItems, listNamesToLookUp, listNumberedNames } from './complete.ts'
+import type { Addition, AdditionContext, ListState, NewItem } from './types.ts'
+
+/** A list without a currency has no prices. */
+const mayGetLastPrice = (list: LockedList, { source }: Addition, { price }: NewItem): boolean =>
+  list.currency !== '' && (price === undefined || source === 'template')
+
+/** Reads the list's names only if an item may be merged with another, or get its price. */
+async function readListedProducts(tx: Db, list: LockedList, addition: Addition): Promise<Namesakes> {
+  const { items, ifListed } = addition
+  const names = items.flatMap(item => [item.name, ...listNumberedNames(item)])
+  if (ifListed !== 'separate' || items.some(item => mayGetLastPrice(list, addition, item)))
+    return readNamesakes(tx, list, names)
+  const corrections = await readAisleCorrections(tx, list.id, names)
+  return { items: [], corrections, itemCount: await listWriter.count(tx, list) }
+}
+
+export async function readListState(
+  store: ListStore,
+  tx: Db,
+  list: LockedList,
+  addition: Addition,
+  { actorId }: AdditionContext
+): Promise<ListState> {
+  const { items: namesakes, corrections, itemCount } = await readListedProducts(tx, list, addition)
+  const replacedById = await listWriter.findByIds(tx, list, addition.insteadOf ?? [])
+  const replaced = [...replacedById.values()]
+  const listed = namesakes.filter(({ id }) => !replacedById.has(id))
+  const names = listNamesToLookUp(addition, { listed, replaced })
+  const remembered = await findRememberedNames(store, tx, { actorId, list }, names)
+
+  // Prices depend on the name and shop that an item ends up with.
+  const items = list.currency === '' ? [] : completeItems(addition, { listed, replaced, remembered })
+  const findListedPrices = createLastPriceFinder(listItemPrices(listed))
+  const unpriced = items.filter(
+    item => mayGetLastPrice(list, addition, item) && findListedPrices(item)[0]?.unit !== item.unit
+  )
+  const storedPrices = await readLastPrices(tx, list, unpriced)
+  const basisKeys = items.filter(({ isBasisAssumed }) => isBasisAssumed).map(toPriceBasisKey)
+  const priceBases = await priceBasisQueries.findByStems(tx, list.id, basisKeys)
+  return { currency: list.currency, itemCount, listed, replaced, corrections, remembered, storedPrices, priceBases }
+}

@@ -1,0 +1,102 @@
+import { computeSha256Digest } from '../../../shared/crypto.ts'
+import type { Db, DbSession } from '../../../store/db-session.ts'
+import { Rollback } from '../../../store/errors.ts'
+import type { ListAccess } from '../../access.ts'
+import { isValidQuantity } from '../../amounts/quantity.ts'
+import type { ChangeApplied, ChangeDraft, ChangeRejected } from '../../changes/change-log.ts'
+import type { LockedList } from '../../changes/list-writer.ts'
+import type { OtherCurrencyRejection } from '../../prices/list-currency.ts'
+import type { TextEntry } from '../../quick-entry/text-reader.ts'
+import type { ListStore } from '../../store.ts'
+import { findItemIdsByUid } from '../uids.ts'
+import { planAddition } from './plan.ts'
+import { readListState } from './read.ts'
+import { type AddItemsResult, type DuplicateItem, toAddItemsResult } from './result.ts'
+import { type AdditionRequest, createRetryRecognizer, type TypedRequest } from './retries.ts'
+import type { Addition, AdditionContext, AdditionReport, NewItem } from './types.ts'
+import { writeAddition } from './write.ts'
+
+/** Converts a parsed quick-entry line into an item to add. */
+export const toNewItem = ({ explicit: _explicit, line: _line, label: _label, ...item }: TextEntry): NewItem => item
+
+interface EnteredRequest extends AdditionRequest {
+  /**
+   * Records an empty change if everything is already on the list. Otherwise the idempotency key stays unused, and a
+   * late duplicate of the request would untick an item that the user has ticked since.
+   */
+  alwaysUsesKey?: boolean
+}
+
+type AddRejection = { status: 'full' | 'uidTaken' | 'uidTwice' | 'outOfBounds' } | OtherCurrencyRejection
+type AddOutcome = ChangeApplied<AddItemsResult> | ChangeRejected | AddRejection
+/** Every requested item is already on the list and unticked. `change` is the empty change of `alwaysUsesKey`. */
+type AllDuplicates = { status: 'again'; again: readonly DuplicateItem[]; change?: ChangeApplied<AddItemsResult> }
+
+const reportAllDuplicates = (change: ChangeApplied<AddItemsResult>): ChangeApplied<AddItemsResult> | AllDuplicates =>
+  change.isEmpty && change.again ? { status: 'again', again: change.again, change } : change
+
+/** Marks an API client's addition of items, which would otherwise look like an import that release 1.1 stored. */
+const NO_TEXT_DIGEST = computeSha256Digest('no text')
+
+/** Adds items to a locked list, whether they are typed, sent, imported or copied. Returns the change to record. */
+export async function addToLockedList(
+  store: ListStore,
+  tx: Db,
+  list: LockedList,
+  addition: Addition,
+  context: AdditionContext
+): Promise<ChangeDraft<AdditionReport>> {
+  const state = await readListState(store, tx, list, addition, context)
+  const plan = planAddition(addition, state, context)
+  return writeAddition(tx, list, plan)
+}
+
+async function assertUidsAreFree(tx: Db, list: LockedList, items: readonly NewItem[]): Promise<void> {
+  const uids = items.flatMap(({ uid }) => uid ?? [])
+  if (new Set(uids).size < uids.length) throw new Rollback({ status: 'uidTwice' })
+  if ((await findItemIdsByUid(tx, list, uids)).size > 0) throw new Rollback({ status: 'uidTaken' })
+}
+
+export function createAddItemOperations(store: ListStore) {
+  const { addOnce, findTextRetry } = createRetryRecognizer(store)
+
+  /** Adds items atomically, as one change. */
+  async function add(
+    db: DbSession,
+    list: ListAccess,
+    addition: Addition,
+    request: EnteredRequest
+  ): Promise<AddOutcome | AllDuplicates> {
+    if (!addition.items.every(({ thousandths }) => isValidQuantity(thousandths))) return { status: 'outOfBounds' }
+    const { actorId, language, localeCurrency: assumedCurrency } = list
+    const result = await addOnce<AddRejection | AllDuplicates>(db, list, addition, request, async (tx, locked, at) => {
+      await assertUidsAreFree(tx, locked, addition.items)
+      const change = await addToLockedList(store, tx, locked, addition, { actorId, at, language, assumedCurrency })
+      if (change.detail.items.length === 0 && !request.alwaysUsesKey)
+        throw new Rollback<AllDuplicates>({ status: 'again', again: toAddItemsResult(change).again ?? [] })
+      return change
+    })
+    return 'items' in result ? reportAllDuplicates(result) : result
+  }
+
+  return {
+    add,
+
+    /** Adds the items of an API client or an import, which are never reported as duplicates. */
+    addItems(
+      db: DbSession,
+      list: ListAccess,
+      items: readonly NewItem[],
+      { merge, source, ...request }: AdditionRequest & Pick<Addition, 'source'> & { merge?: boolean } = {}
+    ) {
+      const addition = { items, source, ifListed: merge ? 'sum' : 'separate' } as const
+      return add(db, list, addition, { textDigest: NO_TEXT_DIGEST, ...request }) as Promise<AddOutcome>
+    },
+
+    /** Returns the result of an earlier request with this idempotency key, for a text that this release rejects. */
+    async replayTypedAddition(db: DbSession, list: ListAccess, key: string | undefined, typed: TypedRequest) {
+      const retry = await findTextRetry(db, list, { key, typed }, [])
+      return retry && reportAllDuplicates(retry)
+    }
+  }
+}

@@ -1,0 +1,70 @@
+import type { Language } from '../../../i18n/index.ts'
+import type { AisleCorrections } from '../../aisles/corrections.ts'
+import type { ItemContent } from '../../changes/diff.ts'
+import type { Item } from '../../changes/list-writer.ts'
+import type { PriceBasis } from '../../prices/basis.ts'
+import type { LastPrice } from '../../prices/last-prices.ts'
+import type { RememberedName } from '../../suggestions/remembered-names.ts'
+import type { SubmittedItemFields } from '../fields.ts'
+
+/** An item to add, as the client sent it. With a `price` of null, it does not get its last price. */
+export type NewItem = SubmittedItemFields &
+  Partial<Pick<ItemContent, 'uid' | 'pictures'>> & {
+    /** Adds the item already ticked. */
+    done?: boolean
+    /** The sign or ISO 4217 code that the price came with. Without it, the price is in the list's currency. */
+    currency?: string | undefined
+    /** Set if the user did not say what the price buys. */
+    isBasisAssumed?: boolean
+    /** The line as the user entered it. The whole line may turn out to be a known name. */
+    written?: string
+  }
+
+/** What a request wants to add to a list. */
+export interface Addition {
+  items: readonly NewItem[]
+  /**
+   * What happens to a product that is already to buy: it gets a `separate` row, or the `sum` of both amounts. `report` is
+   * for what a user enters: the amount stays, and the result says so.
+   */
+  ifListed: 'separate' | 'sum' | 'report'
+  /** Set if the items come from another list. Their aisles yield to this list's, and so do a template's prices. */
+  source?: 'copy' | 'template' | undefined
+  /** The shop of items that name none. If it is undefined, what a user enters gets its usual shop. */
+  shop?: string | undefined
+  /** Ids of items to remove in the same change, because they came from another interpretation of the same text. */
+  insteadOf?: readonly number[]
+}
+
+/** Who makes an addition, and when. */
+export interface AdditionContext {
+  actorId: number
+  at: number
+  language?: Language | undefined
+  /** The currency of a list's first price, if that names none. */
+  assumedCurrency?: string | undefined
+}
+
+/** What the plan of an addition needs to know about its list. */
+export interface ListState {
+  currency: string
+  itemCount: number
+  /** The items that are one of the added products, newest first, except those that are replaced. */
+  listed: readonly Item[]
+  replaced: readonly Item[]
+  corrections: AisleCorrections
+  remembered: readonly RememberedName[]
+  /** The prices of items that have left the list, newest first. */
+  storedPrices: readonly LastPrice[]
+  /** Keyed by `toPriceBasisKey`. */
+  priceBases: ReadonlyMap<string, PriceBasis>
+}
+
+/** What an addition did, for its confirmation. */
+export interface AdditionReport {
+  /** The requested items, completed with known names and usual shops. */
+  completed: readonly ItemContent[]
+  /** The created and changed rows as they are afterwards, in the order of the change's items. */
+  rows: readonly ItemContent[]
+  currency: string
+}

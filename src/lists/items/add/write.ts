@@ -1,0 +1,65 @@
+// The last step of an addition: writes its plan to the locked list.
+
+import type { Db } from '../../../store/db.ts'
+import type { ChangeDraft } from '../../changes/change-log.ts'
+import { type AlreadyListedItem, diffItemContent, type ItemChange } from '../../changes/diff.ts'
+import { type LockedList, listWriter } from '../../changes/list-writer.ts'
+import { writeListCurrency } from '../../prices/list-currency.ts'
+import type { MergedRow } from '../merge.ts'
+import type { AdditionPlan } from './plan.ts'
+import type { AdditionReport } from './types.ts'
+
+/** Inserts and updates the planned rows. Returns their entries, listed rows first, and none for an unchanged duplicate. */
+async function writeRows(tx: Db, list: LockedList, plan: AdditionPlan): Promise<Map<MergedRow, ItemChange>> {
+  const contents = plan.created.map(({ content }) => content)
+  const ids = await listWriter.add(tx, list, plan.keepsOrder ? contents.toReversed() : contents)
+  if (plan.keepsOrder) ids.reverse()
+  const changes = new Map<MergedRow, ItemChange>()
+  const applied = new Set(plan.lines.filter(({ isDuplicate }) => !isDuplicate).map(({ row }) => row))
+  for (const row of plan.merged) {
+    const diff = diffItemContent(row.item, row.content)
+    if (diff) await listWriter.update(tx, list, row.item.id, row.content)
+    if (diff || applied.has(row)) changes.set(row, { id: row.item.id, before: {}, after: {}, ...diff })
+  }
+  for (const [index, row] of plan.created.entries())
+    changes.set(row, { id: ids[index] as number, before: null, after: row.content })
+  return changes
+}
+
+const listDuplicates = ({ lines }: AdditionPlan): AlreadyListedItem[] =>
+  lines.flatMap(({ row, isDuplicate }, index) => {
+    if (!isDuplicate || !row.item) return []
+    const { id, name, thousandths, unit, shop } = row.item
+    return { index, item: { id, name, thousandths, unit, shop } }
+  })
+
+/** Returns the change to record. */
+export async function writeAddition(
+  tx: Db,
+  list: LockedList,
+  plan: AdditionPlan
+): Promise<ChangeDraft<AdditionReport>> {
+  const { lines, currency } = plan
+  const sideEffects = await writeListCurrency(tx, list, currency)
+  const removed = await listWriter.removeAll(tx, list, plan.removed)
+  const changes = await writeRows(tx, list, plan)
+
+  const indexes = new Map([...changes.keys()].map((row, index) => [row, index]))
+  const each = lines.map(({ row }) => indexes.get(row) ?? -1)
+  const present = listDuplicates(plan)
+  return {
+    kind: 'add',
+    detail: {
+      items: [...changes.values(), ...removed],
+      ...(each.some((itemIndex, index) => itemIndex !== index) && { each }),
+      ...(present.length > 0 && { present })
+    },
+    sideEffects,
+    added: lines.filter(({ isDuplicate }) => !isDuplicate).map(({ content }) => content),
+    report: {
+      completed: lines.map(({ content }) => content),
+      rows: [...changes.keys()].map(({ content }) => content),
+      currency
+    }
+  }
+}

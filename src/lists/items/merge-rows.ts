@@ -1,0 +1,89 @@
+// Merges rows that became the same product through an edit or a move. Those keep each item's id, so the user decides.
+
+import { groupBy } from '../../shared/group-by.ts'
+import type { Db, DbSession } from '../../store/db-session.ts'
+import { Rollback } from '../../store/errors.ts'
+import type { ListAccess } from '../access.ts'
+import { isValidQuantity } from '../amounts/quantity.ts'
+import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
+import { diffItemContent, type ItemChange, type ItemContent } from '../changes/diff.ts'
+import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import { findPriceForTotal } from '../prices/conversion.ts'
+import { computeRowTotal } from '../prices/price.ts'
+import type { ListStore } from '../store.ts'
+import type { NothingToDoResult } from './bulk.ts'
+import { type MergedRow, mergeContents, rankMergeCandidates, toMergeKey } from './merge.ts'
+import { readNamesakes } from './namesakes.ts'
+
+/** The most rows that one tap merges. Each is compared with every other row of its product. */
+export const MAX_MERGED_ROWS = 100
+
+/** Merges two rows that are both ticked or both to buy. Neither price is the newer, so their totals are added. */
+export function mergeRows(target: ItemContent, source: ItemContent): ItemContent | undefined {
+  if ((target.doneAt === null) !== (source.doneAt === null)) return undefined
+  const merged = mergeContents(target, { ...source, aisle: target.aisle })
+  if (!merged || !isValidQuantity(merged.thousandths)) return undefined
+  const [targetTotal, sourceTotal] = [computeRowTotal(target), computeRowTotal(source)]
+  if (targetTotal === null || sourceTotal === null) return merged
+  const total = targetTotal + sourceTotal
+  // Each total was rounded, so equal prices may differ by a cent.
+  if (Math.abs((computeRowTotal(merged) ?? 0) - total) <= 1) return merged
+  const price = findPriceForTotal(total, merged)
+  return price.price === null ? undefined : { ...merged, ...price }
+}
+
+/** Returns, for each of these items that another row can take in, that row as it will be. */
+async function planRowMerges(
+  tx: Db,
+  list: LockedList,
+  ids: readonly number[]
+): Promise<Map<Item, Required<MergedRow>>> {
+  const sources = await listWriter.findByIds(tx, list, ids)
+  const names = [...sources.values()].map(({ name }) => name)
+  const others = (await readNamesakes(tx, list, names)).items.filter(({ id }) => !sources.has(id))
+  const rows = others.map(item => ({ item, content: toItemContent(item) }))
+  const rowsByKey = groupBy(rows, ({ item }) => toMergeKey(item))
+  const targets = new Map<Item, Required<MergedRow>>()
+  for (const source of sources.values()) {
+    for (const row of rankMergeCandidates(rowsByKey.get(toMergeKey(source)) ?? [], source)) {
+      const merged = mergeRows(row.content, source)
+      if (!merged) continue
+      row.content = merged
+      targets.set(source, row)
+      break
+    }
+  }
+  return targets
+}
+
+/** Returns the ids of those items that can be merged into another row; none if the items are too many. */
+export const findMergeableIds = async (tx: Db, list: LockedList, ids: readonly number[]): Promise<number[]> =>
+  ids.length > MAX_MERGED_ROWS ? [] : [...(await planRowMerges(tx, list, ids)).keys()].map(({ id }) => id)
+
+export function createRowMergeOperations({ changes }: ListStore) {
+  return {
+    /** Merges each of these items into another row of its product, as one change. `ids` are the rows that remain. */
+    async mergeRows(
+      db: DbSession,
+      list: ListAccess,
+      ids: readonly number[],
+      key?: string
+    ): Promise<ChangeApplied<{ ids: number[] }> | ChangeRejected | NothingToDoResult> {
+      const changeRequest = createChangeRequest(list.actorId, key, 'merge rows', list.id, ids.join())
+      const outcome = await changes.applyToList<NothingToDoResult>(db, changeRequest, list, async (tx, list) => {
+        const targets = await planRowMerges(tx, list, ids)
+        if (targets.size === 0) throw new Rollback<NothingToDoResult>({ status: 'nothing' })
+        const items: ItemChange[] = await listWriter.removeAll(tx, list, [...targets.keys()])
+        for (const { item, content } of new Set(targets.values())) {
+          const diff = diffItemContent(item, content)
+          if (diff) await listWriter.update(tx, list, item.id, content)
+          items.push({ id: item.id, before: {}, after: {}, ...diff })
+        }
+        return { kind: 'edit', detail: { items } }
+      })
+      return toChangeResult(outcome, ({ detail }) => ({
+        ids: detail.items.flatMap(({ id, after }) => (after ? id : []))
+      }))
+    }
+  }
+}

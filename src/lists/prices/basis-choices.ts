@@ -1,0 +1,14 @@
+// Whether a list's users chose that a product's typed price is for each or for all.
+
+import { priceBases } from '../../store/tables.ts'
+import { toProductKey } from '../aisles/product-key.ts'
+import { toUnitGroupKey } from '../amounts/units.ts'
+import { toStoredKey } from '../names/stems.ts'
+import { createChoiceQueries } from '../product-choices.ts'
+import type { PriceBasis } from './basis.ts'
+
+export const priceBasisQueries = createChoiceQueries<PriceBasis>(priceBases, 'basis')
+
+/** Returns the stored key of a choice. It has the unit, as a choice for `12 eggs` says nothing about `2 boxes`. */
+export const toPriceBasisKey = ({ name, unit }: { name: string; unit: string }): string =>
+  toStoredKey(`${toUnitGroupKey(unit)}: ${toProductKey(name)}`)
