@@ -18,7 +18,7 @@ import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../s
 import { isImeComposing } from '../shared/ime-composition.ts'
 import { ACCEPTED_IMAGE_TYPES, downscaleImageBeforeUpload } from '../shared/resize-image.ts'
 import { getPageLanguage, type MessageKey, t } from '../shared/texts.ts'
-import type { DisplayedItem } from './item-rows.ts'
+import { type DisplayedItem, hasListPrices } from './item-rows.ts'
 import { readExpectedCurrency } from './price-rows.ts'
 
 export interface ItemEditorHost {
@@ -26,7 +26,6 @@ export interface ItemEditorHost {
   /** The URL of the item's own page; undefined if it cannot be opened at present. */
   pageUrl: string | undefined
   hasAisles: boolean
-  hasPrices: boolean
   /** Receives the fields of the item's form, and their effect on the row. */
   save(fields: Record<string, string>, effect: ItemRowTargetState): void
   addPicture(content: Blob): void
@@ -138,7 +137,7 @@ function showFields(panel: Element, host: ItemEditorHost, isPriceOnly: boolean):
   for (const { control } of Object.values(fields)) control.value = values[control.name] ?? ''
   for (const { field } of Object.values(fields)) field.hidden = isPriceOnly
   fields.aisle.field.hidden ||= !host.hasAisles
-  fields.price.field.hidden = fields.pricePer.field.hidden = !host.hasPrices
+  fields.price.field.hidden = fields.pricePer.field.hidden = !hasListPrices()
   /** Shows the unit and the default of the quantity that the price buys. */
   const updatePricePerLabel = () => {
     const unit = parseUnitField(fields.unit.control.value).value ?? ''

@@ -51,8 +51,15 @@ export const readDisplayedItem = (row: Element): DisplayedItem => ({
   aisle: row.getAttribute('data-aisle') ?? '',
   price: readNumberAttribute(row, 'data-price'),
   pricePer: readNumberAttribute(row, 'data-price-per'),
+  shelfPrice: readNumberAttribute(row, 'data-shelf-price'),
+  // Importing `DEFAULT_SHELF_UNIT` would add its module to the script of a first visit.
+  shelfUnit: row.getAttribute('data-shelf-unit') ?? 'kg',
   isTicked: findItemRowCheckbox(row)?.checked ?? false
 })
+
+/** Whether the page's list has a price of either kind, on any of its pages or in an unsent change. */
+export const hasListPrices = (): boolean =>
+  document.querySelector('[data-priced], [data-price], [data-shelf-price]') !== null
 
 export function setDisplayedNote(row: Element, note: string): void {
   if (showsNote(row)) {

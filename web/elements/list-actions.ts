@@ -120,7 +120,6 @@ export class ListUserActionHandler {
       // An unsent item has no page yet.
       pageUrl: this.list.isOffline || !navigator.onLine || isTemporaryItemId(id) ? undefined : pageUrl,
       hasAisles: panel.querySelector('.pick-aisle') !== null,
-      hasPrices: Boolean(document.querySelector('price-sum')?.textContent),
       save: (fields, effect) => sendEdit({ action: `artigo/${id}`, fields, after: [effect] }),
       addPicture: content => {
         if (!panel.querySelector('.dirty')) this.list.dismissPanel()

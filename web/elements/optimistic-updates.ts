@@ -60,6 +60,8 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
     // `<price-sum>` writes the price's text.
     updateAttribute(row, 'data-price', price)
     updateAttribute(row, 'data-price-per', pricePer)
+    updateAttribute(row, 'data-shelf-price', effect.shelfPrice)
+    updateAttribute(row, 'data-shelf-unit', effect.shelfUnit)
     const box = findItemRowCheckbox(row)
     if (box && isTicked !== undefined) box.checked = box.defaultChecked = isTicked
     if (isRemoved !== undefined) {

@@ -50,7 +50,7 @@ class PriceSumElement extends HTMLElement {
 
   /** Shows the sum, and the prices of the changed rows. `entries` are the outbox entries that the rows show. */
   update(list: Element, entries: readonly OutboxEntry[]): void {
-    if (!list.querySelector('[data-price], .price') && readSumElsewhere(list).pricedCount === 0n) {
+    if (!list.querySelector('[data-price], [data-shelf-price], .price') && readSumElsewhere(list).pricedCount === 0n) {
       setElementTextIfChanged(this, '')
       return
     }

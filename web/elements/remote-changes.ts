@@ -29,7 +29,18 @@ export function snapshotDisplayedItems(list: Element): ItemSnapshot {
   return new Map(items.filter(({ id }) => !isTemporaryItemId(id)).map(item => [item.id, item]))
 }
 
-const EDITABLE_FIELDS = ['name', 'thousandths', 'unit', 'note', 'shop', 'aisle', 'price', 'pricePer'] as const
+const EDITABLE_FIELDS = [
+  'name',
+  'thousandths',
+  'unit',
+  'note',
+  'shop',
+  'aisle',
+  'price',
+  'pricePer',
+  'shelfPrice',
+  'shelfUnit'
+] as const
 
 /**
  * Compares two snapshots.

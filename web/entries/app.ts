@@ -6,6 +6,7 @@ import '../elements/unseen-changes.ts'
 import '../elements/regulars-offer.ts'
 import { restoreQuickEntryDraft } from '../elements/draft.ts'
 import { ItemListElement } from '../elements/item-list.ts'
+import { hasListPrices } from '../elements/item-rows.ts'
 import { ListUserActionHandler } from '../elements/list-actions.ts'
 import { showConnectivityOrLoginNotice } from '../elements/notices.ts'
 import '../elements/quantity-stepper.ts'
@@ -65,7 +66,7 @@ const loadHints = (): Promise<Partial<typeof import('./hints.ts')>> => import('.
 ListUserActionHandler.loadEditor = ItemListElement.loadShopFilter = loadHints
 if (list && isPageFromOfflineCache()) void list.resumeCachedPage()
 const loadHintsForPrices = () => {
-  if (document.querySelector('[data-priced], [data-price]')) void loadHints()
+  if (hasListPrices()) void loadHints()
 }
 loadHintsForPrices()
 document.addEventListener('items-changed', loadHintsForPrices)

@@ -57,7 +57,9 @@ export interface EnteredNameAndAmount {
   note?: string
   price?: number
   pricePer?: number
-  /** The ISO 4217 code of `price`. */
+  shelfPrice?: number
+  shelfUnit?: string
+  /** The ISO 4217 code of the prices. */
   currency?: string
 }
 
@@ -68,6 +70,8 @@ export interface AddedItemResult {
   unit: string
   price?: number | null
   pricePer?: number | null
+  shelfPrice?: number | null
+  shelfUnit?: string
   isTicked: boolean
   outcome: 'created' | 'merged' | 'present'
 }
@@ -81,9 +85,11 @@ export interface ItemRowTargetState {
   note?: string
   shop?: string
   aisle?: string
-  /** As in `ItemPrice` (src/lists/prices/price.ts). */
+  /** As in `ItemPrice` and `ShelfPrice` (src/lists/prices/price.ts). */
   price?: number | null
   pricePer?: number | null
+  shelfPrice?: number | null
+  shelfUnit?: string
   isTicked?: boolean
   /** False also creates the row if the list lacks it. */
   isRemoved?: boolean

@@ -2,7 +2,14 @@
 
 import { formatQuantity, formatQuantityWithUnit, inflectUnit, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { formatMoney } from './currency.ts'
-import { computeRowTotal, getDefaultPricePer, getPricePer, type PricedAmount } from './price.ts'
+import {
+  computeRowTotal,
+  DEFAULT_SHELF_UNIT,
+  getDefaultPricePer,
+  getPricePer,
+  type PricedAmount,
+  type ShelfPrice
+} from './price.ts'
 import type { PriceSum } from './sum.ts'
 
 export interface PriceFormat {
@@ -35,15 +42,23 @@ export function formatPriceWithBasis(
     : t('price.js.forCount', { price, amount: formatQuantity(per, language) })
 }
 
-/**
- * Formats an item's total, followed by its price if that buys another quantity: `2,25 € · 8,99 €/kg`. Returns an empty
- * string for an item without a price.
- */
-export function formatItemPriceLabel(item: PricedAmount, format: PriceFormat): string {
+function formatTotalWithPrice(item: PricedAmount, format: PriceFormat): string {
   const cents = computeRowTotal(item)
   if (cents === null || item.price === null) return ''
   const total = formatMoney(cents, format.currency, format.language)
   return getPricePer(item) === item.thousandths ? total : `${total} · ${formatPriceWithBasis(item.price, item, format)}`
+}
+
+/**
+ * Formats an item's total, followed by its price if that buys another quantity: `2,25 € · 8,99 €/kg`. A shelf price has
+ * no total: `8,99 €/kg`. Returns an empty string for an item without a price of either kind.
+ */
+export function formatItemPriceLabel(item: PricedAmount & Partial<ShelfPrice>, format: PriceFormat): string {
+  const { shelfPrice = null, shelfUnit = DEFAULT_SHELF_UNIT } = item
+  const total = formatTotalWithPrice(item, format)
+  if (shelfPrice === null) return total
+  const shelfLabel = `${formatMoney(shelfPrice, format.currency, format.language)}/${shelfUnit}`
+  return total ? `${total} · ${shelfLabel}` : shelfLabel
 }
 
 /** Appends the number of items without a price to the text of a sum, if there are any. */

@@ -4,6 +4,7 @@ import { formatAisle } from '../../../lists/aisles/labels.ts'
 import { formatItemQuantityLabel } from '../../../lists/amounts/quantity.ts'
 import type { Item, ListInfo } from '../../../lists/items/service.ts'
 import { formatItemPriceLabel, formatPriceSum, type PriceFormat } from '../../../lists/prices/labels.ts'
+import { hasAnyPrice } from '../../../lists/prices/price.ts'
 import { serializePriceSum, subtractPriceSums, sumPrices } from '../../../lists/prices/sum.ts'
 import { findShopGroup, groupItemsByShop } from '../../../lists/shops/groups.ts'
 import { arrangeOpenItems } from '../../../lists/shops/sections.ts'
@@ -33,6 +34,8 @@ interface ItemView {
   label: string
   price: number | null
   pricePer: number | null
+  shelfPrice: number | null
+  shelfUnit: string
   /** The row's total and the price behind it; empty without a price. */
   priceLabel: string
   hasPictures: boolean
@@ -84,6 +87,8 @@ function formatItemForListPage(
     label: amount ? `${name}, ${amount}` : name,
     price,
     pricePer,
+    shelfPrice: item.shelfPrice,
+    shelfUnit: item.shelfUnit,
     priceLabel: formatItemPriceLabel(item, format),
     hasPictures: pictures !== null,
     tickedBy:
@@ -119,6 +124,7 @@ export function presentPriceSum(
   const sum = sumItems(items)
   return {
     text: formatPriceSum(sum, format),
+    hasPrices: items.some(hasAnyPrice),
     elsewhere: serializePriceSum(subtractPriceSums(sum, sumItems([...shown]))),
     currency: format.currency,
     isListCurrency: list.currency !== ''
