@@ -226,7 +226,7 @@ forEachEngine('a household', engine => {
     assert.deepEqual(getOffers(await ana.getPage()), [])
   })
 
-  test('a typed singular meets its plural on the list, while the API keeps names as they are sent', async () => {
+  test('a singular meets its plural on the list, typed or merged by the API', async () => {
     const list = await createTestList(site.users.ana)
     await list.add('bananas', 'limão')
     await list.type('banana')
@@ -234,7 +234,7 @@ forEachEngine('a household', engine => {
     await list.type('limões\ntomate\ntomates')
     assert.deepEqual(await describeItems(list), ['1 bananas', '1 limão', '2 tomate'])
     await list.post('/add', { items: [{ name: 'banana' }], merge: true })
-    assert.deepEqual(await describeItems(list), ['1 banana', '1 bananas', '1 limão', '2 tomate'])
+    assert.deepEqual(await describeItems(list), ['1 limão', '2 bananas', '2 tomate'])
   })
 
   describe('a tick of an item whose quantity went up', () => {

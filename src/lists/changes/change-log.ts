@@ -120,6 +120,8 @@ export interface IdempotencyVerbOption {
 export type ChangeApplied<Extra = object> = { status: 'done' | 'already'; listId: number; version: number } & Extra
 /** The result of a request that changed nothing and did not consume its idempotency key. */
 export type ChangeRejected = { status: 'reused' } | { status: 'noList' }
+/** The result of a request that had nothing to do. No change is recorded, and the idempotency key stays unused. */
+export type NothingToDoResult = { status: 'nothing' }
 
 /**
  * Converts a change outcome into a service result: the list id and version plus the fields from `getExtra`, or the

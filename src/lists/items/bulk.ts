@@ -7,6 +7,7 @@ import {
   createChangeRequest,
   failsVersionPrecondition,
   type IdempotencyVerbOption,
+  type NothingToDoResult,
   type Precondition,
   toChangeResult,
   toPreconditionDigestInput
@@ -27,10 +28,6 @@ import type { StaleItemRejection } from './edit.ts'
 export interface ItemsNotFound {
   status: 'notThere'
   missing: readonly ItemRef[]
-}
-/** The result of a request that had nothing to do. No change is recorded, and the idempotency key stays unused. */
-export interface NothingToDoResult {
-  status: 'nothing'
 }
 export interface StrictBulkChangeOption {
   strict?: boolean

@@ -4,12 +4,17 @@ import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.
 import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
-import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
+import {
+  type ChangeApplied,
+  type ChangeRejected,
+  createChangeRequest,
+  type NothingToDoResult,
+  toChangeResult
+} from '../changes/change-log.ts'
 import { diffItemContent, type ItemChange, type ItemContent } from '../changes/diff.ts'
 import { listWriter, toItemContent } from '../changes/list-writer.ts'
 import { joinShopNames } from '../shops/shop-names.ts'
 import type { ListStore } from '../store.ts'
-import type { NothingToDoResult } from './bulk.ts'
 
 export interface LabelledItems {
   label: string

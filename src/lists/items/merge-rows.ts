@@ -5,13 +5,18 @@ import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import { isValidQuantity } from '../amounts/quantity.ts'
-import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
+import {
+  type ChangeApplied,
+  type ChangeRejected,
+  createChangeRequest,
+  type NothingToDoResult,
+  toChangeResult
+} from '../changes/change-log.ts'
 import { diffItemContent, type ItemChange, type ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { findPriceForTotal } from '../prices/conversion.ts'
 import { computeRowTotal } from '../prices/price.ts'
 import type { ListStore } from '../store.ts'
-import type { NothingToDoResult } from './bulk.ts'
 import { type MergedRow, mergeContents, rankMergeCandidates, toMergeKey } from './merge.ts'
 import { readNamesakes } from './namesakes.ts'
 

@@ -6,6 +6,7 @@ import {
   type ChangeRejected,
   type ChangeRequest,
   createChangeRequest,
+  type NothingToDoResult,
   toChangeResult
 } from '../changes/change-log.ts'
 import { filterItemRefsNotInChange, type ItemContent } from '../changes/diff.ts'
@@ -18,7 +19,7 @@ import type { ListStore } from '../store.ts'
 import { type AddItemsResult, toAddItemsResult } from './add/result.ts'
 import { addToLockedList } from './add/service.ts'
 import type { Addition, NewItem } from './add/types.ts'
-import { dedupeItemsById, type ItemsNotFound, type NothingToDoResult, type StrictBulkChangeOption } from './bulk.ts'
+import { dedupeItemsById, type ItemsNotFound, type StrictBulkChangeOption } from './bulk.ts'
 import { assertCapacity } from './capacity.ts'
 import { findMergeableIds } from './merge-rows.ts'
 
@@ -182,13 +183,15 @@ export function createItemMoveCopyOperations(store: ListStore) {
           source: isFill || from.isTemplate ? 'template' : 'copy'
         }
         const context = { ...changeRequest, assumedCurrency: from.currency }
-        const { detail, sideEffects } = await addToLockedList(store, tx, list, addition, context)
+        const { detail, sideEffects = {} } = await addToLockedList(store, tx, list, addition, context)
         const pictures = collectPictureHashes(detail.items.map(({ after }) => after))
         await copyPicturesToAccount(tx, pictures, from.ownerId, { ownerId: list.ownerId, ...changeRequest })
-        const added = detail.items.flatMap(({ before, after }) =>
-          before === null && after ? [after as ItemContent] : []
+        // The stored detail of a copy has the fields in the order of the table's columns.
+        const entries = detail.items.map(entry =>
+          entry.before ? entry : { ...entry, after: toItemContent(entry.after as ItemContent) }
         )
-        return { kind: 'copy', detail: { ...detail, from: from.id }, added, ...(sideEffects && { sideEffects }) }
+        const added = entries.flatMap(({ before, after }) => (before ? [] : (after as ItemContent)))
+        return { kind: 'copy', detail: { ...detail, items: entries, from: from.id }, added, sideEffects }
       }
     )
     return toChangeResult(outcome, toAddItemsResult)

@@ -64,7 +64,7 @@ function buildSetQuantityButton(
   ]
 }
 
-/** Builds the buttons for items that are already on the list: one adds the amounts up, and one sets the entered amount. */
+/** Builds the buttons for items that are already on the list: one sets the entered amount, and one adds the amounts up. */
 export function buildDuplicateButtons(
   context: FollowUpButtonContext,
   allDuplicates: readonly DuplicateItem[]
@@ -88,8 +88,8 @@ export function buildDuplicateButtons(
   const sum = addAmounts(only.item, only.requested)
   const amount = formatQuantityWithUnit(sum.thousandths, sum.unit, context.language)
   return [
-    ...(isValidQuantity(sum.thousandths) ? [addUp({ key: 'offer.sum', params: { amount } })] : []),
-    ...buildSetQuantityButton(context, only)
+    ...buildSetQuantityButton(context, only),
+    ...(isValidQuantity(sum.thousandths) ? [addUp({ key: 'offer.sum', params: { amount } })] : [])
   ]
 }
 
