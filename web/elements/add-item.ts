@@ -10,9 +10,6 @@ import { createElement, querySelectorOrThrow } from '../shared/dom.ts'
 import { isImeComposing } from '../shared/ime-composition.ts'
 import { t } from '../shared/texts.ts'
 import { discardInitialDraft } from './draft.ts'
-import type { ItemListElement } from './item-list.ts'
-import { isAmidBacklog, type ToastFollowUpButton } from './list-actions.ts'
-import { showToast } from './toast-region.ts'
 
 /** After this long, the form shows that it is still sending. */
 const SLOW_NOTICE_AFTER_MS = 400
@@ -100,7 +97,8 @@ class AddItem extends HTMLElement {
     finishSending()
     const error = settled?.outcome && settled.refusal === undefined && findQuickEntryFieldError(settled.outcome)
     if (error) return this.restoreText(text, error)
-    if (settled) this.reportOutcome(list, settled)
+    if (settled?.refusal !== undefined) list.changes.reportNotice(settled)
+    else if (settled) list.changes.reportOutcome(settled, String(settled.outcome?.json.message), 'success')
     await list.refresh(true)
   }
 
@@ -119,22 +117,6 @@ class AddItem extends HTMLElement {
     field.value = field.value ? `${text}\n${field.value}` : text
     field.dispatchEvent(new Event('input'))
     this.showError(error)
-  }
-
-  private reportOutcome(list: ItemListElement, entry: OutboxEntry): void {
-    const { changes } = list
-    if (entry.refusal !== undefined) {
-      changes.reportNotice(entry)
-      return
-    }
-    if (isAmidBacklog(entry)) return
-    const { message, action: offer } = (entry.outcome?.json ?? {}) as { message?: string; action?: ToastFollowUpButton }
-    showToast(
-      String(message),
-      'success',
-      changes.findUndo(entry),
-      offer && { text: offer.text, onClick: () => changes.runFollowUp(entry, offer, entry.name) }
-    )
   }
 
   private showState(text: string, isError = false): void {

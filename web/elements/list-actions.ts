@@ -23,11 +23,18 @@ import {
 import { showToast } from './toast-region.ts'
 
 /** An extra button that the server offers with its message. Pressing it posts one field. */
-export interface ToastFollowUpButton {
+interface ToastFollowUpButton {
   text: string
   path: string
   name: string
   value: string
+}
+
+const MAX_FOLLOW_UP_BUTTONS = 3
+
+export function getFollowUpButtons({ outcome }: OutboxEntry): ToastFollowUpButton[] {
+  const { action = [], moreActions = [] } = outcome?.json ?? {}
+  return [action, moreActions].flat().slice(0, MAX_FOLLOW_UP_BUTTONS) as ToastFollowUpButton[]
 }
 
 /** The list element that the actions are applied to: an `<item-list>`. */
@@ -238,15 +245,25 @@ export class ListUserActionHandler {
   /** Shows a toast about the notice above the list, which may be out of sight. */
   reportNotice(entry: OutboxEntry): void {
     const { key, name, refusal = '', outcome } = entry
-    const offer = outcome?.json.action as ToastFollowUpButton | undefined
+    const [offer] = getFollowUpButtons(entry)
     if (outcome?.json.quantityRaised && offer) {
       const onClick = async () =>
         void (await Promise.all([this.runFollowUp(entry, offer, name), pageOutbox.discard([entry])]))
-      showToast(refusal, 'info', undefined, { text: offer.text, onClick })
+      showToast(refusal, 'info', undefined, [{ text: offer.text, onClick }])
       return
     }
     const show = async () => document.querySelector<HTMLElement>(`#questions [data-keys="${key}"] button`)?.focus()
-    showToast(t('list.js.seeNotice', { type: name }), 'info', undefined, { text: t('list.js.show'), onClick: show })
+    showToast(t('list.js.seeNotice', { type: name }), 'info', undefined, [{ text: t('list.js.show'), onClick: show }])
+  }
+
+  /** Shows a toast for an accepted entry, with Undo and the buttons that the server offers. */
+  reportOutcome(entry: OutboxEntry, message: string, kind: 'success' | 'info'): void {
+    if (isAmidBacklog(entry)) return
+    const actions = getFollowUpButtons(entry).map(offer => ({
+      text: offer.text,
+      onClick: () => this.runFollowUp(entry, offer, entry.fields.product_type ?? entry.name)
+    }))
+    showToast(message, kind, this.findUndo(entry), actions)
   }
 
   private readRow(id: string) {
@@ -257,11 +274,10 @@ export class ListUserActionHandler {
   private async sendAndReport(change: EntryDraft, text: (json: JsonObject) => string): Promise<boolean> {
     const entry = await this.send(change)
     if (!entry?.outcome) return false
-    if (isAmidBacklog(entry)) return true
     const { json } = entry.outcome
     const hasChanged = getOutboxEntryListVersion(entry) !== undefined
     const message = typeof json.message === 'string' ? json.message : text(json)
-    showToast(message, hasChanged ? 'success' : 'info', this.findUndo(entry))
+    this.reportOutcome(entry, message, hasChanged ? 'success' : 'info')
     return true
   }
 

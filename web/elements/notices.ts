@@ -8,7 +8,7 @@ import type { ConnectivityAndLoginState } from '../shared/connectivity-check.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../shared/dom.ts'
 import { getPageLocale, t } from '../shared/texts.ts'
 import { describeConflicts } from './conflict-card.ts'
-import type { ToastFollowUpButton } from './list-actions.ts'
+import { getFollowUpButtons } from './list-actions.ts'
 
 /** The number of notices from which one button dismisses them all. */
 const DISMISS_ALL_THRESHOLD = 3
@@ -98,13 +98,7 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
   const { name, action, fields, list, refusal, outcome } = entry
   const changes = document.querySelector('item-list')?.changes
   const field = document.querySelector<HTMLTextAreaElement>('#quick textarea')
-  const {
-    action: offer,
-    removedBy,
-    error,
-    rows
-  } = (outcome?.json ?? {}) as {
-    action?: ToastFollowUpButton
+  const { removedBy, error, rows } = (outcome?.json ?? {}) as {
     removedBy?: number
     error?: string
     rows?: { name: string; outcome: string }[]
@@ -126,13 +120,16 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
     return createLine('wrong', conflict.text, [entry], createDismissButton(conflict.keepLabel), overwrite)
   }
   const isRaised = outcome?.json.quantityRaised === true
-  if (outcome?.isAccepted && (action === '' || action === 'mais' || isRaised)) {
-    const itemName = rows?.find(row => row.outcome === 'present')?.name ?? name
-    const accept =
-      offer && changes && createResolveButton(offer.text, () => changes.runFollowUp(entry, offer, itemName))
-    // A tick with an offer was saved in full.
-    const className = isRaised ? '' : 'wrong'
-    return createLine(className, refusal ?? '', [entry], accept, createDismissButton(t('pending.leave')))
+  const offers = getFollowUpButtons(entry)
+  const isAddition = action === '' || action === 'mais'
+  if (outcome?.isAccepted && (isAddition || isRaised || offers.length > 0)) {
+    const itemName = rows?.find(row => row.outcome === 'present')?.name ?? fields.product_type ?? name
+    const buttons = offers.map(
+      offer => changes && createResolveButton(offer.text, () => changes.runFollowUp(entry, offer, itemName))
+    )
+    // A tick or an edit with an offer was saved in full.
+    const className = isAddition ? 'wrong' : ''
+    return createLine(className, refusal ?? '', [entry], ...buttons, createDismissButton(t('pending.leave')))
   }
   const rewrite = (input: HTMLTextAreaElement) => {
     input.value = [input.value, fields.entry].filter(Boolean).join('\n')

@@ -37,11 +37,11 @@ class ToastRegion extends HTMLElement {
       window.visualViewport?.removeEventListener(eventType, this.stayAboveKeyboard)
   }
 
-  show(text: string, kind: ToastKind, undo?: Undo, action?: ToastAction): void {
+  show(text: string, kind: ToastKind, undo?: Undo, actions: ToastAction[] = []): void {
     this.previousFocus = this.contains(document.activeElement) ? null : document.activeElement
     const note = createElement('div', `note ${kind}`)
     note.append(createElement('p', '', text))
-    if (action) note.append(this.createButton('plain act', action.text, action.onClick))
+    for (const action of actions) note.append(this.createButton('plain act', action.text, action.onClick))
     if (undo) {
       const button = this.createButton('plain act undo', t('undo.button'), undo)
       button.setAttribute('aria-keyshortcuts', 'Control+Z')
@@ -49,8 +49,9 @@ class ToastRegion extends HTMLElement {
     }
     this.replaceChildren(note)
     clearTimeout(this.timer)
-    if (!undo && !action) this.hideLater()
-    else if (!action) this.timer = setTimeout(() => note.classList.add('compact'), VISIBLE_MS)
+    if (actions.length > 0) return
+    if (!undo) this.hideLater()
+    else this.timer = setTimeout(() => note.classList.add('compact'), VISIBLE_MS)
   }
 
   private hideLater(): void {
@@ -141,8 +142,8 @@ declare global {
 customElements.define('toast-region', ToastRegion)
 
 /**
- * Shows a message at the bottom of the page. With `undo` or `action` it has a button, and stays until the user's next
+ * Shows a message at the bottom of the page. With `undo` or `actions` it has buttons, and stays until the user's next
  * action.
  */
-export const showToast = (text: string, kind: ToastKind, undo?: Undo, action?: ToastAction): void =>
-  querySelectorOrThrow<ToastRegion>(document, 'toast-region').show(text, kind, undo, action)
+export const showToast = (text: string, kind: ToastKind, undo?: Undo, actions?: ToastAction[]): void =>
+  querySelectorOrThrow<ToastRegion>(document, 'toast-region').show(text, kind, undo, actions)

@@ -26,6 +26,9 @@ const mentionsSameItem = ({ fields }: OutboxEntry, other: OutboxEntry): boolean 
   return text !== undefined && getItemNames(other).some(name => normalizeWords(text).includes(normalizeWords(name)))
 }
 
+/** A merge also changes rows that it does not name. */
+const isMerge = ({ action }: OutboxEntry): boolean => action === 'juntar'
+
 /** `/carrinho` is another path to one of the account's lists. */
 const mayShareList = (a: OutboxEntry, b: OutboxEntry): boolean =>
   a.list === b.list || [a.list, b.list].includes('/carrinho')
@@ -34,7 +37,8 @@ const mayShareList = (a: OutboxEntry, b: OutboxEntry): boolean =>
 export const mustFollowOutboxEntry = (later: OutboxEntry, earlier: OutboxEntry): boolean =>
   refersToOutboxEntry(later, earlier.key) ||
   getOutboxEntryItemIds(later).some(id => getOutboxEntryItemIds(earlier).includes(id)) ||
-  (mayShareList(later, earlier) && (mentionsSameItem(later, earlier) || mentionsSameItem(earlier, later)))
+  (mayShareList(later, earlier) &&
+    ([later, earlier].some(isMerge) || mentionsSameItem(later, earlier) || mentionsSameItem(earlier, later)))
 
 /**
  * Replaces an entry's references to `parent`, which has its outcome or was discarded. Returns undefined if the entry

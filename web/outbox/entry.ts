@@ -132,7 +132,16 @@ export const isTemporaryItemId = (id: string): boolean => id.includes('_')
 
 /** Returns the ids of the items that an outbox entry changes. */
 export function getOutboxEntryItemIds({ action, fields, after = [] }: OutboxEntry): string[] {
-  const { done, open, id, step, was = '' } = fields
-  const references = [done, open, id, step, ...was.split(','), /^artigo\/([^/]+)/.exec(action)?.[1]]
+  const { done, open, id, step, base, was = '', artigos = '' } = fields
+  const references = [
+    done,
+    open,
+    id,
+    step,
+    base,
+    ...was.split(','),
+    ...artigos.split(','),
+    /^artigo\/([^/]+)/.exec(action)?.[1]
+  ]
   return [...references.flatMap(text => text?.replace(/[:=].*/, '') || []), ...after.map(row => row.id)]
 }

@@ -14,13 +14,14 @@ function hasPresentItem(json: JsonObject): boolean {
 }
 
 /** Whether the user has to read the outcome or decide something, for which a toast is not enough. */
-function needsAttention({ hasWaited }: OutboxEntry, { isAccepted, json }: OutboxEntryOutcome): boolean {
+function needsAttention({ action, hasWaited }: OutboxEntry, { isAccepted, json }: OutboxEntryOutcome): boolean {
   const { status, deleted, quantityDropped, quantityRaised } = json
   const { removed, kept } = json as Record<string, unknown[] | undefined>
   if (!isAccepted || quantityDropped === true || quantityRaised === true || kept?.length) return true
   // The list was already as the user wanted it. Like a doubt, that needs a notice only if the user is no longer watching.
   const wasUnnecessary = status === 'again' || deleted === false || removed?.length === 0 || hasPresentItem(json)
-  return (wasUnnecessary || json.hasDoubts === true) && hasWaited === true
+  const isEditWithOffer = action.startsWith('artigo/') && json.action !== undefined
+  return (wasUnnecessary || isEditWithOffer || json.hasDoubts === true) && hasWaited === true
 }
 
 /** Whether `entry` undoes all of the given earlier entry. */
