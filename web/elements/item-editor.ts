@@ -6,20 +6,20 @@ import {
   MAX_QUANTITY,
   MAX_UNIT_LENGTH,
   parseQuantityField,
-  parseUnitField,
-  toUnitComparisonKey
+  parseUnitField
 } from '../../src/lists/amounts/quantity.ts'
 import { MAX_NOTE_LENGTH } from '../../src/lists/limits.ts'
-import { convertPrice } from '../../src/lists/prices/conversion.ts'
-import { formatPriceNumber, getDefaultPricePer, MAX_PRICE, parsePriceField } from '../../src/lists/prices/price.ts'
+import type { EnteredPrice } from '../../src/lists/prices/entered-price.ts'
+import { buildPriceEditFields } from '../../src/lists/prices/form-fields.ts'
+import { hasAnyPrice } from '../../src/lists/prices/price.ts'
 import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../src/shared/text.ts'
 import { type ItemRowTargetState, isTemporaryItemId } from '../outbox/entry.ts'
-import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../shared/dom.ts'
+import { createElement, createNonSubmitButton } from '../shared/dom.ts'
 import { isImeComposing } from '../shared/ime-composition.ts'
 import { ACCEPTED_IMAGE_TYPES, downscaleImageBeforeUpload } from '../shared/resize-image.ts'
 import { getPageLanguage, type MessageKey, t } from '../shared/texts.ts'
 import { type DisplayedItem, hasListPrices } from './item-rows.ts'
-import { readExpectedCurrency } from './price-rows.ts'
+import { PriceEditor, predictPrices } from './price-editor.ts'
 
 export interface ItemEditorHost {
   item: DisplayedItem
@@ -34,53 +34,42 @@ export interface ItemEditorHost {
 
 type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
 
-const toFormFields = ({
-  name,
-  thousandths,
-  unit,
-  shop,
-  note,
-  aisle,
-  price,
-  pricePer
-}: DisplayedItem): Record<string, string> => ({
+/** The fields of a row that an edit sets one by one, unlike its quantity and unit. */
+const EDITED_KEYS = ['name', 'shop', 'note', 'aisle', 'price', 'pricePer', 'shelfPrice', 'shelfUnit'] as const
+
+/** Returns an item's form fields, apart from its prices. */
+const toFormFields = ({ name, thousandths, unit, shop, note, aisle }: DisplayedItem): Record<string, string> => ({
   product_type: name,
   quantity: formatQuantity(thousandths, getPageLanguage()),
   unit,
   local: shop,
   note,
-  aisle,
-  price: price === null ? '' : formatPriceNumber(price, getPageLanguage()),
-  price_per: pricePer === null ? '' : formatQuantity(pricePer, getPageLanguage())
+  aisle
 })
 
-function toSeenFields(item: DisplayedItem): Record<string, string> {
+/** Returns the fields of an edit, each with the value that the user saw. The server leaves the unchanged ones alone. */
+function buildEditFields(item: DisplayedItem, edited: DisplayedItem, entered?: EnteredPrice): Record<string, string> {
+  const seen = Object.entries(toFormFields(item)).map(([name, value]) => [`seen_${name}`, value])
   // An unsent item without a price may get its last one, which the user has not seen.
-  const isPriceUnknown = isTemporaryItemId(item.id) && item.price === null
-  const seen = Object.entries(toFormFields(item)).filter(([name]) => !(isPriceUnknown && name.startsWith('price')))
-  return Object.fromEntries(seen.map(([name, value]) => [`seen_${name}`, value]))
+  const isPriceUnknown = isTemporaryItemId(item.id) && !hasAnyPrice(item)
+  const prices = Object.entries(buildPriceEditFields(item, edited, entered, getPageLanguage())).filter(
+    ([name]) => !(isPriceUnknown && name.startsWith('seen_'))
+  )
+  return { ...toFormFields(edited), ...Object.fromEntries([...seen, ...prices]) }
 }
 
-/** Saves the fields that differ. The others are sent as seen, so the server leaves them alone. */
-function saveChanges({ item, save, close }: ItemEditorHost, edited: DisplayedItem): void {
-  const keys = (['name', 'shop', 'note', 'aisle', 'price', 'pricePer'] as const).filter(
-    key => edited[key] !== item[key]
-  )
+function saveChanges({ item, save, close }: ItemEditorHost, edited: DisplayedItem, entered?: EnteredPrice): void {
+  const result = predictPrices(item, edited, entered)
+  const keys = EDITED_KEYS.filter(key => result[key] !== item[key])
   const { thousandths, unit } = edited
   const hasNewAmount = thousandths !== item.thousandths || unit !== item.unit
-  // A new unit converts the quantity that the price buys, as on the server.
-  const convertsPricePer = !keys.includes('pricePer') && toUnitComparisonKey(unit) !== toUnitComparisonKey(item.unit)
   close()
   if (keys.length === 0 && !hasNewAmount) return
-  save(
-    { ...toFormFields(edited), ...toSeenFields(item) },
-    {
-      id: item.id,
-      ...Object.fromEntries(keys.map(key => [key, edited[key]])),
-      ...(hasNewAmount && { thousandths, unit }),
-      ...(convertsPricePer && convertPrice(item, edited))
-    }
-  )
+  save(buildEditFields(item, edited, entered), {
+    id: item.id,
+    ...Object.fromEntries(keys.map(key => [key, result[key]])),
+    ...(hasNewAmount && { thousandths, unit })
+  })
 }
 
 function createField<C extends Control>(label: MessageKey, control: C, attributes: Record<string, string | number>) {
@@ -124,7 +113,6 @@ function showFields(panel: Element, host: ItemEditorHost, isPriceOnly: boolean):
       autocapitalize: 'none'
     }),
     price: createField('file.column.price', input(), { name: 'price', inputmode: 'decimal' }),
-    pricePer: createField('price.js.per', input(), { name: 'price_per', inputmode: 'decimal' }),
     note: createField('file.column.note', createElement('textarea'), {
       name: 'note',
       rows: 1,
@@ -137,16 +125,13 @@ function showFields(panel: Element, host: ItemEditorHost, isPriceOnly: boolean):
   for (const { control } of Object.values(fields)) control.value = values[control.name] ?? ''
   for (const { field } of Object.values(fields)) field.hidden = isPriceOnly
   fields.aisle.field.hidden ||= !host.hasAisles
-  fields.price.field.hidden = fields.pricePer.field.hidden = !hasListPrices()
-  /** Shows the unit and the default of the quantity that the price buys. */
-  const updatePricePerLabel = () => {
-    const unit = parseUnitField(fields.unit.control.value).value ?? ''
-    const { field, control } = fields.pricePer
-    ;(field.firstChild as Text).data = t(unit ? 'price.js.perUnit' : 'price.js.per', { unit })
-    control.placeholder = formatQuantity(getDefaultPricePer(unit), getPageLanguage())
-  }
-  updatePricePerLabel()
-  fields.unit.control.addEventListener('input', updatePricePerLabel)
+  const prices = new PriceEditor(host.item, fields.price.control)
+  for (const element of [fields.price.field, prices.total, prices.choices]) element.hidden = !hasListPrices()
+  const read = (key: keyof typeof fields) => fields[key].control.value.trim()
+  const readAmount = () => ({
+    thousandths: parseQuantityField(read('quantity')).value,
+    unit: parseUnitField(read('unit')).value
+  })
   const error = Object.assign(createElement('p', 'wrong'), { id: 'e-editor' })
 
   const reject = ({ control }: { control: Control }, text: string) => {
@@ -158,21 +143,14 @@ function showFields(panel: Element, host: ItemEditorHost, isPriceOnly: boolean):
   const save = () => {
     for (const { control } of Object.values(fields))
       for (const name of ['aria-invalid', 'aria-describedby']) control.removeAttribute(name)
-    const read = (key: keyof typeof fields) => fields[key].control.value.trim()
-    const { value: thousandths } = parseQuantityField(read('quantity'))
-    const { value: unit } = parseUnitField(read('unit'))
-    const { value: price } = parsePriceField(
-      read('price'),
-      readExpectedCurrency(querySelectorOrThrow(document, 'item-list'))
-    )
-    const pricePer = read('pricePer') === '' ? null : parseQuantityField(read('pricePer')).value
+    const { thousandths, unit } = readAmount()
+    const price = prices.read()
     if (!hasVisibleCharacters(read('name'))) return reject(fields.name, t('field.required'))
     if (thousandths === undefined) return reject(fields.quantity, t('field.amount', { max: MAX_QUANTITY }))
     if (unit === undefined) return reject(fields.unit, t('field.unit'))
-    if (price === undefined) return reject(fields.price, t('field.price', { max: MAX_PRICE }))
-    if (pricePer === undefined) return reject(fields.pricePer, t('field.amount', { max: MAX_QUANTITY }))
+    if (price.error) return reject(fields.price, price.error)
     const texts = { name: read('name'), note: read('note'), shop: read('shop'), aisle: read('aisle') }
-    saveChanges(host, { ...host.item, ...texts, thousandths, unit, price, pricePer })
+    saveChanges(host, { ...host.item, ...texts, thousandths, unit }, price.entered)
   }
 
   const extraControl = createPageLinkOrPictureInput(host)
@@ -184,16 +162,19 @@ function showFields(panel: Element, host: ItemEditorHost, isPriceOnly: boolean):
   )
   const editor = createElement('div', 'editor')
   editor.append(...Object.values(fields).map(({ field }) => field), error, actions)
+  fields.price.field.after(prices.total, prices.choices)
   editor.addEventListener('input', ({ target }) => {
     if ((target as Control).type === 'file') return
     editor.classList.add('dirty')
+    const { thousandths, unit } = readAmount()
+    prices.update(thousandths === undefined || unit === undefined ? undefined : { thousandths, unit })
     if (!host.pageUrl) return
     // The item's page takes over what was typed.
-    const typed = Object.fromEntries(Object.values(fields).map(({ control }) => [control.name, control.value]))
-    extraControl.setAttribute(
-      'href',
-      `${host.pageUrl}?${new URLSearchParams({ ...typed, ...toSeenFields(host.item) })}`
+    const { price: _, ...typed } = Object.fromEntries(
+      Object.values(fields).map(({ control }) => [control.name, control.value])
     )
+    const query = new URLSearchParams({ ...buildEditFields(host.item, host.item), ...typed, ...prices.pageFields })
+    extraControl.setAttribute('href', `${host.pageUrl}?${query}`)
   })
   editor.addEventListener('keydown', event => {
     if (event.key !== 'Enter' || isImeComposing(event) || !(event.target as Element).matches('input[name]')) return

@@ -1,3 +1,4 @@
+import { FALLBACK_CURRENCY } from '../../src/lists/prices/currency.ts'
 import { formatPriceSum } from '../../src/lists/prices/labels.ts'
 import { addPriceSums, isEmptyPriceSum, type PriceSum, subtractPriceSums } from '../../src/lists/prices/sum.ts'
 import { isTemporaryItemId, type OutboxEntry } from '../outbox/entry.ts'
@@ -43,6 +44,9 @@ function sumItemsElsewhere(list: Element, rows: readonly Element[], entries: rea
  * the line above the rows.
  */
 class PriceSumElement extends HTMLElement {
+  /** The currency in which the list shows its prices. */
+  currency = FALLBACK_CURRENCY
+
   connectedCallback(): void {
     // This script loads late, so the list may have changed already.
     document.querySelector('item-list')?.showOutbox()
@@ -50,13 +54,14 @@ class PriceSumElement extends HTMLElement {
 
   /** Shows the sum, and the prices of the changed rows. `entries` are the outbox entries that the rows show. */
   update(list: Element, entries: readonly OutboxEntry[]): void {
+    // A list without a currency will take that of its first typed price.
+    const typed = entries.flatMap(entry => entry.rows ?? []).find(row => row.currency)?.currency
+    this.currency = list.getAttribute('data-currency') || typed || readExpectedCurrency(list)
     if (!list.querySelector('[data-price], [data-shelf-price], .price') && readSumElsewhere(list).pricedCount === 0n) {
       setElementTextIfChanged(this, '')
       return
     }
-    // A list without a currency will take that of its first typed price.
-    const typed = entries.flatMap(entry => entry.rows ?? []).find(row => row.currency)?.currency
-    const format = createPriceFormat(list.getAttribute('data-currency') || typed || readExpectedCurrency(list))
+    const format = createPriceFormat(this.currency)
     const rows = Array.from(list.querySelectorAll('li[data-item]'))
     const changedIds = new Set<string | null>(entries.flatMap(getOptimisticRowUpdates).map(({ id }) => id))
     for (const row of rows) if (changedIds.has(row.getAttribute('data-item'))) showRowPrice(row, format)

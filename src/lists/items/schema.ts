@@ -4,8 +4,10 @@ import {
   defineForm,
   type FormDefinition,
   type FormValidationResult,
-  type RawFormValues
+  type RawFormValues,
+  rawValue
 } from '../../shared/form-schema.ts'
+import { PRICE_CHOICE_FIELD } from '../prices/form-fields.ts'
 import {
   buildRecordFromItemFields,
   getItemFieldSpec,
@@ -17,9 +19,15 @@ import {
 
 /** The form for adding or editing one item, with an input for each field. `operation` is its idempotency key. */
 export const itemFieldsForm = defineForm(Type.Object(buildRecordFromItemFields((key, { form }) => [key, form])), {
-  hidden: ['operation'],
+  hidden: ['operation', PRICE_CHOICE_FIELD],
   validators: buildRecordFromItemFields((key, { parse }) => parse && [key, parse as () => never])
 }) as unknown as FormDefinition<{ [K in ItemFieldKey]: (typeof ITEM_FIELDS)[K]['form'] }>
+
+/** Returns what was entered into an item form, without validation. */
+export const readItemInputs = (raw: RawFormValues): Record<string, string> => ({
+  ...itemFieldsForm.rawValues(raw),
+  [PRICE_CHOICE_FIELD]: rawValue(raw, PRICE_CHOICE_FIELD)
+})
 
 /**
  * Validates a submitted item form. A later field that was not submitted is left out of the result, because a page of an

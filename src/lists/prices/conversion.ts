@@ -18,10 +18,10 @@ import {
 /** A price with the unit of the quantity that it buys. */
 export type PriceInUnit = ItemPrice & { unit: string }
 
-type PricedItem = PricedAmount & ShelfPrice
+export type PricedItem = PricedAmount & ShelfPrice
 
-const NO_PRICE: ItemPrice = { price: null, pricePer: null }
-const NO_SHELF_PRICE: ShelfPrice = { shelfPrice: null, shelfUnit: DEFAULT_SHELF_UNIT }
+export const NO_PRICE: ItemPrice = { price: null, pricePer: null }
+export const NO_SHELF_PRICE: ShelfPrice = { shelfPrice: null, shelfUnit: DEFAULT_SHELF_UNIT }
 
 /** Returns a price at which an amount costs `cents`: for each if one gives that total, or else for all. */
 export function findPriceForTotal(cents: number, amount: Amount): ItemPrice {

@@ -12,14 +12,16 @@ import {
 } from './price.ts'
 import type { PriceSum } from './sum.ts'
 
+type PriceText = 'each' | 'forCount' | 'sum' | 'unpriced' | `choice.${'each' | 'all' | 'unit' | 'amount'}`
+
 export interface PriceFormat {
   currency: string
   language: 'pt' | 'en' | 'es'
-  t(key: `price.js.${'each' | 'forCount' | 'sum' | 'unpriced'}`, params: Record<string, string | number>): string
+  t(key: `price.js.${PriceText}`, params: Record<string, string | number>): string
 }
 
 /** The names of the quantities that `getDefaultPricePer` gives for small units. */
-const LARGE_UNITS = new Map([
+export const LARGE_UNITS = new Map([
   ['g', 'kg'],
   ['ml', 'l']
 ])

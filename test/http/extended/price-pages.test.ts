@@ -44,6 +44,17 @@ describe('prices on pages', () => {
       }
     })
 
+    test('include a shelf price, which can be edited but gives no total', async () => {
+      const list = await createTestList(site.users.ana)
+      await list.add({ name: 'fiambre', shelfPrice: 8.99 })
+      const html = await list.getPage()
+      assert.deepEqual([readRowPrices(html), readSum(html)], [['8,99 €/kg'], ''])
+      assert.match(html, /set-price/)
+      assert.deepEqual(readRowPrices(await list.getPage('/imprimir')), ['(8,99 €/kg)'])
+      await list.add({ name: 'pão', price: 1 })
+      assert.equal(readSum(await list.getPage()), 'Cesto 0,00 € de 1,00 €, 1 sem preço')
+    })
+
     test('show each row’s total, with the price if that buys another quantity', async () => {
       const list = await createTestList(site.users.ana)
       await list.add(
@@ -189,18 +200,6 @@ describe('prices on pages', () => {
       assert.deepEqual(await findConflicts('0,90', '1', '4,50'), [['price', 'price_per'], 4.8, 6])
       await rui.edit('leite', { pricePer: 12 })
       assert.deepEqual(await findConflicts('5,00', '6', '4,80'), [['price', 'price_per'], 4.8, 12])
-    })
-
-    test('offers the quantity that the price buys only for an item with a unit or a price', async () => {
-      const list = await createTestList(site.users.ana)
-      await list.add('fiambre')
-      const path = `/${await getItemPath(list)}`
-      for (const html of [await list.getPage(path), await list.getPage('/novo')]) {
-        assert.equal(findHtmlInputByName(html, 'price')?.inputmode, 'decimal')
-        assert.equal(findHtmlInputByName(html, 'price_per'), undefined)
-      }
-      await list.edit('fiambre', { unit: 'g' })
-      assert.match(extractVisibleText(await list.getPage(path)), /Em g\. Se ficar em branco, o preço é por 1000 g\./)
     })
   })
 })

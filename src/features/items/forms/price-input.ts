@@ -2,14 +2,34 @@ import type { FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestCurrency } from '../../../http/request/language.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
-import { centsToDecimal, parsePriceField } from '../../../lists/prices/price.ts'
-import type { RawFormValues } from '../../../shared/form-schema.ts'
+import { resolveCurrency } from '../../../lists/prices/currency.ts'
+import { formatPriceInput } from '../../../lists/prices/form-fields.ts'
+import { parsePriceField, parsePriceNumber } from '../../../lists/prices/price.ts'
+import { parsePriceInput } from '../../../lists/quick-entry/price-input.ts'
+import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 
-/** Returns an item form's values. A price that only the list's currency explains, such as `1.990`, becomes a plain number. */
-export async function readItemFormValues(request: FastifyRequest, itemService: ItemService): Promise<RawFormValues> {
+export interface ItemFormValues {
+  fields: RawFormValues
+  /** The sign or code in the price input, if a bare number would be in another currency. */
+  currency?: string | undefined
+}
+
+/** Returns the currency of a price without a sign. */
+export const loadExpectedCurrency = async (request: FastifyRequest, itemService: ItemService): Promise<string> =>
+  (await itemService.getCurrency(request.db, request.list)) || getRequestCurrency(request)
+
+/** Returns an item form's values. A price that only its currency explains, such as `1.990`, becomes a plain number. */
+export async function readItemFormValues(request: FastifyRequest, itemService: ItemService): Promise<ItemFormValues> {
   const fields = getFormBody(request)
-  if (!parsePriceField(fields.price).error) return fields
-  const currency = (await itemService.getCurrency(request.db, request.list)) || getRequestCurrency(request)
-  const { value } = parsePriceField(fields.price, currency)
-  return typeof value === 'number' ? { ...fields, price: centsToDecimal(value) } : fields
+  const text = rawValue(fields, 'price')
+  if (typeof fields.price === 'number' || text === '' || !parsePriceNumber(text).error) return { fields }
+  const expected = await loadExpectedCurrency(request, itemService)
+  const parsed = parsePriceInput(text, expected)
+  // The form's validation rejects this, whereas it would skip an unknown sign.
+  if (!parsed) return { fields: { ...fields, price: Number.NaN } }
+  const isExpected = resolveCurrency(parsed.currency ?? '', expected) === expected
+  return {
+    fields: parsePriceField(text).error ? { ...fields, price: formatPriceInput(parsed.cents, 'en') } : fields,
+    currency: isExpected ? undefined : parsed.currency
+  }
 }

@@ -3,8 +3,8 @@ import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestTranslator, hasJsonBody } from '../../../http/request/language.ts'
 import { getRawFormIdempotencyKey, isFromBrowserOutbox, rejectForm } from '../../../http/response/form-actions.ts'
 import { type FormErrors, sendRouteOutcome } from '../../../http/response/respond.ts'
-import { itemFieldsForm, parseItemForm, quickEntryForm } from '../../../lists/items/schema.ts'
-import type { ItemService, NewItem, TypedRequest } from '../../../lists/items/service.ts'
+import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
+import type { ItemService, TypedRequest } from '../../../lists/items/service.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { type AnyFormDefinition, type FieldErrors, rawValue } from '../../../shared/form-schema.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
@@ -16,6 +16,7 @@ import {
   quickEntryToNewItems
 } from '../forms/entry-text.ts'
 import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
+import { parseNewItemForm } from '../forms/new-item.ts'
 import { readItemFormValues } from '../forms/price-input.ts'
 import { encodePreLoginTicks } from '../forms/row-forms.ts'
 import { type AddItemsInput, buildAddItemsResponse } from '../presenters/add-response.ts'
@@ -28,7 +29,7 @@ import { type AddItemFormState, getAddItemFormState, type ListPageRenderer } fro
  */
 const addForms: AnyFormDefinition = {
   fields: { ...quickEntryForm.fields, ...itemFieldsForm.fields },
-  hidden: ['operation', 'merge', 'chosen'],
+  hidden: [...itemFieldsForm.hidden, 'merge', 'chosen'],
   repeated: ['boxes', 'was', 'done', 'loja'],
   afterLogin: raw => ({
     ...encodePreLoginTicks(raw),
@@ -48,9 +49,6 @@ interface AddRequest extends AddItemsInput {
   merge: boolean
   typed?: TypedRequest | undefined
 }
-
-/** An empty price input means that the user gave no price, so the item may get its last one. */
-const toNewItemFromForm = ({ price, ...item }: NewItem): NewItem => (price === null ? item : { ...item, price })
 
 /** Registers the route that adds items to a list. A rejected form is rendered again with the submitted values. */
 export function registerAddItemRoute(
@@ -99,11 +97,11 @@ export function registerAddItemRoute(
 
   const addFromFields = async (request: FastifyRequest, reply: FastifyReply) => {
     const fields = getFormBody(request)
-    const checked = parseItemForm(await readItemFormValues(request, itemService))
+    const checked = parseNewItemForm(await readItemFormValues(request, itemService))
     if (!checked.ok) return rejectFields(request, reply, false, checked.errors)
     // Pages request merging. API clients that send only the legacy fields get a new row for each addition.
     const merge = rawValue(fields, 'merge') === '1' || fields.boxes !== undefined
-    return add(request, reply, { items: [toNewItemFromForm(checked.value)], merge, isQuick: false })
+    return add(request, reply, { items: [checked.value], merge, isQuick: false })
   }
 
   const addChosenItems = (request: FastifyRequest, reply: FastifyReply) => {
@@ -131,9 +129,9 @@ export function registerAddItemRoute(
     const items = quickEntryToNewItems(parsed)
     // Without scripts a page of an earlier release sends both of its forms.
     if (hasItemFields) {
-      const checked = parseItemForm(fields)
+      const checked = parseNewItemForm(await readItemFormValues(request, itemService))
       if (!checked.ok) return rejectFields(request, reply, false, checked.errors)
-      items.push(toNewItemFromForm(checked.value))
+      items.push(checked.value)
     }
     return add(request, reply, { items, merge: true, typed, isQuick: true, parsed })
   }
@@ -158,7 +156,7 @@ export function registerAddItemRoute(
       }
       if (result.status === 'otherCurrency') {
         const error = { key: 'currency.otherThan', params: { currency: result.currency } } as const
-        return rejectFields(request, reply, input.isQuick, { entry: error })
+        return rejectFields(request, reply, input.isQuick, { [input.isQuick ? 'entry' : 'price']: error })
       }
       return rejectForm(request, reply, result.status, {
         ...errorResponse(request, reply, submitted),

@@ -18,16 +18,17 @@ import {
   type ItemFieldValue,
   toItemFormValue
 } from '../../../lists/items/fields.ts'
-import { itemFieldsForm, parseItemForm } from '../../../lists/items/schema.ts'
+import { itemFieldsForm, parseItemForm, readItemInputs } from '../../../lists/items/schema.ts'
 import type { Item, ItemService, ItemWithSharedFlag } from '../../../lists/items/service.ts'
 import { parsePictureHashes } from '../../../lists/pictures/hashes.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
-import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
+import { type AnyFormDefinition, type FieldErrors, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { getFirstName } from '../../../shared/text.ts'
+import { PRICE_KEYS, resolvePriceChoice } from '../forms/price-choice.ts'
 import { readItemFormValues } from '../forms/price-input.ts'
 import { buildEditResponse } from '../presenters/edit-response.ts'
-import { presentPriceBasis } from '../presenters/price-basis.ts'
+import { presentItemInputs } from '../presenters/item-inputs.ts'
 import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
 
 /** The item's edit form. `seen_…` holds a field's initial value, and `pick_…` the value chosen after a conflict. */
@@ -93,7 +94,7 @@ export function registerEditItemRoutes(
   const renderPage = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    { item, form, seen, choices }: EditPageState,
+    { item, form, seen = toFormValues(request, item), choices }: EditPageState,
     formErrors: FormErrors
   ) => {
     const writers = await findAuthors(request, item)
@@ -101,9 +102,8 @@ export function registerEditItemRoutes(
       base: request.list.base,
       item,
       fields: itemFieldsForm.fields,
-      seen: seen ?? toFormValues(request, item),
-      form,
-      priceBasis: presentPriceBasis(form, getRequestLanguage(request)),
+      seen,
+      ...presentItemInputs({ ...form, ...toSeenFields(seen) }, formErrors, getRequestLanguage(request), false),
       choices: choices.map(choice => ({
         ...choice,
         name: itemFieldsForm.fields[choice.field].name,
@@ -148,12 +148,12 @@ export function registerEditItemRoutes(
       return respondItemRemoved(request, reply)
     }
     const currentValues = toFormValues(request, item)
-    const seenFields = Object.fromEntries(Object.entries(currentValues).map(([name, value]) => [`seen_${name}`, value]))
+    const seenFields = toSeenFields(currentValues)
     const values = { ...currentValues, ...seenFields, ...request.query }
     return renderPage(
       request,
       reply,
-      { item, form: itemFieldsForm.rawValues(values), seen: getSeenValues(values), choices: [] },
+      { item, form: readItemInputs(values), seen: getSeenValues(values), choices: [] },
       NO_ERRORS
     )
   })
@@ -163,28 +163,31 @@ export function registerEditItemRoutes(
     { config: { form: editForm, page: `${scope.prefix}/artigo/:item`, idempotencyKey: getEditIdempotencyKey } },
     async (request, reply) => {
       const { list } = request
-      const fields = await readItemFormValues(request, itemService)
-      const form = itemFieldsForm.rawValues(getFormBody(request))
+      const { fields: submitted, currency } = await readItemFormValues(request, itemService)
+      const fields = resolvePriceChoice(submitted, getRequestLanguage(request))
+      const form = readItemInputs(getFormBody(request))
+      const seen = getSeenValues(submitted)
       const checked = itemFieldsForm.check(fields)
       const pageWith = (state: EditPageState) => ({
         page: (formErrors: FormErrors) => renderPage(request, reply, state, formErrors)
       })
-      if (!checked.ok) {
+      const rejectFields = async (errors: FieldErrors) => {
         const item = await findItem(request)
         if (!item) return respondItemRemoved(request, reply)
         return sendRouteOutcome(request, reply, {
           status: 400,
           error: 'invalid',
-          errors: checked.errors,
-          ...pageWith({ item, form, seen: getSeenValues(fields), choices: [] })
+          errors,
+          ...pageWith({ item, form, seen, choices: [] })
         })
       }
+      if (!checked.ok) return rejectFields(checked.errors)
       const id = parseItemIdParam(request)
       if (id === undefined) throw notFoundError()
 
       const before = itemFieldsForm.check(getSeenValues(fields))
       const changed = findChangedFields(fields)
-      if (changed.length === 0) {
+      if (changed.length === 0 && !currency) {
         return sendRouteOutcome(request, reply, {
           redirectTo: `${list.base}/`,
           flash: { kind: 'info', key: 'flash.unchanged', params: { type: checked.value.name } },
@@ -200,12 +203,16 @@ export function registerEditItemRoutes(
           return [name, { value: checked.value[name], ...(isSeen && { seen: before.value[name] }) }]
         })
       )
-      const result = await itemService.edit(request.db, list, id, edits, getEditIdempotencyKey(request, fields))
+      const result = await itemService.edit(request.db, list, id, edits, getEditIdempotencyKey(request, fields), {
+        currency
+      })
+      if (result.status === 'otherCurrency')
+        return rejectFields({ price: { key: 'currency.otherThan', params: { currency: result.currency } } })
       if (result.status === 'notThere') return respondItemRemoved(request, reply)
       if (result.status === 'reused') {
         const item = await findItem(request)
         if (!item) return respondItemRemoved(request, reply)
-        return rejectForm(request, reply, 'reused', pageWith({ item, form, seen: getSeenValues(fields), choices: [] }))
+        return rejectForm(request, reply, 'reused', pageWith({ item, form, seen, choices: [] }))
       }
       if (result.status === 'conflict') {
         const { item } = result
@@ -218,8 +225,10 @@ export function registerEditItemRoutes(
         })
         // All other fields show the item as it is now, or the next save would put their old values back.
         const yours = Object.fromEntries(
-          choices.map(({ field }) => itemFieldsForm.fields[field]).map(({ name }) => [name, form[name] ?? ''])
+          choices.map(({ field }) => itemFieldsForm.fields[field]).map(({ name }) => [name, rawValue(fields, name)])
         )
+        // The price input shows a shelf price only in the absence of a price.
+        if (yours.shelf_price) yours.price = ''
         return rejectForm(request, reply, 'conflict', {
           ...pageWith({ item, form: { ...savedValues, ...yours }, choices }),
           ...(wantsJson(request) && { json: { conflicts: await toConflictsJson(request, item, choices) } })
@@ -245,7 +254,7 @@ const parseItemIdParam = ({ params }: FastifyRequest): number | undefined =>
 function hasSeenValue(fields: RawFormValues, key: ItemFieldKey): boolean {
   const name = `seen_${itemFieldsForm.fields[key].name}`
   if (key === 'aisle') return rawValue(fields, name) !== ''
-  return (key !== 'price' && key !== 'pricePer') || fields[name] !== undefined
+  return !PRICE_KEYS.some(priceKey => priceKey === key) || fields[name] !== undefined
 }
 
 /** Adds the other of `price` and `pricePer` if one was changed, so that another user's change of it is a conflict. */
@@ -270,7 +279,10 @@ function findChangedFields(fields: RawFormValues): ItemFieldKey[] {
   })
 }
 
-function getEditIdempotencyKey(request: FastifyRequest, fields = getFormBody(request)): string | undefined {
+function getEditIdempotencyKey(
+  request: FastifyRequest,
+  fields = resolvePriceChoice(getFormBody(request), getRequestLanguage(request))
+): string | undefined {
   const checked = itemFieldsForm.check(fields)
   if (!checked.ok) return undefined
   return formIdempotencyKey(
@@ -280,6 +292,9 @@ function getEditIdempotencyKey(request: FastifyRequest, fields = getFormBody(req
     ...findChangedFields(fields).map(name => checked.value[name])
   )
 }
+
+const toSeenFields = (values: Record<string, string>): Record<string, string> =>
+  Object.fromEntries(Object.entries(values).map(([name, value]) => [`seen_${name}`, value]))
 
 /** Returns the values that the page initially showed, keyed by field name. */
 const getSeenValues = (fields: RawFormValues): Record<string, string> =>

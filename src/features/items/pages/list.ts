@@ -1,15 +1,14 @@
-import type { FastifyInstance } from 'fastify'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import { NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
-import type { Language } from '../../../i18n/index.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
-import { buildRecordFromItemFields, toItemFormValue, withItemFieldDefaults } from '../../../lists/items/fields.ts'
 import { itemFieldsForm } from '../../../lists/items/schema.ts'
-import type { QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { parseEntryText } from '../forms/entry-text.ts'
 import { parsePageAndShopFilter } from '../forms/filter.ts'
+import { toNewItemFormValues } from '../forms/new-item.ts'
+import { loadExpectedCurrency } from '../forms/price-input.ts'
 import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
 import { createListPageRenderer, getAddItemFormState, type ListPageRendererDeps } from '../presenters/list-html.ts'
 import { registerAddItemRoute } from './add.ts'
@@ -23,14 +22,19 @@ interface ListPageDeps extends ListPageRendererDeps {
 }
 
 /** Splits a line into the fields of the new-item form. A text that is not exactly one item becomes the name. */
-function lineToFormFields(query: RawFormValues, parsed: QuickEntryParseResult, language: Language): RawFormValues {
+async function lineToFormFields(
+  request: FastifyRequest<{ Querystring: RawFormValues }>,
+  deps: ListPageDeps
+): Promise<RawFormValues> {
+  const { query } = request
   const { name, thousandths, shop } = itemFieldsForm.fields
   const text = rawValue(query, 'entry')
+  const parsed = await parseEntryText(request, deps, text)
   const filterShop = parsePageAndShopFilter(query).shop ?? ''
   const [entry] = parsed.ok && parsed.entries.length === 1 ? parsed.entries : []
   if (!entry) return { [name.name]: text, [thousandths.name]: '1', [shop.name]: filterShop }
-  const item = withItemFieldDefaults({ ...entry, shop: entry.shop || filterShop })
-  return buildRecordFromItemFields((key, { form }) => [form.field, toItemFormValue(key, item[key], language)])
+  const currency = await loadExpectedCurrency(request, deps.itemService)
+  return toNewItemFormValues({ ...entry, shop: entry.shop || filterShop }, currency, getRequestLanguage(request))
 }
 
 /** Registers a list's page and the routes that add items to it. */
@@ -51,8 +55,7 @@ export function registerListPageRoutes(scope: FastifyInstance, deps: ListPageDep
 
   /** The form with separate fields, prefilled from the list's quick-entry field. */
   scope.get<{ Querystring: RawFormValues }>('/novo', { config: { requiredRole: 'writer' } }, async (request, reply) => {
-    const parsed = await parseEntryText(request, deps, rawValue(request.query, 'entry'))
-    const prefilled = lineToFormFields(request.query, parsed, getRequestLanguage(request))
+    const prefilled = await lineToFormFields(request, deps)
     return renderList(request, reply, getAddItemFormState(prefilled, false), NO_ERRORS)
   })
 

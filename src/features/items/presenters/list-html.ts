@@ -6,7 +6,7 @@ import { getRequestLanguage } from '../../../http/request/language.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import type { FormErrors } from '../../../http/response/respond.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
-import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
+import { itemFieldsForm, quickEntryForm, readItemInputs } from '../../../lists/items/schema.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
 import type { LastListService } from '../../../lists/last-used/service.ts'
 import type { SharingService } from '../../../lists/sharing/service.ts'
@@ -17,8 +17,8 @@ import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
 import { serializeChangeAuthors } from './change-authors.ts'
+import { presentItemInputs } from './item-inputs.ts'
 import { buildListPageView, presentListRows, presentPriceSum } from './list-view.ts'
-import { presentPriceBasis } from './price-basis.ts'
 import { buildRegularsOffer } from './regulars-offer.ts'
 
 /** The contents of the two forms that add items, and the idempotency key that both are submitted with. */
@@ -31,7 +31,7 @@ export interface AddItemFormState {
 
 export function getAddItemFormState(raw: RawFormValues, isQuick: boolean): AddItemFormState {
   const operation = rawValue(raw, 'operation') || generateRandomId()
-  return { entry: rawValue(raw, 'entry'), form: { ...itemFieldsForm.rawValues(raw), operation }, isQuick }
+  return { entry: rawValue(raw, 'entry'), form: { ...readItemInputs(raw), operation }, isQuick }
 }
 
 export interface ListPageRendererDeps {
@@ -56,12 +56,11 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
     const pageView = buildListPageView(view, filter)
     const { groups, done, ticked, page, pages: pageCount, shops } = pageView
     if (!formState.isQuick) {
-      const priceBasis = presentPriceBasis(formState.form, getRequestLanguage(request))
       return reply.page('items/new-item', {
         base,
         shops,
         fields: itemFieldsForm.fields,
-        priceBasis,
+        ...presentItemInputs(formState.form, formErrors, getRequestLanguage(request), true),
         ...formState,
         ...formErrors
       })

@@ -1,0 +1,108 @@
+// The part of the row editor that chooses what the price buys, and shows the total.
+
+import type { Amount } from '../../src/lists/amounts/units.ts'
+import { type PricedItem, updatePriceAfterEdit } from '../../src/lists/prices/conversion.ts'
+import { formatMoney, resolveCurrency } from '../../src/lists/prices/currency.ts'
+import {
+  applyEnteredPrice,
+  type EnteredPrice,
+  fitPriceChoice,
+  formatPriceChoice,
+  listPriceChoices,
+  type PriceChoice,
+  toEnteredPrice
+} from '../../src/lists/prices/entered-price.ts'
+import { formatPriceInput, PRICE_CHOICE_FIELD } from '../../src/lists/prices/form-fields.ts'
+import { computeRowTotal, MAX_PRICE } from '../../src/lists/prices/price.ts'
+import { parsePriceInput } from '../../src/lists/quick-entry/price-input.ts'
+import { createElement, querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
+import { createPriceFormat } from './price-rows.ts'
+
+/** Returns an edited item with the prices that the server will give it. */
+export function predictPrices<I extends PricedItem>(
+  before: PricedItem,
+  edited: I,
+  entered: EnteredPrice | undefined
+): I {
+  const isSet = entered !== undefined
+  const after = { ...edited, ...(entered && applyEnteredPrice(edited, entered)) }
+  return updatePriceAfterEdit(before, after, { price: isSet, pricePer: isSet })
+}
+
+export class PriceEditor {
+  readonly total = createElement('output', 'edit-total')
+  readonly choices = createElement('fieldset', 'price-choices')
+  private readonly format = createPriceFormat(
+    querySelectorOrThrow<HTMLElementTagNameMap['price-sum']>(document, 'price-sum').currency
+  )
+  private readonly item: PricedItem
+  private readonly input: HTMLInputElement
+  private choice: PriceChoice
+  /** An untouched price follows the amount, as it does with the − and + buttons. */
+  private isTouched = false
+
+  constructor(item: PricedItem, input: HTMLInputElement) {
+    const { cents, choice } = toEnteredPrice(item)
+    this.item = item
+    this.input = input
+    this.choice = choice
+    input.value = formatPriceInput(cents, this.format.language)
+    input.addEventListener('input', () => {
+      this.isTouched = true
+    })
+    this.choices.setAttribute('aria-label', t('price.js.choices'))
+    this.choices.addEventListener('input', ({ target }) => {
+      this.choice = (target as HTMLInputElement).value as PriceChoice
+      this.isTouched = true
+    })
+    this.update(item)
+  }
+
+  /** The fields in which the item's page takes over what was entered. */
+  get pageFields(): Record<string, string> {
+    const selected = querySelectorOrThrow<HTMLInputElement>(this.choices, ':checked')
+    return this.isTouched ? { price: this.input.value, [PRICE_CHOICE_FIELD]: selected.value } : {}
+  }
+
+  /** Returns the entered price or its error; neither if the price is untouched. */
+  read(): { entered?: EnteredPrice; error?: string } {
+    if (!this.isTouched) return {}
+    const { currency } = this.format
+    const parsed = parsePriceInput(this.input.value, currency)
+    if (!parsed) return { error: t('field.price', { max: MAX_PRICE }) }
+    if (resolveCurrency(parsed.currency ?? '', currency) !== currency)
+      return { error: t('currency.otherThan', { currency }) }
+    return { entered: { cents: parsed.cents, choice: this.choice } }
+  }
+
+  /** Shows the choices and the total for the editor's amount, which is undefined while it is invalid. */
+  update(amount: Amount | undefined): void {
+    if (amount) this.showChoices(amount)
+    const { entered, error } = this.read()
+    const { currency, language } = this.format
+    const cents =
+      amount && !error ? computeRowTotal(predictPrices(this.item, { ...this.item, ...amount }, entered)) : null
+    const text = cents === null ? '' : t('price.toBuy', { total: formatMoney(cents, currency, language) })
+    setElementTextIfChanged(this.total, text)
+  }
+
+  private showChoices(amount: Amount): void {
+    const selected = fitPriceChoice(this.choice, amount.unit)
+    const choices = [...new Set([...listPriceChoices(this.item, amount.unit), selected])]
+    const shown = Array.from(this.choices.querySelectorAll('input'), radio => radio.value)
+    // Replacing the buttons would take the focus from the one just chosen.
+    if (choices.join() !== shown.join() && !this.choices.contains(document.activeElement))
+      this.choices.replaceChildren(...choices.map(choice => this.createButton(choice)))
+    for (const radio of this.choices.querySelectorAll('input')) radio.checked = radio.value === selected
+  }
+
+  private createButton(value: PriceChoice): HTMLElement {
+    const label = createElement('label')
+    label.append(
+      Object.assign(createElement('input'), { type: 'radio', name: PRICE_CHOICE_FIELD, value }),
+      createElement('span', '', formatPriceChoice(value, this.format))
+    )
+    return label
+  }
+}
