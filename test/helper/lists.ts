@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
 import { IF_MATCH_ANY_OPTIONS, type ItemResponseBody } from './api-responses.ts'
+import { extractVisibleText, findHtmlTagAttributes } from './html.ts'
 import { shareListViaApi } from './sharing.ts'
 import { sleepMs } from './timeouts.ts'
 import { createListViaApi, getChangeVersionFromResponse, type TestHousehold, type TestUser } from './users.ts'
@@ -63,6 +64,21 @@ export class TestList {
   async submit(page: string, action: string, values: Record<string, string> = {}) {
     const { path, form } = getHtmlFormByAction(await this.getPage(page), this.base + action).buildSubmission()
     return this.user.postRaw(path, { ...(form as Record<string, string>), ...values })
+  }
+
+  /** Presses the button of a page's message whose text matches. */
+  async pressMessageButton(label: RegExp, page?: string): Promise<void> {
+    const html = page ?? (await this.getPage())
+    const forms = html.match(/<form method="post"(?:(?!<\/form>).)*class="plain act.*?<\/form>/gs) ?? []
+    const found = forms.find(form => label.test(extractVisibleText(form).trim()))
+    assert.ok(found, `no ${label} among: ${forms.map(extractVisibleText)}`)
+    const controls = [...findHtmlTagAttributes(found, 'input'), ...findHtmlTagAttributes(found, 'button')]
+    const fields = Object.fromEntries(controls.map(({ name, value }) => [name, value]))
+    assert.equal((await this.user.postRaw(findHtmlTagAttributes(found, 'form')[0]?.action ?? '', fields)).status, 303)
+  }
+
+  undo(version: number): Promise<number> {
+    return this.post(`/changes/${version}/undo`)
   }
 
   /** Types text into the list page's field. */

@@ -116,6 +116,59 @@ forEachEngine('prices', engine => {
       assert.equal((await list.getItem('leite')).price, null)
     })
 
+    test('serve related units, the newest first', async () => {
+      const list = await createTestList(site.users.ana)
+      for (const [text, total] of [
+        ['1 kg ham 10€/kg', 10],
+        ['250 g ham', 2.5],
+        ['250 g ham 20€/kg', 5],
+        ['2 kg ham', 40],
+        ['2 pounds of ham', 18.14],
+        ['1 l ham', null]
+      ] as const) {
+        await list.type(text)
+        assert.equal((await list.getItem('ham')).total, total, text)
+        await list.buy('ham')
+      }
+    })
+
+    test('include a shelf price, which gives a total once a weight is typed', async () => {
+      const list = await createTestList(site.users.ana)
+      await list.type('fiambre 8,99 €/kg')
+      await list.buy('fiambre')
+      await list.type('fiambre')
+      assert.deepEqual(await getPrice(list, 'fiambre'), [null, 1, null])
+      assert.match(extractVisibleText(await list.getPage()), /Último preço: 8,99\s€\/kg/)
+      await list.type('250 g fiambre')
+      assert.deepEqual(await getPrice(list, 'fiambre'), [8.99, 1000, 2.25])
+      await list.type('fiambre 10 €/kg')
+      assert.deepEqual(
+        (await list.getItems()).map(({ total }) => total),
+        [2.5]
+      )
+    })
+
+    test('win over those of a template, which fill the gaps', async () => {
+      const [template, list] = [await createTestList(site.users.ana), await createTestList(site.users.ana)]
+      await template.type('leite 0,50€\n1 kg arroz 1€\nsal 0,20€')
+      await list.type('leite 0,90€\n500 g arroz 1€')
+      await list.buy('leite')
+      await list.post('/fill', { from: template.id })
+      const totals = (await list.getItems()).map(({ name, total }) => [name, total])
+      assert.deepEqual(Object.fromEntries(totals), { leite: 0.9, arroz: 3, sal: 0.2 })
+    })
+
+    test('return when the removal that replaced them is undone', async () => {
+      const list = await createTestList(site.users.ana)
+      await list.add({ name: 'leite', price: 0.8 })
+      await list.buy('leite')
+      const added = await list.add({ name: 'leite', price: 80 })
+      const cleared = await list.buy('leite')
+      for (const version of [cleared, cleared - 1, added]) await list.undo(version)
+      await list.type('leite')
+      assert.equal((await list.getItem('leite')).price, 0.8)
+    })
+
     test('are limited in number, and the oldest go first', async () => {
       const list = await createTestList(site.users.ana)
       const rows = Array.from(
@@ -137,7 +190,84 @@ forEachEngine('prices', engine => {
     })
   })
 
+  describe('for each or for all', () => {
+    async function buyAndType(list: TestList, name: string, text: string) {
+      await list.buy(name)
+      await list.type(text)
+      return (await list.getItem(name)).total
+    }
+
+    test('are switched with one tap, which the list remembers for the product and kind of unit', async () => {
+      const { ana, rui } = await createSharedTestList(site.users)
+      await ana.type('4 iogurtes 2€')
+      await ana.pressMessageButton(/2,00\s€ no total/)
+      assert.deepEqual(await getPrice(ana, 'iogurtes'), [2, 4, 2])
+      assert.equal(await buyAndType(rui, 'iogurtes', '8 iogurtes'), 4)
+      assert.equal(await buyAndType(rui, 'iogurtes', '6 iogurtes 0,50€ cada'), 3)
+      assert.equal(await buyAndType(rui, 'iogurtes', '2 packs iogurtes 2€'), 4)
+      assert.equal(await buyAndType(rui, 'iogurtes', '6 iogurtes 2,50€'), 2.5)
+      await rui.add({ name: 'iogurte', quantity: 6, price: 1 })
+      assert.equal((await rui.getItem('iogurte')).total, 6)
+    })
+
+    test('are for all of the eggs, also next week, until the list chooses each', async () => {
+      const list = await createTestList(site.users.ana)
+      await list.type('12 eggs £2.80')
+      assert.equal(await buyAndType(list, 'eggs', '12 eggs'), 2.8)
+      assert.equal(await buyAndType(list, 'eggs', '6 eggs £0.30\nmilk £1'), 0.3)
+      await list.pressMessageButton(/eggs.* cada/)
+      assert.equal(await buyAndType(list, 'eggs', '10 eggs £0.25'), 2.5)
+    })
+
+    test('apply to the listed amount if the line has none', async () => {
+      const list = await createTestList(site.users.ana)
+      await list.type('12 eggs\n3 limes')
+      await list.type('eggs £2.80\nlimes £0.30')
+      assert.deepEqual(
+        (await list.getItems()).map(({ total }) => total),
+        [2.8, 0.9]
+      )
+    })
+
+    test('are switched and remembered for a weight', async () => {
+      const list = await createTestList(site.users.ana)
+      await list.type('2 kg laranjas 1,50€')
+      await list.pressMessageButton(/1,50\s€\/kg/)
+      assert.equal(await buyAndType(list, 'laranjas', '3 kg laranjas 2€'), 6)
+    })
+
+    test('are not remembered after an undo', async () => {
+      const list = await createTestList(site.users.ana)
+      await list.type('4 iogurtes 2€')
+      await list.pressMessageButton(/no total/)
+      await list.pressMessageButton(/^Anular$/)
+      assert.equal(await buyAndType(list, 'iogurtes', '3 iogurtes 0,35€'), 1.05)
+    })
+  })
+
   describe('and the list’s currency', () => {
+    test('which leaves with the undo of its first price, also a member’s, and returns with the redo', async () => {
+      const { ana, rui } = await createSharedTestList(site.users)
+      const undone = await rui.undo(await rui.post('/add', { text: 'milk $1' }))
+      await rui.undo(await rui.post('/add', { text: 'tea £1' }))
+      const redone = await rui.undo(undone)
+      assert.equal(await getCurrency(ana), 'USD')
+      const undoneAgain = await rui.undo(redone)
+      await ana.type('tea £2')
+      assert.equal((await rui.user.api.post(`${rui.apiPath}/changes/${undoneAgain}/undo`)).status, 409)
+      assert.equal(await getCurrency(ana), 'GBP')
+    })
+
+    test('which stays after that undo while another price needs it, or if the owner chose it', async () => {
+      const list = await createTestList(site.users.ana)
+      const [first, second] = [await list.post('/add', { text: 'milk $1' }), await list.add({ name: 'tea', price: 2 })]
+      await list.undo(first)
+      assert.equal(await getCurrency(list), 'USD')
+      await patchList(list, { currency: 'CAD' })
+      await list.undo(second)
+      assert.equal(await getCurrency(list), 'CAD')
+    })
+
     test('which comes from the first typed price, or else from the locale of the first price', async () => {
       const [typed, pesos, edited] = [
         await createTestList(site.users.ana),

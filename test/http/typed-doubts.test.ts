@@ -6,7 +6,6 @@ import {
   createTestList,
   eventually,
   extractVisibleText,
-  findHtmlTagAttributes,
   forEachEngine,
   IF_MATCH_ANY_OPTIONS,
   setUpSuiteSite,
@@ -18,15 +17,6 @@ const translate = getTranslatorForLanguage('pt')
 
 const describeItems = async (list: TestList) =>
   (await list.getItems()).map(({ name, shop, note }) => [name, shop, note].join('|')).sort()
-
-/** Presses the button of the message on this page that posts to `action`. */
-async function pressMessageButton(list: TestList, html: string, action: string): Promise<void> {
-  const path = list.base + action
-  const { name = '', value = '' } =
-    findHtmlTagAttributes(html, 'button').find(button => button.formaction === path) ?? {}
-  const form = getHtmlFormByAction(html, path).buildSubmission().form as Record<string, string>
-  assert.equal((await list.user.postRaw(path, { ...form, [name]: value })).status, 303)
-}
 
 const assertShows = (html: string, text: string) =>
   assert.ok(extractVisibleText(html).includes(text), extractVisibleText(html))
@@ -41,9 +31,9 @@ forEachEngine('text that is added without a preview', engine => {
     assert.deepEqual(await describeItems(list), labelled)
     const page = await list.getPage()
     assertShows(page, 'Reveja «Tesco')
-    for (let attempt = 0; attempt < 2; attempt++) await pressMessageButton(list, page, '/tornar-loja')
+    for (let attempt = 0; attempt < 2; attempt++) await list.pressMessageButton(/loja/, page)
     assert.deepEqual(await describeItems(list), ['alho|Tesco|roxo', 'mel|Zé|', 'sal|Aldi|Tesco'])
-    await pressMessageButton(list, await list.getPage(), '/anular')
+    await list.pressMessageButton(/^Anular$/)
     assert.deepEqual(await describeItems(list), labelled)
   })
 
@@ -54,7 +44,7 @@ forEachEngine('text that is added without a preview', engine => {
     const page = await list.getPage()
     assertShows(page, translate('offer.quantity', { amount: '6' }))
     await list.edit('ovos', { note: 'grandes' })
-    await pressMessageButton(list, page, '/tornar-loja')
+    await list.pressMessageButton(/loja/, page)
     assertShows(await list.getPage(), translate('flash.noLabels'))
     assert.deepEqual(await describeItems(list), ['ovos||grandes'])
   })
@@ -62,7 +52,7 @@ forEachEngine('text that is added without a preview', engine => {
   test('offers the shop for 199 items', async () => {
     const list = await createTestList(site.users.ana)
     await list.type(['Makro:', ...Array.from({ length: 199 }, (_, n) => `artigo n${n}a`)].join('\n'))
-    await pressMessageButton(list, await list.getPage(), '/tornar-loja')
+    await list.pressMessageButton(/loja/)
     assertShows(await list.getPage(), translate('flash.madeShop', { count: 199, shops: 'Makro' }))
   })
 
@@ -141,7 +131,7 @@ forEachEngine('text that is added without a preview', engine => {
     await eventually(async () => assert.match((await site.users.ana.getJson('/sugestoes?q=tomilho')).text, /Horta/))
     const list = await createTestList(site.users.ana)
     await list.type('tomilho\n  > fresco')
-    await pressMessageButton(list, await list.getPage(), '/mais')
+    await list.pressMessageButton(/^Em qualquer loja$/)
     assert.deepEqual(await describeItems(list), ['tomilho||fresco'])
   })
 })

@@ -1,6 +1,6 @@
 // Takes back what undone changes did to a list's last prices, price bases and currency.
 
-import { and, asc, between, desc, eq, gte, isNotNull, isNull, or } from 'drizzle-orm'
+import { and, asc, between, desc, eq, isNotNull, isNull, or } from 'drizzle-orm'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import { changes } from '../../store/tables.ts'
@@ -41,20 +41,15 @@ async function* iterateSideEffects(
   }
 }
 
-/**
- * Returns the currency of prices that return from before a version. An undo may have taken it from the list since.
- * @throws `Rollback` if the list then got another
- */
-async function findCurrencyOfRestoredPrices(tx: Db, list: LockedList, since: number): Promise<string> {
+/** Returns the currency that the list had before these versions, if an undo among them took it away. */
+async function findRemovedCurrency(tx: Db, list: LockedList, { first, last }: UndoneVersions): Promise<string> {
   const [change] = await tx
     .select({ currencyBefore })
     .from(changes)
-    .where(and(eq(listId, list.id), gte(version, since), isNotNull(currencyBefore)))
+    .where(and(eq(listId, list.id), between(version, first, last), isNotNull(currencyBefore)))
     .orderBy(asc(version))
     .limit(1)
-  const currency = change?.currencyBefore || list.currency
-  if (list.currency !== '' && list.currency !== currency) throw new Rollback({ status: 'overtaken' })
-  return currency
+  return change?.currencyBefore ?? ''
 }
 
 /** Returns whether the list's currency came with a price that was undone, and no other price needs it. */
@@ -62,12 +57,32 @@ async function isCurrencyUndone(tx: Db, list: LockedList): Promise<boolean> {
   if (await hasLastPrices(tx, list)) return false
   const isOwnersChoice = and(eq(kind, 'currency'), isNull(undoneBy))
   const [latest] = await tx
-    .select({ undoneBy })
+    .select({ kind, undoneBy })
     .from(changes)
     .where(and(eq(listId, list.id), or(isNotNull(currencyBefore), isOwnersChoice)))
     .orderBy(desc(version))
     .limit(1)
-  return Boolean(latest?.undoneBy) && !(await listWriter.findAll(tx, list)).some(hasAnyPrice)
+  // A redo stays unmarked when the change that it brought back is undone again.
+  if (!latest?.undoneBy && latest?.kind !== 'undo') return false
+  return !(await listWriter.findAll(tx, list)).some(hasAnyPrice)
+}
+
+/**
+ * Returns the list's currency after an undo.
+ * @throws `Rollback` if prices return whose currency has left the list, and the list has got another
+ */
+async function chooseCurrency(
+  tx: Db,
+  list: LockedList,
+  undone: UndoneVersions,
+  restoresPrices: boolean
+): Promise<string> {
+  const removed = await findRemovedCurrency(tx, list, restoresPrices ? { ...undone, last: list.version } : undone)
+  // A revert to a version takes back every price since.
+  const isRevert = undone.first < undone.last
+  if (list.currency === '' || (isRevert && removed !== '') || (await isCurrencyUndone(tx, list))) return removed
+  if (restoresPrices && removed !== '' && removed !== list.currency) throw new Rollback({ status: 'overtaken' })
+  return list.currency
 }
 
 /**
@@ -91,10 +106,6 @@ export async function revertSideEffects(
   const priceBases = await priceBasisQueries.revert(tx, list, basisChanges)
 
   const restoresPrices = items.some(({ after }) => after && hasAnyPrice(after)) || lastPrices.some(({ after }) => after)
-  const mayRemovePrices = undone.first < undone.last || items.some(({ before }) => before && hasAnyPrice(before))
-  let { currency } = list
-  if (restoresPrices) currency = await findCurrencyOfRestoredPrices(tx, list, undone.first)
-  else if (currency !== '' && (mayRemovePrices || lastPrices.length > 0) && (await isCurrencyUndone(tx, list)))
-    currency = ''
+  const currency = await chooseCurrency(tx, list, undone, restoresPrices)
   return { lastPrices, priceBases, ...(await writeListCurrency(tx, list, currency)) }
 }
