@@ -90,6 +90,8 @@ describe('prices', BROWSER_SUITE_OPTIONS, () => {
     await expectText(rowPrice, '8,00 €/kg')
     await openRowEditor(page, 'iogurtes')
     await fill('quantity', '250')
+    await fill('unit', 'lb')
+    assert.notEqual(await page.locator('.editor [name="price"]').inputValue(), '8,00')
     await fill('unit', 'g')
     await expectText(total, 'Total 2,00 €')
     await page.keyboard.press('Enter')

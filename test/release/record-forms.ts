@@ -68,7 +68,9 @@ export async function recordForms({ record }: Recorder, context: RecordingContex
   // Rui edits on an outdated page, and resolves the conflict.
   const sharedItem = `/listas/${lists.first}/artigo/${cheeseId}`
   await rui.get(sharedItem)
-  await submit(ana, item, item, { ...cheese, ...since11({ aisle: 'pets', price: '9', price_per: '2' }) })
+  const hasPriceChoice = (await ana.get(item)).text.includes('price_basis')
+  const basis: Record<string, string> = hasPriceChoice ? { price_basis: 'all' } : { price_per: '2' }
+  await submit(ana, undefined, item, { ...cheese, ...since11({ aisle: 'pets', price: '9', ...basis }) })
   await submit(rui, undefined, sharedItem, { note: 'da Beira' }, { status: 409 })
   await submit(rui, undefined, sharedItem, { pick_note: 'theirs', product_type: 'Queijo da Beira' })
   await submit(ana, item, '/carrinho/quantidade')

@@ -174,6 +174,8 @@ const isIsomorphic = (path: string) =>
     'src/lists/aisles/headings.ts',
     'src/lists/prices/basis.ts',
     'src/lists/prices/currency.ts',
+    'src/lists/prices/entered-price.ts',
+    'src/lists/prices/form-fields.ts',
     'src/lists/prices/labels.ts',
     'src/lists/prices/price.ts',
     'src/lists/prices/sum.ts',

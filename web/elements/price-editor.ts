@@ -38,16 +38,13 @@ export class PriceEditor {
   )
   private readonly item: PricedItem
   private readonly input: HTMLInputElement
-  private choice: PriceChoice
+  private choice: PriceChoice = 'each'
   /** An untouched price follows the amount, as it does with the − and + buttons. */
   private isTouched = false
 
   constructor(item: PricedItem, input: HTMLInputElement) {
-    const { cents, choice } = toEnteredPrice(item)
     this.item = item
     this.input = input
-    this.choice = choice
-    input.value = formatPriceInput(cents, this.format.language)
     input.addEventListener('input', () => {
       this.isTouched = true
     })
@@ -78,6 +75,7 @@ export class PriceEditor {
 
   /** Shows the choices and the total for the editor's amount, which is undefined while it is invalid. */
   update(amount: Amount | undefined): void {
+    if (amount && !this.isTouched) this.showOwnPrice(amount)
     if (amount) this.showChoices(amount)
     const { entered, error } = this.read()
     const { currency, language } = this.format
@@ -85,6 +83,16 @@ export class PriceEditor {
       amount && !error ? computeRowTotal(predictPrices(this.item, { ...this.item, ...amount }, entered)) : null
     const text = cents === null ? '' : t('price.toBuy', { total: formatMoney(cents, currency, language) })
     setElementTextIfChanged(this.total, text)
+  }
+
+  /** Shows the item's price as it is in the amount's unit. "For all" stays selected, ready for the new amount's price. */
+  private showOwnPrice(amount: Amount): void {
+    const { item } = this
+    const own = toEnteredPrice(item)
+    const isKept = own.choice === 'all' || own.cents === null || amount.unit === item.unit
+    const { cents, choice } = isKept ? own : toEnteredPrice(predictPrices(item, { ...item, ...amount }, undefined))
+    this.input.value = formatPriceInput(cents, this.format.language)
+    this.choice = choice
   }
 
   private showChoices(amount: Amount): void {

@@ -19,6 +19,24 @@ test('an addition does not wait for an item of the same name on another list', (
   assert.deepEqual(['/listas/1', '/carrinho', '/listas/2'].map(follows), [true, true, false])
 })
 
+test('a switch of a price’s basis keeps its order with changes to its item, and a merge with all of the list', () => {
+  const tick = { ...common, key: 'first', action: 'marcar', fields: { done: '7' }, name: 'Chá' }
+  const checkBothOrders = (action: string, fields: Record<string, string>) => {
+    const entry = { ...common, key: 'second', action, fields, name: 'Sal' }
+    return [mustFollowOutboxEntry(entry, tick), mustFollowOutboxEntry(tick, entry)]
+  }
+  assert.deepEqual(checkBothOrders('preco', { base: '7:all' }), [true, true])
+  assert.deepEqual(checkBothOrders('preco', { base: '8:all' }), [false, false])
+  assert.deepEqual(checkBothOrders('juntar', { artigos: '8' }), [true, true])
+})
+
+test('an edit’s offer to merge becomes a notice only if the edit had to wait', () => {
+  const edit = { ...common, key: 'first', action: 'artigo/7', fields: {}, name: 'Chá' }
+  const outcome = { isAccepted: true, at: 0, json: { status: 'done', message: 'listed twice', action: {} } }
+  const findNotice = (isLate: boolean) => recordOutboxEntryOutcome([edit], 'first', outcome, isLate)[0]?.refusal
+  assert.deepEqual([true, false].map(findNotice), ['listed twice', undefined])
+})
+
 describe('an addition that a release 1.0 server confirms without reporting which items are new', () => {
   const addition = (...names: string[]) => ({
     ...common,
