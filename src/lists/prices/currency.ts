@@ -8,8 +8,10 @@ export const FALLBACK_CURRENCY = 'EUR'
 /** The currencies that each sign can mean. The first is assumed if the list's or the locale's is not among them. */
 const CURRENCIES_BY_SIGN: Readonly<Record<string, string>> = {
   '€': 'EUR',
-  '£': 'GBP EGP GIP',
-  $: 'USD CAD AUD NZD SGD HKD MXN ARS CLP COP CUP DOP UYU BRL CVE MOP JMD TTD NAD TWD',
+  '£': 'GBP EGP GIP FKP SHP SSP SYP LBP',
+  $:
+    'USD CAD AUD NZD SGD HKD MXN ARS CLP COP CUP DOP UYU BRL CVE MOP JMD TTD NAD TWD ' +
+    'BBD BMD BND BSD BZD FJD GYD KYD LRD SBD SRD TOP WST XCD',
   US$: 'USD',
   CA$: 'CAD',
   AU$: 'AUD',
@@ -58,7 +60,7 @@ const CURRENCIES_BY_WORDLIKE_SIGN: Readonly<Record<string, string>> = {
   Kz: 'AOA',
   MTn: 'MZN',
   kr: 'SEK NOK DKK ISK',
-  'kr.': 'DKK ISK',
+  'kr.': 'DKK ISK NOK SEK',
   Rp: 'IDR'
 }
 export const WORDLIKE_SIGNS: readonly string[] = Object.keys(CURRENCIES_BY_WORDLIKE_SIGN)

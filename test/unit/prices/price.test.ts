@@ -90,6 +90,28 @@ describe('a currency', () => {
     )
   })
 
+  test('written with a shared sign is that of the locale', () => {
+    const expected = {
+      $: 'zh-TW TWD, zh-Hant TWD, zh-Hant-HK HKD, en-BB BBD, en-FJ FJD, nl-SR SRD, en-LC XCD, en-CK NZD, en-KI AUD',
+      '£': 'en-GI GIP, en-FK FKP, en-SS SSP, ar-EG EGP, en-US GBP',
+      '¥': 'zh CNY, zh-Hans CNY, ja JPY',
+      kr: 'nb NOK, sv SEK, is ISK, fo DKK, kl-GL DKK',
+      'kr.': 'nb NOK, sv SEK, da DKK'
+    }
+    for (const [sign, pairs] of Object.entries(expected))
+      for (const [locale, code] of pairs.split(', ').map(pair => pair.split(' ')))
+        assert.equal(resolveCurrency(sign, getLocaleCurrency(locale)), code, `${sign} in ${locale}`)
+  })
+
+  test('is meant by the shared sign that Intl writes for it', () => {
+    for (const currency of Intl.supportedValuesOf('currency')) {
+      const format = new Intl.NumberFormat('en', { style: 'currency', currency, currencyDisplay: 'narrowSymbol' })
+      const [, sign] = /^([$£¥]|kr)\s?1/.exec(format.format(1)) ?? []
+      // Cuba's convertible peso is withdrawn.
+      if (sign && currency !== 'CUC') assert.equal(resolveCurrency(sign, currency), currency)
+    }
+  })
+
   test('is formatted in the user’s language, without losing digits', () => {
     assert.equal(formatMoney(1240, 'EUR', 'pt'), '12,40\u00a0€')
     assert.equal(formatMoney(1200, 'USD', 'en'), '$12.00')
