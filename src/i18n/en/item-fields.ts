@@ -36,10 +36,12 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
   'label.pricePer': 'Quantity that the price is for (optional)',
   'history.field.pricePer': 'price per: {before} → {after}',
   'file.column.pricePer': 'Price per',
+
   'label.shelfPrice': 'Price by weight or volume (optional)',
-  'history.field.shelfPrice': 'shelf price: {before} → {after}',
-  'file.column.shelfPrice': 'Price by measure',
-  'label.shelfUnit': 'Measure of the price',
-  'history.field.shelfUnit': 'price per: {before} → {after}',
-  'file.column.shelfUnit': 'Measure of the price'
+  'history.field.shelfPrice': 'price by weight or volume: {before} → {after}',
+  'file.column.shelfPrice': 'Price by weight or volume',
+
+  'label.shelfUnit': 'Unit of that price',
+  'history.field.shelfUnit': 'unit of the price: {before} → {after}',
+  'file.column.shelfUnit': 'Unit of weight or volume'
 }

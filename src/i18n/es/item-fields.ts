@@ -36,10 +36,12 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
   'label.pricePer': 'Cantidad a la que corresponde el precio (opcional)',
   'history.field.pricePer': 'precio por: {before} → {after}',
   'file.column.pricePer': 'Precio por',
+
   'label.shelfPrice': 'Precio por peso o volumen (opcional)',
-  'history.field.shelfPrice': 'precio de etiqueta: {before} → {after}',
-  'file.column.shelfPrice': 'Precio por medida',
-  'label.shelfUnit': 'Medida del precio',
-  'history.field.shelfUnit': 'precio por: {before} → {after}',
-  'file.column.shelfUnit': 'Medida del precio'
+  'history.field.shelfPrice': 'precio por peso o volumen: {before} → {after}',
+  'file.column.shelfPrice': 'Precio por peso o volumen',
+
+  'label.shelfUnit': 'Unidad de ese precio',
+  'history.field.shelfUnit': 'unidad del precio: {before} → {after}',
+  'file.column.shelfUnit': 'Unidad de peso o volumen'
 }

@@ -34,10 +34,12 @@ export const itemFieldTexts = {
   'label.pricePer': 'Quantidade a que o preço se refere (opcional)',
   'history.field.pricePer': 'preço por: {before} → {after}',
   'file.column.pricePer': 'Preço por',
+
   'label.shelfPrice': 'Preço ao peso ou ao litro (opcional)',
-  'history.field.shelfPrice': 'preço de prateleira: {before} → {after}',
-  'file.column.shelfPrice': 'Preço por medida',
-  'label.shelfUnit': 'Medida do preço',
-  'history.field.shelfUnit': 'preço por: {before} → {after}',
-  'file.column.shelfUnit': 'Medida do preço'
+  'history.field.shelfPrice': 'preço ao peso ou ao litro: {before} → {after}',
+  'file.column.shelfPrice': 'Preço ao peso ou ao litro',
+
+  'label.shelfUnit': 'Unidade desse preço',
+  'history.field.shelfUnit': 'unidade do preço: {before} → {after}',
+  'file.column.shelfUnit': 'Unidade de peso ou volume'
 } as const

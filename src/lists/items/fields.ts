@@ -32,7 +32,8 @@ import {
   getPricePer,
   MAX_PRICE,
   parsePriceField,
-  SHELF_UNITS
+  SHELF_UNITS,
+  type ShelfPrice
 } from '../prices/price.ts'
 import { type ItemFieldMergeRule, keepExistingOnMerge, mergeAisles, mergeNotes, mergeShops } from './merge-rules.ts'
 
@@ -230,9 +231,9 @@ export const ITEM_FIELDS = {
       type: ['number', 'null'],
       description:
         'The price of one `shelfUnit`, for an item that has no weight or volume yet. It gives no total, and moves to ' +
-        '`price` when the item gets a related unit.'
+        '`price` when the item gets a related unit. Null removes it. Responses omit it, and `shelfUnit`, if there is none.'
     }),
-    apiExample: null,
+    apiExample: undefined,
     toJson: centsToJson,
     merge: null,
     historyText: 'history.field.shelfPrice',
@@ -247,7 +248,7 @@ export const ITEM_FIELDS = {
     },
     apiName: 'shelfUnit',
     apiSchema: Type.String({ enum: [...SHELF_UNITS], description: 'The unit of `shelfPrice`; by default `kg`.' }),
-    apiExample: DEFAULT_SHELF_UNIT,
+    apiExample: undefined,
     merge: null,
     historyText: 'history.field.shelfUnit',
     columnTitle: 'file.column.shelfUnit'
@@ -267,10 +268,17 @@ export const POST_V1_ITEM_FIELD_KEYS = ITEM_FIELD_KEYS.filter(key => !V1_ITEM_FI
  */
 export type SubmittedItemFields = Pick<EditableItem, (typeof V1_ITEM_FIELD_KEYS)[number]> & Partial<EditableItem>
 
-/** An item's fields under their API names, with their API types. */
-export type ItemFieldsJson = {
+/** The fields that responses and exports have only with a shelf price. */
+export type ShelfPriceField = keyof ShelfPrice
+
+export const isShelfPriceField = (key: string): key is ShelfPriceField => key === 'shelfPrice' || key === 'shelfUnit'
+
+type AllFieldsJson = {
   -readonly [K in ItemFieldKey as (typeof ITEM_FIELDS)[K]['apiName']]: Static<(typeof ITEM_FIELDS)[K]['apiSchema']>
 }
+
+/** An item's fields under their API names, with their API types. */
+export type ItemFieldsJson = Omit<AllFieldsJson, ShelfPriceField> & Partial<Pick<AllFieldsJson, ShelfPriceField>>
 
 export const getItemFieldSpec = (key: ItemFieldKey): FieldSpec<ItemFieldValue> =>
   ITEM_FIELDS[key] as FieldSpec<ItemFieldValue>
@@ -295,11 +303,12 @@ export const formatItemFieldValue = (key: ItemFieldKey, value: ItemFieldValue, l
 export const toItemFormValue = (key: ItemFieldKey, value: ItemFieldValue, language: Language): string =>
   getItemFieldSpec(key).isChoice ? String(value) : formatItemFieldValue(key, value, language)
 
-/** Converts fields to their API names and values. The result has the fields that `item` has. */
+/** Converts fields to their API names and values. The result has the fields that `item` has, but no empty shelf price. */
 export function itemFieldsToApiJson(item: EditableItem): ItemFieldsJson
 export function itemFieldsToApiJson(item: Partial<EditableItem>): Partial<ItemFieldsJson>
 export function itemFieldsToApiJson(item: Partial<EditableItem>): Partial<ItemFieldsJson> {
   return buildRecordFromItemFields((key, { apiName, toJson }) => {
+    if (item.shelfPrice === null && isShelfPriceField(key)) return undefined
     const value = item[key]
     return value === undefined ? undefined : [apiName, toJson ? toJson(value, item) : value]
   })

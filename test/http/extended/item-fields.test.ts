@@ -38,6 +38,8 @@ interface Sample {
   merged: unknown[]
   /** Whether a Markdown export has the field. Unlike CSV and JSON, that format does not derive from the table. */
   isInMarkdown: boolean
+  /** Another field, without which this one is not stored. */
+  requires?: { form: Record<string, string>; json: ItemJson }
 }
 
 const text = (value: string): Value => ({ text: value, json: value })
@@ -98,6 +100,22 @@ const SAMPLES: Record<ItemFieldKey, Sample> = {
     // It changes only together with a price.
     merged: [0.5],
     isInMarkdown: true
+  },
+  shelfPrice: {
+    values: [
+      { text: '8,99', json: 8.99 },
+      { text: '1250,50', json: 1250.5 }
+    ],
+    invalid: { text: '1,299', json: 1.299 },
+    merged: [1250.5],
+    isInMarkdown: true
+  },
+  shelfUnit: {
+    values: [text('lb'), text('l')],
+    invalid: text('g'),
+    merged: ['l'],
+    isInMarkdown: true,
+    requires: { form: { shelf_price: '5' }, json: { shelfPrice: 5 } }
   }
 }
 
@@ -122,10 +140,10 @@ forEachEngine('the fields of an item', engine => {
 
   for (const key of ITEM_FIELD_KEYS) {
     const { apiName, form } = getItemFieldSpec(key)
-    const { values, invalid, merged, isInMarkdown } = SAMPLES[key]
+    const { values, invalid, merged, isInMarkdown, requires } = SAMPLES[key]
     const [first, second] = values
 
-    const toBody = ({ json }: Value) => ({ name: 'Fruta', [apiName]: json })
+    const toBody = ({ json }: Value) => ({ name: 'Fruta', ...requires?.json, [apiName]: json })
     const readValues = async (list: string) => (await readItems(list)).map(item => item[apiName]).toReversed()
 
     /** Creates a list with one item that has the first value. */
@@ -144,6 +162,7 @@ forEachEngine('the fields of an item', engine => {
           submitPage(`/listas/${list}/novo`, `/listas/${list}/`, {
             product_type: 'Fruta',
             quantity: '1',
+            ...requires?.form,
             [form.field]: value.text
           })
         const rejected = await submit(invalid)

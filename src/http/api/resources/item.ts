@@ -10,7 +10,9 @@ import {
   ITEM_FIELDS,
   type ItemFieldKey,
   type ItemFieldsJson,
+  isShelfPriceField,
   itemFieldsToApiJson,
+  type ShelfPriceField,
   type SubmittedItemFields,
   V1_ITEM_FIELD_KEYS
 } from '../../../lists/items/fields.ts'
@@ -29,10 +31,10 @@ type FieldSchemas = {
 type OptionalFieldSchemas = { [K in keyof FieldSchemas]: TOptional<FieldSchemas[K]> }
 
 /** The JSON Schemas of an item's editable fields, by their API names. */
-export const itemFieldSchemas = buildRecordFromItemFields((_key, { apiName, apiSchema }) => [
+export const itemFieldSchemas = buildRecordFromItemFields((key, { apiName, apiSchema }) => [
   apiName,
-  apiSchema
-]) as FieldSchemas
+  isShelfPriceField(key) ? Type.Optional(apiSchema) : apiSchema
+]) as Omit<FieldSchemas, ShelfPriceField> & Pick<OptionalFieldSchemas, ShelfPriceField>
 
 const optionalFieldSchemas = buildRecordFromItemFields((_key, { apiName, apiSchema }) => [
   apiName,
