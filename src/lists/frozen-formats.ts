@@ -170,7 +170,12 @@ export const toItemEditDigestInput = (edits: object): string => JSON.stringify(r
 
 /** Returns imported lists as they enter the import's digest, and as the import page returns them in JSON. */
 export const toFrozenImportFormat = (lists: readonly ListData[]): object[] =>
-  lists.map(list => ({ ...list, items: list.items.map(item => renameItemNameToType(omitLaterDefaults(item))) }))
+  lists.map(list => ({
+    ...list,
+    items: list.items.map(({ isBasisAssumed: _isBasisAssumed, ...item }) =>
+      renameItemNameToType(omitLaterDefaults(item))
+    )
+  }))
 
 // JSON for clients that predate the API
 

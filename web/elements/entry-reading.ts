@@ -50,12 +50,13 @@ export function readEntryText(text: string): QuickEntryParseResult {
 /** Converts items to the rows that the list shows until the server has responded. */
 export function toOptimisticRows(entries: readonly ParsedLine[]): EnteredNameAndAmount[] {
   const currency = getCurrencyOfLines(entries)
-  return entries.map(({ name, thousandths, unit, shop, note, price, pricePer }) => ({
+  return entries.map(({ name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit }) => ({
     type: name,
     shop,
     note,
     ...(price !== undefined && { price, currency }),
     ...(pricePer !== undefined && { pricePer }),
+    ...(shelfPrice !== undefined && shelfUnit && { shelfPrice, shelfUnit, currency }),
     amount: formatItemQuantityLabel(thousandths, unit, getPageLanguage())
   }))
 }

@@ -32,26 +32,21 @@ export async function fetchPreview(url: string, fields: Record<string, string>):
   return 'listed' in json ? (json as unknown as PreviewResponse) : undefined
 }
 
+function toChosenItem(entry: ParsedLine, currency: string): ChosenItem {
+  const { name, thousandths, unit, shop, note, aisle = '', done } = entry
+  const { price = null, pricePer = null, isBasisAssumed = false, shelfPrice = null, shelfUnit } = entry
+  const members = [name, thousandths, unit, shop, note, aisle, done, price, pricePer, currency, isBasisAssumed] as const
+  return shelfUnit ? [...members, shelfPrice, shelfUnit] : [...members]
+}
+
 /**
  * Returns the add form's fields for exactly these items. `entry` has them as a sent list, for a server that does not know
  * `chosen`, and for the user to correct if they are rejected.
  */
 export function toChosenItemFields(entries: readonly ParsedLine[]): { entry: string; chosen: string } {
   const currency = getCurrencyOfLines(entries)
-  const chosen = entries.map(
-    ({ name, thousandths, unit, shop, note, aisle = '', done, price = null, pricePer = null }): ChosenItem => [
-      name,
-      thousandths,
-      unit,
-      shop,
-      note,
-      aisle,
-      done,
-      price,
-      pricePer,
-      currency
-    ]
-  )
-  const items = entries.map(entry => ({ ...entry, currency }))
+  const chosen = entries.map(entry => toChosenItem(entry, currency))
+  // The text states each basis, because an earlier release assumes another one for eggs.
+  const items = entries.map(entry => ({ ...entry, currency, isBasisAssumed: false }))
   return { entry: formatListAsText(items, getPageLanguage()), chosen: JSON.stringify(chosen) }
 }

@@ -86,12 +86,14 @@ const getExpectedCurrency = (request: FastifyRequest, targets: readonly ImportTa
   targets.find(({ id }) => String(id) === to)?.currency || getRequestCurrency(request)
 
 function presentItem(item: ImportExportItem, currency: string, language: Language) {
-  const total = computeRowTotal(withItemFieldDefaults(item))
+  const { shelfPrice, shelfUnit, ...fields } = withItemFieldDefaults(item)
+  const total = computeRowTotal(fields)
+  const shelfLabel = shelfPrice === null ? '' : `${formatMoney(shelfPrice, currency, language)}/${shelfUnit}`
   return {
     ...item,
     amount: formatItemQuantityLabel(item.thousandths, item.unit, language),
     aisle: formatAisle(item.aisle ?? '', language),
-    total: total === null ? '' : formatMoney(total, currency, language)
+    total: total === null ? shelfLabel : formatMoney(total, currency, language)
   }
 }
 

@@ -19,11 +19,12 @@ import { withItemFieldDefaults } from '../items/fields.ts'
 import { assertCanOwnMoreLists, type ListLimitExceeded } from '../list-quota.ts'
 import { normalizePrice } from '../prices/conversion.ts'
 import { FALLBACK_CURRENCY } from '../prices/currency.ts'
+import { hasAnyPrice } from '../prices/price.ts'
 import type { ListService } from '../service.ts'
 import type { ListStore } from '../store.ts'
 import { splitIntoChanges } from './change-batches.ts'
 import { createImportReplayOperations, formatAdditionPart } from './replay.ts'
-import { hasPrice, type ImportExportItem, type ListData } from './types.ts'
+import type { ImportExportItem, ListData } from './types.ts'
 
 export type ImportService = ReturnType<typeof createImportService>
 
@@ -39,7 +40,7 @@ export const getImportedListVersion = (list: ListData): number => 1 + toAddition
  */
 export function toItemsForExistingList(lists: readonly ListData[]): NewItem[] | undefined {
   const items = lists.flatMap(({ items, currency }) =>
-    items.map(item => (currency && hasPrice(item) ? { ...item, currency } : item))
+    items.map(item => (currency && hasAnyPrice(item) ? { ...item, currency } : item))
   )
   const [batch = [], another] = splitIntoChanges(items.toReversed())
   return another ? undefined : batch
@@ -118,7 +119,7 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
             createdAt: changeRequest.at,
             name,
             isTemplate,
-            currency: items.some(hasPrice) ? (currency ?? localeCurrency) : '',
+            currency: items.some(hasAnyPrice) ? (currency ?? localeCurrency) : '',
             version: 1 + additions.length
           })
           listIds.push(list.id)

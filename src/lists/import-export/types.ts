@@ -7,9 +7,9 @@ import type { LineRemark } from '../quick-entry/remarks.ts'
 /** An item in an imported or exported file. An imported item has an aisle or price only if the file does. */
 export interface ImportExportItem extends SubmittedItemFields {
   done: boolean
+  /** See `PriceFields`. */
+  isBasisAssumed?: boolean
 }
-
-export const hasPrice = ({ price }: ImportExportItem): boolean => typeof price === 'number'
 
 /** A list in an imported or exported file. The names and order of its members are part of the import's digest. */
 export interface ListData {

@@ -36,5 +36,8 @@ export type ChosenItem = [
   done: boolean,
   price: number | null,
   pricePer: number | null,
-  currency: string
+  currency: string,
+  isBasisAssumed?: boolean,
+  shelfPrice?: number | null,
+  shelfUnit?: string
 ]

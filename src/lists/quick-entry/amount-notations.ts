@@ -12,24 +12,21 @@ import type { LineParseOptions } from './line-options.ts'
 import { NUMBERS_BY_WORD, toDigits } from './number-words.ts'
 import { mayBeTableware, parseRecipeMeasure } from './recipes.ts'
 import { MIN_PACK_SIZE } from './sizes.ts'
-import { ALL_UNIT_WORDS, isContainer, isKitchenMeasure, isWeightOrVolume, type NamedAmount } from './units.ts'
 import {
-  AND_WORDS,
-  getFirstWord,
-  getLastWord,
-  ITEM_WORDS,
-  PREPOSITIONS,
-  toMeanings,
-  toPattern,
-  UNIT_WORDS
-} from './words/index.ts'
+  ALL_UNIT_WORDS,
+  isContainer,
+  isKitchenMeasure,
+  isWeightOrVolume,
+  type NamedAmount,
+  UNITS_BY_SHORTHAND
+} from './units.ts'
+import { AND_WORDS, getFirstWord, getLastWord, ITEM_WORDS, PREPOSITIONS, toPattern, UNIT_WORDS } from './words/index.ts'
 
 /** The notations for an amount. Each parser looks for the quantity and unit in one position; the rest is the name. */
 
 /** `placeholder` is the character that stands for a quoted name in the text. */
 export type AmountContext = Pick<LineParseOptions, 'isOwnFormat' | 'readsPrices'> & { placeholder?: string }
 
-const UNITS_BY_SHORTHAND = toMeanings(UNIT_WORDS.shorthand)
 /** The short units that are not standard. They are stored in lower case, and never start a name. */
 const UNITS_ONLY_BEFORE_NAME = ['cl', 'dl', 'lb', 'lbs', 'oz']
 

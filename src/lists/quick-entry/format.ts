@@ -1,7 +1,7 @@
 import { stripInvisible } from '../../shared/text.ts'
 import { formatRoundTripQuantity, inflectUnit, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { FALLBACK_CURRENCY } from '../prices/currency.ts'
-import { formatPriceNumber, getPricePer } from '../prices/price.ts'
+import { DEFAULT_SHELF_UNIT, formatPriceNumber, getPricePer, hasAnyPrice } from '../prices/price.ts'
 import { pickShopSpelling, splitShopNames, toShopsComparisonKey } from '../shops/shop-names.ts'
 import { mayHaveAmount } from './amount.ts'
 import { looksLikeNumberedLine } from './bullets-and-checkboxes.ts'
@@ -14,9 +14,11 @@ import { containsPrice } from './prices.ts'
 import { normalizeRecipeAmount } from './recipe-notation.ts'
 import { isMeasureUnit, isWeightOrVolume } from './units.ts'
 
-export interface ItemToFormatAsText extends Omit<ParsedLine, 'explicit' | 'line' | 'price' | 'pricePer'> {
+export interface ItemToFormatAsText
+  extends Omit<ParsedLine, 'explicit' | 'line' | 'price' | 'pricePer' | 'shelfPrice'> {
   price?: number | null
   pricePer?: number | null
+  shelfPrice?: number | null
 }
 
 type LineFields = Omit<ItemToFormatAsText, 'note'>
@@ -29,7 +31,8 @@ const isSameItem = (parsed: LineFields | undefined, item: LineFields, shop: stri
   parsed.thousandths === item.thousandths &&
   parsed.unit === inflectUnit(item.thousandths, item.unit) &&
   parsed.done === item.done &&
-  toPriceKey(parsed) === toPriceKey(item)
+  toPriceKey(parsed) === toPriceKey(item) &&
+  (parsed.shelfPrice ?? null) === (item.shelfPrice ?? null)
 
 const toPriceKey = ({ price = null, pricePer = null, unit }: LineFields): string =>
   price === null ? '' : `${price}/${getPricePer({ pricePer, unit })}`
@@ -43,31 +46,60 @@ const cleanItem = (item: ItemToFormatAsText): ItemToFormatAsText => ({
   note: clean(item.note)
 })
 
-/** Formats what follows an item that has a price: ` 0,35 €`, ` 8,99 €/kg`, ` 1.00 USD/3`. */
-function formatPriceSuffix(item: LineFields, language: Language): string {
-  const { price = null, pricePer = null, currency, thousandths, unit } = item
-  if (price === null) return ''
+const EACH = { pt: 'cada', en: 'each', es: 'c/u' }
+
+function formatMoneyAsText(cents: number, { currency }: LineFields, language: Language): string {
   const code = currency || FALLBACK_CURRENCY
-  const money = ` ${formatPriceNumber(price, language)} ${code === 'EUR' ? '€' : code}`
+  return `${formatPriceNumber(cents, language)} ${code === 'EUR' ? '€' : code}`
+}
+
+/** @param statesEach whether a price for each piece has to say so */
+function formatPriceBasis(item: LineFields, language: Language, statesEach: boolean): string {
+  const { pricePer = null, thousandths, unit } = item
   const per = getPricePer({ pricePer, unit })
-  if (per === (isMeasureUnit(unit) ? thousandths : QUANTITY_SCALE)) return money
-  if (pricePer === null && (unit === 'g' || unit === 'ml')) return `${money}/${unit === 'g' ? 'kg' : 'l'}`
+  if (per === (isMeasureUnit(unit) ? thousandths : QUANTITY_SCALE))
+    return statesEach && per !== thousandths ? ` ${EACH[language]}` : ''
+  if (pricePer === null && (unit === 'g' || unit === 'ml')) return unit === 'g' ? '/kg' : '/l'
   // A bare number is in the item's own unit, whatever that is.
   const basis = formatRoundTripQuantity(per, isWeightOrVolume(unit) && /^[a-z]+$/.test(unit) ? unit : '', language)
-  return `${money}/${basis.replace(/^1 /, '')}`
+  return `/${basis.replace(/^1 /, '')}`
+}
+
+/** Formats what follows an item that has a price: ` 0,35 €`, ` 8,99 €/kg`, ` 1.00 USD/3 · 2.00 USD/lb`. */
+function formatPriceSuffix(item: LineFields, language: Language, hasBullet: boolean): string {
+  const { price = null, shelfPrice = null, shelfUnit = DEFAULT_SHELF_UNIT } = item
+  const parts: string[] = []
+  if (price !== null) {
+    const basis = formatPriceBasis(item, language, !hasBullet || shelfPrice !== null)
+    parts.push(` ${formatMoneyAsText(price, item, language)}${basis}`)
+  }
+  if (shelfPrice !== null) parts.push(` ${formatMoneyAsText(shelfPrice, item, language)}/${shelfUnit}`)
+  return parts.join(' ·')
 }
 
 /**
  * Formats a name, amount and price without quotes if the text parses back to the same item, and otherwise with the name in
  * quotes.
  */
-function formatNameAndAmount(item: LineFields, language: Language, roundTrips: (text: string) => boolean): string {
+function formatNameAndAmount(
+  item: LineFields,
+  language: Language,
+  hasBullet: boolean,
+  roundTrips: (text: string) => boolean
+): string {
   const { name, thousandths, unit } = item
   const amount = formatRoundTripQuantity(thousandths, unit, language)
-  const price = formatPriceSuffix(item, language)
+  const price = formatPriceSuffix(item, language, hasBullet)
+  const prices = [price]
+  if (item.isBasisAssumed && typeof item.price === 'number') {
+    // The list's choice of basis must still apply. After a bullet, a price reads as typed only without its space.
+    const money = formatMoneyAsText(item.price, item, language)
+    prices.unshift(` ${hasBullet ? money.replace(' ', '') : money}`)
+  }
   const candidates =
     thousandths === QUANTITY_SCALE && unit === '' ? [name] : [`${amount} ${name}`, `${name} (${amount})`]
-  const plain = containsPrice(name) ? undefined : candidates.map(text => text + price).find(roundTrips)
+  const lines = candidates.flatMap(text => prices.map(suffix => text + suffix))
+  const plain = containsPrice(name) ? undefined : lines.find(roundTrips)
   return plain ?? `"${name.replace(/"/g, '""')}" (${amount})${price}`
 }
 
@@ -80,11 +112,11 @@ export function formatItemAsBulletLine(item: ItemToFormatAsText, language: Langu
     // The line may be pasted alone, or be read in a sent list or an export, which differ only in amounts and prices.
     const modes: LineParseOptions[] = mayHaveAmount(text) ? [{}, { isOwnFormat: true }] : [{}]
     // An export without prices has neither a recipe's notation nor a size in brackets.
-    if (toPriceKey(item) === '' && (/[)\]]$/.test(text) || normalizeRecipeAmount(text) !== text))
+    if (!hasAnyPrice(item) && (/[)\]]$/.test(text) || normalizeRecipeAmount(text) !== text))
       modes.push({ isOwnFormat: true, readsPrices: false })
     return modes.every(mode => isSameItem(parseItemLine(prefix + text, mode).value, item, ''))
   }
-  return prefix + formatNameAndAmount(item, language, roundTrips)
+  return prefix + formatNameAndAmount(item, language, true, roundTrips)
 }
 
 /** Formats an item, without its note, as quick-entry text that `parseQuickEntryText` parses back to the same item. */
@@ -98,9 +130,12 @@ export function formatItemAsQuickEntry(rawItem: ItemToFormatAsText, language: La
   const buildLine = (text: string) => (item.done ? '[x] ' : '') + before + text + after
   const roundTrips = (text: string) => {
     const result = parseQuickEntryText(buildLine(text))
-    return result.ok && result.entries.length === 1 && isSameItem(result.entries[0], item, item.shop)
+    const [entry, second] = result.ok ? result.entries : []
+    // A suggestion may complete `12 eg £2.80` to eggs, whose price is for all.
+    const pricePer = item.pricePer ?? (item.isBasisAssumed ? entry?.pricePer : null) ?? null
+    return !second && isSameItem(entry, { ...item, pricePer }, item.shop)
   }
-  return buildLine(formatNameAndAmount(item, language, roundTrips))
+  return buildLine(formatNameAndAmount(item, language, false, roundTrips))
 }
 
 /**

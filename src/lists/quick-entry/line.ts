@@ -8,8 +8,6 @@ import {
   stripInvisible
 } from '../../shared/text.ts'
 import { QUANTITY_SCALE } from '../amounts/quantity.ts'
-import type { Amount } from '../amounts/units.ts'
-import { getDefaultPricePer } from '../prices/price.ts'
 import { joinShopNames, splitShopNames } from '../shops/shop-names.ts'
 import {
   ONLY_CHECK_MARKS_REGEX,
@@ -23,12 +21,12 @@ import { parseItemText } from './item-text.ts'
 import type { LineParseOptions } from './line-options.ts'
 import { joinPrintedThousands } from './money.ts'
 import { type MultiItemLineSplit, splitLineIntoItems } from './multi-item.ts'
-import { findPricePer } from './price-basis.ts'
-import { extractPrice, type WrittenPrice } from './prices.ts'
+import { type PriceFields, toPriceFields } from './price-fields.ts'
+import { extractPrice } from './prices.ts'
 import { extractLeadingShops, normalizeShopMentions, splitOffShops } from './shops.ts'
 import { ITEM_WORDS, PREPOSITIONS } from './words/index.ts'
 
-export interface ParsedLine {
+export interface ParsedLine extends PriceFields {
   name: string
   thousandths: number
   unit: string
@@ -36,14 +34,6 @@ export interface ParsedLine {
   shop: string
   note: string
   done: boolean
-  /** The price in cents, if the line has one. */
-  price?: number
-  /** The quantity that the price buys, in thousandths of `unit`, if that is not the unit's default. */
-  pricePer?: number
-  /** Set if the line does not say what the price of a counted item buys, so that the list's choice decides. */
-  isBasisAssumed?: true
-  /** The price's sign or upper-case ISO 4217 code, for `resolveCurrency`. */
-  currency?: string
   /** The aisle that a heading above the line names. */
   aisle?: string
   /** Which fields the user wrote. The others are defaults, and may be filled in from earlier purchases of the item. */
@@ -133,21 +123,6 @@ function parseItem(line: NormalizedLine, options: LineParseOptions, sharedShops:
   })
 }
 
-/** Returns the fields that a price gives an item; undefined if what the price buys does not fit the item's unit. */
-export function toPriceFields(
-  { cents, currency, basis }: WrittenPrice,
-  amount: Amount,
-  text: string
-): Pick<ParsedLine, 'price' | 'pricePer' | 'currency'> | undefined {
-  const pricePer = findPricePer(basis, amount, text)
-  if (pricePer === undefined) return undefined
-  return {
-    price: cents,
-    ...(pricePer !== getDefaultPricePer(amount.unit) && { pricePer }),
-    ...(currency && { currency })
-  }
-}
-
 /**
  * Parses a line, or a part of it, with its price. A price that does not fit the item stays in the name.
  * @param sharedShops the shops of an item that names none
@@ -156,10 +131,11 @@ function parsePart(line: NormalizedLine, options: LineParseOptions, sharedShops:
   const { value: priced, error } = extractPrice(line.text, options)
   if (error) return { error }
   const item = priced && parseItem({ ...line, text: priced.rest }, options, sharedShops).value
-  const fields = priced && item && toPriceFields(priced.price, item, priced.rest)
+  const fields = priced && item && toPriceFields(priced.price, item, priced.rest, options.hasOwnPrice)
   if (!item || !fields) return parseItem(line, options, sharedShops)
-  // A known name must not replace the unit that the price refers to.
-  return { value: { ...item, ...fields, text: item.unit === '' ? item.text : '' } }
+  // A known name must not replace the unit or the pack that the price refers to.
+  const needsAmount = item.unit !== '' || (fields.isBasisAssumed && fields.pricePer)
+  return { value: { ...item, ...fields, text: needsAmount ? '' : item.text } }
 }
 
 export function validateItemNameAndShop<E extends { name: string; shop: string }>(entry: E): FieldValidationResult<E> {
@@ -179,11 +155,18 @@ export function stripMarkersAndNumbering(content: string, isNumbered: boolean): 
   return { text, done: done || first.done, hasTick: hasTick || first.hasTick }
 }
 
+/**
+ * Matches the bullet and the price of our exports and sent lists, and the aisle that may follow. It tests one line,
+ * because a sent list may have no heading, or stand in a longer message.
+ */
+const LINE_WITH_OWN_PRICE = /^- .+ \d+[.,]\d\d\s(?:€|[A-Z]{3})(?: — \*[^*]+\*)?\s*$/
+
 /** Parses a line as a single item, including any leading checkbox. */
 export function parseItemLine(content: string, options: LineParseOptions = {}): ItemResult {
   if (ONLY_LIST_MARKERS_REGEX.test(content)) return createFieldErrorResult('field.required')
   const { text, done } = stripMarkersAndNumbering(content, options.isNumbered ?? false)
-  const parsed = parsePart(normalizeLine(text, options), options)
+  const hasOwnPrice = LINE_WITH_OWN_PRICE.test(content)
+  const parsed = parsePart(normalizeLine(text, options), { ...options, hasOwnPrice })
   return parsed.value && done ? { value: { ...parsed.value, done } } : parsed
 }
 

@@ -10,11 +10,14 @@ import {
 } from '../amounts/quantity.ts'
 import type { Amount } from '../amounts/units.ts'
 import { convertQuantity } from '../amounts/units.ts'
-import { isKnownUnit, isMeasureUnit, isWeightOrVolume, toUnitKey } from './units.ts'
+import { isKnownUnit, isWeightOrVolume, toUnitKey } from './units.ts'
 import { createLatinRegex, PRICE_WORDS, toPattern } from './words/index.ts'
 
-/** What a line says that its price buys. A missing unit is the item's own. */
-export type WrittenBasis = 'each' | 'total' | { number: string; unit: string | undefined }
+/**
+ * What a line says that its price buys. A missing unit is the item's own. `mayBeSize` is set for the bare letter in
+ * `t-shirt 10€ L`.
+ */
+export type WrittenBasis = 'each' | 'total' | { number: string; unit: string | undefined; mayBeSize?: true }
 
 const END = '(?=$|[ ,;)\\]])'
 const UNIT = String.raw`((?:fl |c\. )?\p{L}+)\.?`
@@ -24,7 +27,7 @@ const AMOUNT = createLatinRegex(
 )
 const EACH = new RegExp(`^(?: ?/ ?| )${toPattern(PRICE_WORDS.each)}${END}`, 'i')
 const TOTAL = new RegExp(`^ (?:${toPattern(PRICE_WORDS.total)}|total(?=$|[,;)]| @))${END}`, 'i')
-const DOZEN_WORD = new RegExp(String.raw`\b${toPattern(PRICE_WORDS.dozen)}\b`)
+export const DOZEN_WORD = new RegExp(String.raw`\b${toPattern(PRICE_WORDS.dozen)}\b`)
 
 /** Parses what follows a price: `/kg`, `/100 g`, `per lb`, `o quilo`, `cada`, `in total`. */
 export function parsePriceBasis(text: string): { basis?: WrittenBasis; rest: string } {
@@ -37,7 +40,9 @@ export function parsePriceBasis(text: string): { basis?: WrittenBasis; rest: str
   if (total) return { basis: 'total', rest: text.slice(total.length) }
   // `cada 100 g` is an amount, and `cada` before a name is not.
   if (each && !hasUnit) return { basis: 'each', rest: text.slice(each.length) }
-  if (hasUnit || per) return { basis: { number, unit }, rest: text.slice(amount.length) }
+  const mayBeSize = /^ [LG]$/.test(amount)
+  if (hasUnit || per)
+    return { basis: { number, unit, ...(mayBeSize && { mayBeSize }) }, rest: text.slice(amount.length) }
   // A slash before anything else is a basis that fits no item.
   return /^ ?\//.test(text) ? { basis: { number: '', unit }, rest: text } : { rest: text }
 }
@@ -45,17 +50,9 @@ export function parsePriceBasis(text: string): { basis?: WrittenBasis; rest: str
 /**
  * Returns the quantity that a price buys, in thousandths of the item's unit. Returns undefined if the basis does not fit
  * the unit, as in `3 maçãs 1,99 €/kg`.
- * @param text the item as written, which shows whether it was counted in dozens
  */
-export function findPricePer(
-  basis: WrittenBasis | undefined,
-  { thousandths, unit }: Amount,
-  text: string
-): number | undefined {
-  const dozen = 12 * QUANTITY_SCALE
-  if (basis === 'total' || (basis === undefined && isMeasureUnit(unit))) return thousandths
-  if (basis === undefined)
-    return unit === '' && DOZEN_WORD.test(foldCaseAndAccents(text)) ? Math.min(thousandths, dozen) : QUANTITY_SCALE
+export function findPricePer(basis: WrittenBasis, { thousandths, unit }: Amount): number | undefined {
+  if (basis === 'total') return thousandths
   const word = basis === 'each' ? '' : foldCaseAndAccents(basis.unit ?? unit)
   const basisUnit = PRICE_WORDS.piece.has(word) ? '' : (findStandardUnit(word) ?? word)
   const count = basis === 'each' ? QUANTITY_SCALE : parseThousandthsWithUnitHint(basis.number, basisUnit)

@@ -15,7 +15,11 @@ export interface WrittenPrice {
   currency: string
   /** What the price buys, if the line says so. */
   basis: WrittenBasis | undefined
+  /** The second price in `1,50 € · 1,99 €/kg`. */
+  byMeasure?: WrittenPrice
 }
+
+type PriceResult = FieldValidationResult<{ price: WrittenPrice; rest: string } | undefined>
 
 /** Matches leading shops, and a quoted name's placeholder with its amount, whose unit may be `euros`. */
 const PREFIX_WITHOUT_PRICE = /^(?:@[^:]*: ?)?(?:\p{Co} \([\d.,]+ \p{L}[^()$]*\))?/u
@@ -23,6 +27,8 @@ const PREFIX_WITHOUT_PRICE = /^(?:@[^:]*: ?)?(?:\p{Co} \([\d.,]+ \p{L}[^()$]*\))
 const LEAD_IN = new RegExp(`(?:(?:^| )(${toPattern([...PRICE_WORDS.at, ...PRICE_WORDS.for])}))?[ ,;:=@|~→–—-]*$`)
 /** Matches what a row's label has between its total and its price: `4,00 € · 3 por 2,00 €`. */
 const LABEL_SEPARATOR = new RegExp(String.raw`^ · (?:([\d.,]+) ${toPattern(PRICE_WORDS.for)} )?$`)
+/** Matches the price by weight or volume at the end of a row's label. */
+const LABEL_END = / · ([^·@/]+\/(?:kg|lb|l))(?=$| @)/
 
 const CURRENCIES_OF_RELEASE_1_1 =
   `€ £ $ US$ CA$ AU$ NZ$ MX$ R$ ¥ ₹ ₩ ₪ ₺ ₴ ₦ ₱ ₡ ₲ zł Kč EUR USD GBP BRL CHF CAD AUD NZD
@@ -42,14 +48,10 @@ function joinAroundPrice(before: string, after: string): string {
   return before === '' ? after.replace(/^[ ,;:=|–—-]*(?:(?:de|of) )?/, '') : before + after.replace(/^[.!]$/, '')
 }
 
-/**
- * Takes the price out of a line. Returns undefined if the line has none, or if it is uncertain: the line has several,
- * or the amount describes the item, as in `vale de 5€`.
- */
-export function extractPrice(
+function extractOnePrice(
   text: string,
-  { knownShops, expectedCurrency = '', readsPrices = true, isOwnFormat }: LineParseOptions = {}
-): FieldValidationResult<{ price: WrittenPrice; rest: string } | undefined> {
+  { knownShops, expectedCurrency = '', readsPrices = true, isOwnFormat }: LineParseOptions
+): PriceResult {
   const amounts = readsPrices
     ? findMoney(text, expectedCurrency, false, isOwnFormat ? isPriceInExports : undefined)
     : []
@@ -77,6 +79,20 @@ export function extractPrice(
   const after = (label?.[1] ? `/${label[1]}` : '') + text.slice(end)
   const { basis = PRICE_WORDS.for.has(leadWord) ? 'total' : undefined, rest } = parsePriceBasis(after)
   return { value: { price: { cents, currency, basis }, rest: joinAroundPrice(before, rest).trim() } }
+}
+
+/**
+ * Takes the price out of a line. Returns undefined if the line has none, or if it is uncertain: the line has several,
+ * or the amount describes the item, as in `vale de 5€`.
+ */
+export function extractPrice(text: string, options: LineParseOptions = {}): PriceResult {
+  const [, labelEnd] = LABEL_END.exec(text) ?? []
+  // The space lets a code that is also a word count as a currency, which it does not at the start of a line.
+  const second = labelEnd ? extractOnePrice(` ${labelEnd}`, options).value : undefined
+  const first = second?.rest === '' && extractOnePrice(text.replace(LABEL_END, ''), options).value
+  if (!first || first.price.currency !== second.price.currency) return extractOnePrice(text, options)
+  const price = { ...first.price, basis: first.price.basis ?? 'total', byMeasure: second.price }
+  return { value: { price, rest: first.rest } }
 }
 
 /** Returns a text without its price, if it has a valid one. */

@@ -7,6 +7,8 @@ import { toMeanings, UNIT_WORDS, type WordSet } from './words/index.ts'
 
 export type NamedAmount = Amount & { name: string }
 
+export const UNITS_BY_SHORTHAND = toMeanings(UNIT_WORDS.shorthand)
+
 const shortFormsBySpelling = new Map(toMeanings(UNIT_WORDS.spellings))
 for (const unit of [...shortFormsBySpelling.values()]) shortFormsBySpelling.set(unit, unit)
 

@@ -67,7 +67,7 @@ describe('prices in tables', () => {
       assert.equal(read(`Item;Preço\nsal;${cell}`), `- (Preço: ${cell}) ! 2 file.priceInNote`)
     assertReads([
       ['Item;Preço\nsal;1 €\nchá;£2', '100; - (2.00 GBP) ! EUR ! 3 file.currencyInNote'],
-      ['Item;Qtd;Preço/kg\nbananas;3;1,20', '- (Preço/kg: 1,20) ! 2 import.price.otherUnit']
+      ['Item;Qtd;Preço/caixa\nbananas;3;1,20', '- (Preço/caixa: 1,20) ! 2 import.price.otherUnit']
     ])
   })
 

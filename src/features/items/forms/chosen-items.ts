@@ -2,7 +2,7 @@ import { isValidQuantity } from '../../../lists/amounts/quantity.ts'
 import { parseItemForm } from '../../../lists/items/schema.ts'
 import type { NewItem } from '../../../lists/items/service.ts'
 import { isCurrencyCode } from '../../../lists/prices/locale-currency.ts'
-import { MAX_PRICE } from '../../../lists/prices/price.ts'
+import { hasAnyPrice, MAX_PRICE, SHELF_UNITS } from '../../../lists/prices/price.ts'
 import { MAX_QUICK_ENTRY_LINES } from '../../../lists/quick-entry/entries.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 
@@ -10,16 +10,33 @@ const isInteger = (value: unknown): value is number => Number.isInteger(value)
 const isQuantity = (value: unknown): value is number => isInteger(value) && isValidQuantity(value)
 const isPrice = (value: unknown): value is number => isInteger(value) && value >= 0 && value <= MAX_PRICE * 100
 
+function parsePrice(price: unknown, pricePer: unknown, isBasisAssumed: unknown) {
+  if (!isPrice(price) || !(pricePer === null || isQuantity(pricePer)) || typeof isBasisAssumed !== 'boolean')
+    throw badRequestError()
+  return { price, pricePer, isBasisAssumed }
+}
+
+function parseShelfPrice(shelfPrice: unknown, shelfUnit: unknown) {
+  if (!isPrice(shelfPrice) || typeof shelfUnit !== 'string' || !SHELF_UNITS.includes(shelfUnit)) throw badRequestError()
+  return { shelfPrice, shelfUnit }
+}
+
 function parseChosenItem(raw: unknown): NewItem {
   if (!Array.isArray(raw)) throw badRequestError()
-  const [name, thousandths, unit, shop, note, aisle, done, price, pricePer, currency] = raw as unknown[]
+  const [name, thousandths, unit, shop, note, aisle, done, ...prices] = raw as unknown[]
+  const [price, pricePer, currency, isBasisAssumed = false, shelfPrice = null, shelfUnit] = prices
   const checked = parseItemForm({ product_type: name, quantity: '1', unit, local: shop, note, aisle })
   if (!checked.ok || !isQuantity(thousandths) || typeof done !== 'boolean') throw badRequestError()
-  const item = { ...checked.value, thousandths, done }
-  if (price === null) return item
-  if (!isPrice(price) || !isCurrencyCode(currency) || !(pricePer === null || isQuantity(pricePer)))
-    throw badRequestError()
-  return { ...item, price, pricePer, currency }
+  const item = {
+    ...checked.value,
+    thousandths,
+    done,
+    ...(price !== null && parsePrice(price, pricePer, isBasisAssumed)),
+    ...(shelfPrice !== null && parseShelfPrice(shelfPrice, shelfUnit))
+  }
+  if (!hasAnyPrice(item)) return item
+  if (!isCurrencyCode(currency)) throw badRequestError()
+  return { ...item, currency }
 }
 
 function parseJson(text: string): unknown {

@@ -1,5 +1,6 @@
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import { MAX_UNIT_LENGTH, parseUnitField, QUANTITY_SCALE } from '../../amounts/quantity.ts'
+import { hasAnyPrice } from '../../prices/price.ts'
 import { parseAmountOnlyText, parseMeasureOnlyText } from '../../quick-entry/amount.ts'
 import { type ParsedQuickEntryItem, parseItemLine } from '../../quick-entry/line.ts'
 import type { LineParseOptions } from '../../quick-entry/line-options.ts'
@@ -44,7 +45,7 @@ function parseNameAsLine(
   if (name.length > MAX_QUICK_ENTRY_LINE_LENGTH) return undefined
   const [first, second] = readLine(name, false, options).value?.items ?? []
   const item = second ? parseItemLine(name, options).value : first
-  return item?.price === undefined || readsPrices ? item : parseItemLine(name, { readsPrices }).value
+  return !item || !hasAnyPrice(item) || readsPrices ? item : parseItemLine(name, { readsPrices }).value
 }
 
 /** Without a quantity, the name is read as a typed line. With one, it stays as it is, unless it is too long. */

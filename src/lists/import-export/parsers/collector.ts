@@ -7,7 +7,7 @@ import { ITEM_FIELD_KEYS, ITEM_FIELDS } from '../../items/fields.ts'
 import { itemFieldsForm } from '../../items/schema.ts'
 import { MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH, MAX_NOTE_LENGTH, MAX_OWNED_LISTS } from '../../limits.ts'
 import { FALLBACK_CURRENCY, resolveCurrency } from '../../prices/currency.ts'
-import { centsToDecimal } from '../../prices/price.ts'
+import { centsToDecimal, hasAnyPrice } from '../../prices/price.ts'
 import { labelToNote } from '../../quick-entry/headings.ts'
 import type { ParsedLine } from '../../quick-entry/line.ts'
 import type { ClassifiedLine } from '../../quick-entry/line-roles.ts'
@@ -117,19 +117,26 @@ export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: 
      */
     addItem(list: ListData, item: FileItem, text: string, { line, laterFields }: Partial<FileLine> = {}) {
       const price = item.price === undefined ? undefined : centsToDecimal(item.price)
-      const currency = price && item.currency && resolveCurrency(item.currency, list.currency ?? expectedCurrency)
+      const shelfPrice = item.shelfPrice === undefined ? undefined : centsToDecimal(item.shelfPrice)
+      const currency =
+        hasAnyPrice(item) && item.currency && resolveCurrency(item.currency, list.currency ?? expectedCurrency)
       if (currency) list.currency ??= currency
       const isForeign = currency && currency !== list.currency
       if (isForeign) reportWarning(text, { key: 'file.currencyInNote' }, line)
+      const foreignPrices = isForeign
+        ? [price ? `${price} ${currency}` : '', shelfPrice ? `${shelfPrice} ${currency}/${item.shelfUnit}` : '']
+        : []
       const fields: RawFormValues = {
         name: toSingleLine(item.name),
         thousandths: item.thousandths / QUANTITY_SCALE,
         unit: item.unit,
         shop: toSingleLine(item.shop),
-        note: truncateNote(joinItemNotes(item.note, isForeign ? `${price} ${currency}` : ''), line),
+        note: truncateNote(joinItemNotes(item.note, ...foreignPrices), line),
         aisle: item.aisle || undefined,
         price: isForeign ? undefined : price,
-        pricePer: isForeign ? undefined : item.pricePer && item.pricePer / QUANTITY_SCALE
+        pricePer: isForeign ? undefined : item.pricePer && item.pricePer / QUANTITY_SCALE,
+        shelfPrice: isForeign ? undefined : shelfPrice,
+        shelfUnit: isForeign ? undefined : item.shelfUnit
       }
       const checked: RawFormValues = {}
       for (const key of ITEM_FIELD_KEYS) {
@@ -139,6 +146,7 @@ export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: 
         if (error) return reportSkipped(text, error.key === 'field.required' ? { key: 'file.noName' } : error, line)
         checked[key] = value
       }
+      if (item.isBasisAssumed && !isForeign) checked.isBasisAssumed = true
       count += 1
       list.items.push({ ...checked, done: item.done } as ImportExportItem)
     },

@@ -2,9 +2,9 @@ import type { FieldError } from '../../../shared/field-error.ts'
 import { findAisleByHeading } from '../../aisles/headings.ts'
 import { getRowQuantityInThousandths, QUANTITY_SCALE, toThousandths } from '../../amounts/quantity.ts'
 import { resolveCurrency } from '../../prices/currency.ts'
-import { getDefaultPricePer } from '../../prices/price.ts'
+import { getDefaultPricePer, parsePriceField, SHELF_UNITS } from '../../prices/price.ts'
 import { parseAmountOnlyText } from '../../quick-entry/amount.ts'
-import { toPriceFields } from '../../quick-entry/line.ts'
+import { applyPriceBasis, type PriceFields } from '../../quick-entry/price-fields.ts'
 import { joinItemNotes } from '../../quick-entry/text-reader.ts'
 import { isTotalLine } from '../../quick-entry/totals.ts'
 import type { ListData } from '../types.ts'
@@ -105,7 +105,7 @@ export function collectJsonItem(collector: ImportCollector, list: ListData, valu
     [...categories, group.category].find(name => /\p{L}/u.test(name))
   const { aisle, label } = interpretCategory(category ?? '')
   notes.push(label)
-  const price = parsePrice(members, item, expectedCurrency, reportDoubt)
+  const price = { ...parsePrice(members, item, expectedCurrency, reportDoubt), ...parseShelfPrice(object, reportDoubt) }
   const done = parseDone(members, reportDoubt) || item.done || group.done === true
   const shop = getText('shop') || getText('shops') || item.shop || group.shop
   const note = joinItemNotes(...notes)
@@ -152,7 +152,7 @@ function parsePrice(
   amount: Pick<FileItem, 'thousandths' | 'unit'>,
   expectedCurrency: string,
   reportDoubt: ReportDoubt
-): Pick<FileItem, 'price' | 'pricePer' | 'currency'> {
+): PriceFields {
   const defaultPer = getDefaultPricePer(amount.unit)
   const statedPer = toThousandths(Number(jsonValueToText(members.pricePer)))
   const per = statedPer && statedPer !== defaultPer ? { pricePer: statedPer } : {}
@@ -164,11 +164,21 @@ function parsePrice(
   const isTotal = members.price === undefined || defaultPer !== QUANTITY_SCALE
   const basis = written?.basis ?? (isTotal ? 'total' : undefined)
   const fields =
-    written &&
-    (basis && !statedPer ? toPriceFields({ ...written, basis }, amount, '') : { price: written.cents, ...per })
+    written && (basis && !statedPer ? applyPriceBasis(written.cents, basis, amount) : { price: written.cents, ...per })
   const currency = written?.currency || parseJsonCurrency(inner.currency)
   if (fields) return { ...fields, ...(currency && { currency }) }
   reportDoubt({ key: 'file.priceInNote' }, text)
+  return {}
+}
+
+/** Parses the two members of our exports. In other files, a `shelfPrice` without a unit may be the price of a piece. */
+function parseShelfPrice(object: JsonObject, reportDoubt: ReportDoubt): PriceFields {
+  const text = jsonValueToText(object.shelfPrice)
+  const shelfUnit = jsonValueToText(object.shelfUnit)
+  if (text === '' || shelfUnit === '') return {}
+  const { value: shelfPrice } = parsePriceField(text)
+  if (typeof shelfPrice === 'number' && SHELF_UNITS.includes(shelfUnit)) return { shelfPrice, shelfUnit }
+  reportDoubt({ key: 'file.priceInNote' }, `${text}/${shelfUnit}`)
   return {}
 }
 

@@ -80,8 +80,9 @@ function fromAccount(root: JsonObject): JsonList[] | undefined {
 }
 
 /** Converts a table row's cents and thousandths to the API's numbers. */
-const fromStoredPrice = ({ price, pricePer, ...row }: JsonObject): JsonObject => ({
+const fromStoredPrice = ({ price, pricePer, shelfPrice, ...row }: JsonObject): JsonObject => ({
   ...row,
   price: typeof price === 'number' ? centsToDecimal(price) : null,
+  shelfPrice: typeof shelfPrice === 'number' ? centsToDecimal(shelfPrice) : null,
   pricePer: (typeof pricePer === 'number' ? pricePer : getDefaultPricePer(jsonValueToText(row.unit))) / QUANTITY_SCALE
 })

@@ -1,14 +1,14 @@
 import type { Amount } from '../../amounts/units.ts'
 import { CURRENCY_SIGNS, resolveCurrency } from '../../prices/currency.ts'
-import { computeRowTotal, getDefaultPricePer } from '../../prices/price.ts'
-import type { ParsedLine } from '../../quick-entry/line.ts'
+import { computeRowTotal, DEFAULT_SHELF_UNIT, getDefaultPricePer, SHELF_UNITS } from '../../prices/price.ts'
 import { findCurrency } from '../../quick-entry/money.ts'
 import { findPricePer, type WrittenBasis } from '../../quick-entry/price-basis.ts'
+import { applyPriceBasis, type PriceFields } from '../../quick-entry/price-fields.ts'
 import { isWeightOrVolume } from '../../quick-entry/units.ts'
 import type { DecimalSeparator } from '../types.ts'
 import { detectDecimalSeparator } from './numbers.ts'
 import { MAX_PRICE_CELL_LENGTH, parsePriceCell, splitPriceCell } from './price-cells.ts'
-import type { TableRow } from './table-types.ts'
+import type { ImportColumnKind, TableRow } from './table-types.ts'
 
 /** Reads the price of a table's row from its columns of prices and totals. */
 
@@ -26,14 +26,14 @@ function toPriceBasis(text: string): WrittenBasis {
 
 /** In a table, the price of a piece whose size is unknown, as with `500 g`, is that of the row's amount. */
 const findRowPricePer = (basis: WrittenBasis, amount: Amount): number | undefined =>
-  findPricePer(basis, amount, '') ??
-  (findPricePer(basis, { ...amount, unit: '' }, '') === getDefaultPricePer('') ? amount.thousandths : undefined)
+  findPricePer(basis, amount) ??
+  (findPricePer(basis, { ...amount, unit: '' }) === getDefaultPricePer('') ? amount.thousandths : undefined)
 
 export interface RowPrice {
   /** Absent if the row has no price that can be read. `currency` is an ISO code. */
-  value?: Pick<ParsedLine, 'price' | 'pricePer' | 'currency'>
+  value?: PriceFields
   /** The columns whose cells are not represented by `value`, and so belong in the note. */
-  unusedColumns: ('price' | 'unitPrice' | 'total' | 'pricePer' | 'currency')[]
+  unusedColumns: ImportColumnKind[]
   warning?: 'file.priceInNote' | 'import.price.otherUnit' | 'import.price.ofAmount' | 'import.price.perUnit'
 }
 
@@ -56,7 +56,7 @@ export function createRowPriceParser(rows: readonly TableRow[], expectedCurrency
     }
   const [decimal] = separators.size === 1 ? separators : []
 
-  function readCell({ getCell, getColumn }: TableRow, kind: 'price' | 'unitPrice' | 'total') {
+  function readCell({ getCell, getColumn }: TableRow, kind: 'price' | 'unitPrice' | 'total' | 'shelfPrice') {
     if (getCell(kind) === '') return undefined
     const named = findCurrency(getCell('currency')) ?? findCurrency(getCell('currency').toUpperCase())
     const stated = named ?? getColumn(kind)?.meaning?.currency ?? ''
@@ -69,7 +69,7 @@ export function createRowPriceParser(rows: readonly TableRow[], expectedCurrency
     return { price: cell.cents, basis, currency: sign ? resolveCurrency(sign, expected) : undefined }
   }
 
-  return (row: TableRow, amount: Amount): RowPrice => {
+  function readPrice(row: TableRow, amount: Amount): RowPrice {
     if (PRICE_COLUMNS.every(kind => row.getCell(kind) === '')) return { unusedColumns: [] }
     const isFilled = (kind: (typeof PRICE_COLUMNS)[number]) =>
       row.getCell(kind).length > MAX_PRICE_CELL_LENGTH || !NO_PRICE.test(row.getCell(kind))
@@ -109,12 +109,20 @@ export function createRowPriceParser(rows: readonly TableRow[], expectedCurrency
         ...(isGuess && { warning: kind === 'price' ? 'import.price.ofAmount' : 'import.price.perUnit' })
       }
     }
+    const converted = cell?.basis && applyPriceBasis(cell.price, cell.basis, amount)
+    // A row's total is more exact than a converted price, and stands beside a shelf price.
+    if (converted && !(total?.price && converted.price !== undefined)) {
+      const value = { ...converted, ...(cell.currency && { currency: cell.currency }) }
+      return total?.price
+        ? { value: { ...value, ...toValue(total, amount.thousandths) }, unusedColumns: [] }
+        : { value, unusedColumns: [...unusedTotal] }
+    }
     const unusedPrice = isFilled(kind) ? ([kind, 'pricePer'] as const) : []
     if (total?.price) return { value: toValue(total, amount.thousandths), unusedColumns: [...unusedPrice] }
     if (unusedPrice.length + unusedTotal.length === 0) {
       // An item keeps the quantity that its price is for when the price is cleared.
       const pricePer =
-        /^\d/.test(row.getCell('pricePer')) && findPricePer(toPriceBasis(row.getCell('pricePer')), amount, '')
+        /^\d/.test(row.getCell('pricePer')) && findPricePer(toPriceBasis(row.getCell('pricePer')), amount)
       return { ...(pricePer && { value: { pricePer } }), unusedColumns: [] }
     }
     return {
@@ -122,4 +130,19 @@ export function createRowPriceParser(rows: readonly TableRow[], expectedCurrency
       warning: cell ? 'import.price.otherUnit' : 'file.priceInNote'
     }
   }
+
+  /** Adds the shelf price from the two columns that our exports have for it. */
+  function addShelfPrice(row: TableRow, rowPrice: RowPrice): RowPrice {
+    if (row.getCell('shelfPrice') === '') return rowPrice
+    const cell = readCell(row, 'shelfPrice')
+    const shelfUnit = row.getCell('shelfUnit').toLowerCase() || DEFAULT_SHELF_UNIT
+    if (!cell || !SHELF_UNITS.includes(shelfUnit)) {
+      const unusedColumns = rowPrice.unusedColumns.concat('shelfPrice', 'shelfUnit')
+      return { ...rowPrice, unusedColumns, warning: 'file.priceInNote' }
+    }
+    const { price: shelfPrice, currency } = cell
+    return { ...rowPrice, value: { ...(currency && { currency }), ...rowPrice.value, shelfPrice, shelfUnit } }
+  }
+
+  return (row: TableRow, amount: Amount): RowPrice => addShelfPrice(row, readPrice(row, amount))
 }

@@ -5,10 +5,12 @@ import {
   formatItemFieldValue,
   getItemFieldSpec,
   type ItemFieldKey,
+  isShelfPriceField,
   POST_V1_ITEM_FIELD_KEYS,
   V1_ITEM_FIELD_KEYS
 } from '../../items/fields.ts'
-import { hasPrice, type ImportExportItem, type ListData } from '../types.ts'
+import { hasAnyPrice } from '../../prices/price.ts'
+import type { ImportExportItem, ListData } from '../types.ts'
 
 /** Writes lists as CSV that a spreadsheet in the user's locale opens with a double click. */
 
@@ -22,7 +24,10 @@ const DELIMITERS = { pt: ';', en: ',', es: ';' } as const
 const FORMULA_START = /^'*[=+\-@\t\r＝＋－＠]/
 const escapeFormula = (text: string): string => (FORMULA_START.test(text) ? `'${text}` : text)
 
+const hasShelfPrice = ({ shelfPrice }: ImportExportItem): boolean => typeof shelfPrice === 'number'
+
 function formatCell(key: ItemFieldKey, item: ImportExportItem, language: Language): string {
+  if (isShelfPriceField(key) && !hasShelfPrice(item)) return ''
   const text = formatItemFieldValue(key, item[key] ?? getItemFieldSpec(key).default ?? null, language)
   // A quantity gets four decimals where three could be mistaken for thousands.
   return key === 'thousandths' || key === 'pricePer' ? text.replace(/[.,]\d{3}$/, '$&0') : escapeFormula(text)
@@ -60,8 +65,12 @@ export function formatListsAsCsv(lists: readonly ListData[], language: Language)
     new Set(keys).size < keys.length ||
     lists.some(({ name, isTemplate, items }) => !name && !isTemplate && !items.length)
   const hasTemplates = lists.some(({ isTemplate }) => isTemplate)
+  const hasShelfPrices = lists.some(({ items }) => items.some(hasShelfPrice))
   const usedColumns = COLUMNS.filter(
-    column => (column !== 'template' || hasTemplates) && (column !== 'number' || areNumbered)
+    column =>
+      (column !== 'template' || hasTemplates) &&
+      (column !== 'number' || areNumbered) &&
+      (!isShelfPriceField(column) || hasShelfPrices)
   )
   const rows = lists.flatMap(({ name, isTemplate, items, currency = '' }, index): CsvRow | CsvRow[] => {
     const listCells: CsvRow = { list: escapeFormula(name), template: isTemplate ? 'x' : '', number: String(index + 1) }
@@ -69,7 +78,7 @@ export function formatListsAsCsv(lists: readonly ListData[], language: Language)
     return items.map(item => ({
       ...buildRecordFromItemFields(key => [key, formatCell(key, item, language)]),
       done: item.done ? 'x' : '',
-      currency: hasPrice(item) ? currency : '',
+      currency: hasAnyPrice(item) ? currency : '',
       ...listCells
     }))
   })

@@ -1,9 +1,10 @@
 import { type Language, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
 import { guessAisle } from '../../aisles/guess.ts'
 import { FALLBACK_CURRENCY } from '../../prices/currency.ts'
+import { hasAnyPrice } from '../../prices/price.ts'
 import { formatItemAsBulletLine } from '../../quick-entry/format.ts'
 import { escapeMarkdownHeading, formatItemMarks, formatListMarks } from '../parsers/markdown-marks.ts'
-import { hasPrice, type ImportExportItem, type ListData } from '../types.ts'
+import type { ImportExportItem, ListData } from '../types.ts'
 
 /**
  * Writes lists as Markdown for reading and sharing, with a heading for each list and a subheading for each shop.
@@ -28,7 +29,7 @@ const hasGuessableAisle = ({ name, aisle }: ImportExportItem): boolean =>
 
 function* iterateListLines(list: ListData, language: Language, omitsGuesses: boolean): Generator<string> {
   // Prices are read back only from a list that names its currency.
-  const currency = list.currency ?? (list.items.some(hasPrice) ? FALLBACK_CURRENCY : '')
+  const currency = list.currency ?? (list.items.some(hasAnyPrice) ? FALLBACK_CURRENCY : '')
   yield* [`# ${escapeMarkdownHeading(list.name)}`.trim(), '']
   for (const mark of formatListMarks({ ...list, currency }, language)) yield* [mark, '']
   let currentShop = ''
@@ -42,7 +43,7 @@ function* iterateListLines(list: ListData, language: Language, omitsGuesses: boo
     }
     const marks = {
       ...(aisle && !(omitsGuesses && hasGuessableAisle(item)) && { aisle }),
-      ...(pricePer && !hasPrice(item) && { pricePer })
+      ...(pricePer && typeof item.price !== 'number' && { pricePer })
     }
     const line = formatItemAsBulletLine({ ...item, currency }, language).replace(/^- (?!\[x\] )/, '- [ ] ')
     yield line + formatItemMarks(marks, language)

@@ -128,7 +128,16 @@ export const priceWords = {
   each: 'each, ea, ea., apiece',
   total: 'in total',
   piece: 'pc, pcs, piece, item, each, ea',
-  dozen: 'dozen, doz, dz'
+  dozen: 'dozen, doz, dz',
+  /** Besides `itemWords.packs`, the count after these has one price: `water case 24`. */
+  packs: 'case, tray, crate, flat, pk, pkg',
+  /** So has the count before these. */
+  inOnePack: 'multipack, in a pack',
+  /** Eggs, in the languages whose qualifiers follow the noun. */
+  leadingEggs: '',
+  /** Eggs with these words are sweets, dishes or toys, which have a price each. */
+  notEggs: `chocolate, choc, easter, kinder, surprise, creme, cream, caramel, mini, cadbury, cadburys, lindt, milka,
+    candy, scotch, benedict, toy`
 }
 
 export const outlineWords = {

@@ -76,7 +76,11 @@ export const priceWords = {
   each: 'cada, cada uno, cada una, c/u',
   total: 'en total',
   piece: 'u, pieza',
-  dozen: 'docena, docenas'
+  dozen: 'docena, docenas',
+  packs: 'paq, bandeja, estuche',
+  inOnePack: 'en pack, en un pack',
+  leadingEggs: 'huevo, huevos',
+  notEggs: 'pascua, pascuas, sorpresa'
 }
 
 export const outlineWords = {

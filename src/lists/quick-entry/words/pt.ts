@@ -80,7 +80,11 @@ export const priceWords = {
   each: 'cada, cada um, cada uma, unitario, unitaria',
   total: 'no total',
   piece: 'u, uni, unds, peca',
-  dozen: 'duzia, duzias'
+  dozen: 'duzia, duzias',
+  packs: 'cx, emb, pct, grade, cartela',
+  inOnePack: 'em pack, num pack',
+  leadingEggs: 'ovo, ovos',
+  notEggs: 'pascoa, surpresa, moles'
 }
 
 export const outlineWords = {

@@ -118,7 +118,7 @@ test('a unit is read before and after the name', () => {
 })
 
 test('a price or an amount that stays in the name raises a doubt', () => {
-  for (const text of ['3 maçãs 1,99 €/kg', 'azeite 3,99'])
+  for (const text of ['3 maçãs 1,99 €/caixa', 'azeite 3,99'])
     assert.equal(parseLine(text).doubt?.key, 'doubt.js.priceInName', text)
   for (const text of ['1.000 guardanapos', 'ovos 30', 'two milks six eggs', 'batatas 2 a 3 kg', 'Dos Equis'])
     assert.equal(parseLine(text).doubt?.key, 'doubt.js.amountInName', text)

@@ -3,8 +3,15 @@ import { test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
 import { inflectUnit, MAX_QUANTITY, QUANTITY_SCALE } from '../../../../src/lists/amounts/quantity.ts'
 import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
+import { canApplyShelfPrice } from '../../../../src/lists/prices/conversion.ts'
 import { resolveCurrency } from '../../../../src/lists/prices/currency.ts'
-import { CENTS_PER_UNIT, computeRowTotal, getPricePer, MAX_PRICE } from '../../../../src/lists/prices/price.ts'
+import {
+  CENTS_PER_UNIT,
+  computeRowTotal,
+  getPricePer,
+  MAX_PRICE,
+  SHELF_UNITS
+} from '../../../../src/lists/prices/price.ts'
 import type { QuickEntryParseOptions } from '../../../../src/lists/quick-entry/entries.ts'
 import { formatItemAsBulletLine, formatItemAsQuickEntry } from '../../../../src/lists/quick-entry/format.ts'
 import { fc } from '../../../helper/fast-check.ts'
@@ -19,7 +26,8 @@ function parseTotals(text: string, options?: QuickEntryParseOptions): string {
     .map(entry => {
       const total = computeRowTotal({ price: null, pricePer: null, ...entry })
       const price = total === null ? '' : ` = ${total} ${entry.currency ?? ''}`.trimEnd()
-      return formatParsedLineForTest(entry) + price + (entry.note && ` > ${entry.note}`)
+      const shelfPrice = entry.shelfUnit ? ` at ${entry.shelfPrice}/${entry.shelfUnit}` : ''
+      return formatParsedLineForTest(entry) + price + shelfPrice + (entry.note && ` > ${entry.note}`)
     })
     .join('; ')
 }
@@ -103,15 +111,31 @@ test('what follows a price says what it buys', () => {
   ])
 })
 
+test('a price by weight or volume is converted to a related unit, and is a shelf price for any other', () => {
+  assertTotals({
+    'fiambre 8,99 €/kg': '|fiambre at 899/kg',
+    '3 maçãs 1,99 € o quilo @Lidl': '3|maçãs|Lidl at 199/kg',
+    'ham $5/lb': '|ham at 500/lb',
+    'tea $0.50 per ounce': '|tea at 800/lb',
+    'azeite 5 €/l': '|azeite at 500/l',
+    '1 l azeite 5€/kg': '1 l|azeite at 500/kg',
+    'queijo 1,20 €/100 g': '|queijo at 1200/kg',
+    'fiambre 8,99 €/kg, queijo 12 €/kg': '|fiambre at 899/kg; |queijo at 1200/kg',
+    '2 lb ham 8,99 €/kg': '2 lbs|ham = 816 €',
+    '500 g ham $5/lb': '500 g|ham = 551 $',
+    '3 maçãs 1,50 € · 1,99 €/kg': '3|maçãs = 150 € at 199/kg',
+    '3 maçãs 1,50 € · 0,50 € cada · 1,99 €/kg': '3|maçãs = 150 € at 199/kg'
+  })
+})
+
 test('an amount of money that is uncertain, or does not fit the unit, stays in the name', () => {
   const names =
-    'omega 3|leite 1,29|vale de 5€|gift under $20|prenda 5-10€|leite 1€ ou 2€|5€|fiambre 8,99€/kg|BIC 2 PEN|' +
+    'omega 3|leite 1,29|vale de 5€|gift under $20|prenda 5-10€|leite 1€ ou 2€|5€|t-shirt 10€ L|milk $4/gallon|BIC 2 PEN|' +
     'SHOWER GEL 2.49|pilhas 1,50 AAA|renda 500€/mês'
   assertTotals({
     ...Object.fromEntries(names.split('|').map(name => [name, `|${name}`])),
-    '3 maçãs 1,99 €/kg': '3|maçãs 1,99 €/kg',
+    'açafrão 2000€/g': '|açafrão 2000€/g',
     '500 g massa 1€ cada': '500 g|massa 1€ cada',
-    '1 l azeite 5€/kg': '1 l|azeite 5€/kg',
     '"vale 5€"': '|vale 5€'
   })
   assert.equal(parseTotals('- vale 5€\n- vale -1€', { readsPrices: false }), '|vale 5€; |vale -1€')
@@ -143,7 +167,11 @@ test('a pasted table’s price column becomes the price', () => {
     'Item\tQty\tPrice\tTotal\nmilk\t2\t3\t6': '2|milk = 600',
     'Artigo;Qtd;Preço (€/kg)\nfiambre;250 g;8,99': '250 g|fiambre = 225 EUR',
     'Producto;Cantidad;Precio unitario\nleche;2 l;0,90 €': '2 l|leche = 180 EUR',
-    'Artigo;Qtd;Preço/kg\nmaçãs;3;1,99': '3|maçãs > Preço/kg: 1,99',
+    'Artigo;Qtd;Preço/kg\nmaçãs;3;1,99': '3|maçãs at 199/kg',
+    'Artigo;Qtd;€/kg;Total\nmaçãs;3;1,99;1,20': '3|maçãs = 120 EUR at 199/kg',
+    'Item\tPrice\nham\t$5/lb': '|ham at 500/lb',
+    'Item\tQty\tPrice\nham\t500 g\t$5/lb': '500 g|ham = 551 USD',
+    'Item\tQty\tPrice\neggs\t12\t£0.25': '12|eggs = 300 GBP',
     'Artigo\tPreço\nleite\t-1': '|leite > Preço: -1',
     'Item\tPrice\nmilk\tcheap': '|milk > Price: cheap'
   })
@@ -155,7 +183,7 @@ test('an item with any price, unit and currency is formatted so that it parses b
     fc.integer({ min: 1, max: MAX_QUANTITY * QUANTITY_SCALE })
   )
   const names =
-    'leite|vale 5€|$1 store|vale de|presente para|omega 3|a|dúzia de ovos|x -1€|tv 1|2 euros|a "b"|cada|sal (|USD'
+    'leite|eggs|cola pack|vale 5€|$1 store|vale de|presente para|omega 3|a|dúzia de ovos|x -1€|tv 1|2 euros|a "b"|cada|sal (|USD'
   const items = fc.record({
     name: fc.constantFrom(...names.split('|')),
     thousandths: quantity,
@@ -165,10 +193,13 @@ test('an item with any price, unit and currency is formatted so that it parses b
     done: fc.boolean(),
     price: fc.option(fc.integer({ min: 0, max: MAX_PRICE * CENTS_PER_UNIT })),
     pricePer: fc.option(quantity, { freq: 2 }),
+    shelfPrice: fc.option(fc.integer({ min: 0, max: MAX_PRICE * CENTS_PER_UNIT }), { freq: 2 }),
+    shelfUnit: fc.constantFrom(...SHELF_UNITS),
     currency: fc.constantFrom(...Intl.supportedValuesOf('currency'))
   })
   fc.assert(
     fc.property(items, fc.constantFrom(...SUPPORTED_LANGUAGES), (item, language) => {
+      fc.pre(!canApplyShelfPrice(item, item.unit))
       for (const line of [formatItemAsBulletLine(item, language), formatItemAsQuickEntry(item, language)]) {
         const [parsed, second] = parseQuickEntryOrFail(line)
         assert.ok(parsed && !second, line)
@@ -179,6 +210,8 @@ test('an item with any price, unit and currency is formatted so that it parses b
           line
         )
         if (!line.startsWith('- ')) assert.equal(parsed.shop, item.shop, line)
+        assert.equal(parsed.shelfPrice ?? null, item.shelfPrice, line)
+        if (item.shelfPrice !== null) assert.equal(parsed.shelfUnit, item.shelfUnit, line)
         if (price === null) continue
         assert.equal(getPricePer({ pricePer, unit }), getPricePer(item), line)
         assert.equal(resolveCurrency(currency, 'EUR'), item.currency, line)
