@@ -14,9 +14,10 @@ import {
 } from '../../src/lists/prices/entered-price.ts'
 import { formatPriceInput, PRICE_CHOICE_FIELD } from '../../src/lists/prices/form-fields.ts'
 import { computeRowTotal, MAX_PRICE } from '../../src/lists/prices/price.ts'
-import { parsePriceInput } from '../../src/lists/quick-entry/price-input.ts'
+import { isFirstPriceForAll, parsePriceInput } from '../../src/lists/quick-entry/price-input.ts'
 import { createElement, querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
+import type { DisplayedItem } from './item-rows.ts'
 import { createPriceFormat } from './price-rows.ts'
 
 /** Returns an edited item with the prices that the server will give it. */
@@ -36,13 +37,13 @@ export class PriceEditor {
   private readonly format = createPriceFormat(
     querySelectorOrThrow<HTMLElementTagNameMap['price-sum']>(document, 'price-sum').currency
   )
-  private readonly item: PricedItem
+  private readonly item: DisplayedItem
   private readonly input: HTMLInputElement
   private choice: PriceChoice = 'each'
   /** An untouched price follows the amount, as it does with the − and + buttons. */
   private isTouched = false
 
-  constructor(item: PricedItem, input: HTMLInputElement) {
+  constructor(item: DisplayedItem, input: HTMLInputElement) {
     this.item = item
     this.input = input
     input.addEventListener('input', () => {
@@ -92,7 +93,7 @@ export class PriceEditor {
     const isKept = own.choice === 'all' || own.cents === null || amount.unit === item.unit
     const { cents, choice } = isKept ? own : toEnteredPrice(predictPrices(item, { ...item, ...amount }, undefined))
     this.input.value = formatPriceInput(cents, this.format.language)
-    this.choice = choice
+    this.choice = isFirstPriceForAll({ ...item, ...amount }) ? 'all' : choice
   }
 
   private showChoices(amount: Amount): void {

@@ -62,7 +62,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
   scope.get('/texto', async (request, reply) => {
     const { base, name, uniqueItems, format } = await loadOpenItems(request)
     const text = formatListAsText(
-      uniqueItems.map(({ name, thousandths, unit, shop, note, price, pricePer }) => ({
+      uniqueItems.map(({ name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit }) => ({
         name,
         thousandths,
         unit,
@@ -70,6 +70,8 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
         note,
         price,
         pricePer,
+        shelfPrice,
+        shelfUnit,
         currency: format.currency,
         done: false
       })),

@@ -1,9 +1,12 @@
 /** Reads the price input of an editor. */
 
 import { stripInvisible } from '../../shared/text.ts'
+import { hasBasisChoice } from '../prices/basis.ts'
+import type { PricedItem } from '../prices/conversion.ts'
 import { COMMON_CODES, resolveCurrency } from '../prices/currency.ts'
-import { parsePriceField } from '../prices/price.ts'
+import { hasAnyPrice, parsePriceField } from '../prices/price.ts'
 import { findCurrency } from './money.ts'
+import { isOnePack } from './packs.ts'
 
 const MAX_INPUT_LENGTH = 100
 const MARKED_NUMBER = /^(\D*?)([.,]?\d(?:.*\d)?[.,]?)(\D*)$/
@@ -26,3 +29,7 @@ export function parsePriceInput(
   const { value: cents } = parsePriceField(currency ? number : text, resolveCurrency(currency ?? '', expected))
   return cents === undefined ? undefined : { cents, ...(currency && { currency }) }
 }
+
+/** Returns whether an editor preselects "for all" for an item's first price, as a typed price would be: `12 eggs`. */
+export const isFirstPriceForAll = (item: PricedItem & { name: string }): boolean =>
+  !hasAnyPrice(item) && item.pricePer === null && hasBasisChoice(item) && isOnePack(item, item.name)

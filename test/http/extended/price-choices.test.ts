@@ -68,6 +68,7 @@ describe('the choice of what a price buys', () => {
       ['keeps a shelf price when the note changes', SHELF, { note: 'x' }, '8,00 €/kg'],
       ['keeps a shelf price beside a new price', { ...SHELF, price: 1 }, { price: '2' }, '2,00 € · 8,00 €/kg'],
       ['gives a shelf price a total with a weight', SHELF, { quantity: '250', unit: 'g' }, '2,00 € · 8,00 €/kg'],
+      ['is for all of the eggs at first', { name: 'ovos', quantity: 12 }, { price: '2,80' }, '2,80 €'],
       ['removes a shelf price', SHELF, { price: '' }, undefined],
       ['gives a list the currency of its first price', {}, { price: '£2' }, '2,00 £']
     ]
@@ -122,6 +123,9 @@ describe('the choice of what a price buys', () => {
       ['3 iogurtes', { price: '1', choice: 'no total' }, '1,00 €'],
       ['500 g presunto', { price: '4,50' }, '4,50 €'],
       ['fiambre', { price: '8', choice: 'por kg' }, '8,00 €/kg'],
+      ['12 ovos', { price: '2,80' }, '2,80 €'],
+      ['12 pack cola 7,99€', {}, '7,99 €'],
+      ['ham £4/lb', {}, '4,00 £/lb'],
       ['2 dozen eggs £2.80', {}, '5,60 £ · 12 por 2,80 £'],
       ['6 ovos 0,25€ cada', {}, '1,50 € · 0,25 € cada']
     ]
@@ -132,6 +136,14 @@ describe('the choice of what a price buys', () => {
         assert.equal(await readRowPrice(list), label)
       })
     }
+
+    test('follows the list’s choice for the product unless the user makes one', async () => {
+      const { list, path, save } = await openItemPage({ quantity: 3, price: 1 })
+      await save({ choice: 'no total' })
+      await list.user.post(`${list.base}/apagar`, { id: path.replace(/.*\//, '') })
+      await add(list, '4 queijos 5€')
+      assert.equal(await readRowPrice(list), '5,00 €')
+    })
 
     test('is each in a form of release 1.1', async () => {
       const list = await createTestList(site.users.ana)

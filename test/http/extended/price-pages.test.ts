@@ -51,6 +51,7 @@ describe('prices on pages', () => {
       assert.deepEqual([readRowPrices(html), readSum(html)], [['8,99 €/kg'], ''])
       assert.match(html, /set-price/)
       assert.deepEqual(readRowPrices(await list.getPage('/imprimir')), ['(8,99 €/kg)'])
+      assert.match(await list.getPage('/texto'), /fiambre 8,99 €\/kg/)
       await list.add({ name: 'pão', price: 1 })
       assert.equal(readSum(await list.getPage()), 'Cesto 0,00 € de 1,00 €, 1 sem preço')
     })

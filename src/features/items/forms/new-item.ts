@@ -4,27 +4,25 @@ import type { Language } from '../../../i18n/index.ts'
 import { buildRecordFromItemFields, toItemFormValue, withItemFieldDefaults } from '../../../lists/items/fields.ts'
 import { parseItemForm } from '../../../lists/items/schema.ts'
 import type { NewItem } from '../../../lists/items/service.ts'
-import { toPricePer } from '../../../lists/prices/basis.ts'
 import { resolveCurrency } from '../../../lists/prices/currency.ts'
 import { applyEnteredPrice, isPriceChoice } from '../../../lists/prices/entered-price.ts'
 import { PRICE_CHOICE_FIELD } from '../../../lists/prices/form-fields.ts'
 import { hasAnyPrice } from '../../../lists/prices/price.ts'
 import type { ParsedLine } from '../../../lists/quick-entry/line.ts'
-import { isMeasureUnit, type NamedAmount } from '../../../lists/quick-entry/units.ts'
+import { toPriceFields } from '../../../lists/quick-entry/price-fields.ts'
+import type { NamedAmount } from '../../../lists/quick-entry/units.ts'
 import type { FormValidationResult, RawFormValues } from '../../../shared/form-schema.ts'
 import { AUTOMATIC_PRICE_CHOICE, readPriceChoice, toPriceChoiceValues } from './price-choice.ts'
 import type { ItemFormValues } from './price-input.ts'
 
-/** Returns what a typed price without a basis would buy. */
-function assumeBasis(item: NamedAmount): Pick<NewItem, 'pricePer' | 'isBasisAssumed'> {
-  if (isMeasureUnit(item.unit)) return { pricePer: toPricePer('all', item) }
-  return { pricePer: toPricePer('each', item), isBasisAssumed: true }
-}
+/** Returns the fields that a price would give an item if it were typed without a basis. */
+const toTypedPriceFields = (cents: number, item: NamedAmount) =>
+  toPriceFields({ cents, currency: '', basis: undefined }, item, item.name)
 
 function applyPriceChoice(item: NewItem, choice: string): NewItem {
   const { price: cents = null } = item
   if (cents === null) return item
-  if (choice === AUTOMATIC_PRICE_CHOICE) return { ...item, ...assumeBasis(item) }
+  if (choice === AUTOMATIC_PRICE_CHOICE) return { ...item, ...toTypedPriceFields(cents, item) }
   if (!isPriceChoice(choice)) return item
   return { ...item, ...applyEnteredPrice(withItemFieldDefaults(item), { cents, choice }) }
 }
@@ -47,7 +45,8 @@ export function toNewItemFormValues(line: ParsedLine, expected: string, language
   if (!hasAnyPrice(item)) return values
   const shown = toPriceChoiceValues(item, language)
   const currency = resolveCurrency(line.currency ?? '', expected)
-  const isAutomatic = line.isBasisAssumed && assumeBasis(item).pricePer === item.pricePer
+  // The fields do not show that a line was written as a pack, so its choice has to.
+  const isAutomatic = line.isBasisAssumed && toTypedPriceFields(line.price ?? 0, item)?.pricePer === line.pricePer
   return {
     ...values,
     price: currency === expected ? shown.price : `${shown.price} ${currency}`,

@@ -1,7 +1,9 @@
 import type { FormErrors } from '../../../http/response/respond.ts'
 import { getTranslatorForLanguage, type Language } from '../../../i18n/index.ts'
+import { itemFieldsForm } from '../../../lists/items/schema.ts'
 import { formatPriceChoice, isPriceChoice, listPriceChoices } from '../../../lists/prices/entered-price.ts'
 import { PRICE_CHOICE_FIELD } from '../../../lists/prices/form-fields.ts'
+import { isFirstPriceForAll } from '../../../lists/quick-entry/price-input.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { AUTOMATIC_PRICE_CHOICE, CHOSEN_PRICE_FIELDS, readPricedItem, toItemPageValues } from '../forms/price-choice.ts'
 
@@ -13,9 +15,13 @@ export function presentItemInputs(fields: RawFormValues, { errors }: FormErrors,
   if (CHOSEN_PRICE_FIELDS.some(name => name in errors)) return { values: fields, priceChoices: null }
   const t = getTranslatorForLanguage(language)
   const values = toItemPageValues(fields, language)
-  const isUnchosen = isNew && !values.price && !fields[PRICE_CHOICE_FIELD]
-  const selected = isUnchosen ? AUTOMATIC_PRICE_CHOICE : rawValue(values, PRICE_CHOICE_FIELD)
   const item = readPricedItem(fields, isNew ? '' : 'seen_')
+  const name = String(itemFieldsForm.checkField('name', values.product_type).value ?? '')
+  let selected = rawValue(values, PRICE_CHOICE_FIELD)
+  if (!values.price && !fields[PRICE_CHOICE_FIELD]) {
+    if (isNew) selected = AUTOMATIC_PRICE_CHOICE
+    else if (isFirstPriceForAll({ ...item, name })) selected = 'all'
+  }
   const choices = new Set(listPriceChoices(item, item.unit))
   if (isPriceChoice(selected)) choices.add(selected)
   const buttons = [
