@@ -17,6 +17,7 @@ export interface ItemResponseBody {
   aisle: string
   price: number | null
   pricePer: number
+  shelfPrice?: number | null
   total: number | null
   done: boolean
   doneAt: string | null
