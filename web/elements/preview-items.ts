@@ -1,8 +1,8 @@
 // Predicts what an addition does with each item of a text (src/lists/items/add/complete.ts and merge.ts).
 
-import { toUnitComparisonKey } from '../../src/lists/amounts/quantity.ts'
+import { toUnitGroupKey } from '../../src/lists/amounts/units.ts'
 import type { PreviewResponse } from '../../src/lists/items/preview-format.ts'
-import { stemItemName } from '../../src/lists/names/stems.ts'
+import { toDistinctFormKey } from '../../src/lists/names/distinct-forms.ts'
 import type { ParsedLine } from '../../src/lists/quick-entry/line.ts'
 import { toShopsComparisonKey } from '../../src/lists/shops/shop-names.ts'
 import { foldCaseAndAccents } from '../../src/shared/text.ts'
@@ -21,7 +21,7 @@ export interface PreviewItem {
 export type OffPageItems = Pick<PreviewResponse, 'listed' | 'remembered'>
 
 const toMergeKey = ({ name, unit }: { name: string; unit: string }): string =>
-  `${stemItemName(name)}\n${toUnitComparisonKey(unit)}`
+  `${toDistinctFormKey(name)}\n${toUnitGroupKey(unit)}`
 
 const canMergeShops = (a: string, b: string): boolean =>
   a === '' || b === '' || toShopsComparisonKey(a) === toShopsComparisonKey(b)
@@ -32,7 +32,7 @@ export function toPreviewItems(entries: readonly ParsedLine[], { listed, remembe
     ...item,
     mergeKey: toMergeKey(item)
   }))
-  const usualShops = new Map(remembered.map(({ name, shop }) => [foldCaseAndAccents(name), shop]))
+  const usualShops = new Map(remembered.map(({ name, shop }) => [toDistinctFormKey(name), shop]))
   const viewedShop = document.querySelector<HTMLInputElement>('#quick [name="loja"]')?.value
   const counts = new Map<string, number>()
   return entries.map(entry => {
@@ -45,7 +45,7 @@ export function toPreviewItems(entries: readonly ParsedLine[], { listed, remembe
     return {
       entry,
       key: `${count} ${name}`,
-      shop: shop || (match?.shop ?? viewedShop ?? usualShops.get(name) ?? ''),
+      shop: shop || (match?.shop ?? viewedShop ?? usualShops.get(toDistinctFormKey(entry.name)) ?? ''),
       isListed: match?.isTicked === false && !entry.done
     }
   })

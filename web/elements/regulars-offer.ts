@@ -1,4 +1,4 @@
-import { stemItemName } from '../../src/lists/names/stems.ts'
+import { toDistinctFormKey } from '../../src/lists/names/distinct-forms.ts'
 import { findItemRowCheckbox, readItemNameFromRow } from './item-rows.ts'
 
 /** Adds the regulars of an empty list through the outbox, and keeps their buttons in place while the list fills. */
@@ -41,9 +41,9 @@ class RegularsOffer extends HTMLElement {
     if (!this.firstElementChild) return
     const rows = Array.from(document.querySelectorAll('item-list li:not(.going)'))
     const names = rows.filter(row => !findItemRowCheckbox(row)?.checked).map(readItemNameFromRow)
-    const toBuy = new Set(names.map(stemItemName))
+    const toBuy = new Set(names.map(toDistinctFormKey))
     for (const button of this.querySelectorAll('.chip')) {
-      const isAdded = this.sending.has(button) || toBuy.has(stemItemName(button.textContent ?? ''))
+      const isAdded = this.sending.has(button) || toBuy.has(toDistinctFormKey(button.textContent ?? ''))
       button.setAttribute('aria-disabled', String(isAdded))
     }
   }

@@ -6,10 +6,10 @@ import { getSearchText, searchForm } from '../../http/request/search-form.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import { showsAisles, sortItemsByAisle, splitByAisle } from '../../lists/aisles/groups.ts'
+import { toProductKey } from '../../lists/aisles/product-key.ts'
 import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
 import { parseListVersion } from '../../lists/ids.ts'
 import { type ItemService, type NewItem, type TypedRequest, toNewItem } from '../../lists/items/service.ts'
-import { stemItemName } from '../../lists/names/stems.ts'
 import { parseQuickEntryText } from '../../lists/quick-entry/entries.ts'
 import { formatItemAsQuickEntry } from '../../lists/quick-entry/format.ts'
 import type { ParsedLine } from '../../lists/quick-entry/line.ts'
@@ -55,12 +55,12 @@ export function registerUsualItemsRoutes(
     const found = await listSuggestionService.suggest(db, list, query, PAGE_SIZE)
     if (!found) throw notFoundError()
     const { isShared, suggestions } = found
-    const toBuy = new Set(view.items.filter(({ doneAt }) => doneAt === null).map(({ name }) => stemItemName(name)))
+    const toBuy = new Set(view.items.filter(({ doneAt }) => doneAt === null).map(({ name }) => toProductKey(name)))
     const rows = suggestions.map(suggestion => ({
       ...suggestion,
       amount: formatItemQuantityLabel(suggestion.thousandths, suggestion.unit, lang),
       entry: formatItemAsQuickEntry({ ...suggestion, note: '', done: false }, lang),
-      isOnList: toBuy.has(stemItemName(suggestion.name))
+      isOnList: toBuy.has(toProductKey(suggestion.name))
     }))
     const offered = rows.filter(({ isOnList }) => !isOnList)
     const byName = offered.toSorted((a, b) => a.name.localeCompare(b.name, lang))

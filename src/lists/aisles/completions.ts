@@ -1,8 +1,8 @@
 import type { Language } from '../../i18n/index.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { stemItemName } from '../names/stems.ts'
 import { AISLES } from './aisle.ts'
 import { listProductNames } from './lexicon.ts'
+import { toProductKey } from './product-key.ts'
 
 /** A single letter begins too many names to be of use. */
 const MIN_PREFIX_LENGTH = 2
@@ -26,7 +26,7 @@ function getCompletions(language: Language): readonly Completion[] {
   return completions
 }
 
-/** Returns up to `limit` product names from the lexicon that begin with a text, other than those in `except`. */
+/** Returns up to `limit` products from the lexicon that begin with a text, each in one form, other than those in `except`. */
 export function completeProductName(
   text: string,
   language: Language,
@@ -35,9 +35,13 @@ export function completeProductName(
 ): string[] {
   const prefix = foldCaseAndAccents(text)
   if (prefix.length < MIN_PREFIX_LENGTH) return []
-  const excluded = new Set(except.map(({ name }) => stemItemName(name)))
-  return getCompletions(language)
-    .filter(({ folded }) => folded.startsWith(prefix) && !excluded.has(stemItemName(folded)))
-    .slice(0, limit)
-    .map(({ name }) => name)
+  const excluded = new Set(except.map(({ name }) => toProductKey(name)))
+  const names: string[] = []
+  for (const { name, folded } of getCompletions(language)) {
+    if (names.length === limit) break
+    if (!folded.startsWith(prefix) || excluded.has(toProductKey(name))) continue
+    excluded.add(toProductKey(name))
+    names.push(name)
+  }
+  return names
 }

@@ -31,10 +31,14 @@ const LINKS: Record<Language, ReadonlyMap<string, Link>> = {
   en: toLinks({ none: 'a an the and n &', of: 'of', aside: 'for with in from or if not to on ,' })
 }
 
+/** Matches the product whose `on` is no preposition. Without that word it would be a bread roll. */
+const ROLL_ON = /\broll-on|^roll on\b|\broll on$/g
+
 /** Folds a text, removes apostrophes, and turns the punctuation that starts a remark into a comma. */
 export const normalizeForLexicon = (text: string): string =>
   foldCaseAndAccents(text)
     .replace(/'/g, '')
+    .replace(ROLL_ON, 'rollon')
     .replace(/[,;:()[\]!?]| - /g, ' , ')
 
 /** Splits a normalised text into its words, including commas and ampersands. */

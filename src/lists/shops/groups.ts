@@ -1,4 +1,5 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
+import { toProductKey } from '../aisles/product-key.ts'
 import { pickShopSpelling, splitShopNames } from './shop-names.ts'
 import { ANY_SHOP_ROW_KEY, type ShopAndItemOrdering } from './sort-order-format.ts'
 
@@ -10,17 +11,18 @@ export interface ShopItemGroup<I> {
   placedCount: number
 }
 
-const indexPositions = (names: readonly string[]): ReadonlyMap<string, number> =>
-  new Map(names.map((name, position) => [foldCaseAndAccents(name), position]))
+/** Maps each key to its first position. */
+const indexPositions = (keys: readonly string[]): ReadonlyMap<string, number> =>
+  new Map(keys.map((key, position) => [key, position] as const).reverse())
 
 /** Sorts values by their position. Values without one follow in their original order, after `placedCount` others. */
 function sortByPosition<T>(
   values: readonly T[],
   positions: ReadonlyMap<string, number>,
-  getName: (value: T) => string
+  getKey: (value: T) => string
 ): { sorted: T[]; placedCount: number } {
   if (positions.size === 0) return { sorted: values.slice(), placedCount: 0 }
-  const ranked = values.map(value => ({ value, position: positions.get(foldCaseAndAccents(getName(value))) }))
+  const ranked = values.map(value => ({ value, position: positions.get(getKey(value)) }))
   const placed = ranked.filter(({ position }) => position !== undefined)
   placed.sort((a, b) => (a.position as number) - (b.position as number))
   const sorted = [...placed, ...ranked.filter(({ position }) => position === undefined)].map(({ value }) => value)
@@ -54,11 +56,12 @@ export function groupItemsByShop<I extends { name: string; shop: string }>(
     for (const group of found) group.items.push(item)
   }
   const shopOrder = shops.some(shop => shop === '') ? shops : ['', ...shops]
-  const keys = sortByPosition(Array.from(groups.keys()).sort(), indexPositions(shopOrder), key => key).sorted
+  const shopPositions = indexPositions(shopOrder.map(foldCaseAndAccents))
+  const keys = sortByPosition(Array.from(groups.keys()).sort(), shopPositions, key => key).sorted
   return keys.map(key => {
     const { shop, items: groupItems } = groups.get(key) as ShopItemGroup<I>
-    const positions = indexPositions(names.get(key || ANY_SHOP_ROW_KEY) ?? [])
-    const { sorted, placedCount } = sortByPosition(groupItems, positions, ({ name }) => name)
+    const positions = indexPositions(names.get(key || ANY_SHOP_ROW_KEY)?.map(toProductKey) ?? [])
+    const { sorted, placedCount } = sortByPosition(groupItems, positions, ({ name }) => toProductKey(name))
     return { shop, items: sorted, placedCount }
   })
 }

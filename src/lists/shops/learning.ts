@@ -1,13 +1,19 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
+import { toProductKey } from '../aisles/product-key.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
 import { MAX_SHOPS_WITH_SORT_ORDER } from '../limits.ts'
 import type { ListStore } from '../store.ts'
-import { groupTicksIntoTrips, ITEM_SWAP_EVIDENCE_THRESHOLDS, learnItemOrderFromTrips } from './item-order-from-trips.ts'
+import {
+  groupTicksIntoTrips,
+  ITEM_SWAP_EVIDENCE_THRESHOLDS,
+  learnItemOrderFromTrips,
+  type ShoppingTrip
+} from './item-order-from-trips.ts'
 import { splitShopNames } from './shop-names.ts'
 import { ANY_SHOP_ROW_KEY, ORDER_OF_SHOPS_ROW_KEY, serializeShopSortOrder } from './sort-order-format.ts'
 import {
   createShopSortOrderUpdater,
-  dedupeNamesByFoldedText,
+  dedupeProductNames,
   parseShopSortOrderNames,
   parseStoredShoppingTrips
 } from './sort-order-storage.ts'
@@ -43,6 +49,12 @@ function truncateStops(stops: readonly (readonly string[])[]): string[][] {
   })
 }
 
+/** Replaces a trip's names with their product keys. A product that was ticked in two forms keeps its first stop. */
+function toProductTrip(trip: ShoppingTrip): ShoppingTrip {
+  const firstForms = new Set(dedupeProductNames(trip.stops.flat()))
+  return { ...trip, stops: trip.stops.map(stop => stop.filter(name => firstForms.has(name)).map(toProductKey)) }
+}
+
 /**
  * Creates a background learner that derives each shop's item order from the order in which items are ticked.
  * @param onError receives errors from learning, which no request waits for
@@ -53,7 +65,7 @@ export function createShopOrderLearner(store: ListStore, onError: (error: unknow
   let queue = Promise.resolve()
 
   const learn = async (accountId: number, ticked: readonly TickedItem[]) => {
-    const spellings = new Map(ticked.map(({ name = '' }) => [foldCaseAndAccents(name), name]))
+    const tickedNames = ticked.map(({ name = '' }) => name)
     const shopNames = new Map(
       ticked.flatMap(({ shop = '' }) => splitShopNames(shop)).map(shop => [foldCaseAndAccents(shop), shop])
     )
@@ -79,12 +91,12 @@ export function createShopOrderLearner(store: ListStore, onError: (error: unknow
         const latestTrips = [{ shop, at, stops: truncateStops(stops) }, ...earlierTrips]
           .sort((a, b) => b.at - a.at)
           .slice(0, MAX_TRIPS)
-        const names = dedupeNamesByFoldedText(parseShopSortOrderNames(row.ordered))
-        const spelled = new Map([...spellings, ...names.map(name => [foldCaseAndAccents(name), name] as const)])
+        const names = dedupeProductNames(parseShopSortOrderNames(row.ordered))
+        const tripNames = latestTrips.flatMap(trip => trip.stops.flat())
+        const spellings = new Map([...tripNames, ...tickedNames, ...names].map(name => [toProductKey(name), name]))
         const threshold = row.byHand ? ITEM_SWAP_EVIDENCE_THRESHOLDS.byHand : ITEM_SWAP_EVIDENCE_THRESHOLDS.learned
-        const next = learnItemOrderFromTrips(names.map(foldCaseAndAccents), latestTrips, at, threshold).map(
-          name => spelled.get(name) ?? name
-        )
+        const keys = learnItemOrderFromTrips(names.map(toProductKey), latestTrips.map(toProductTrip), at, threshold)
+        const next = keys.map(key => spellings.get(key) ?? key)
         return {
           ...row,
           name: shopNames.get(shop) ?? row.name,

@@ -1,4 +1,3 @@
-import { foldCaseAndAccents } from '../../shared/text.ts'
 import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from './item-order-from-trips.ts'
 import type { ReorderTarget } from './schema.ts'
 
@@ -10,20 +9,19 @@ export function moveInOrder(
   shown: readonly string[],
   ordered: readonly string[],
   name: string,
-  target: ReorderTarget
+  target: ReorderTarget,
+  toKey: (name: string) => string
 ): string[] | undefined {
-  const key = foldCaseAndAccents(name)
-  const spelled = shown.find(other => foldCaseAndAccents(other) === key) ?? name
-  const names = shown.filter(other => foldCaseAndAccents(other) !== key)
-  const index =
-    target === 'end' ? -1 : names.findIndex(other => foldCaseAndAccents(other) === foldCaseAndAccents(target.before))
+  const key = toKey(name)
+  const spelled = shown.find(other => toKey(other) === key) ?? name
+  const names = shown.filter(other => toKey(other) !== key)
+  const index = target === 'end' ? -1 : names.findIndex(other => toKey(other) === toKey(target.before))
   names.splice(index < 0 ? names.length : index, 0, spelled)
 
-  const countUpToLast = (keys: ReadonlySet<string>) =>
-    names.findLastIndex(other => keys.has(foldCaseAndAccents(other))) + 1
+  const countUpToLast = (keys: ReadonlySet<string>) => names.findLastIndex(other => keys.has(toKey(other))) + 1
   // "Any shop", the empty name, would come first if the order did not name it.
   const requiredCount = countUpToLast(new Set([key, '']))
   if (requiredCount > MAX_ITEM_NAMES_PER_SHOP_ORDER) return undefined
-  const count = Math.max(requiredCount, countUpToLast(new Set(ordered.map(foldCaseAndAccents))))
+  const count = Math.max(requiredCount, countUpToLast(new Set(ordered.map(toKey))))
   return names.slice(0, Math.min(count, MAX_ITEM_NAMES_PER_SHOP_ORDER))
 }

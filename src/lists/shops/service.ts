@@ -1,5 +1,6 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
+import { toProductKey } from '../aisles/product-key.ts'
 import {
   createChangeRequest,
   failsVersionPrecondition,
@@ -22,7 +23,7 @@ import {
 } from './sort-order-format.ts'
 import {
   createShopSortOrderUpdater,
-  dedupeNamesByFoldedText,
+  dedupeProductNames,
   parseAppliedReorderRequests,
   parseShopSortOrderNames,
   removeNamesFromShopOrder
@@ -93,13 +94,13 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
     const group = findShopGroup(groups, key === ANY_SHOP_ROW_KEY ? '' : key)
     if (key === '' || !group) return undefined
     const orderedNames = ordering.names.get(key) ?? []
-    const orderedKeys = new Set(orderedNames.map(foldCaseAndAccents))
-    const unorderedNames = dedupeNamesByFoldedText(group.items.map(({ name }) => name)).filter(
-      name => name !== '' && !orderedKeys.has(foldCaseAndAccents(name))
+    const orderedKeys = new Set(orderedNames.map(toProductKey))
+    const unorderedNames = dedupeProductNames(group.items.map(({ name }) => name)).filter(
+      name => name !== '' && !orderedKeys.has(toProductKey(name))
     )
     // Sorted by name, so that a row does not jump when others are added or removed.
     const names = [
-      ...dedupeNamesByFoldedText(orderedNames),
+      ...dedupeProductNames(orderedNames),
       ...unorderedNames.sort((a, b) => (foldCaseAndAccents(a) < foldCaseAndAccents(b) ? -1 : 1))
     ]
     return { shop: group.shop, names, version: getOrderVersion(rows, key) }
@@ -151,7 +152,8 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
           shown.map(candidate => candidate.shop),
           ordering.shops,
           shop,
-          target
+          target,
+          foldCaseAndAccents
         )
         return order && { ...row, ordered: serializeShopSortOrder(row.shop, order) }
       })
@@ -184,7 +186,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
       await updateOrder(db, accountId, key, row => {
         const names = new Map([[key, parseShopSortOrderNames(row.ordered)]])
         const shown = toShopView({ ...shopData, ordering: { shops: [], names } }, shop)?.names ?? []
-        order = moveInOrder(shown, names.get(key) ?? [], name, target)
+        order = moveInOrder(shown, names.get(key) ?? [], name, target, toProductKey)
         if (!order) return undefined
         // The user has corrected the order learned so far, so learning restarts.
         return { ...row, name: found.shop, ordered: serializeShopSortOrder(row.shop, order), byHand: 1, trips: '[]' }
@@ -281,10 +283,10 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
         })
         return db.withRetry(async maybeDone => (await shopOrders.remove(db, accountId, key)) || maybeDone)
       }
-      const foldedName = foldCaseAndAccents(name)
+      const productKey = toProductKey(name)
       let wasFound = false
       await updateOrder(db, accountId, key, row => {
-        const updated = removeNamesFromShopOrder(row, other => foldCaseAndAccents(other) === foldedName)
+        const updated = removeNamesFromShopOrder(row, other => toProductKey(other) === productKey)
         wasFound ||= updated !== undefined
         return updated
       })

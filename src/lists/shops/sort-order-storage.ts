@@ -1,5 +1,6 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
+import { toProductKey } from '../aisles/product-key.ts'
 import type { ListStore } from '../store.ts'
 import type { ShoppingTrip } from './item-order-from-trips.ts'
 import type { ShopSortOrderRow } from './queries.ts'
@@ -33,9 +34,12 @@ export function parseStoredShoppingTrips(json: string): ShoppingTrip[] {
   return trips.map(trip => ({ ...trip, stops: trip.stops.map(stop => stop.map(foldCaseAndAccents)) }))
 }
 
-/** Removes names that are equal when folded, keeping the first spelling of each. */
-export const dedupeNamesByFoldedText = (names: readonly string[]): string[] =>
-  [...new Map([...names].reverse().map(name => [foldCaseAndAccents(name), name])).values()].reverse()
+/** Keeps the first name of each product. */
+export function dedupeProductNames(names: readonly string[]): string[] {
+  const byProduct = new Map<string, string>()
+  for (const name of names) if (!byProduct.has(toProductKey(name))) byProduct.set(toProductKey(name), name)
+  return [...byProduct.values()]
+}
 
 /**
  * Returns a shop's row without the matching item names, in its order and its trips. Returns undefined if no name

@@ -6,7 +6,7 @@ const { listId, stem, boughtAt } = hiddenSuggestions
 
 /** Queries on `hidden_suggestions`, the names that a shared list does not suggest until they are bought again. */
 export const hiddenSuggestionQueries = {
-  /** Maps the stem of each hidden name to the time up to which its purchases are hidden. */
+  /** Maps the product key of each hidden name to the time up to which its purchases are hidden. */
   async findAll(db: Db, id: number): Promise<Map<string, number>> {
     const rows = await db.select({ stem, boughtAt }).from(hiddenSuggestions).where(eq(listId, id))
     return new Map(rows.map(row => [row.stem, row.boughtAt]))

@@ -2,9 +2,9 @@ import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import { applyAisleCorrections, withGuessedAisle } from '../aisles/assign.ts'
+import { listStoredProductKeys, toProductKey } from '../aisles/product-key.ts'
 import { type ListRow, listWriter } from '../changes/list-writer.ts'
 import { MAX_DATABASE_ID } from '../ids.ts'
-import { toStoredNameStem } from '../names/stems.ts'
 import type { ListStore } from '../store.ts'
 import { findPastPurchases, isPurchase, type Purchase, rankPurchases, selectLastTrip } from './purchases.ts'
 import { filterByNamePrefix, type ItemSuggestion, type SuggestionService, toSuggestion } from './service.ts'
@@ -32,7 +32,7 @@ export function createListSuggestionService(store: ListStore, accountSuggestions
   const hasMembers = async (db: DbSession, { role }: ListAccess, { id }: ListRow): Promise<boolean> =>
     role !== 'owner' || (await members.findNames(db, [id])).length > 0
 
-  /** Returns the latest purchase of each name that is not hidden, by its stem, most bought first. */
+  /** Returns the latest purchase of each product that is not hidden, by its key, most bought first. */
   const findRegulars = async (
     db: DbSession,
     list: ListAccess,
@@ -42,8 +42,11 @@ export function createListSuggestionService(store: ListStore, accountSuggestions
     const current = await items.findPage(db, list, { before: MAX_DATABASE_ID, limit: MAX_CURRENT_ITEMS })
     const inBasket = (current?.items ?? []).flatMap(item => (isPurchase(item) ? item : []))
     const regulars = rankPurchases([...inBasket, ...past])
-    for (const [stem, hiddenUntil] of await hiddenSuggestions.findAll(db, row.id))
-      if ((regulars.get(stem)?.doneAt ?? 0) <= hiddenUntil) regulars.delete(stem)
+    const hiddenUntil = await hiddenSuggestions.findAll(db, row.id)
+    for (const [key, { name, doneAt }] of regulars) {
+      const isHidden = listStoredProductKeys(name).some(stored => doneAt <= (hiddenUntil.get(stored) ?? 0))
+      if (isHidden) regulars.delete(key)
+    }
     return regulars
   }
 
@@ -86,7 +89,7 @@ export function createListSuggestionService(store: ListStore, accountSuggestions
       const row = await items.findList(db, list)
       if (!row || !(await hasMembers(db, list, row))) return undefined
       const regulars = await findRegulars(db, list, row, await findPastPurchases(store, db, row))
-      const rows = [...new Set(names.map(toStoredNameStem))].flatMap(stem => {
+      const rows = [...new Set(names.map(toProductKey))].flatMap(stem => {
         const boughtAt = regulars.get(stem)?.doneAt
         return boughtAt !== undefined && boughtAt <= seenAt ? { listId: row.id, stem, boughtAt } : []
       })

@@ -5,7 +5,6 @@ import type { Db } from '../../store/db-session.ts'
 import { toProductKey } from '../aisles/product-key.ts'
 import { toUnitComparisonKey } from '../amounts/quantity.ts'
 import type { ItemContent } from '../changes/diff.ts'
-import { toStoredNameStem } from '../names/stems.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
 import type { ListStore } from '../store.ts'
 import { getPurchaseRecencyScore } from './queries.ts'
@@ -43,22 +42,20 @@ export async function findPastPurchases(
   return purchases
 }
 
-/** Returns the latest purchase of each name, ranked by how often and how recently the name was bought. */
+/** Returns the latest purchase of each product by its key, ranked by how often and how recently it was bought. */
 export function rankPurchases(purchases: readonly Purchase[]): Map<string, Purchase> {
-  const stems = new Map<string, string>()
-  const byStem = new Map<string, { latest: Purchase; score: number }>()
+  const byProduct = new Map<string, { latest: Purchase; score: number }>()
   for (const purchase of purchases) {
-    const stem = stems.get(purchase.name) ?? toStoredNameStem(purchase.name)
-    stems.set(purchase.name, stem)
-    const { latest = purchase, score = 0 } = byStem.get(stem) ?? {}
-    byStem.set(stem, {
+    const key = toProductKey(purchase.name)
+    const { latest = purchase, score = 0 } = byProduct.get(key) ?? {}
+    byProduct.set(key, {
       latest: purchase.doneAt > latest.doneAt ? purchase : latest,
       score: score + getPurchaseRecencyScore(purchase.doneAt - (purchase.doneAt % DAY_MS))
     })
   }
   // Purchases of one day score the same, and then follow the order of the trip.
-  const ranked = [...byStem].sort(([, a], [, b]) => b.score - a.score || a.latest.doneAt - b.latest.doneAt)
-  return new Map(ranked.map(([stem, { latest }]) => [stem, latest]))
+  const ranked = [...byProduct].sort(([, a], [, b]) => b.score - a.score || a.latest.doneAt - b.latest.doneAt)
+  return new Map(ranked.map(([key, { latest }]) => [key, latest]))
 }
 
 /** Returns the purchases of the latest trip in the order of their ticks, each name once for each unit and shop. */

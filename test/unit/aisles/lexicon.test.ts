@@ -4,7 +4,8 @@ import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
 import { AISLES } from '../../../src/lists/aisles/aisle.ts'
 import { completeProductName } from '../../../src/lists/aisles/completions.ts'
 import { guessAisle } from '../../../src/lists/aisles/guess.ts'
-import { listProductNames, readLexiconFiles } from '../../../src/lists/aisles/lexicon.ts'
+import { getLexicon, listProductNames, readLexiconFiles } from '../../../src/lists/aisles/lexicon.ts'
+import { DISTINCT_SINGULARS } from '../../../src/lists/names/distinct-forms.ts'
 import { stemItemName } from '../../../src/lists/names/stems.ts'
 
 for (const language of SUPPORTED_LANGUAGES) {
@@ -18,6 +19,12 @@ for (const language of SUPPORTED_LANGUAGES) {
       assert.deepEqual(misplaced, [])
     })
 
+    test('tells singular and plural apart for exactly the words in DISTINCT_SINGULARS', () => {
+      const found = [...getLexicon(language).entries].flatMap(([key, { spellings }]) => (spellings ? key : []))
+      const listed = [...DISTINCT_SINGULARS].flatMap(([word, source]) => (source === language ? word : []))
+      assert.deepEqual(found.sort(), listed.map(stemItemName).sort())
+    })
+
     test('has only known sections', () => {
       const { brands, modifiers } = readLexiconFiles(language)
       const findUnknown = (text: string, known: readonly string[]) =>
@@ -28,7 +35,21 @@ for (const language of SUPPORTED_LANGUAGES) {
   })
 }
 
+test('a roll is bread, and a roll-on is not', () => {
+  for (const name of ['roll', 'rolls']) assert.equal(guessAisle(name, 'en'), 'bakery', name)
+  for (const name of ['roll-on', 'roll-ons', 'roll on', 'roll on deodorant'])
+    assert.equal(guessAisle(name, 'en'), 'personal-care', name)
+})
+
 describe('completions from the lexicon', () => {
+  test('have one form of each product, and both pepper and peppers', () => {
+    assert.deepEqual(
+      completeProductName('cherr', 'es', 8, []).filter(name => stemItemName(name) === 'cherry').length,
+      1
+    )
+    assert.ok(completeProductName('pep', 'en', 8, [{ name: 'pepper' }]).includes('peppers'))
+  })
+
   test('begin with the most common name, in the given language', () => {
     assert.deepEqual(completeProductName('FARIN', 'pt', 1, []), ['farinha'])
     assert.deepEqual(completeProductName('ban', 'en', 1, []), ['bananas'])

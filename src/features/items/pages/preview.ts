@@ -7,12 +7,12 @@ import {
   presentColumnChooser
 } from '../../../http/request/column-choices.ts'
 import { getRequestTranslator } from '../../../http/request/language.ts'
+import { toProductKey } from '../../../lists/aisles/product-key.ts'
 import { parsePastedText } from '../../../lists/import-export/parsers/pasted-text.ts'
 import { type ColumnSummary, summarizeImportTables } from '../../../lists/import-export/parsers/table-summary.ts'
 import { COLUMN_ROLES } from '../../../lists/import-export/types.ts'
 import type { PreviewResponse } from '../../../lists/items/preview-format.ts'
 import { quickEntryForm } from '../../../lists/items/schema.ts'
-import { stemItemName } from '../../../lists/names/stems.ts'
 import type { QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
 import { findParsesWithNumberInName } from '../../../lists/quick-entry/numbered-names.ts'
 import { mayBeTable } from '../../../lists/quick-entry/table-hint.ts'
@@ -61,12 +61,12 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
     const parseOptions = { ...(await loadParseOptions(request, deps, text)), columns: choices.roles }
     const parsed = parsePastedText(text, parseOptions)
     const names = getPossibleNames(parsed)
-    const stems = new Set(names.map(stemItemName))
+    const productKeys = new Set(names.map(toProductKey))
     reply.header('cache-control', 'no-store')
     return {
       shops: parseOptions.shops,
       listed: view.items
-        .filter(({ name, doneAt }) => doneAt === null && stems.has(stemItemName(name)))
+        .filter(({ name, doneAt }) => doneAt === null && productKeys.has(toProductKey(name)))
         .map(({ id, name, unit, shop }) => ({ id, name, unit, shop })),
       remembered: await itemService.findRememberedNames(db, list, names),
       ...(mayBeTable(text) && {
