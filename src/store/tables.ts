@@ -250,9 +250,18 @@ export const historyUsage = table('history_usage', {
 export const rememberedItems = table('remembered', {
   accountId: number('account_id').notNull(),
   folded: text('folded').notNull(),
+  /**
+   * See `NameUse`. It must precede the columns whose old values it stores: assignments follow this order, and in MariaDB
+   * each one sees the results of those before it.
+   */
+  earlierUses: text('earlier_uses').notNull(),
   /** The item's name as it was last spelled. */
   name: text('name').notNull(),
   shop: text('shop').notNull(),
+  /** The list on which the name was last used; 0 if unknown. */
+  listId: number('list_id').notNull(),
+  /** The shop that the item had on that list. `shop` may come from another list. */
+  listShop: text('list_shop').notNull(),
   unit: text('unit').notNull(),
   thousandths: number('thousandths').notNull(),
   /** Ranks the item by how often and how recently it was bought. See `getPurchaseRecencyScore`. */
@@ -498,7 +507,7 @@ export const ACCOUNT_TABLES: readonly OwnedTable[] = [
     table: rememberedItems,
     ownerColumn: rememberedItems.accountId,
     keyColumn: rememberedItems.folded,
-    excludedFromExport: ['accountId', 'folded', 'score']
+    excludedFromExport: ['accountId', 'folded', 'score', 'earlierUses', 'listId', 'listShop']
   },
   {
     name: 'shopOrders',

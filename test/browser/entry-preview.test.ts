@@ -39,6 +39,13 @@ const expectPreviewRows = (page: Page, rows: string[]) =>
 describe('the preview of several lines', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
 
+  test('finds a listed product in a related unit, and tells pepper from peppers', async t => {
+    const { page, client } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'pepper' }] })
+    await client.postJson('/carrinho/', { entry: '1 kg arroz' })
+    await page.goto(`/receber?${new URLSearchParams({ text: '500 g arroz\npeppers' })}`)
+    await expectPreviewRows(page, ['500 g arroz Já está na lista', 'peppers'])
+  })
+
   test('shows shared text, and adds the checked items with their aisle, note and price as one change', async t => {
     const { page, client } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'bananas' }], ...PHONE })
     const text = 'Lista de compras\nbanana\n[x] sal\nCongelados:\n2 pães 0,50€ @Lidl\n  > <b>finos</b>'

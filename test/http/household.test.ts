@@ -121,6 +121,18 @@ forEachEngine('a household', engine => {
       assert.deepEqual(await getSuggestedNames(ana), ['limão', 'arroz'])
     })
 
+    test('keep pepper and peppers apart, unless release 1.1 hid them together', async () => {
+      const { ana } = await createSharedTestList(site.users)
+      await ana.add('pepper', 'peppers')
+      await ana.buy('pepper', 'peppers')
+      await ana.add('pepper')
+      assert.match(extractVisibleText(await ana.getPage('/habituais')), /peppers pepper já está na lista/)
+      await ana.user.post(`${ana.base}/habituais/esquecer`, { entry: 'peppers', seen: ana.user.hidden('seen') ?? '' })
+      assert.deepEqual(await getSuggestedNames(ana), ['pepper'])
+      await site.database.query(`update hidden_suggestions set stem = 'pepper' where list_id = ${ana.id}`)
+      assert.deepEqual(await getSuggestedNames(ana), [])
+    })
+
     test('are grouped by aisle on the page of regulars, with the list’s corrections', async () => {
       const { ana, rui } = await createSharedTestList(site.users)
       const names = ['detergente', 'leite', 'maçãs', 'pão', 'bananas']

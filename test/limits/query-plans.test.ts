@@ -282,17 +282,27 @@ async function callEveryQuery(store: Store): Promise<string[]> {
   await sessions.removeAll(db, id, hash)
   await sessions.removeAll(db, id)
 
-  const suggestion = { name: 'Pão', shop: '', unit: '', thousandths: 1000, score: 1, boughtAt: now }
+  const suggestion = {
+    name: 'Pão',
+    shop: '',
+    listId: id,
+    listShop: '',
+    unit: '',
+    thousandths: 1000,
+    score: 1,
+    boughtAt: now
+  }
   await remembered.findTop(db, id, 10)
   await remembered.findByPrefix(db, id, 'l', 10)
   await remembered.findByNames(db, id, ['leite', '19 crimes'])
   await remembered.findByWordPrefix(db, id, 'l', 10)
   await remembered.add(db, [{ accountId: id, folded: 'pao', ...suggestion }])
   await remembered.addIfExists(db, { accountId: id, folded: 'pao', ...suggestion })
-  await remembered.subtractLatest(db, id, 'pao')
-  await remembered.has(db, id, 'pao')
+  await remembered.removeUse(db, id, 'pao', () => true)
+  await remembered.findUsesSince(db, id, now)
   await remembered.remove(db, id, 'pao', now)
   await remembered.trim(db, id, 1)
+  await members.isVisibleToOthers(db, { id, ownerId: id }, id)
   await hiddenSuggestions.findAll(db, id)
   await aisleCorrections.findByStems(db, id, ['leite'])
 

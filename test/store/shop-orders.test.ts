@@ -65,6 +65,17 @@ forEachEngine('stored shop order', engine => {
     assert.equal(await getShopOrder(account), 'Talho, Aldi, Lidl, , Bazar')
   })
 
+  test('has one place for both forms of a product, and one each for pepper and peppers', async () => {
+    const account = await site.addAccount()
+    await recordTrip(account, 'peppers bananas milk pepper', 'Lidl', now)
+    await recordTrip(account, 'peppers banana milk pepper', 'Lidl', now + 1440 * MINUTE_MS)
+    await add(account, 'banana', 'Lidl')
+    assert.equal(await getItemOrder(account, 'Lidl'), 'peppers bananas milk pepper')
+    const items = ['milk', 'banana'].map(name => ({ name, shop: 'Lidl' }))
+    assert.deepEqual(groupItemsByShop(items, await getOrdering(account))[0]?.items, items.toReversed())
+    assert.deepEqual(await move(account, 'Lidl', 'banana', 'pepper'), ['peppers', 'milk', 'bananas', 'pepper'])
+  })
+
   test('within a shop is stored by item name, and outlives the items', async () => {
     const account = await site.addAccount()
     await add(account, 'Pão Leite Ovos', 'Lidl')

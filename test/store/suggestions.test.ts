@@ -164,6 +164,26 @@ forEachEngine('suggestions', engine => {
     assert.deepEqual(await suggestNames(account, ''), [])
   })
 
+  test('offer the latest form of a product, and count the purchases of all its forms', async () => {
+    const account = newAccountId()
+    for (const [index, name] of ['limões', 'limões', 'limão', 'limão', 'lima', 'lima', 'lima'].entries())
+      await remember(account, name, now + index)
+    for (const text of ['', 'li', 'lim']) assert.deepEqual(await suggestNames(account, text), ['limão', 'lima'], text)
+    assert.deepEqual(await suggestNames(account, '', 1), ['limão'])
+    assert.deepEqual(await suggestNames(account, 'limoe'), ['limão'])
+  })
+
+  test('are deleted in all forms of a product, of which pepper and peppers are two', async () => {
+    const account = newAccountId()
+    for (const name of ['iogurtes naturais', 'pepper', 'peppers']) await remember(account, name)
+    await remember(account, 'iogurte natural', now + 1)
+    const remove = (name: string, seenAt: number) => suggestions.remove(store.createSession(), account, name, seenAt)
+    assert.equal(await remove('iogurtes naturais', now), false)
+    assert.deepEqual(await suggestNames(account, ''), ['iogurte natural', 'peppers', 'pepper'])
+    for (const name of ['iogurte natural', 'pepper']) assert.equal(await remove(name, now + 1), true)
+    assert.deepEqual(await suggestNames(account, ''), ['peppers'])
+  })
+
   test('are trimmed to the highest scores, even with many ties', async () => {
     const account = newAccountId()
     suggestions.recordAdded(
@@ -212,7 +232,7 @@ forEachEngine('suggestions', engine => {
     suggestions.recordAdded(ana, [purchase('Pão'), purchase('pao', { shop: 'Padaria' }), purchase('Sal')], now)
     suggestions.recordAdded(rui, [purchase('PÃO'), purchase('-')], now)
     const detail = { items: [{ id: 1, before: purchase('Sal'), after: null }] }
-    suggestions.listen({ actorId: ana, listId: 1, version: 1, kind: 'remove', detail, added: [] })
+    suggestions.listen({ actorId: ana, at: now, listId: 1, version: 1, kind: 'remove', detail, added: [] })
     suggestions.recordAdded(rui, [purchase('Sal')], now)
     await suggestions.whenIdle()
     assert.deepEqual(failures, [])
@@ -222,6 +242,24 @@ forEachEngine('suggestions', engine => {
       )
     assert.deepEqual(await readPurchases(ana), ['2 pao @Padaria'])
     assert.deepEqual(await readPurchases(rui), ['1 Sal @Mercado', '1 PÃO @Mercado'])
+  })
+
+  test('return to the use before a deleted item, also once the oldest uses are cut off', async () => {
+    const account = newAccountId()
+    for (let n = 0; n < 15; n++) await remember(account, 'Chá 🍵', now + n, { shop: `Loja ${n}` })
+    const items = [13, 14].map(id => ({ id, before: purchase('Chá 🍵', { shop: `Loja ${id}` }), after: null }))
+    suggestions.listen({
+      actorId: account,
+      at: now,
+      listId: 1,
+      version: 1,
+      kind: 'remove',
+      detail: { items },
+      added: []
+    })
+    await suggestions.whenIdle()
+    const expected = purchase('Chá 🍵', { shop: 'Loja 12', boughtAt: now + 12 })
+    assert.deepEqual(await suggestions.suggest(store.createSession(), account, ''), [expected])
   })
 
   test('have scores that halve every 30 days and stay finite until 2100', () => {

@@ -50,7 +50,7 @@ const querySchema = Type.Object(
       Type.String({
         maxLength: 20,
         description:
-          'The id of a list, or `first`. If that list has members, what anybody bought on it is suggested instead of what the account buys.'
+          'The id of a list, or `first`. If that list is shared, what anybody bought on it is suggested instead of what the account buys.'
       })
     ),
     limit: Type.Optional(

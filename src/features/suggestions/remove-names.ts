@@ -1,5 +1,7 @@
+import { toProductKey } from '../../lists/aisles/product-key.ts'
+import { foldItemName } from '../../lists/names/fold.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
-import { isSameFoldedItemName, type SuggestionService } from '../../lists/suggestions/service.ts'
+import type { SuggestionService } from '../../lists/suggestions/service.ts'
 import type { DbSession } from '../../store/db-session.ts'
 
 export interface SuggestionRemovalDeps {
@@ -27,9 +29,9 @@ export async function removeSuggestedNames(
     // orders too.
     if (wasRemoved || !(await suggestionService.has(db, accountId, name))) removedNames.push(name)
   }
-  if (removedNames.length > 0)
-    await shopService.removeNameFromAllOrders(db, accountId, other =>
-      removedNames.some(name => isSameFoldedItemName(other, name))
-    )
+  const toKey = (name: string) => toProductKey(foldItemName(name))
+  const removedKeys = new Set(removedNames.map(toKey))
+  if (removedKeys.size > 0)
+    await shopService.removeNameFromAllOrders(db, accountId, name => removedKeys.has(toKey(name)))
   return count
 }

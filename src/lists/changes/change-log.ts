@@ -63,6 +63,8 @@ export interface ChangeDraft<Report = never> {
 export interface ListChangeEvent extends RecordedChange, Required<Pick<ChangeDraft, 'kind' | 'added'>> {
   /** The account that requested the change, or `GUEST_ACTOR_ID`. */
   actorId: number
+  /** The time that the change log records. */
+  at: number
 }
 
 /** Called after a change is committed. A listener must return immediately, because the request is still waiting. */
@@ -286,14 +288,14 @@ export function createChangeLogQueries(historyLimitBytes: number) {
 
   const listeners: { listener: ChangeListener; onError: (error: unknown) => void }[] = []
   const notifyListeners = (
-    actorId: number,
+    { actorId, at }: ChangeRequest,
     change: RecordedChange,
     { kind, added = [] }: ChangeDraft<unknown>
   ): void => {
     const { listId, version, detail } = change
     for (const { listener, onError } of listeners) {
       try {
-        listener({ actorId, listId, version, kind, detail, added })
+        listener({ actorId, at, listId, version, kind, detail, added })
       } catch (error) {
         onError(error)
       }
@@ -331,7 +333,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
       )
     )
     if (!draft || outcome.status !== 'done') return outcome
-    notifyListeners(changeRequest.actorId, outcome as RecordedChange, draft)
+    notifyListeners(changeRequest, outcome as RecordedChange, draft)
     return draft.report === undefined ? outcome : { ...outcome, report: draft.report }
   }
 

@@ -2,10 +2,10 @@ import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import type { Item, ListRow } from '../changes/list-writer.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
-import { foldItemName } from '../names/fold.ts'
 import { splitShopNames } from '../shops/shop-names.ts'
 import { buildShopAndItemOrdering, type ShopAndItemOrdering } from '../shops/sort-order-format.ts'
 import type { ListStore } from '../store.ts'
+import { findRememberedNames, type RememberedName } from '../suggestions/remembered-names.ts'
 import type { ItemWithSharedFlag, ViewerState } from './queries.ts'
 
 /** How many items are read per query. A long list is streamed to API clients in batches. */
@@ -58,7 +58,8 @@ export const toListInfo = (
 })
 
 /** Creates the operations that read a list and its items. */
-export function createItemReadOperations({ items, suggestions }: ListStore) {
+export function createItemReadOperations(store: ListStore) {
+  const { items } = store
   const readBatch = async (
     db: DbSession,
     accountId: number,
@@ -146,9 +147,10 @@ export function createItemReadOperations({ items, suggestions }: ListStore) {
     findShopNames: async (db: DbSession, list: ListAccess): Promise<string[]> =>
       (await items.findShopFields(db, list)).flatMap(splitShopNames),
 
-    /** Returns those of these names that the actor has used before, each with its last shop. */
-    findRememberedNames: (db: DbSession, { actorId }: ListAccess, names: readonly string[]) =>
-      suggestions.findByNames(db, actorId, [...new Set(names.map(foldItemName))]),
+    async findRememberedNames(db: DbSession, access: ListAccess, names: readonly string[]): Promise<RememberedName[]> {
+      const list = await items.findList(db, access)
+      return list ? findRememberedNames(store, db, { actorId: access.actorId, list }, names) : []
+    },
 
     /** Maps these item ids to the uids that API clients chose for them. */
     findUids: (db: DbSession, accountId: number, ids: readonly number[]): Promise<Map<number, string>> =>

@@ -1,7 +1,15 @@
-import { and, asc, count, desc, eq, getTableColumns, inArray, isNull, type Placeholder, sql } from 'drizzle-orm'
+import { and, asc, count, desc, eq, getTableColumns, gt, inArray, isNull, type Placeholder, sql } from 'drizzle-orm'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
-import { accounts, invitations, type ListRole, lists, type MemberRole, members } from '../../store/tables.ts'
+import {
+  accounts,
+  directInvitations,
+  invitations,
+  type ListRole,
+  lists,
+  type MemberRole,
+  members
+} from '../../store/tables.ts'
 import {
   createOwnerListAccess,
   isFirstListId,
@@ -43,6 +51,21 @@ const roleQuery = definePrebuiltSqlQuery(db =>
     .leftJoin(members, isMember(lists.id, sql.placeholder('accountId')))
     .where(eq(lists.id, sql.placeholder('listId')))
 )
+
+const selectGrants = definePrebuiltSqlQuery(db => {
+  const [listId, now] = [sql.placeholder('listId'), sql.placeholder('now')]
+  const isPending = and(eq(directInvitations.status, 'open'), gt(directInvitations.expiresAt, now))
+  const joined = db.select({ listId: members.listId }).from(members).where(eq(members.listId, listId))
+  const linked = db
+    .select({ listId: invitations.listId })
+    .from(invitations)
+    .where(and(eq(invitations.listId, listId), isInvitationValidSql(now)))
+  const invited = db
+    .select({ listId: directInvitations.listId })
+    .from(directInvitations)
+    .where(and(eq(directInvitations.listId, listId), isPending))
+  return joined.unionAll(linked).unionAll(invited)
+})
 
 /** Queries for the tables `list_members` and `invitations`. */
 export const memberQueries = {
@@ -105,6 +128,11 @@ export const memberQueries = {
       .innerJoin(accounts, eq(accounts.id, members.accountId))
       .where(inArray(members.listId, padSqlParamsToPowerOfTwo(listIds)))
       .orderBy(asc(members.joinedAt), asc(members.accountId))
+  },
+
+  /** Returns whether a user other than the actor can see a list, or has a valid link or invitation to it. */
+  async isVisibleToOthers(db: Db, list: { id: number; ownerId: number }, actorId: number): Promise<boolean> {
+    return actorId !== list.ownerId || (await selectGrants(db, { listId: list.id, now: Date.now() })).length > 0
   },
 
   async count(tx: Db, listId: number): Promise<number> {

@@ -13,7 +13,7 @@ import { filterByNamePrefix, type ItemSuggestion, type SuggestionService, toSugg
 const MAX_CURRENT_ITEMS = 500
 
 export interface ListSuggestions {
-  /** Set if the list has members, so that the suggestions are its own purchases rather than the account's. */
+  /** Set if other users can see the list, so that the suggestions are its own purchases rather than the account's. */
   isShared: boolean
   suggestions: (ItemSuggestion & { aisle: string })[]
   /** Counts the items of the list's latest trip. Reads the history only if the suggestions did not come from it. */
@@ -23,14 +23,11 @@ export interface ListSuggestions {
 export type ListSuggestionService = ReturnType<typeof createListSuggestionService>
 
 /**
- * Creates the service that suggests items for one list. A list with members suggests what any member bought on it, and
- * nothing from other lists. Any other list suggests what its owner buys.
+ * Creates the service that suggests items for one list. A list that other users can see suggests what was bought on it,
+ * and nothing from other lists. Any other list suggests what its owner buys.
  */
 export function createListSuggestionService(store: ListStore, accountSuggestions: Pick<SuggestionService, 'suggest'>) {
   const { items, members, hiddenSuggestions } = store
-
-  const hasMembers = async (db: DbSession, { role }: ListAccess, { id }: ListRow): Promise<boolean> =>
-    role !== 'owner' || (await members.findNames(db, [id])).length > 0
 
   /** Returns the latest purchase of each product that is not hidden, by its key, most bought first. */
   const findRegulars = async (
@@ -58,7 +55,7 @@ export function createListSuggestionService(store: ListStore, accountSuggestions
     async suggest(db: DbSession, list: ListAccess, text: string, limit: number): Promise<ListSuggestions | undefined> {
       const row = await items.findList(db, list)
       if (!row) return undefined
-      const isShared = await hasMembers(db, list, row)
+      const isShared = await members.isVisibleToOthers(db, row, list.actorId)
       const past = isShared ? await findPastPurchases(store, db, row) : undefined
       const found = past
         ? filterByNamePrefix([...(await findRegulars(db, list, row, past)).values()], text)
@@ -83,11 +80,11 @@ export function createListSuggestionService(store: ListStore, accountSuggestions
 
     /**
      * Stops a shared list from suggesting names, unless they were bought again after `seenAt`. Returns how many it
-     * hid, or undefined if the list has no members.
+     * hid, or undefined if the list is private.
      */
     async hide(db: DbSession, list: ListAccess, names: readonly string[], seenAt: number): Promise<number | undefined> {
       const row = await items.findList(db, list)
-      if (!row || !(await hasMembers(db, list, row))) return undefined
+      if (!row || !(await members.isVisibleToOthers(db, row, list.actorId))) return undefined
       const regulars = await findRegulars(db, list, row, await findPastPurchases(store, db, row))
       const rows = [...new Set(names.map(toProductKey))].flatMap(stem => {
         const boughtAt = regulars.get(stem)?.doneAt

@@ -1,20 +1,6 @@
-import {
-  and,
-  desc,
-  eq,
-  getTableColumns,
-  gte,
-  inArray,
-  lt,
-  lte,
-  not,
-  or,
-  type Placeholder,
-  type SQL,
-  sql
-} from 'drizzle-orm'
+import { and, desc, eq, gte, inArray, lt, lte, not, or, type Placeholder, type SQL, sql } from 'drizzle-orm'
 import { DAY_MS } from '../../shared/time.ts'
-import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import {
   createArrayPlaceholders,
   createRowPlaceholders,
@@ -23,6 +9,7 @@ import {
   mapRawRow
 } from '../../store/prebuilt-statements.ts'
 import { rememberedItems } from '../../store/tables.ts'
+import { listUses, type NameUse, pushLatestUseSql, serializeUses } from './uses.ts'
 
 const HALF_LIFE_MS = 30 * DAY_MS
 /**
@@ -36,19 +23,25 @@ const EPOCH = Date.UTC(2026, 0, 1)
  */
 export const getPurchaseRecencyScore = (at: number): number => 2 ** ((at - EPOCH) / HALF_LIFE_MS)
 
-export type SuggestionRecord = typeof rememberedItems.$inferSelect
-type SuggestionRow = Omit<SuggestionRecord, 'accountId'>
+/** What is left of a score after a subtraction is a rounding error if it is below this fraction. */
+const SCORE_PRECISION = 1e-12
 
-const { folded, score, boughtAt } = rememberedItems
+export type SuggestionRecord = Omit<typeof rememberedItems.$inferSelect, 'earlierUses'>
+export type SuggestionRow = Omit<SuggestionRecord, 'accountId'>
+
+const { folded, score, boughtAt, earlierUses } = rememberedItems
 const columns = {
   folded,
   name: rememberedItems.name,
   shop: rememberedItems.shop,
+  listId: rememberedItems.listId,
+  listShop: rememberedItems.listShop,
   unit: rememberedItems.unit,
   thousandths: rememberedItems.thousandths,
   score,
   boughtAt
 }
+const COLUMN_KEYS = Object.keys(columns) as (keyof SuggestionRow)[]
 const bestFirst = [desc(score), desc(folded)]
 
 /** Every statement filters by account first, matching the table's indexes. */
@@ -70,18 +63,24 @@ const selectTop = async (db: Db, condition: SQL | undefined, limit: number): Pro
 
 const selectByNames = definePrebuiltSqlQuery((db, length: number) =>
   db
-    .select({ name: columns.name, shop: columns.shop })
+    .select(columns)
     .from(rememberedItems)
     .where(and(matchesAccount(sql.placeholder('accountId')), inArray(folded, createArrayPlaceholders('names', length))))
 )
 
 const upsertPurchases = definePrebuiltSqlWrite((db, length: number) => {
-  const keys = Object.keys(getTableColumns(rememberedItems)) as (keyof SuggestionRecord)[]
-  const rows = Array.from({ length }, (_, index) => createRowPlaceholders(keys, `purchases.${index}.`))
+  const rows = Array.from({ length }, (_, index) => ({
+    ...createRowPlaceholders(['accountId', ...COLUMN_KEYS], `purchases.${index}.`),
+    earlierUses: ''
+  }))
   const { excluded } = db.flavor
   return db.buildUpsert(rememberedItems, rows, [rememberedItems.accountId, folded], {
+    earlierUses: pushLatestUseSql,
     name: excluded(columns.name),
-    shop: excluded(columns.shop),
+    // An addition to a shared list may lack the usual shop only because that is private.
+    shop: sql`coalesce(nullif(${excluded(columns.shop)}, ''), ${columns.shop})`,
+    listId: excluded(columns.listId),
+    listShop: excluded(columns.listShop),
     unit: excluded(columns.unit),
     thousandths: excluded(columns.thousandths),
     score: sql`${score} + ${excluded(score)}`,
@@ -98,15 +97,22 @@ export const suggestionQueries = {
   findByPrefix: (db: Db, accountId: number, prefix: string, limit: number) =>
     selectTop(db, and(matchesAccount(accountId), beginsWith(prefix)), limit),
 
-  /** Returns the latest spelling and shop of each of these folded names that the account has bought. */
-  async findByNames(
-    db: Db,
-    accountId: number,
-    foldedNames: readonly string[]
-  ): Promise<Pick<SuggestionRow, 'name' | 'shop'>[]> {
-    if (foldedNames.length === 0) return []
-    const names = padSqlParamsToPowerOfTwo(foldedNames)
-    return (await selectByNames(db, { accountId, names }, names.length)).map(row => mapRawRow(['name', 'shop'], row))
+  async findByNames(db: Db, accountId: number, foldedNames: readonly string[]): Promise<SuggestionRow[]> {
+    const rows: unknown[][] = []
+    for (const chunk of chunkSqlParams(foldedNames)) {
+      const names = padSqlParamsToPowerOfTwo(chunk)
+      rows.push(...(await selectByNames(db, { accountId, names }, names.length)))
+    }
+    return rows.map(row => mapRawRow(COLUMN_KEYS, row))
+  },
+
+  /** Returns the stored uses of the names that were used at or after a time. */
+  async findUsesSince(db: Db, accountId: number, since: number): Promise<NameUse[]> {
+    const rows = await db
+      .select({ ...columns, earlierUses })
+      .from(rememberedItems)
+      .where(and(matchesAccount(accountId), gte(boughtAt, since)))
+    return rows.flatMap(listUses)
   },
 
   /** Returns the names with a word that begins with `prefix`. Matches on the first word come first. */
@@ -144,28 +150,35 @@ export const suggestionQueries = {
     await upsertPurchases(db, { purchases }, purchases.length)
   },
 
-  /** Updates a name like `add`, but never inserts. Returns whether the name existed. */
+  /** Updates a name like `add`, but also with an empty shop, and never inserts. Returns whether the name existed. */
   async addIfExists(db: Db, { accountId, folded, ...purchase }: SuggestionRecord): Promise<boolean> {
     const { affectedRows } = await db
       .update(rememberedItems)
-      .set({ ...purchase, score: sql`${score} + ${purchase.score}` })
+      .set({ ...purchase, earlierUses: pushLatestUseSql, score: sql`${score} + ${purchase.score}` })
       .where(matchesName(accountId, folded))
     return affectedRows > 0
   },
 
-  /** Subtracts the latest purchase from a name's score, and deletes the name if that was the only one. */
-  async subtractLatest(db: Db, accountId: number, name: string): Promise<void> {
-    const [existing] = await db.select({ score, boughtAt }).from(rememberedItems).where(matchesName(accountId, name))
-    if (!existing) return
-    const remainingScore = existing.score - getPurchaseRecencyScore(existing.boughtAt)
+  /**
+   * Removes a name's latest use that matches, or else its latest one, from its score and its other fields. Deletes the
+   * name if that was the only use.
+   */
+  async removeUse(db: Db, accountId: number, name: string, isMatch: (use: NameUse) => boolean): Promise<void> {
+    const [row] = await db
+      .select({ ...columns, earlierUses })
+      .from(rememberedItems)
+      .where(matchesName(accountId, name))
+    if (!row) return
+    const uses = listUses(row)
+    const removed = uses.find(isMatch) ?? (uses[0] as NameUse)
+    const [latest, ...earlier] = uses.filter(use => use !== removed)
+    const remainingScore = row.score - getPurchaseRecencyScore(removed.boughtAt)
     // Leaves the row alone if another server has counted a purchase meanwhile.
-    const isUnchanged = and(matchesName(accountId, name), eq(boughtAt, existing.boughtAt))
-    if (remainingScore > 0) await db.update(rememberedItems).set({ score: remainingScore }).where(isUnchanged)
+    const isUnchanged = and(matchesName(accountId, name), eq(boughtAt, row.boughtAt))
+    const restored = { ...latest, earlierUses: serializeUses(earlier), score: remainingScore }
+    if (remainingScore > row.score * SCORE_PRECISION) await db.update(rememberedItems).set(restored).where(isUnchanged)
     else await db.delete(rememberedItems).where(isUnchanged)
   },
-
-  has: async (db: Db, accountId: number, name: string): Promise<boolean> =>
-    (await db.select({ folded }).from(rememberedItems).where(matchesName(accountId, name))).length > 0,
 
   /** Deletes a name unless it was bought again after `seenAt`. Returns whether it did. */
   remove: async (db: Db, accountId: number, name: string, seenAt: number): Promise<boolean> =>

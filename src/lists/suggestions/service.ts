@@ -2,12 +2,16 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { AppError } from '../../shared/errors.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
+import { toProductKey } from '../aisles/product-key.ts'
 import { inflectUnit } from '../amounts/quantity.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { foldItemName } from '../names/fold.ts'
 import type { ListStore } from '../store.ts'
-import { getPurchaseRecencyScore, type SuggestionRecord } from './queries.ts'
+import { findProductForms, mergeProductForms } from './products.ts'
+import { isPurchase } from './purchases.ts'
+import { getPurchaseRecencyScore, type SuggestionRecord, type SuggestionRow } from './queries.ts'
+import { findUndoneUses, toUseRemoval, type UseRemoval } from './undone-uses.ts'
 
 /** The limit of suggested names per account. Beyond it, those with the lowest scores are deleted. */
 const MAX_NAMES_PER_ACCOUNT = 10_000
@@ -17,6 +21,8 @@ export const DEFAULT_SUGGESTION_COUNT = 8
  * of a name, as it would match too many other words.
  */
 const MIN_WORD_PREFIX_LENGTH = 3
+/** How many rows are read for each suggestion, because the forms of a product have a row each. */
+const ROWS_PER_SUGGESTION = 3
 /** The average number of additions between two trims of an account's names. Trimming happens at random. */
 const TRIM_EVERY = 100
 /** The limit of queued score updates. Further ones are dropped. */
@@ -48,34 +54,31 @@ export interface ItemSuggestion extends PurchasedItem {
  */
 const REMOVING_KINDS: readonly ListChangeKind[] = ['add', 'remove', 'clear', 'undo']
 
-/**
- * An event that changes a name's score. `deleted` means removed or renamed without being bought, and subtracts its last
- * addition from the score.
- */
-type ItemEvent = 'added' | 'deleted' | { boughtOnListId: number }
-
-interface ScoreUpdate {
-  event: ItemEvent
-  row: SuggestionRecord
-}
+/** `deleted` means removed or renamed without being bought. An `undo` becomes a `deleted` for each use that it reverts. */
+type ScoreUpdate =
+  | { event: 'added' | 'bought'; row: SuggestionRecord }
+  | { event: 'deleted'; removal: UseRemoval }
+  | { event: 'undo'; change: ListChangeEvent }
 
 /** Returns the additions at the head of the queue that one statement can write. It cannot write a row twice. */
 function selectLeadingAdditions(queue: readonly ScoreUpdate[]): SuggestionRecord[] {
   const rows: SuggestionRecord[] = []
-  for (const { event, row } of queue.slice(0, MAX_BATCH_SIZE)) {
+  for (const update of queue.slice(0, MAX_BATCH_SIZE)) {
+    if (update.event !== 'added') break
+    const { row } = update
     const isRepeated = rows.some(({ accountId, folded }) => accountId === row.accountId && folded === row.folded)
-    if (event !== 'added' || isRepeated) break
+    if (isRepeated) break
     rows.push(row)
   }
   return rows
 }
 
+const isOpen = (item: ItemContent): boolean => !isPurchase(item)
+
 /** Whether the database was unavailable, full or read-only, as opposed to rejecting this particular statement. */
 const isOutage = (error: unknown): boolean => error instanceof AppError
 
 export type SuggestionService = ReturnType<typeof createSuggestionService>
-
-export const isSameFoldedItemName = (a: string, b: string): boolean => foldItemName(a) === foldItemName(b)
 
 /** Matches names in memory, by the rule that `suggest` applies in SQL. Matches on the first word come first. */
 export function filterByNamePrefix<T extends { name: string }>(items: readonly T[], text: string): T[] {
@@ -106,11 +109,8 @@ export const toSuggestion = ({ name, shop, unit, thousandths, boughtAt }: ItemSu
  * @param onError receives the error of a failed background write; of consecutive failures, only the first
  * @param writeTimeoutMs the deadline of each write, including its retries
  */
-export function createSuggestionService(
-  { suggestions, members, createJobSession }: ListStore,
-  onError: (error: unknown) => void,
-  writeTimeoutMs?: number
-) {
+export function createSuggestionService(store: ListStore, onError: (error: unknown) => void, writeTimeoutMs?: number) {
+  const { suggestions, members, createJobSession } = store
   const queue: ScoreUpdate[] = []
   let running = Promise.resolve()
   const shutdown = new AbortController()
@@ -132,24 +132,38 @@ export function createSuggestionService(
     }
   }
 
-  const countBought = async (db: DbSession, row: SuggestionRecord, listId: number): Promise<void> => {
+  const has = async (db: DbSession, accountId: number, name: string): Promise<boolean> =>
+    (await findProductForms(store, db, accountId, [name])).length > 0
+
+  const countBought = async (db: DbSession, row: SuggestionRecord): Promise<void> => {
     if (await db.retryIfNotApplied(() => suggestions.addIfExists(db, row))) return
-    // On a list without members the account added the item itself, so it has dismissed the name since.
-    if ((await db.withRetry(() => members.findNames(db, [listId]))).length > 0) await addPurchases(db, [row])
+    // On a list without members the account added the item itself, so it has dismissed the product if no form is left.
+    const isWanted = async () =>
+      (await members.findNames(db, [row.listId])).length > 0 || (await has(db, row.accountId, row.name))
+    if (await db.withRetry(isWanted)) await addPurchases(db, [row])
+  }
+
+  const removeUse = (db: DbSession, { accountId, folded, isMatch }: UseRemoval): Promise<void> =>
+    db.retryIfNotApplied(() => suggestions.removeUse(db, accountId, folded, isMatch))
+
+  /** Queues the removals of the undo at the head of the queue, ahead of later updates. */
+  const expandUndo = async (db: DbSession, change: ListChangeEvent): Promise<void> => {
+    const removals = await db.withRetry(() => findUndoneUses(store, db, change))
+    const updates = removals.map((removal): ScoreUpdate => ({ event: 'deleted', removal }))
+    queue.splice(1, 0, ...updates.slice(0, MAX_QUEUE_LENGTH))
   }
 
   const drainQueue = async () => {
     let isFailing = false
     let outagePauseMs = FIRST_OUTAGE_PAUSE_MS
     for (let next = queue[0]; next; next = queue[0]) {
-      const { event, row } = next
-      const rows = event === 'added' ? selectLeadingAdditions(queue) : [row]
+      const additions = selectLeadingAdditions(queue)
       try {
         const db = createJobSession('remembering', writeTimeoutMs)
-        if (event === 'added') await addPurchases(db, rows)
-        else if (event === 'deleted')
-          await db.retryIfNotApplied(() => suggestions.subtractLatest(db, row.accountId, row.folded))
-        else await countBought(db, row, event.boughtOnListId)
+        if (next.event === 'undo') await expandUndo(db, next.change)
+        else if (next.event === 'deleted') await removeUse(db, next.removal)
+        else if (next.event === 'bought') await countBought(db, next.row)
+        else await addPurchases(db, additions)
         isFailing = false
         outagePauseMs = FIRST_OUTAGE_PAUSE_MS
       } catch (error) {
@@ -166,25 +180,41 @@ export function createSuggestionService(
         }
       }
       await sleep(PAUSE_MS)
-      queue.splice(0, rows.length)
+      queue.splice(0, Math.max(additions.length, 1))
     }
   }
 
-  const enqueue = (accountId: number, items: readonly PurchasedItem[], at: number, event: ItemEvent): void => {
-    if (items.length === 0) return
+  const enqueue = <T>(values: readonly T[], toUpdate: (value: T) => ScoreUpdate | []): void => {
     const isIdle = queue.length === 0
-    const score = getPurchaseRecencyScore(at)
-    for (const { name, shop, unit, thousandths } of items.slice(0, MAX_QUEUE_LENGTH - queue.length)) {
+    queue.push(...values.slice(0, Math.max(MAX_QUEUE_LENGTH - queue.length, 0)).flatMap(toUpdate))
+    if (isIdle && queue.length > 0) running = drainQueue()
+  }
+
+  const enqueueUses = (
+    event: 'added' | 'bought',
+    { actorId: accountId, listId, at }: Pick<ListChangeEvent, 'actorId' | 'listId' | 'at'>,
+    items: readonly PurchasedItem[]
+  ): void =>
+    enqueue(items, ({ name, shop, unit, thousandths }) => {
       const folded = foldItemName(name)
-      if (folded !== '')
-        queue.push({ event, row: { accountId, folded, name, shop, unit, thousandths, score, boughtAt: at } })
-    }
-    if (isIdle) running = drainQueue()
+      const score = getPurchaseRecencyScore(at)
+      const row = { accountId, folded, name, shop, listId, listShop: shop, unit, thousandths, score, boughtAt: at }
+      return folded === '' ? [] : { event, row }
+    })
+
+  const enqueueDeletions = (accountId: number, items: readonly Partial<ItemContent>[]): void =>
+    enqueue(items, item => ({ event: 'deleted', removal: toUseRemoval(accountId, item) }))
+
+  const findMatches = (db: DbSession, accountId: number, prefix: string, limit: number): Promise<SuggestionRow[]> => {
+    if (prefix === '') return suggestions.findTop(db, accountId, limit)
+    if (prefix.length < MIN_WORD_PREFIX_LENGTH) return suggestions.findByPrefix(db, accountId, prefix, limit)
+    return suggestions.findByWordPrefix(db, accountId, prefix, limit)
   }
 
   return {
     /**
-     * Completes the beginning of a name, or of a word in it, in one query. An empty text returns the most bought items.
+     * Completes the beginning of a name, or of a word in it, with the latest form of each product. An empty text returns
+     * the most bought items.
      */
     async suggest(
       db: DbSession,
@@ -193,41 +223,39 @@ export function createSuggestionService(
       limit = DEFAULT_SUGGESTION_COUNT
     ): Promise<ItemSuggestion[]> {
       const prefix = foldItemName(text)
-      const rows =
-        prefix === ''
-          ? suggestions.findTop(db, accountId, limit)
-          : prefix.length < MIN_WORD_PREFIX_LENGTH
-            ? suggestions.findByPrefix(db, accountId, prefix, limit)
-            : suggestions.findByWordPrefix(db, accountId, prefix, limit)
-      return (await rows).map(toSuggestion)
+      const matches = await findMatches(db, accountId, prefix, ROWS_PER_SUGGESTION * limit)
+      const names = matches.map(({ name }) => name)
+      const products = mergeProductForms(await findProductForms(store, db, accountId, names))
+      const rank = (rows: readonly SuggestionRow[]) =>
+        rows.map(row => products.get(toProductKey(row.name)) ?? row).sort((a, b) => b.score - a.score)
+      const firstWordMatches = matches.filter(({ folded }) => folded.startsWith(prefix))
+      const ranked = new Set([...rank(firstWordMatches), ...rank(matches)])
+      return [...ranked].slice(0, limit).map(toSuggestion)
     },
 
     /** Queues a score increase for items that were added to a list, and returns at once. */
     recordAdded: (accountId: number, added: readonly PurchasedItem[], at = Date.now()): void =>
-      enqueue(accountId, added, at, 'added'),
+      enqueueUses('added', { actorId: accountId, listId: 0, at }, added),
 
     /** Queues score updates for the items that a list change added or removed. Returns at once. */
-    listen({ actorId, listId, kind, detail, added }: ListChangeEvent): void {
-      const record = (items: readonly (Partial<ItemContent> | null)[], event: ItemEvent) =>
-        enqueue(actorId, items as ItemContent[], Date.now(), event)
+    listen(change: ListChangeEvent): void {
+      const { actorId, kind, detail, added } = change
       if (kind === 'edit') {
         const oldNames = detail.items.flatMap(({ before }) => (before?.name === undefined ? [] : before))
-        record(oldNames, 'deleted')
+        enqueueDeletions(actorId, oldNames)
       }
-      record(added, 'added')
+      // An import reports the items of all its lists with the last one.
+      enqueueUses('added', detail.imported ? { ...change, listId: 0 } : change, added)
       // An item that is moved, or deleted with its list, is still wanted.
       if (!REMOVING_KINDS.includes(kind) || detail.pair) return
-      const removed = detail.items.flatMap(({ before, after }) => (after === null ? [before] : []))
-      const [ticked, open] = [removed.filter(item => item?.doneAt), removed.filter(item => !item?.doneAt)]
+      const removed = detail.items.flatMap(({ before, after }) => (after === null ? (before as ItemContent) : []))
+      if (kind === 'undo') {
+        const restored = detail.items.flatMap(({ before, after }) => (before === null ? (after as ItemContent) : []))
+        enqueue([change], () => ({ event: 'undo', change }))
+        enqueueUses('added', change, restored.filter(isOpen))
+      } else enqueueDeletions(actorId, removed.filter(isOpen))
       // A ticked item that leaves a list was bought. Counting it at the tick would cost each tick another write.
-      if (kind !== 'undo') record(ticked, { boughtOnListId: listId })
-      record(open, 'deleted')
-      if (kind !== 'undo') return
-      const restored = detail.items.flatMap(({ before, after }) => (before === null ? [after] : []))
-      record(
-        restored.filter(item => !item?.doneAt),
-        'added'
-      )
+      if (kind !== 'undo' || detail.again) enqueueUses('bought', change, removed.filter(isPurchase))
     },
 
     /** Resolves when the queue of background writes is empty. */
@@ -240,15 +268,21 @@ export function createSuggestionService(
     },
 
     /**
-     * Deletes a name, unless it was bought again after `seenAt`, the time that the page showed. Returns whether it was
-     * deleted.
+     * Deletes all forms of a product, unless one was bought again after `seenAt`, the time that the page showed. Returns
+     * whether any was deleted.
      */
-    remove: (db: DbSession, accountId: number, name: string, seenAt: number): Promise<boolean> =>
-      db.withRetry(
-        async maybeDone => (await suggestions.remove(db, accountId, foldItemName(name), seenAt)) || maybeDone
-      ),
+    async remove(db: DbSession, accountId: number, name: string, seenAt: number): Promise<boolean> {
+      const forms = await findProductForms(store, db, accountId, [name])
+      if (forms.some(({ boughtAt }) => boughtAt > seenAt)) return false
+      let wasRemoved = false
+      for (const { folded } of forms) {
+        const removeForm = async (maybeDone: boolean) =>
+          (await suggestions.remove(db, accountId, folded, seenAt)) || maybeDone
+        if (await db.withRetry(removeForm)) wasRemoved = true
+      }
+      return wasRemoved
+    },
 
-    has: (db: DbSession, accountId: number, name: string): Promise<boolean> =>
-      suggestions.has(db, accountId, foldItemName(name))
+    has
   }
 }

@@ -6,6 +6,8 @@ import { completeProductName } from '../../../src/lists/aisles/completions.ts'
 import { guessAisle } from '../../../src/lists/aisles/guess.ts'
 import { getLexicon, listProductNames, readLexiconFiles } from '../../../src/lists/aisles/lexicon.ts'
 import { DISTINCT_SINGULARS } from '../../../src/lists/names/distinct-forms.ts'
+import { foldItemName } from '../../../src/lists/names/fold.ts'
+import { listNameForms } from '../../../src/lists/names/forms.ts'
 import { stemItemName } from '../../../src/lists/names/stems.ts'
 
 for (const language of SUPPORTED_LANGUAGES) {
@@ -62,12 +64,14 @@ describe('completions from the lexicon', () => {
 })
 
 describe('the stem of a name', () => {
-  test('is shared by its singular and plural', () => {
+  test('is shared by its singular and plural, each of which is a form of the other', () => {
     const pairs = `banana bananas|limão limões|pão pães|pastel pastéis|atum atuns|flor flores|tomato tomatoes|berry berries|\
 cookie cookies|peach peaches|loaf loaves|glass glasses|nuez nueces|limón limones|chile chiles|couve-flor couves-flores`
     for (const pair of pairs.split('|')) {
       const [singular = '', plural = ''] = pair.split(' ')
       assert.equal(stemItemName(singular), stemItemName(plural), pair)
+      assert.ok(listNameForms(foldItemName(singular)).includes(foldItemName(plural)), pair)
+      assert.ok(listNameForms(foldItemName(plural)).includes(foldItemName(singular)), pair)
     }
   })
 

@@ -1,0 +1,35 @@
+// `remembered` has a row for each form of a name, so that each can be completed. This module reads them as one product.
+
+import type { Db } from '../../store/db.ts'
+import { toProductKey } from '../aisles/product-key.ts'
+import { foldItemName } from '../names/fold.ts'
+import { listNameForms } from '../names/forms.ts'
+import type { ListStore } from '../store.ts'
+import type { SuggestionRow } from './queries.ts'
+
+/** Returns an account's rows for these names and for the other forms of their products, the latest used first. */
+export async function findProductForms(
+  { suggestions }: Pick<ListStore, 'suggestions'>,
+  db: Db,
+  accountId: number,
+  names: readonly string[]
+): Promise<SuggestionRow[]> {
+  const foldedNames = new Set(names.map(foldItemName))
+  const productKeys = new Set(names.map(toProductKey))
+  const forms = new Set([...foldedNames].flatMap(listNameForms))
+  const rows = await suggestions.findByNames(db, accountId, [...forms])
+  return rows
+    .filter(({ folded, name }) => foldedNames.has(folded) || productKeys.has(toProductKey(name)))
+    .sort((a, b) => b.boughtAt - a.boughtAt)
+}
+
+/** Maps the key of each product to its first row, with the score of all its rows. */
+export function mergeProductForms(rows: readonly SuggestionRow[]): Map<string, SuggestionRow> {
+  const products = new Map<string, SuggestionRow>()
+  for (const row of rows) {
+    const key = toProductKey(row.name)
+    const first = products.get(key)
+    products.set(key, first ? { ...first, score: first.score + row.score } : row)
+  }
+  return products
+}
