@@ -40,6 +40,8 @@ interface Sample {
   isInMarkdown: boolean
   /** Another field, without which this one is not stored. */
   requires?: { form: Record<string, string>; json: ItemJson }
+  /** The edit page's inputs for each value, if the field has no input of its own there. */
+  editInputs?: [Record<string, string>, Record<string, string>]
 }
 
 const text = (value: string): Value => ({ text: value, json: value })
@@ -99,6 +101,7 @@ const SAMPLES: Record<ItemFieldKey, Sample> = {
     invalid: { text: '0,0001', json: 0.0001 },
     // It changes only together with a price.
     merged: [0.5],
+    editInputs: [{ price_basis: '500:' }, { price: '2', price_basis: '6000:' }],
     isInMarkdown: true
   },
   shelfPrice: {
@@ -108,12 +111,14 @@ const SAMPLES: Record<ItemFieldKey, Sample> = {
     ],
     invalid: { text: '1,299', json: 1.299 },
     merged: [1250.5],
+    editInputs: [{ price: '8,99', price_basis: '1000:kg' }, { price: '1250,50' }],
     isInMarkdown: true
   },
   shelfUnit: {
     values: [text('lb'), text('l')],
     invalid: text('g'),
     merged: ['l'],
+    editInputs: [{ price_basis: '1000:lb' }, { price_basis: '1000:l' }],
     isInMarkdown: true,
     requires: { form: { shelf_price: '5' }, json: { shelfPrice: 5 } }
   }
@@ -140,7 +145,7 @@ forEachEngine('the fields of an item', engine => {
 
   for (const key of ITEM_FIELD_KEYS) {
     const { apiName, form } = getItemFieldSpec(key)
-    const { values, invalid, merged, isInMarkdown, requires } = SAMPLES[key]
+    const { values, invalid, merged, isInMarkdown, requires, editInputs } = SAMPLES[key]
     const [first, second] = values
 
     const toBody = ({ json }: Value) => ({ name: 'Fruta', ...requires?.json, [apiName]: json })
@@ -190,8 +195,9 @@ forEachEngine('the fields of an item', engine => {
       test('the edit page shows and changes it, and the history describes the change', async () => {
         const { list, page, editPage } = await createListWithItem()
         const shown = getHtmlFormByAction((await user.get(editPage)).text, editPage).buildSubmission().form
-        assert.equal(shown[form.field], first.text)
-        assert.equal((await submitPage(editPage, editPage, { [form.field]: second.text })).status, 303)
+        const [expected, entered] = editInputs ?? [{ [form.field]: first.text }, { [form.field]: second.text }]
+        for (const [field, value] of Object.entries(expected)) assert.equal(shown[field], value)
+        assert.equal((await submitPage(editPage, editPage, entered)).status, 303)
         assert.deepEqual(await readValues(list), [second.json])
         const history = extractVisibleText((await user.get(`${page}historico`)).text).replace(/[\u2068\u2069]/g, '')
         assert.match(history, new RegExp(`${first.label ?? first.text} → (1 )?${second.label ?? second.text}`))
