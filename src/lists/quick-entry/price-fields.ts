@@ -15,7 +15,7 @@ export interface PriceFields {
   price?: number
   /** The quantity that the price buys, in thousandths of `unit`, if that is not the unit's default. */
   pricePer?: number
-  /** Set if the line does not say what the price of a counted item buys, so that the list's choice decides. */
+  /** Set if the line does not say what its price buys, so that the list's choice decides. */
   isBasisAssumed?: boolean
   /** See `ShelfPrice`. */
   shelfPrice?: number
@@ -62,11 +62,11 @@ function hasDozenShorthand(text: string): boolean {
 
 function assumePriceBasis(cents: number, item: NamedAmount, text: string, hasOwnPrice: boolean): PriceFields {
   const { name, thousandths, unit } = item
-  if (isMeasureUnit(unit)) return toFields(cents, thousandths, item)
   const isInDozens = DOZEN_WORD.test(foldCaseAndAccents(text)) || hasDozenShorthand(text.replace(name, ''))
   if (unit === '' && isInDozens) return toFields(cents, Math.min(thousandths, DOZEN), item)
-  if (hasOwnPrice || thousandths === QUANTITY_SCALE || toCanonicalUnit(unit) === 'dozen') return { price: cents }
-  return { ...toFields(cents, isOnePack(item, text) ? thousandths : QUANTITY_SCALE, item), isBasisAssumed: true }
+  const isForAll = isMeasureUnit(unit) || (!hasOwnPrice && isOnePack(item, text))
+  const fields = toFields(cents, isForAll ? thousandths : QUANTITY_SCALE, item)
+  return hasOwnPrice || toCanonicalUnit(unit) === 'dozen' ? fields : { ...fields, isBasisAssumed: true }
 }
 
 /**

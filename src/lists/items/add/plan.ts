@@ -3,7 +3,8 @@
 import { Rollback } from '../../../store/errors.ts'
 import { withGuessedAisle } from '../../aisles/assign.ts'
 import { findCorrectedAisle } from '../../aisles/corrections.ts'
-import { isValidQuantity } from '../../amounts/quantity.ts'
+import { toProductKey } from '../../aisles/product-key.ts'
+import { isValidQuantity, QUANTITY_SCALE } from '../../amounts/quantity.ts'
 import type { ItemContent } from '../../changes/diff.ts'
 import type { Item } from '../../changes/list-writer.ts'
 import { toPricePer } from '../../prices/basis.ts'
@@ -11,8 +12,10 @@ import { toPriceBasisKey } from '../../prices/basis-choices.ts'
 import { applyLastPrice, createLastPriceFinder, type LastPrice, listItemPrices } from '../../prices/last-prices.ts'
 import { chooseListCurrency } from '../../prices/list-currency.ts'
 import { hasAnyPrice } from '../../prices/price.ts'
+import { isOnePack } from '../../quick-entry/packs.ts'
+import type { NamedAmount } from '../../quick-entry/units.ts'
 import { assertCapacity } from '../capacity.ts'
-import { type MergedRow, type MergeTarget, mergeAdditions } from '../merge.ts'
+import { type MergedRow, type MergeTarget, mergeAdditions, rankMergeCandidates } from '../merge.ts'
 import { mergePrices } from '../merge-rules.ts'
 import { completeItems, toContent } from './complete.ts'
 import type { Addition, AdditionContext, ListState, NewItem } from './types.ts'
@@ -29,11 +32,23 @@ export interface AdditionPlan {
   currency: string
 }
 
+/** Returns the amount that an item's price is about: that of the listed `12 eggs` if a user enters only `eggs £2.80`. */
+function getPricedAmount(item: NewItem, { ifListed }: Addition, { listed }: ListState): NamedAmount {
+  if (ifListed !== 'report' || item.unit !== '' || item.thousandths !== QUANTITY_SCALE || item.done) return item
+  const key = toProductKey(item.name)
+  const toBuy = listed.filter(({ name, unit, doneAt }) => unit === '' && doneAt === null && toProductKey(name) === key)
+  const rows = toBuy.map(content => ({ content }))
+  return rankMergeCandidates(rows, toContent(item))[0]?.content ?? item
+}
+
 /** Gives an item the aisle and the price basis that the list's users chose for its product. */
-function applyChoices(item: NewItem, { source }: Addition, { corrections, priceBases }: ListState): NewItem {
-  const aisle = source || !item.aisle ? findCorrectedAisle(corrections, item.name) : undefined
-  const basis = item.isBasisAssumed && priceBases.get(toPriceBasisKey(item))
-  return { ...item, ...(aisle && { aisle }), ...(basis && { pricePer: toPricePer(basis, item) }) }
+function applyChoices(item: NewItem, addition: Addition, state: ListState): NewItem {
+  const aisle = addition.source || !item.aisle ? findCorrectedAisle(state.corrections, item.name) : undefined
+  const corrected = aisle ? { ...item, aisle } : item
+  if (!item.isBasisAssumed) return corrected
+  const amount = getPricedAmount(item, addition, state)
+  const basis = state.priceBases.get(toPriceBasisKey(item)) ?? (isOnePack(amount, amount.name) ? 'all' : undefined)
+  return basis ? { ...corrected, pricePer: toPricePer(basis, amount) } : corrected
 }
 
 /** Returns the price that a row gets from the list: a new row's if it has none, and any in place of a template's. */
