@@ -26,6 +26,24 @@ describe('quick-entry hints', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, ['5 19 Crimes Lidl'])
   })
 
+  test('and the preview show the total by the price basis that the list remembers', async t => {
+    const { page } = await signUpAndOpenListPage(t, site)
+    await locateQuickEntryField(page).fill('4 iogurtes 2€')
+    await locateQuickEntryField(page).press('Enter')
+    await page.getByRole('button', { name: /no total/ }).click()
+    await page.getByRole('button', { name: /€ cada/ }).waitFor()
+    await locateQuickEntryField(page).fill('6 iogurtes 2,50€')
+    await page
+      .locator('quick-hints')
+      .getByText(/^2,50\s€$/)
+      .waitFor()
+    await locateQuickEntryField(page).fill('8 Iogurtes 3€\nsal 0,10€')
+    await page
+      .locator('entry-preview')
+      .getByText(/3,10\s€/)
+      .waitFor()
+  })
+
   test('apply a suggestion that is pressed while the response to a later keystroke arrives', async t => {
     const wine = { tipo: '19 Crimes', quantidade: 2, local: 'Lidl' }
     const { page, client } = await signUpAndOpenListPage(t, site, { items: [wine] })

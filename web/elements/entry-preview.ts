@@ -129,8 +129,9 @@ class EntryPreview extends HTMLElement {
     if (ownRequestId !== this.requestId) return
     this.isWaiting = false
     if (response) {
-      const { shops, listed, remembered, table } = response
+      const { shops, listed, remembered, priceBases, table } = response
       knownToAccount.shops = shops
+      knownToAccount.priceBases = priceBases
       for (const { name } of [...listed, ...remembered]) knownToAccount.names.add(foldCaseAndAccents(name))
       const withoutRow = listed.filter(({ id }) => findItemRowElements(document, String(id)).length === 0)
       this.offPage = { listed: withoutRow, remembered }

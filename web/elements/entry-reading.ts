@@ -1,6 +1,9 @@
 // Reads the text of the quick-entry field as the server will, as far as the page knows the account's shops and names.
 
 import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../src/lists/amounts/quantity.ts'
+import type { PreviewResponse } from '../../src/lists/items/preview-format.ts'
+import { toPricePer } from '../../src/lists/prices/basis.ts'
+import { getDefaultPricePer } from '../../src/lists/prices/price.ts'
 import { parseQuickEntryText, type QuickEntryParseResult } from '../../src/lists/quick-entry/entries.ts'
 import type { ParsedLine } from '../../src/lists/quick-entry/line.ts'
 import { findKnownNameWithNumber } from '../../src/lists/quick-entry/numbered-names.ts'
@@ -16,7 +19,8 @@ import { readExpectedCurrency } from './price-rows.ts'
 export const knownToAccount = {
   shops: [] as readonly string[],
   /** Folded names, so that the number in a name like `19 Crimes` is not read as a quantity. */
-  names: new Set<string>()
+  names: new Set<string>(),
+  priceBases: [] as PreviewResponse['priceBases']
 }
 
 /** Returns the shops of the rows, and those of the links to shops whose rows are filtered out. */
@@ -25,7 +29,13 @@ const readShopsOnPage = (): string[] =>
     splitShopNames(element.dataset.shops ?? element.textContent ?? '')
   )
 
-/** Puts a number back into an item's name if that name is known. */
+function applyPriceBasis<E extends ParsedLine>(entry: E): E {
+  const choice = knownToAccount.priceBases.find(({ name, unit }) => name === entry.name && unit === entry.unit)
+  if (!choice || !entry.isBasisAssumed) return entry
+  return { ...entry, pricePer: toPricePer(choice.basis, entry) ?? getDefaultPricePer(entry.unit) }
+}
+
+/** Puts a number back into an item's name if that name is known, and applies the list's choices of price basis. */
 export function applyKnownNames(parsed: QuickEntryParseResult): QuickEntryParseResult {
   if (!parsed.ok) return parsed
   const onList = Array.from(document.querySelectorAll('item-list .i'), element =>
@@ -38,7 +48,7 @@ export function applyKnownNames(parsed: QuickEntryParseResult): QuickEntryParseR
       ? { ...entry, ...known, explicit: { ...entry.explicit, quantity: known.thousandths !== QUANTITY_SCALE } }
       : entry
   })
-  return { ...parsed, entries }
+  return { ...parsed, entries: entries.map(applyPriceBasis) }
 }
 
 export function readEntryText(text: string): QuickEntryParseResult {

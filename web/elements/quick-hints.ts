@@ -1,4 +1,5 @@
 import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../src/lists/amounts/quantity.ts'
+import { hasBasisChoice } from '../../src/lists/prices/basis.ts'
 import { formatItemAsQuickEntry } from '../../src/lists/quick-entry/format.ts'
 import type { ParsedLine } from '../../src/lists/quick-entry/line.ts'
 import { foldCaseAndAccents } from '../../src/shared/text.ts'
@@ -9,6 +10,7 @@ import { fetchOwnAppResponse, parseOwnAppJsonResponse } from '../shared/request.
 import { getPageLanguage, t } from '../shared/texts.ts'
 import { needsPreview } from './entry-preview.ts'
 import { knownToAccount, readEntryText, toOptimisticRows } from './entry-reading.ts'
+import { fetchPreview } from './preview-request.ts'
 import { findPriceError, formatTotalOfLines } from './price-preview.ts'
 
 const DEBOUNCE_MS = 120
@@ -40,6 +42,8 @@ function formatItemWithNote(item: Omit<ParsedLine, 'explicit'>): string {
 class QuickHints extends HTMLElement {
   private timer?: number
   private requestId = 0
+  /** The products whose price bases were last requested. */
+  private pricedProducts = ''
 
   connectedCallback(): void {
     this.input.addEventListener('input', this.onInput)
@@ -60,6 +64,7 @@ class QuickHints extends HTMLElement {
   private readonly clear = (): void => {
     this.requestId += 1
     clearTimeout(this.timer)
+    this.pricedProducts = ''
     this.replaceChildren()
   }
 
@@ -71,7 +76,7 @@ class QuickHints extends HTMLElement {
     clearTimeout(this.timer)
     this.requestId += 1
     this.show(this.querySelector('.chips'))
-    this.timer = setTimeout(() => void this.suggest(), DEBOUNCE_MS)
+    this.timer = setTimeout(() => void Promise.all([this.suggest(), this.loadPriceBases()]), DEBOUNCE_MS)
   }
 
   /** Shows the preview and the suggestions. Unchanged suggestions stay, or a click in progress and the focus would be lost. */
@@ -114,6 +119,21 @@ class QuickHints extends HTMLElement {
       if (part) line.append(' ', createElement('span', 'at', part))
     }
     return [line, ...remarks]
+  }
+
+  /** Fetches the list's choices of each or for all, if the total of the text depends on them. */
+  private async loadPriceBases(): Promise<void> {
+    const text = this.input.value
+    const parsed = readEntryText(text)
+    const entries = parsed.ok ? parsed.entries.filter(entry => entry.isBasisAssumed && hasBasisChoice(entry)) : []
+    const products = entries.map(({ name, unit }) => `${unit} ${name}`).join('\n')
+    const url = document.querySelector('entry-preview')?.getAttribute('src')
+    if (!url || products === '' || products === this.pricedProducts) return
+    this.pricedProducts = products
+    const response = await fetchPreview(url, { entry: text })
+    if (!response || products !== this.pricedProducts) return
+    knownToAccount.priceBases = response.priceBases
+    this.show(this.querySelector('.chips'))
   }
 
   private async suggest(): Promise<void> {

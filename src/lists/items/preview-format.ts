@@ -1,5 +1,6 @@
 // What the list page's preview and the server send each other.
 
+import type { PriceBasis } from '../prices/basis.ts'
 import type { QuickEntryParseResult } from '../quick-entry/entries.ts'
 
 /** What the server knows about a text and the page does not. */
@@ -10,6 +11,8 @@ export interface PreviewResponse {
   listed: { id: number; name: string; unit: string; shop: string }[]
   /** The text's names that the account has used before, each with the shop where it was last bought. */
   remembered: { name: string; shop: string }[]
+  /** What the list's users chose that a price buys, for those of the text's items that have such a choice. */
+  priceBases: { name: string; unit: string; basis: PriceBasis }[]
   /** Set if the text may be a table, which the browser cannot read. */
   table?: {
     parsed: QuickEntryParseResult

@@ -2,6 +2,7 @@ import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import type { Item, ListRow } from '../changes/list-writer.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
+import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
 import { splitShopNames } from '../shops/shop-names.ts'
 import { buildShopAndItemOrdering, type ShopAndItemOrdering } from '../shops/sort-order-format.ts'
 import type { ListStore } from '../store.ts'
@@ -150,6 +151,17 @@ export function createItemReadOperations(store: ListStore) {
     async findRememberedNames(db: DbSession, access: ListAccess, names: readonly string[]): Promise<RememberedName[]> {
       const list = await items.findList(db, access)
       return list ? findRememberedNames(store, db, { actorId: access.actorId, list }, names) : []
+    },
+
+    /** Returns those of these products for which the list remembers a price basis, each with that basis. */
+    async findPriceBases(db: DbSession, access: ListAccess, products: readonly { name: string; unit: string }[]) {
+      const list = products.length > 0 && (await items.findList(db, access))
+      if (!list) return []
+      const bases = await priceBasisQueries.findByStems(db, list.id, products.map(toPriceBasisKey))
+      return products.flatMap(({ name, unit }) => {
+        const basis = bases.get(toPriceBasisKey({ name, unit }))
+        return basis ? { name, unit, basis } : []
+      })
     },
 
     /** Maps these item ids to the uids that API clients chose for them. */

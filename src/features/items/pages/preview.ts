@@ -62,6 +62,7 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
     const parsed = parsePastedText(text, parseOptions)
     const names = getPossibleNames(parsed)
     const productKeys = new Set(names.map(toProductKey))
+    const withoutBasis = parsed.ok ? parsed.entries.filter(({ isBasisAssumed }) => isBasisAssumed) : []
     reply.header('cache-control', 'no-store')
     return {
       shops: parseOptions.shops,
@@ -69,6 +70,7 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
         .filter(({ name, doneAt }) => doneAt === null && productKeys.has(toProductKey(name)))
         .map(({ id, name, unit, shop }) => ({ id, name, unit, shop })),
       remembered: await itemService.findRememberedNames(db, list, names),
+      priceBases: await itemService.findPriceBases(db, list, withoutBasis),
       ...(mayBeTable(text) && {
         table: await presentTable(reply, parsed, summarizeImportTables(text, parseOptions), choices)
       })

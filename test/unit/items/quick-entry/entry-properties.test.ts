@@ -86,11 +86,13 @@ test('parsed items survive formatting and parsing again', () => {
     fc.property(arbitraryText, fc.constantFrom(...SUPPORTED_LANGUAGES), (text, language) => {
       const result = parseQuickEntryText(text)
       if (!result.ok) return
-      // Shared text has no aisles.
-      const items = result.entries.map(({ explicit: _said, line: _line, aisle: _aisle, label: _label, ...item }) => ({
-        ...item,
-        unit: inflectUnit(item.thousandths, item.unit)
-      }))
+      // Shared text has no aisles, and its prices have a settled basis.
+      const items = result.entries.map(
+        ({ explicit: _said, line: _line, aisle: _aisle, label: _label, isBasisAssumed: _assumed, ...item }) => ({
+          ...item,
+          unit: inflectUnit(item.thousandths, item.unit)
+        })
+      )
       const shops = [...new Set(['', ...items.map(({ shop }) => shop)])]
       const reparsed = parseQuickEntryText(formatListAsText(items, language), { maxLines: Number.POSITIVE_INFINITY })
       assert.ok(reparsed.ok)

@@ -42,7 +42,6 @@ test('a stated basis, a dozen, a table and our own lines keep their totals, what
   const totals = {
     '6 ovos 0,25€ cada': 150,
     '3 limes for $1': 100,
-    'eggs £2.80': 280,
     '500 g ham £2': 200,
     '2 dozen eggs £2.80': 560,
     '2dz ovos 2,80€': 560,
@@ -60,7 +59,14 @@ test('a stated basis, a dozen, a table and our own lines keep their totals, what
 })
 
 test('an assumed basis is marked, and stays assumed when the item is written as text', () => {
-  for (const text of ['12 eggs 2,80€', '3 iogurtes 0,35€', '2 latas de atum 1€', '# Lidl\n- 12 eggs €2.80']) {
+  for (const text of [
+    '12 eggs 2,80€',
+    'eggs 2,80€',
+    '500 g ham 4€',
+    '3 iogurtes 0,35€',
+    '2 latas de atum 1€',
+    '# Lidl\n- 12 eggs €2.80'
+  ]) {
     const item = { ...parsePriced(text), currency: 'EUR' }
     for (const line of [text, formatListAsText([item], 'pt'), formatItemAsQuickEntry(item, 'en')])
       assert.deepEqual([getTotal(line), parsePriced(line).isBasisAssumed], [getTotal(text), true], line)
