@@ -70,7 +70,9 @@ function formatPriceSuffix(item: LineFields, language: Language, hasBullet: bool
   const { price = null, shelfPrice = null, shelfUnit = DEFAULT_SHELF_UNIT } = item
   const parts: string[] = []
   if (price !== null) {
-    const basis = formatPriceBasis(item, language, !hasBullet || shelfPrice !== null)
+    // Only a line in the form of our sent lists implies a price for each.
+    const isOwnLine = hasBullet && shelfPrice === null && /^(?:€|[A-Z]{3})?$/.test(item.currency ?? '')
+    const basis = formatPriceBasis(item, language, !isOwnLine)
     parts.push(` ${formatMoneyAsText(price, item, language)}${basis}`)
   }
   if (shelfPrice !== null) parts.push(` ${formatMoneyAsText(shelfPrice, item, language)}/${shelfUnit}`)

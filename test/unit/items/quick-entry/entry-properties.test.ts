@@ -97,7 +97,7 @@ test('parsed items survive formatting and parsing again', () => {
       const reparsed = parseQuickEntryText(formatListAsText(items, language), { maxLines: Number.POSITIVE_INFINITY })
       assert.ok(reparsed.ok)
       assert.deepEqual(
-        reparsed.entries.map(({ explicit: _said, line: _line, ...item }) => item),
+        reparsed.entries.map(({ explicit: _said, line: _line, isBasisAssumed: _assumed, ...item }) => item),
         shops.flatMap(shop => items.filter(item => item.shop === shop))
       )
       // A shop with a check mark, an at sign, or both a colon and a price can only come from a heading, never from a line.

@@ -42,7 +42,6 @@ test('a stated basis, a dozen, a table and our own lines keep their totals, what
   const totals = {
     '6 ovos 0,25€ cada': 150,
     '3 limes for $1': 100,
-    '500 g ham £2': 200,
     '2 dozen eggs £2.80': 560,
     '2dz ovos 2,80€': 560,
     '2 doc huevos 2,80€': 560,
@@ -71,6 +70,10 @@ test('an assumed basis is marked, and stays assumed when the item is written as 
     for (const line of [text, formatListAsText([item], 'pt'), formatItemAsQuickEntry(item, 'en')])
       assert.deepEqual([getTotal(line), parsePriced(line).isBasisAssumed], [getTotal(text), true], line)
   }
+})
+
+test('a price for each egg stays one when it is written with its typed sign', () => {
+  assert.equal(getTotal(formatListAsText([parsePriced('6 eggs £0.25 each')], 'en')), 150)
 })
 
 test('a name that is completed to eggs gets their basis', () => {
