@@ -95,6 +95,13 @@ forEachEngine('the usual shop', engine => {
       assert.equal(await getFilledShop(ana, 'beer'), 'Lidl')
     })
 
+    test('yields to the shop that the user last gave the product on the shared list', async () => {
+      const { ana } = await createSharedTestList(site.users)
+      await addText(ana, '1 l Mead @Lidl')
+      await addToPrivateList('mead', 'Hidden Cellar')
+      assert.equal(await getFilledShop(ana, 'mead'), 'Lidl')
+    })
+
     test('stays off a shared list if release 1.1 stored it, which records no list', async () => {
       const { ana } = await createSharedTestList(site.users)
       await addText(ana, '2 ciders @Lidl')

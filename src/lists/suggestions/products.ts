@@ -7,7 +7,7 @@ import { listNameForms } from '../names/forms.ts'
 import type { ListStore } from '../store.ts'
 import type { SuggestionRow } from './queries.ts'
 
-/** Returns an account's rows for these names and for the other forms of their products, the latest used first. */
+/** Returns an account's rows for these names and for the other forms of their products. */
 export async function findProductForms(
   { suggestions }: Pick<ListStore, 'suggestions'>,
   db: Db,
@@ -18,18 +18,16 @@ export async function findProductForms(
   const productKeys = new Set(names.map(toProductKey))
   const forms = new Set([...foldedNames].flatMap(listNameForms))
   const rows = await suggestions.findByNames(db, accountId, [...forms])
-  return rows
-    .filter(({ folded, name }) => foldedNames.has(folded) || productKeys.has(toProductKey(name)))
-    .sort((a, b) => b.boughtAt - a.boughtAt)
+  return rows.filter(({ folded, name }) => foldedNames.has(folded) || productKeys.has(toProductKey(name)))
 }
 
-/** Maps the key of each product to its first row, with the score of all its rows. */
+/** Maps the key of each product to its latest row, with the score of all its rows. */
 export function mergeProductForms(rows: readonly SuggestionRow[]): Map<string, SuggestionRow> {
   const products = new Map<string, SuggestionRow>()
-  for (const row of rows) {
+  for (const row of rows.toSorted((a, b) => b.boughtAt - a.boughtAt)) {
     const key = toProductKey(row.name)
-    const first = products.get(key)
-    products.set(key, first ? { ...first, score: first.score + row.score } : row)
+    const latest = products.get(key)
+    products.set(key, latest ? { ...latest, score: latest.score + row.score } : row)
   }
   return products
 }

@@ -27,7 +27,7 @@ export const getPurchaseRecencyScore = (at: number): number => 2 ** ((at - EPOCH
 const SCORE_PRECISION = 1e-12
 
 export type SuggestionRecord = Omit<typeof rememberedItems.$inferSelect, 'earlierUses'>
-export type SuggestionRow = Omit<SuggestionRecord, 'accountId'>
+export type SuggestionRow = Omit<typeof rememberedItems.$inferSelect, 'accountId'>
 
 const { folded, score, boughtAt, earlierUses } = rememberedItems
 const columns = {
@@ -39,7 +39,8 @@ const columns = {
   unit: rememberedItems.unit,
   thousandths: rememberedItems.thousandths,
   score,
-  boughtAt
+  boughtAt,
+  earlierUses
 }
 const COLUMN_KEYS = Object.keys(columns) as (keyof SuggestionRow)[]
 const bestFirst = [desc(score), desc(folded)]
@@ -109,7 +110,7 @@ export const suggestionQueries = {
   /** Returns the stored uses of the names that were used at or after a time. */
   async findUsesSince(db: Db, accountId: number, since: number): Promise<NameUse[]> {
     const rows = await db
-      .select({ ...columns, earlierUses })
+      .select(columns)
       .from(rememberedItems)
       .where(and(matchesAccount(accountId), gte(boughtAt, since)))
     return rows.flatMap(listUses)
@@ -164,10 +165,7 @@ export const suggestionQueries = {
    * name if that was the only use.
    */
   async removeUse(db: Db, accountId: number, name: string, isMatch: (use: NameUse) => boolean): Promise<void> {
-    const [row] = await db
-      .select({ ...columns, earlierUses })
-      .from(rememberedItems)
-      .where(matchesName(accountId, name))
+    const [row] = await db.select(columns).from(rememberedItems).where(matchesName(accountId, name))
     if (!row) return
     const uses = listUses(row)
     const removed = uses.find(isMatch) ?? (uses[0] as NameUse)

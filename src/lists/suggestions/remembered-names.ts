@@ -5,6 +5,7 @@ import type { ListStore } from '../store.ts'
 import { findProductForms, mergeProductForms } from './products.ts'
 import { findPastPurchases, rankPurchases } from './purchases.ts'
 import type { SuggestionRow } from './queries.ts'
+import { listUses } from './uses.ts'
 
 export interface RememberedName {
   name: string
@@ -24,13 +25,15 @@ async function findReplacementShops(
   { actorId, list }: ActorAndList,
   products: ReadonlyMap<string, SuggestionRow>
 ): Promise<Map<string, string>> {
-  const wasUsedHere = ({ listId }: SuggestionRow) => listId === list.id
-  const hasForeignShop = (row: SuggestionRow) => row.shop !== '' && !(wasUsedHere(row) && row.listShop === row.shop)
-  const foreign = [...products].filter(([, row]) => hasForeignShop(row))
+  const foreign = [...products].flatMap(([key, row]) => {
+    const shopHere = listUses(row).find(({ listId }) => listId === list.id)?.listShop
+    return row.shop === '' || row.shop === shopHere ? [] : { key, shopHere }
+  })
   if (foreign.length === 0 || !(await store.members.isVisibleToOthers(db, list, actorId))) return new Map()
-  const needsHistory = foreign.some(([, row]) => !wasUsedHere(row))
+  // Reading the history costs more than the rest of an addition, but is needed only for a product's first use here.
+  const needsHistory = foreign.some(({ shopHere }) => shopHere === undefined)
   const purchases = rankPurchases(needsHistory ? await findPastPurchases(store, db, list) : [])
-  return new Map(foreign.map(([key, row]) => [key, wasUsedHere(row) ? row.listShop : (purchases.get(key)?.shop ?? '')]))
+  return new Map(foreign.map(({ key, shopHere }) => [key, shopHere ?? purchases.get(key)?.shop ?? '']))
 }
 
 /**

@@ -7,6 +7,7 @@ import { inflectUnit } from '../amounts/quantity.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { foldItemName } from '../names/fold.ts'
+import { listNameForms } from '../names/forms.ts'
 import type { ListStore } from '../store.ts'
 import { findProductForms, mergeProductForms } from './products.ts'
 import { isPurchase } from './purchases.ts'
@@ -80,6 +81,12 @@ const isOutage = (error: unknown): boolean => error instanceof AppError
 
 export type SuggestionService = ReturnType<typeof createSuggestionService>
 
+const matchesLaterWord = (folded: string, prefix: string): boolean =>
+  prefix.length >= MIN_WORD_PREFIX_LENGTH && folded.includes(` ${prefix}`)
+
+const matchesInAllForms = (folded: string, prefix: string): boolean =>
+  listNameForms(folded).every(form => form.startsWith(prefix) || matchesLaterWord(form, prefix))
+
 /** Matches names in memory, by the rule that `suggest` applies in SQL. Matches on the first word come first. */
 export function filterByNamePrefix<T extends { name: string }>(items: readonly T[], text: string): T[] {
   const prefix = foldItemName(text)
@@ -88,7 +95,7 @@ export function filterByNamePrefix<T extends { name: string }>(items: readonly T
   for (const item of items) {
     const name = foldItemName(item.name)
     if (name.startsWith(prefix)) first.push(item)
-    else if (prefix.length >= MIN_WORD_PREFIX_LENGTH && name.includes(` ${prefix}`)) later.push(item)
+    else if (matchesLaterWord(name, prefix)) later.push(item)
   }
   return [...first, ...later]
 }
@@ -223,9 +230,11 @@ export function createSuggestionService(store: ListStore, onError: (error: unkno
       limit = DEFAULT_SUGGESTION_COUNT
     ): Promise<ItemSuggestion[]> {
       const prefix = foldItemName(text)
-      const matches = await findMatches(db, accountId, prefix, ROWS_PER_SUGGESTION * limit)
+      const rowLimit = ROWS_PER_SUGGESTION * limit
+      const matches = await findMatches(db, accountId, prefix, rowLimit)
       const names = matches.map(({ name }) => name)
-      const products = mergeProductForms(await findProductForms(store, db, accountId, names))
+      const isComplete = matches.length < rowLimit && matches.every(({ folded }) => matchesInAllForms(folded, prefix))
+      const products = mergeProductForms(isComplete ? matches : await findProductForms(store, db, accountId, names))
       const rank = (rows: readonly SuggestionRow[]) =>
         rows.map(row => products.get(toProductKey(row.name)) ?? row).sort((a, b) => b.score - a.score)
       const firstWordMatches = matches.filter(({ folded }) => folded.startsWith(prefix))
