@@ -1,4 +1,4 @@
-import { and, desc, eq, gte, inArray, lt, lte, not, or, type Placeholder, type SQL, sql } from 'drizzle-orm'
+import { and, desc, eq, gte, inArray, lt, lte, ne, not, or, type Placeholder, type SQL, sql } from 'drizzle-orm'
 import { DAY_MS } from '../../shared/time.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import {
@@ -75,11 +75,13 @@ const upsertPurchases = definePrebuiltSqlWrite((db, length: number) => {
     earlierUses: ''
   }))
   const { excluded } = db.flavor
+  // An addition may lack another list's shop only because that is private, so it clears only its own list's shop.
+  const isForeignShop = or(ne(columns.listId, excluded(columns.listId)), ne(columns.listShop, columns.shop))
+  const keepsShop = and(sql`${excluded(columns.shop)} = ''`, isForeignShop)
   return db.buildUpsert(rememberedItems, rows, [rememberedItems.accountId, folded], {
     earlierUses: pushLatestUseSql,
     name: excluded(columns.name),
-    // An addition to a shared list may lack the usual shop only because that is private.
-    shop: sql`coalesce(nullif(${excluded(columns.shop)}, ''), ${columns.shop})`,
+    shop: sql`case when ${keepsShop} then ${columns.shop} else ${excluded(columns.shop)} end`,
     listId: excluded(columns.listId),
     listShop: excluded(columns.listShop),
     unit: excluded(columns.unit),
@@ -151,7 +153,7 @@ export const suggestionQueries = {
     await upsertPurchases(db, { purchases }, purchases.length)
   },
 
-  /** Updates a name like `add`, but also with an empty shop, and never inserts. Returns whether the name existed. */
+  /** Updates a name like `add`, but always replaces its shop, and never inserts. Returns whether the name existed. */
   async addIfExists(db: Db, { accountId, folded, ...purchase }: SuggestionRecord): Promise<boolean> {
     const { affectedRows } = await db
       .update(rememberedItems)

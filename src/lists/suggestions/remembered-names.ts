@@ -18,6 +18,10 @@ interface ActorAndList {
   list: ListRow
 }
 
+/** Returns the shop of a product's latest use if that was on this list, and otherwise the actor's usual one. */
+const getLatestShop = ({ listId, listShop, shop }: SuggestionRow, list: ListRow): string =>
+  listId !== 0 && listId === list.id ? listShop : shop
+
 /** Maps product keys to the shops that replace the actor's usual ones, which the list's other users must not see. */
 async function findReplacementShops(
   store: ListStore,
@@ -27,7 +31,8 @@ async function findReplacementShops(
 ): Promise<Map<string, string>> {
   const foreign = [...products].flatMap(([key, row]) => {
     const shopHere = listUses(row).find(({ listId }) => listId === list.id)?.listShop
-    return row.shop === '' || row.shop === shopHere ? [] : { key, shopHere }
+    const shop = getLatestShop(row, list)
+    return shop === '' || shop === shopHere ? [] : { key, shopHere }
   })
   if (foreign.length === 0 || !(await store.members.isVisibleToOthers(db, list, actorId))) return new Map()
   // Reading the history costs more than the rest of an addition, but is needed only for a product's first use here.
@@ -52,6 +57,6 @@ export async function findRememberedNames(
   const replacements = await findReplacementShops(store, db, target, products)
   return forms.map(({ name }) => {
     const key = toProductKey(name)
-    return { name, shop: replacements.get(key) ?? products.get(key)?.shop ?? '' }
+    return { name, shop: replacements.get(key) ?? getLatestShop(products.get(key) as SuggestionRow, target.list) }
   })
 }
