@@ -141,7 +141,7 @@ describe('quick entry', () => {
     await submitEntry(client, 'LEITE\npão\n½ kg laranjas')
     assert.match(await getListText(client), /Adicionado: pão. Já estão na lista: leite · laranjas./)
     assert.deepEqual(await summarise(), ['1 leite', '1 pão', '2 laranjas'])
-    await submitFollowUpButton(client, 'Mais de cada')
+    await submitFollowUpButton(client, 'Somar as quantidades')
     assert.deepEqual(await summarise(), ['1 pão', '2 leite', '2.5 laranjas'])
     assert.match(await submitUndoForm(client), /Anulado/)
     await client.addItem({ tipo: 'pão', quantidade: 2, local: 'Lidl' })

@@ -41,7 +41,7 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
   'history.field.shelfPrice': 'price by weight or volume: {before} → {after}',
   'file.column.shelfPrice': 'Price by weight or volume',
 
-  'label.shelfUnit': 'Unit of that price',
+  'label.shelfUnit': 'Unit of that price (optional)',
   'history.field.shelfUnit': 'unit of the price: {before} → {after}',
   'file.column.shelfUnit': 'Unit of weight or volume'
 }

@@ -41,7 +41,7 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
   'history.field.shelfPrice': 'precio por peso o volumen: {before} → {after}',
   'file.column.shelfPrice': 'Precio por peso o volumen',
 
-  'label.shelfUnit': 'Unidad de ese precio',
+  'label.shelfUnit': 'Unidad de ese precio (opcional)',
   'history.field.shelfUnit': 'unidad del precio: {before} → {after}',
   'file.column.shelfUnit': 'Unidad de peso o volumen'
 }

@@ -39,7 +39,7 @@ export const itemFieldTexts = {
   'history.field.shelfPrice': 'preço ao peso ou ao litro: {before} → {after}',
   'file.column.shelfPrice': 'Preço ao peso ou ao litro',
 
-  'label.shelfUnit': 'Unidade desse preço',
+  'label.shelfUnit': 'Unidade desse preço (opcional)',
   'history.field.shelfUnit': 'unidade do preço: {before} → {after}',
   'file.column.shelfUnit': 'Unidade de peso ou volume'
 } as const
