@@ -1,8 +1,8 @@
 /** Groups values by a key, in their order. Node.js 20 lacks `Map.groupBy`. */
-export function groupBy<T>(values: readonly T[], toKey: (value: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>()
-  for (const value of values) {
-    const key = toKey(value)
+export function groupBy<T, K>(values: readonly T[], toKey: (value: T, index: number) => K): Map<K, T[]> {
+  const groups = new Map<K, T[]>()
+  for (const [index, value] of values.entries()) {
+    const key = toKey(value, index)
     const group = groups.get(key)
     if (group) group.push(value)
     else groups.set(key, [value])

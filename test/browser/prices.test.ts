@@ -121,6 +121,25 @@ describe('prices', BROWSER_SUITE_OPTIONS, () => {
     await expectSum(page, 'Cesto 0,00 € de 5,00 €, 1 sem preço')
   })
 
+  test('for all are preselected where the list remembers that, and follow the editor’s quantity', async t => {
+    const { page } = await openFamilyList(t, site, ['6 colas @Aldi'])
+    await submitQuickEntry(page, '4 Cola 2€ @Lidl')
+    await page
+      .locator('toast-region')
+      .getByRole('button', { name: /no total/ })
+      .click()
+    await expectSum(page, 'Cesto 0,00 € de 2,00 €, 1 sem preço')
+    await waitUntilTappable(page)
+    const editor = await openRowEditor(page, 'colas')
+    await page.getByRole('radio', { name: 'no total', checked: true }).waitFor()
+    await editor.locator('[name="price"]').fill('3')
+    await page.keyboard.press('Enter')
+    await expectSum(page, 'Cesto 0,00 € de 5,00 €')
+    await waitUntilTappable(page)
+    await (await openRowEditor(page, 'colas')).locator('[name="quantity"]').fill('12')
+    assert.equal(await page.locator('.editor [name="price"]').inputValue(), '6,00')
+  })
+
   test('appear with a partner’s first price, and a clash of two prices is settled on a card', async t => {
     const { page, rui } = await openFamilyList(t, site, ['pão', 'sal'])
     const editor = await openRowEditor(page, 'pão')

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
 import { computeSha256Digest } from '../../src/shared/crypto.ts'
 import { createTestList, extractVisibleText, forEachEngine, setUpSuiteSite, type TestList } from '../helper.ts'
 
@@ -68,8 +69,31 @@ forEachEngine('amounts', engine => {
       for (let tap = 0; tap < 2; tap++) await list.pressMessageButton(/^Somar: 350 g$/, page)
       assert.deepEqual(await describeItems(list), ['1 apple', '1 orange', '350 g butter'])
       await list.type('1 kg butter')
-      await list.pressMessageButton(/^Passar a 1000 g$/)
-      assert.equal((await list.getItem('butter')).quantity, 1000)
+      await list.pressMessageButton(/^Passar a 1 kg$/)
+      assert.ok((await describeItems(list)).includes('1 kg butter'))
+    })
+
+    test('keep the unit of a button that was shown before a sum changed it', async () => {
+      const list = await createListWith('500 g rice')
+      const { id } = await list.getItem('rice')
+      const stepForm = getHtmlFormByAction(
+        await list.getPage(`/artigo/${id}`),
+        `${list.base}/quantidade`
+      ).buildSubmission()
+      await list.type('250 g rice')
+      const offer = await list.getPage()
+      await list.post('/add', { text: '1 kg rice', merge: true })
+      await list.user.postRaw(stepForm.path, { ...(stepForm.form as Record<string, string>), step: `${id}:100000` })
+      assert.deepEqual(await describeItems(list), ['1.6 kg rice'])
+      await list.pressMessageButton(/^Passar a 250 g$/, offer)
+      assert.deepEqual(await describeItems(list), ['250 g rice'])
+    })
+
+    test('offer to keep the rest if they went up in another unit before a tick', async () => {
+      const list = await createListWith('500 g rice\n1 kg rice')
+      const { id } = await list.getItem('rice')
+      const response = await list.user.postJson(`${list.base}/marcar`, { done: [Number(id)], saw: '500000 g' })
+      assert.match(response.text, /Deixar 1 kg na lista/)
     })
 
     test('can be added up for a whole long list', async () => {

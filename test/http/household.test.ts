@@ -288,7 +288,7 @@ forEachEngine('a household', engine => {
         assert.equal(response.status, 200, response.text)
         return response.json() as { quantityRaised?: true; message: string }
       }
-      for (const saw of ['3000 kg', '4000 kg', '1000 g', 'nonsense']) {
+      for (const saw of ['3000 kg', '4000 kg', '1000 l', 'nonsense']) {
         assert.equal((await tick(saw)).quantityRaised, undefined, saw)
         await ana.edit('arroz', { done: false })
       }

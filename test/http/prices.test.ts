@@ -229,6 +229,41 @@ forEachEngine('prices', engine => {
       )
     })
 
+    test('make an item without a count one pack, if its product is priced for all', async () => {
+      const list = await createTestList(site.users.ana)
+      await list.type('eggs £2.80\nlime £0.30\n6 cola £4')
+      await list.pressMessageButton(/cola.*no total/)
+      for (const [name, text, total] of [
+        ['eggs', '12 eggs', 2.8],
+        ['eggs', 'eggs', 2.8],
+        ['eggs', '12 eggs\neggs £3', 3],
+        ['eggs', '6 eggs £0.25 each', 1.5],
+        ['eggs', '12 eggs', 3],
+        ['lime', '4 lime', 1.2],
+        ['cola', 'cola £5', 5],
+        ['cola', '6 cola', 5],
+        ['cola', 'cola\n7up\n', 5]
+      ] as const)
+        assert.equal(await buyAndType(list, name, text), total, text)
+      await list.type('12 pack 7up £6')
+      assert.equal((await list.getItem('12 pack 7up')).total, 6)
+    })
+
+    test('are offered once a clash of amounts is settled, and preselected on the item’s page', async () => {
+      const list = await createTestList(site.users.ana)
+      await list.type('6 cola')
+      await list.type('12 cola 4€')
+      const page = await list.getPage()
+      assert.doesNotMatch(extractVisibleText(page), /€ no total/)
+      await list.pressMessageButton(/^Passar a 12$/, page)
+      await list.pressMessageButton(/no total/)
+      assert.deepEqual(await getPrice(list, 'cola'), [4, 12, 4])
+      await buyAndType(list, 'cola', '6 cola @Aldi')
+      const path = `/artigo/${(await list.getItem('cola')).id}`
+      await list.submit(path, path, { price: '5' })
+      assert.deepEqual(await getPrice(list, 'cola'), [5, 6, 5])
+    })
+
     test('are switched and remembered for a weight', async () => {
       const list = await createTestList(site.users.ana)
       await list.type('2 kg laranjas 1,50€')

@@ -120,7 +120,8 @@ describe('quick entry', () => {
       assert.equal(suggestions.length, 1)
     })
     await submitEntry(client, '19 Crimes')
-    assert.match(await getListText(client), /Adicionado: 19 Crimes\./)
+    // Its usual shop depends on how far the suggestions' background writes have got.
+    assert.match(await getListText(client), /Adicionado: 19 Crimes[.,]/)
     await submitEntry(client, '19 ovos')
     assert.deepEqual(await summarise(), ['19 Crimes 1', 'ovos 19'])
   })

@@ -91,7 +91,7 @@ export class ListUserActionHandler {
     const [before, after] = [[{ id, name, thousandths }], [{ id, thousandths: next }]]
     const text = ({ amount }: JsonObject) => t('list.js.counted', { type: name, amount: String(amount ?? '') })
     void this.sendAndReport(
-      { action: 'quantidade', fields: { step: `${id}:${delta}` }, name, item, before, after },
+      { action: 'quantidade', fields: { step: `${id}:${delta}`, step_unit: item.unit }, name, item, before, after },
       text
     )
   }

@@ -32,6 +32,12 @@ export async function fetchPreview(url: string, fields: Record<string, string>):
   return 'listed' in json ? (json as unknown as PreviewResponse) : undefined
 }
 
+/** Fetches what the list remembers that a price buys, for the items of a text. */
+export async function fetchPriceBases(entry: string): Promise<PreviewResponse['priceBases'] | undefined> {
+  const url = document.querySelector('entry-preview')?.getAttribute('src')
+  return url ? (await fetchPreview(url, { entry }))?.priceBases : undefined
+}
+
 function toChosenItem(entry: ParsedLine, currency: string): ChosenItem {
   const { name, thousandths, unit, shop, note, aisle = '', done } = entry
   const { price = null, pricePer = null, isBasisAssumed = false, shelfPrice = null, shelfUnit } = entry

@@ -1,6 +1,7 @@
 // The part of the row editor that chooses what the price buys, and shows the total.
 
 import type { Amount } from '../../src/lists/amounts/units.ts'
+import { hasBasisChoice, type PriceBasis } from '../../src/lists/prices/basis.ts'
 import { type PricedItem, updatePriceAfterEdit } from '../../src/lists/prices/conversion.ts'
 import { formatMoney, resolveCurrency } from '../../src/lists/prices/currency.ts'
 import {
@@ -14,10 +15,12 @@ import {
 } from '../../src/lists/prices/entered-price.ts'
 import { formatPriceInput, PRICE_CHOICE_FIELD } from '../../src/lists/prices/form-fields.ts'
 import { computeRowTotal, MAX_PRICE } from '../../src/lists/prices/price.ts'
+import { formatItemAsQuickEntry } from '../../src/lists/quick-entry/format.ts'
 import { isFirstPriceForAll, parsePriceInput } from '../../src/lists/quick-entry/price-input.ts'
 import { createElement, querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
-import type { DisplayedItem } from './item-rows.ts'
+import { type DisplayedItem, hasListPrices } from './item-rows.ts'
+import { fetchPriceBases } from './preview-request.ts'
 import { createPriceFormat } from './price-rows.ts'
 
 /** Returns an edited item with the prices that the server will give it. */
@@ -42,6 +45,8 @@ export class PriceEditor {
   private choice: PriceChoice = 'each'
   /** An untouched price follows the amount, as it does with the − and + buttons. */
   private isTouched = false
+  private amount: Amount | undefined
+  private rememberedBasis: PriceBasis | undefined
 
   constructor(item: DisplayedItem, input: HTMLInputElement) {
     this.item = item
@@ -55,6 +60,13 @@ export class PriceEditor {
       this.isTouched = true
     })
     this.update(item)
+    if (hasListPrices() && item.price === null && hasBasisChoice(item)) void this.loadRememberedBasis()
+  }
+
+  private async loadRememberedBasis(): Promise<void> {
+    const text = formatItemAsQuickEntry({ ...this.item, shop: '', done: false }, this.format.language)
+    this.rememberedBasis = (await fetchPriceBases(text))?.[0]?.basis
+    if (this.rememberedBasis) this.update(this.amount)
   }
 
   /** The fields in which the item's page takes over what was entered. */
@@ -76,6 +88,7 @@ export class PriceEditor {
 
   /** Shows the choices and the total for the editor's amount, which is undefined while it is invalid. */
   update(amount: Amount | undefined): void {
+    this.amount = amount
     if (amount && !this.isTouched) this.showOwnPrice(amount)
     if (amount) this.showChoices(amount)
     const { entered, error } = this.read()
@@ -86,14 +99,15 @@ export class PriceEditor {
     setElementTextIfChanged(this.total, text)
   }
 
-  /** Shows the item's price as it is in the amount's unit. "For all" stays selected, ready for the new amount's price. */
+  /** Shows the item's price as it is in the amount's unit. "For all" stays selected, with the new amount's total. */
   private showOwnPrice(amount: Amount): void {
     const { item } = this
     const own = toEnteredPrice(item)
-    const isKept = own.choice === 'all' || own.cents === null || amount.unit === item.unit
-    const { cents, choice } = isKept ? own : toEnteredPrice(predictPrices(item, { ...item, ...amount }, undefined))
+    const predicted = predictPrices(item, { ...item, ...amount }, undefined)
+    const converted = own.cents === null || amount.unit === item.unit ? own : toEnteredPrice(predicted)
+    const { cents, choice } = own.choice === 'all' ? { ...own, cents: computeRowTotal(predicted) } : converted
     this.input.value = formatPriceInput(cents, this.format.language)
-    this.choice = isFirstPriceForAll({ ...item, ...amount }) ? 'all' : choice
+    this.choice = isFirstPriceForAll({ ...item, ...amount }, this.rememberedBasis) ? 'all' : choice
   }
 
   private showChoices(amount: Amount): void {

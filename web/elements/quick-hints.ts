@@ -10,7 +10,7 @@ import { fetchOwnAppResponse, parseOwnAppJsonResponse } from '../shared/request.
 import { getPageLanguage, t } from '../shared/texts.ts'
 import { needsPreview } from './entry-preview.ts'
 import { knownToAccount, readEntryText, toOptimisticRows } from './entry-reading.ts'
-import { fetchPreview } from './preview-request.ts'
+import { fetchPriceBases } from './preview-request.ts'
 import { findPriceError, formatTotalOfLines } from './price-preview.ts'
 
 const DEBOUNCE_MS = 120
@@ -127,12 +127,11 @@ class QuickHints extends HTMLElement {
     const parsed = readEntryText(text)
     const entries = parsed.ok ? parsed.entries.filter(entry => entry.isBasisAssumed && hasBasisChoice(entry)) : []
     const products = entries.map(({ name, unit }) => `${unit} ${name}`).join('\n')
-    const url = document.querySelector('entry-preview')?.getAttribute('src')
-    if (!url || products === '' || products === this.pricedProducts) return
+    if (products === '' || products === this.pricedProducts) return
     this.pricedProducts = products
-    const response = await fetchPreview(url, { entry: text })
-    if (!response || products !== this.pricedProducts) return
-    knownToAccount.priceBases = response.priceBases
+    const priceBases = await fetchPriceBases(text)
+    if (!priceBases || products !== this.pricedProducts) return
+    knownToAccount.priceBases = priceBases
     this.show(this.querySelector('.chips'))
   }
 

@@ -72,7 +72,8 @@ export function getOptimisticRowUpdates(entry: OutboxEntry): OptimisticRowUpdate
   if (action === 'apagar') return [{ id, isRemoved: true }]
   if (action === 'limpar')
     return ((json.removed as number[] | undefined) ?? ids).map(itemId => ({ id: String(itemId), isRemoved: true }))
-  const [, sign, number] = /([:=])(.+)/.exec(fields.step ?? '') ?? []
+  const [, sign, number, newUnit] = /([:=])(\S+)(?: (.*))?/.exec(fields.step ?? '') ?? []
+  if (newUnit !== undefined) return [{ id, thousandths: Number(number), unit: newUnit }]
   if (sign) return [sign === '=' ? { id, thousandths: Number(number) } : { id, delta: Number(number) }]
   // An edited row stays in place, even if its shop changed.
   const { product_type: name, quantity = '', unit = '' } = fields

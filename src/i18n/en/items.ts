@@ -180,7 +180,7 @@ export const itemTexts: Translations<typeof pt> = {
   'offer.basis.all': 'It’s {price} for all',
   'offer.basisOfItem.each': '{type}: {price}',
   'offer.basisOfItem.all': '{type}: {price} for all',
-  'flash.priceSwitched': '“{type}”: {price}. The list will remember this.',
+  'flash.priceSwitched': '“{type}”: {price}.',
   'flash.noPriceToSwitch': 'That item or its price was removed.',
   'flash.totalKept': 'The units do not convert, so the total stays the same: {price}.',
   'flash.priceRemoved': 'The price was removed.'

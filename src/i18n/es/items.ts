@@ -190,7 +190,7 @@ export const itemTexts: Translations<typeof pt> = {
   'offer.basis.all': 'Es {price} en total',
   'offer.basisOfItem.each': '{type} a {price}',
   'offer.basisOfItem.all': '{type}: {price} en total',
-  'flash.priceSwitched': '«{type}»: {price}. Se recordará para la próxima vez.',
+  'flash.priceSwitched': '«{type}»: {price}.',
   'flash.noPriceToSwitch': 'Se ha quitado ese artículo o su precio.',
   'flash.totalKept': 'Las unidades no se pueden convertir, así que el total se mantiene: {price}.',
   'flash.priceRemoved': 'Se ha quitado el precio.'

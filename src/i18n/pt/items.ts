@@ -181,7 +181,7 @@ export const itemTexts = {
   'offer.basis.all': 'É {price} no total',
   'offer.basisOfItem.each': '{type} a {price}',
   'offer.basisOfItem.all': '{type}: {price} no total',
-  'flash.priceSwitched': '«{type}»: {price}. Fica assim para a próxima vez.',
+  'flash.priceSwitched': '«{type}»: {price}.',
   'flash.noPriceToSwitch': 'Esse artigo ou o seu preço foi removido.',
   'flash.totalKept': 'As unidades não se convertem, por isso o total mantém-se: {price}.',
   'flash.priceRemoved': 'O preço foi removido.'

@@ -84,7 +84,8 @@ function getExactThousandths({ thousandths, unit }: Amount): number {
 
 /**
  * Adds two amounts of related units. The sum has the larger unit if it is exact and at least 1 in that, or else the
- * smaller if it is exact in that, or else it is rounded in the unit of `a`. It may exceed the maximum quantity.
+ * smaller if it is exact in that, or else it is rounded in the unit of `a`. Pieces stay pieces.
+ * The sum may exceed the maximum quantity.
  */
 export function addAmounts(a: Amount, b: Amount): Amount {
   const total = getExactThousandths(a) * getFactor(a.unit) + getExactThousandths(b) * getFactor(b.unit)
@@ -92,7 +93,7 @@ export function addAmounts(a: Amount, b: Amount): Amount {
   const [larger, smaller] = getFactor(b.unit) > getFactor(a.unit) ? [b.unit, a.unit] : [a.unit, b.unit]
   const preferred = getSumIn(larger) >= QUANTITY_SCALE ? [larger, smaller] : [smaller]
   const unit =
-    getFactor(larger) === getFactor(smaller)
+    a.unit === '' || getFactor(larger) === getFactor(smaller)
       ? a.unit
       : (preferred.find(candidate => isValidQuantity(getSumIn(candidate))) ??
         (isValidQuantity(Math.round(getSumIn(a.unit))) ? a.unit : larger))

@@ -7,6 +7,7 @@ import { findAisleAfterRename } from '../aisles/assign.ts'
 import { type AisleCorrectionChange, aisleCorrectionQueries } from '../aisles/corrections.ts'
 import { toProductKey } from '../aisles/product-key.ts'
 import { isValidQuantity, toUnitComparisonKey } from '../amounts/quantity.ts'
+import { convertQuantity } from '../amounts/units.ts'
 import {
   type ChangeApplied,
   type ChangeDraft,
@@ -88,18 +89,21 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
   const changeItem = createItemChangeRunner({ changes })
 
   return {
-    /** Adds `delta` thousandths, which may be negative, to an item's quantity. */
+    /**
+     * Adds `delta` thousandths, which may be negative, to an item's quantity. `unit` is the one that the user saw, which
+     * a merge may have changed since.
+     */
     async adjust(
       db: DbSession,
       list: ListAccess,
       ref: ItemRef,
       delta: number,
       key?: string,
-      { verb = 'adjust' }: IdempotencyVerbOption = {}
+      { verb = 'adjust', unit }: IdempotencyVerbOption & { unit?: string | undefined } = {}
     ): Promise<ChangeApplied<{ id: number; thousandths: number }> | ChangeRejected | ItemNotFound | OutOfBounds> {
       const changeRequest = createChangeRequest(list.actorId, key, verb, list.id, ref, delta)
       const outcome = await changeItem<OutOfBounds>(db, changeRequest, list, ref, {}, async (tx, list, item) => {
-        const thousandths = item.thousandths + delta
+        const thousandths = item.thousandths + Math.round(convertQuantity(delta, unit ?? item.unit, item.unit) ?? delta)
         if (!isValidQuantity(thousandths)) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
         await listWriter.update(tx, list, item.id, { ...toItemContent(item), thousandths })
         const diff = { id: item.id, before: { thousandths: item.thousandths }, after: { thousandths } }

@@ -7,7 +7,7 @@ import { QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { type Amount, areUnitsRelated, convertQuantity, toUnitGroupKey } from '../amounts/units.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
 import { convertPrice, type PriceInUnit, shelfPriceToPriceInUnit } from './conversion.ts'
-import { getPricePer, hasAnyPrice, type ItemPrice, SHELF_UNITS, type ShelfPrice } from './price.ts'
+import { getPricePer, hasAnyPrice, type ItemPrice, type PricedAmount, SHELF_UNITS, type ShelfPrice } from './price.ts'
 
 export interface ProductAtShop {
   name: string
@@ -18,20 +18,20 @@ export interface ProductAtShop {
 /** A price that a list has seen, with the list version at that time. */
 export type LastPrice = ProductAtShop & ItemPrice & { version: number }
 
+/** Returns an item's price. That of an item without a count has a `pricePer` of 1, which tells it from a price for each. */
+export const toPriceInUnit = ({ price, pricePer, thousandths, unit }: PricedAmount): PriceInUnit => ({
+  price,
+  pricePer: pricePer ?? (unit === '' && thousandths === QUANTITY_SCALE ? thousandths : null),
+  unit
+})
+
 /** Returns the prices of items, most recently changed first. A shelf price counts as one in its own unit. */
-export const listItemPrices = (items: readonly (LastPrice & ShelfPrice)[]): LastPrice[] =>
+export const listItemPrices = (items: readonly (LastPrice & ShelfPrice & Amount)[]): LastPrice[] =>
   items
     .filter(hasAnyPrice)
     .sort((a, b) => b.version - a.version)
     .flatMap(({ name, shop, version, ...item }) =>
-      [item, shelfPriceToPriceInUnit(item)].map(({ unit, price, pricePer }) => ({
-        name,
-        unit,
-        shop,
-        price,
-        pricePer,
-        version
-      }))
+      [toPriceInUnit(item), shelfPriceToPriceInUnit(item)].map(price => ({ name, shop, version, ...price }))
     )
     .filter(({ price }) => price !== null)
 

@@ -27,8 +27,8 @@ const SPACED_THOUSANDS = /\d{2,3} [1-9]\d\d/
 const SPOKEN_CENTS = String.raw`(?:(?: ${toPattern(PRICE_WORDS.and)} | (?=\d\d c[eêé]nt))?(\d\d|\d(?= c))(?: c[eêé]nt[a-z]*|(?=$|[,;] | @)))?`
 /** A code may say which currency a sign means: `$1.990 CLP`. */
 const CURRENCY_BEFORE = `(${MARK}) ?([-−]?)(${NUMBER})(?: (${toPattern([...COMMON_CODES, ...DOLLAR_NAMES])})(?! ?\\d))?`
-/** In `leite 2 € 1,29` and `leche 2 PEN 4.50`, the currency belongs to the second number. */
-const COUNT_BEFORE_MONEY = String.raw`\d+ (?:${SIGN} \d|(?:${MARK}) \d+[.,]\d\d)[\d.,]*(?:$| @|/| [·\p{L}])`
+/** In `leite 2 € 1,29`, `size 4 £10` and `leche 2 PEN 4.50`, the currency belongs to the second number. */
+const COUNT_BEFORE_MONEY = String.raw`\d+ (?:${SIGN} ?\d|(?:${MARK}) \d+[.,]\d\d)[\d.,]*(?:$| @|/| [·\p{L}])`
 const CURRENCY_AFTER = String.raw`(?!${COUNT_BEFORE_MONEY})(${NUMBER}|${SPACED_THOUSANDS.source}) ?(${MARK}|[¢pc]|\p{L}{3,8})${SPOKEN_CENTS}`
 const MONEY = new RegExp(
   String.raw`(^|[ ([@:=;]|\p{L}[,–—-])([-−]?)(?:${CURRENCY_BEFORE}|${CURRENCY_AFTER})(?=$|[ /)\];]|[,.!](?!\d))`,

@@ -3,6 +3,7 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { parseAmountOnlyText, trimSeparators } from './amount.ts'
+import { maskSizes } from './sizes.ts'
 import type { NamedAmount } from './units.ts'
 
 const ENDS_WITH_NUMBER = /^\D+ \d+$/
@@ -13,8 +14,10 @@ const ENDS_WITH_NUMBER = /^\D+ \d+$/
  */
 export function findParsesWithNumberInName(text: string): NamedAmount[] {
   const words = text.split(' ')
+  // In `12 pack 7up`, the first number is a size.
+  const startsWithSize = /\d.* \d/.test(text) && maskSizes(text)[0] !== text[0]
   const parts = [1, 2].flatMap(count => [
-    { amount: words.slice(0, count), name: words.slice(count) },
+    ...(startsWithSize ? [] : [{ amount: words.slice(0, count), name: words.slice(count) }]),
     { amount: words.slice(-count), name: words.slice(0, -count) }
   ])
   const hasNumber = (name: string): boolean =>

@@ -14,9 +14,9 @@ const PACK_OF_ANY_SIZE = /\b(?:multi)?pack #/
 const PACK_NOTATIONS = [
   String.raw`\b${PACK}\.? #`,
   String.raw`\b${toPattern(ITEM_WORDS.packs)} [x×] ?#`,
-  String.raw`# (?:${toPattern(ALL_UNIT_WORDS)} )?(?:pack|pck|pak)\b`,
+  String.raw`# (?:${toPattern(ALL_UNIT_WORDS)} )?(?:pack|pck|pak|case)\b`,
   String.raw`# .*(?:\(pack\)|\b${toPattern(PRICE_WORDS.inOnePack)}\b)`,
-  String.raw`# roll?o?s? .*\bpape[rl]\b`
+  String.raw`# (?:roll?o?s? .*\bpape[rl]|(?:toilet|loo) rolls)\b`
 ]
 const PACK_NOTATION = new RegExp(PACK_NOTATIONS.join('|'))
 

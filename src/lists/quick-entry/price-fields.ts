@@ -60,13 +60,14 @@ function hasDozenShorthand(text: string): boolean {
   return DOZEN_WORD.test(foldCaseAndAccents(UNITS_BY_SHORTHAND.get(word) ?? ''))
 }
 
-function assumePriceBasis(cents: number, item: NamedAmount, text: string, hasOwnPrice: boolean): PriceFields {
+/** @param isSettled whether a counted item's price is certainly for each */
+function assumePriceBasis(cents: number, item: NamedAmount, text: string, isSettled: boolean): PriceFields {
   const { name, thousandths, unit } = item
   const isInDozens = DOZEN_WORD.test(foldCaseAndAccents(text)) || hasDozenShorthand(text.replace(name, ''))
   if (unit === '' && isInDozens) return toFields(cents, Math.min(thousandths, DOZEN), item)
-  const isForAll = isMeasureUnit(unit) || (!hasOwnPrice && isOnePack(item, text))
+  const isForAll = isMeasureUnit(unit) || (!isSettled && isOnePack(item, text))
   const fields = toFields(cents, isForAll ? thousandths : QUANTITY_SCALE, item)
-  return hasOwnPrice || toCanonicalUnit(unit) === 'dozen' ? fields : { ...fields, isBasisAssumed: true }
+  return isSettled || toCanonicalUnit(unit) === 'dozen' ? fields : { ...fields, isBasisAssumed: true }
 }
 
 /**
@@ -75,12 +76,14 @@ function assumePriceBasis(cents: number, item: NamedAmount, text: string, hasOwn
  * @param hasOwnPrice see `LineParseOptions`
  */
 export function toPriceFields(
-  { cents, currency, basis, byMeasure }: WrittenPrice,
+  { cents, currency, basis, isMultiplied = false, byMeasure }: WrittenPrice,
   item: NamedAmount,
   text: string,
   hasOwnPrice = false
 ): PriceFields | undefined {
-  const first = basis ? applyPriceBasis(cents, basis, item) : assumePriceBasis(cents, item, text, hasOwnPrice)
+  const first = basis
+    ? applyPriceBasis(cents, basis, item)
+    : assumePriceBasis(cents, item, text, hasOwnPrice || isMultiplied)
   const second = byMeasure && toPriceFields(byMeasure, item, text)
   // In `250 g fiambre 2,25 € · 8,99 €/kg`, the first follows from the second.
   const fields = second?.price === undefined ? first && { ...first, ...second } : second

@@ -1,7 +1,7 @@
 /** Reads the price input of an editor. */
 
 import { stripInvisible } from '../../shared/text.ts'
-import { hasBasisChoice } from '../prices/basis.ts'
+import { hasBasisChoice, type PriceBasis } from '../prices/basis.ts'
 import type { PricedItem } from '../prices/conversion.ts'
 import { COMMON_CODES, resolveCurrency } from '../prices/currency.ts'
 import { hasAnyPrice, parsePriceField } from '../prices/price.ts'
@@ -30,6 +30,11 @@ export function parsePriceInput(
   return cents === undefined ? undefined : { cents, ...(currency && { currency }) }
 }
 
-/** Returns whether an editor preselects "for all" for an item's first price, as a typed price would be: `12 eggs`. */
-export const isFirstPriceForAll = (item: PricedItem & { name: string }): boolean =>
-  !hasAnyPrice(item) && item.pricePer === null && hasBasisChoice(item) && isOnePack(item, item.name)
+/**
+ * Returns whether an editor preselects "for all" for an item's first price, as a typed price would be: `12 eggs`.
+ * @param chosen the basis that the list remembers for the product
+ */
+export function isFirstPriceForAll(item: PricedItem & { name: string }, chosen: PriceBasis | undefined): boolean {
+  if (hasAnyPrice(item) || item.pricePer !== null || !hasBasisChoice(item)) return false
+  return chosen ? chosen === 'all' : isOnePack(item, item.name)
+}

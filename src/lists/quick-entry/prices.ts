@@ -15,6 +15,8 @@ export interface WrittenPrice {
   currency: string
   /** What the price buys, if the line says so. */
   basis: WrittenBasis | undefined
+  /** Set after a word that multiplies a count: `12 eggs at 25p`. */
+  isMultiplied?: boolean
   /** The second price in `1,50 € · 1,99 €/kg`. */
   byMeasure?: WrittenPrice
 }
@@ -70,7 +72,7 @@ function extractOnePrice(
   const [found, second, third] = signed.length > 0 ? signed : prices
   const label = second && LABEL_SEPARATOR.exec(text.slice(found?.end, second.start))
   if (!found || third || (second && !label)) return { value: undefined }
-  const { 1: leadWord = '', index } = LEAD_IN.exec(text.slice(0, found.start)) as RegExpExecArray
+  const { 0: leadIn, 1: leadWord = '', index } = LEAD_IN.exec(text.slice(0, found.start)) as RegExpExecArray
   let before = text.slice(0, index)
   const lastWord = getLastWord(before)
   if (leadWord === 'a' && lastWord.startsWith('vitamin')) before += ' a'
@@ -78,7 +80,8 @@ function extractOnePrice(
   const { cents, currency, end } = second ?? found
   const after = (label?.[1] ? `/${label[1]}` : '') + text.slice(end)
   const { basis = PRICE_WORDS.for.has(leadWord) ? 'total' : undefined, rest } = parsePriceBasis(after)
-  return { value: { price: { cents, currency, basis }, rest: joinAroundPrice(before, rest).trim() } }
+  const isMultiplied = PRICE_WORDS.at.has(leadWord) || leadIn.includes('@')
+  return { value: { price: { cents, currency, basis, isMultiplied }, rest: joinAroundPrice(before, rest).trim() } }
 }
 
 /**

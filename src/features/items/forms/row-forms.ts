@@ -1,4 +1,5 @@
 import { formIdempotencyKey } from '../../../http/response/form-actions.ts'
+import { parseUnitField } from '../../../lists/amounts/quantity.ts'
 import { MAX_ITEM_IDS_PER_FORM, parseNumericId, parseNumericIds } from '../../../lists/ids.ts'
 import {
   type AnyFormDefinition,
@@ -16,7 +17,21 @@ import { getFilterAndDraftInputs } from './filter.ts'
  */
 export const itemRowButtonsForm: AnyFormDefinition = {
   fields: {},
-  hidden: ['operation', 'boxes', 'seen', 'shown', 'saw', 'was', 'step', 'version', 'id', 'artigo', 'loja', 'pagina'],
+  hidden: [
+    'operation',
+    'boxes',
+    'seen',
+    'shown',
+    'saw',
+    'was',
+    'step',
+    'step_unit',
+    'version',
+    'id',
+    'artigo',
+    'loja',
+    'pagina'
+  ],
   repeated: ['done'],
   afterLogin: raw => ({ inputs: getFilterAndDraftInputs(raw), ...encodePreLoginTicks(raw) })
 }
@@ -106,11 +121,13 @@ export function parsePreLoginTicks(query: RawFormValues): { done: number[]; open
   return { done, open, at: Number(at) }
 }
 
-/** Parses `7=12000` as an item id and its new quantity in thousandths. */
-export function parseItemIdAndQuantity(raw: unknown): { id: number; value: number } | undefined {
-  const [, id, value] = /^(\d{1,10})=(\d{1,8})$/.exec(typeof raw === 'string' ? raw : '') ?? []
+/** Parses `7=12000` or `7=1500 kg` as an item id, its new quantity in thousandths, and any new unit. */
+export function parseItemIdAndQuantity(raw: unknown): { id: number; value: number; unit?: string } | undefined {
+  const [, id, value, unitText] = /^(\d{1,10})=(\d{1,8})(?: (.{0,40}))?$/.exec(typeof raw === 'string' ? raw : '') ?? []
   const itemId = parseNumericId(id)
-  return itemId === undefined ? undefined : { id: itemId, value: Number(value) }
+  const { value: unit } = parseUnitField(unitText)
+  if (itemId === undefined || unit === undefined) return undefined
+  return { id: itemId, value: Number(value), ...(unitText !== undefined && { unit }) }
 }
 
 /** Parses `7:-1000` as an item id and the change of its quantity in thousandths. */

@@ -2,10 +2,11 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
 import type { ServiceRejectionReason } from '../../../http/response/error-map.ts'
+import type { FlashActionButton } from '../../../http/response/flash.ts'
 import { getRawFormIdempotencyKey, rejectAction } from '../../../http/response/form-actions.ts'
 import { sendRouteOutcome } from '../../../http/response/respond.ts'
 import { type Language, type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
-import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../lists/amounts/quantity.ts'
+import { formatQuantityWithUnit, parseUnitField, QUANTITY_SCALE } from '../../../lists/amounts/quantity.ts'
 import type { ItemChange } from '../../../lists/changes/diff.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
 import { parseListVersion, parseNumericId } from '../../../lists/ids.ts'
@@ -21,6 +22,7 @@ import {
   parseItemIdAndQuantityDelta,
   parseItemIdVersionPairs
 } from '../forms/row-forms.ts'
+import { describeNewTotal } from '../presenters/edit-response.ts'
 import { buildKeepRestOffer } from '../presenters/raised-quantities.ts'
 import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
 
@@ -61,7 +63,7 @@ export function registerItemButtonRoutes(
     request: FastifyRequest,
     reply: FastifyReply,
     version: number | undefined,
-    { key, params, also }: MessageDescriptor,
+    { key, params, also, action }: MessageDescriptor & { action?: FlashActionButton | undefined },
     json: object
   ) =>
     sendRouteOutcome(request, reply, {
@@ -71,6 +73,7 @@ export function registerItemButtonRoutes(
         key,
         also,
         ...(params ? { params } : {}),
+        ...(action && { action }),
         ...(version === undefined ? {} : { undo: { path: `${request.list.base}/anular`, version } })
       },
       json:
@@ -124,13 +127,14 @@ export function registerItemButtonRoutes(
             list,
             id,
             step.delta,
-            getRowButtonIdempotencyKey(fields, 'adjust', id, step.delta)
+            getRowButtonIdempotencyKey(fields, 'adjust', id, step.delta),
+            { unit: fields.step_unit === undefined ? undefined : parseUnitField(fields.step_unit).value }
           )
         : await itemService.edit(
             db,
             list,
             id,
-            { thousandths: { value: step.value } },
+            { thousandths: { value: step.value }, ...(step.unit !== undefined && { unit: { value: step.unit } }) },
             getRowButtonIdempotencyKey(fields, 'edit', id, step.value)
           )
     if (result.status === 'notThere') {
@@ -141,15 +145,23 @@ export function registerItemButtonRoutes(
     const item = await itemService.find(db, list, id)
     const thousandths = 'thousandths' in result ? result.thousandths : (item?.thousandths ?? 0)
     const amount = formatQuantityWithUnit(thousandths, item?.unit ?? '', getRequestLanguage(request))
-    const message = { key: 'list.js.counted' as const, params: { type: item?.name ?? '', amount }, also }
-    return respondDone(request, reply, version, message, {
-      status,
-      found: true,
-      thousandths,
-      amount,
-      // A new quantity comes from a message's button, and the script has no text of its own for that.
-      ...('value' in step && { message: getRequestTranslator(request)(message.key, message.params) })
-    })
+    const price = 'report' in result && result.report ? describeNewTotal(request, id, result.report) : undefined
+    const params = { type: item?.name ?? '', amount }
+    const message = { key: 'list.js.counted' as const, params, also: [...(price?.also ?? []), ...(also ?? [])] }
+    return respondDone(
+      request,
+      reply,
+      version,
+      { ...message, action: price?.action },
+      {
+        status,
+        found: true,
+        thousandths,
+        amount,
+        // A new quantity comes from a message's button, and the script has no text of its own for that.
+        ...('value' in step && { message: translateMessage(getRequestTranslator(request), message) })
+      }
+    )
   })
 
   scope.post('/apagar', options, async (request, reply) => {

@@ -21,6 +21,7 @@ import {
 import { itemFieldsForm, parseItemForm, readItemInputs } from '../../../lists/items/schema.ts'
 import type { Item, ItemService, ItemWithSharedFlag } from '../../../lists/items/service.ts'
 import { parsePictureHashes } from '../../../lists/pictures/hashes.ts'
+import { hasBasisChoice } from '../../../lists/prices/basis.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type AnyFormDefinition, type FieldErrors, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
@@ -98,12 +99,23 @@ export function registerEditItemRoutes(
     formErrors: FormErrors
   ) => {
     const writers = await findAuthors(request, item)
+    const [chosen] = await itemService.findPriceBases(
+      request.db,
+      request.list,
+      item.price === null && hasBasisChoice(item) ? [item] : []
+    )
     return reply.page('items/item', {
       base: request.list.base,
       item,
       fields: itemFieldsForm.fields,
       seen,
-      ...presentItemInputs({ ...form, ...toSeenFields(seen) }, formErrors, getRequestLanguage(request), false),
+      ...presentItemInputs(
+        { ...form, ...toSeenFields(seen) },
+        formErrors,
+        getRequestLanguage(request),
+        false,
+        chosen?.basis
+      ),
       choices: choices.map(choice => ({
         ...choice,
         name: itemFieldsForm.fields[choice.field].name,

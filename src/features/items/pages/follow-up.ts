@@ -45,7 +45,7 @@ export function registerFollowUpButtonRoute(
     const replay = parsed.ok ? undefined : await itemService.replayTypedAddition(db, list, key, typed)
     if (!parsed.ok && !replay) throw badRequestError()
     const also = await saveTicksSentWithOtherAction(itemService, request)
-    const items = parsed.ok ? parsed.entries.map(toNewItem) : []
+    const items = parsed.ok ? parsed.entries.map(entry => ({ ...toNewItem(entry), written: '' })) : []
     const ifListed = insteadOf.length > 0 ? 'report' : 'sum'
     const result = replay ?? (await itemService.add(db, list, { items, ifListed, insteadOf }, { key, typed }))
     const redirectTo = buildListUrlWithDraft(list, fields)

@@ -13,6 +13,7 @@ import { type ColumnSummary, summarizeImportTables } from '../../../lists/import
 import { COLUMN_ROLES } from '../../../lists/import-export/types.ts'
 import type { PreviewResponse } from '../../../lists/items/preview-format.ts'
 import { quickEntryForm } from '../../../lists/items/schema.ts'
+import { hasBasisChoice } from '../../../lists/prices/basis.ts'
 import type { QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
 import { findParsesWithNumberInName } from '../../../lists/quick-entry/numbered-names.ts'
 import { mayBeTable } from '../../../lists/quick-entry/table-hint.ts'
@@ -62,7 +63,6 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
     const parsed = parsePastedText(text, parseOptions)
     const names = getPossibleNames(parsed)
     const productKeys = new Set(names.map(toProductKey))
-    const withoutBasis = parsed.ok ? parsed.entries.filter(({ isBasisAssumed }) => isBasisAssumed) : []
     reply.header('cache-control', 'no-store')
     return {
       shops: parseOptions.shops,
@@ -70,7 +70,7 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
         .filter(({ name, doneAt }) => doneAt === null && productKeys.has(toProductKey(name)))
         .map(({ id, name, unit, shop }) => ({ id, name, unit, shop })),
       remembered: await itemService.findRememberedNames(db, list, names),
-      priceBases: await itemService.findPriceBases(db, list, withoutBasis),
+      priceBases: await itemService.findPriceBases(db, list, parsed.ok ? parsed.entries.filter(hasBasisChoice) : []),
       ...(mayBeTable(text) && {
         table: await presentTable(reply, parsed, summarizeImportTables(text, parseOptions), choices)
       })

@@ -114,11 +114,13 @@ export function buildAddItemsResponse(
   const { added, resolved } = resolveAdditions(result, input)
   const isNew = result.status === 'done'
   const quantityDropped = added.again?.some(isQuantityDropped) ?? false
+  const format = getPriceFormat(request, { currency: result.currency ?? '' })
   const buttons = [
     ...buildDuplicateButtons({ base, language }, added.again ?? []),
     buildLabelsToShopsButton(base, findLabelledItems(added, input.parsed?.entries ?? [])),
     isPlainReplay(result) ? undefined : chooseFollowUpAction({ base, language }, added, resolved, input),
-    ...buildPriceBasisButtons(base, resolved, added, getPriceFormat(request, { currency: result.currency ?? '' }))
+    // What a price buys depends on the amount, so that question comes first.
+    ...(quantityDropped ? [] : buildPriceBasisButtons(base, resolved, added, format))
   ]
   const [action, ...moreActions] = buttons.filter(button => button !== undefined).slice(0, MAX_BUTTONS)
   const flash: FlashMessage = {

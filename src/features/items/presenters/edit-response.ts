@@ -9,6 +9,7 @@ import { areUnitsRelated, toCanonicalUnit } from '../../../lists/amounts/units.t
 import type { ChangeApplied, EditReport } from '../../../lists/items/service.ts'
 import { formatItemPriceLabel } from '../../../lists/prices/labels.ts'
 import { computeRowTotal } from '../../../lists/prices/price.ts'
+import { buildPriceBasisButton } from '../forms/basis-button.ts'
 
 /** Says what a change of the unit did to the price. */
 function describePriceInNewUnit(request: FastifyRequest, report: EditReport): MessageDescriptor[] {
@@ -18,6 +19,16 @@ function describePriceInNewUnit(request: FastifyRequest, report: EditReport): Me
   const isKept = !areUnitsRelated(before.unit, after.unit) && computeRowTotal(before) === computeRowTotal(after)
   const price = formatItemPriceLabel(after, getPriceFormat(request, report))
   return [{ key: isKept ? 'flash.totalKept' : 'flash.price', params: { price } }]
+}
+
+/** Returns the sentence and the button about the total of an item whose amount was set; undefined without a price. */
+export function describeNewTotal(request: FastifyRequest, id: number, report: EditReport) {
+  if (report.after.price === null) return undefined
+  const format = getPriceFormat(request, report)
+  const also: MessageDescriptor[] = [
+    { key: 'flash.price', params: { price: formatItemPriceLabel(report.after, format) } }
+  ]
+  return { also, action: buildPriceBasisButton(request.list.base, { ...report.after, id }, format) }
 }
 
 /**

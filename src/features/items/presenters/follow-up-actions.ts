@@ -1,7 +1,7 @@
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
 import { formatItemQuantityLabel, formatQuantityWithUnit, isValidQuantity } from '../../../lists/amounts/quantity.ts'
-import { type Amount, addAmounts, areUnitsRelated, convertQuantity } from '../../../lists/amounts/units.ts'
+import { type Amount, addAmounts, areUnitsRelated } from '../../../lists/amounts/units.ts'
 import type { LabelledItems } from '../../../lists/items/labels.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import type { ItemPrice } from '../../../lists/prices/price.ts'
@@ -51,17 +51,16 @@ export function parseFollowUpButtonValue(value: string): { ids: string[]; text: 
   return text === undefined ? undefined : { ids: ids.split(',').filter(Boolean), text }
 }
 
-/** Builds the button that gives a listed item the amount that was entered, in the item's own unit. */
-function buildSetQuantityButton(
+/** Builds the button that gives a listed item the amount that was entered. */
+function buildSetAmountButton(
   { base, language }: FollowUpButtonContext,
   { requested, item }: DuplicateItem
-): FlashActionButton[] {
-  const thousandths = Math.round(convertQuantity(requested.thousandths, requested.unit, item.unit) ?? 0)
-  if (!isValidQuantity(thousandths) || thousandths === item.thousandths) return []
-  const params = { amount: formatQuantityWithUnit(thousandths, item.unit, language) }
-  return [
-    { key: 'offer.quantity', params, path: `${base}/quantidade`, name: 'step', value: `${item.id}=${thousandths}` }
-  ]
+): FlashActionButton {
+  const { thousandths, unit } = requested
+  // Adding up may change the item's unit before the button is pressed.
+  const value = `${item.id}=${thousandths}${unit || item.unit ? ` ${unit}` : ''}`
+  const params = { amount: formatQuantityWithUnit(thousandths, unit, language) }
+  return { key: 'offer.quantity', params, path: `${base}/quantidade`, name: 'step', value }
 }
 
 /** Builds the buttons for items that are already on the list: one sets the entered amount, and one adds the amounts up. */
@@ -88,7 +87,7 @@ export function buildDuplicateButtons(
   const sum = addAmounts(only.item, only.requested)
   const amount = formatQuantityWithUnit(sum.thousandths, sum.unit, context.language)
   return [
-    ...buildSetQuantityButton(context, only),
+    buildSetAmountButton(context, only),
     ...(isValidQuantity(sum.thousandths) ? [addUp({ key: 'offer.sum', params: { amount } })] : [])
   ]
 }

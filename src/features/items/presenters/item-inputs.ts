@@ -1,6 +1,7 @@
 import type { FormErrors } from '../../../http/response/respond.ts'
 import { getTranslatorForLanguage, type Language } from '../../../i18n/index.ts'
 import { itemFieldsForm } from '../../../lists/items/schema.ts'
+import type { PriceBasis } from '../../../lists/prices/basis.ts'
 import { formatPriceChoice, isPriceChoice, listPriceChoices } from '../../../lists/prices/entered-price.ts'
 import { PRICE_CHOICE_FIELD } from '../../../lists/prices/form-fields.ts'
 import { isFirstPriceForAll } from '../../../lists/quick-entry/price-input.ts'
@@ -11,7 +12,13 @@ import { AUTOMATIC_PRICE_CHOICE, CHOSEN_PRICE_FIELDS, readPricedItem, toItemPage
  * Returns the values of an item form's inputs, and the radio buttons for what its price buys. If a field for which the
  * buttons stand was submitted with an error, there are none, and the page shows those fields.
  */
-export function presentItemInputs(fields: RawFormValues, { errors }: FormErrors, language: Language, isNew: boolean) {
+export function presentItemInputs(
+  fields: RawFormValues,
+  { errors }: FormErrors,
+  language: Language,
+  isNew: boolean,
+  chosenBasis?: PriceBasis
+) {
   if (CHOSEN_PRICE_FIELDS.some(name => name in errors)) return { values: fields, priceChoices: null }
   const t = getTranslatorForLanguage(language)
   const values = toItemPageValues(fields, language)
@@ -20,7 +27,7 @@ export function presentItemInputs(fields: RawFormValues, { errors }: FormErrors,
   let selected = rawValue(values, PRICE_CHOICE_FIELD)
   if (!values.price && !fields[PRICE_CHOICE_FIELD]) {
     if (isNew) selected = AUTOMATIC_PRICE_CHOICE
-    else if (isFirstPriceForAll({ ...item, name })) selected = 'all'
+    else if (isFirstPriceForAll({ ...item, name }, chosenBasis)) selected = 'all'
   }
   const choices = new Set(listPriceChoices(item, item.unit))
   if (isPriceChoice(selected)) choices.add(selected)

@@ -7,7 +7,8 @@ import { runWithHistoryReadLimit } from '../../../http/request/history-concurren
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
-import { formatQuantityWithUnit, inflectUnit, toUnitComparisonKey } from '../../../lists/amounts/quantity.ts'
+import { formatQuantityWithUnit, inflectUnit } from '../../../lists/amounts/quantity.ts'
+import { convertQuantity } from '../../../lists/amounts/units.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
 import { parseListVersion } from '../../../lists/ids.ts'
 import type { Item } from '../../../lists/items/service.ts'
@@ -50,10 +51,9 @@ export async function buildKeepRestOffer(
   const seenAmounts = await findSeenAmounts(historyService, request, tick)
   const raised = tick.ticked.flatMap(item => {
     const seen = seenAmounts.get(item.id)
-    const isRaised =
-      seen && seen.thousandths < item.thousandths && toUnitComparisonKey(seen.unit) === toUnitComparisonKey(item.unit)
-    if (!isRaised) return []
-    const thousandths = item.thousandths - seen.thousandths
+    const bought = seen && convertQuantity(seen.thousandths, seen.unit, item.unit)
+    const thousandths = bought === undefined ? 0 : Math.round(item.thousandths - bought)
+    if (!seen || thousandths <= 0) return []
     return { item, seen, rest: { ...item, thousandths, unit: inflectUnit(thousandths, item.unit) } }
   })
   const [only, second] = raised

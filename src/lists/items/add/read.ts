@@ -1,7 +1,9 @@
 // The first step of an addition: reads what its plan needs, under the list's lock.
 
+import { groupBy } from '../../../shared/group-by.ts'
 import type { Db } from '../../../store/db.ts'
 import { readAisleCorrections } from '../../aisles/corrections.ts'
+import { toProductKey } from '../../aisles/product-key.ts'
 import { type LockedList, listWriter } from '../../changes/list-writer.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../../prices/basis-choices.ts'
 import { readLastPrices } from '../../prices/last-price-queries.ts'
@@ -10,6 +12,7 @@ import type { ListStore } from '../../store.ts'
 import { findRememberedNames } from '../../suggestions/remembered-names.ts'
 import { type Namesakes, readNamesakes } from '../namesakes.ts'
 import { completeItems, listNamesToLookUp, listNumberedNames } from './complete.ts'
+import { mayBeSamePack } from './row-prices.ts'
 import type { Addition, AdditionContext, ListState, NewItem } from './types.ts'
 
 /** A list without a currency has no prices. */
@@ -42,12 +45,16 @@ export async function readListState(
 
   // Prices depend on the name and shop that an item ends up with.
   const items = list.currency === '' ? [] : completeItems(addition, { listed, replaced, remembered })
-  const findListedPrices = createLastPriceFinder(listItemPrices(listed))
+  const listedPrices = listItemPrices(listed)
+  const findListedPrices = createLastPriceFinder(listedPrices)
   const unpriced = items.filter(
     item => mayGetLastPrice(list, addition, item) && findListedPrices(item)[0]?.unit !== item.unit
   )
   const storedPrices = await readLastPrices(tx, list, unpriced)
-  const basisKeys = items.filter(({ isBasisAssumed }) => isBasisAssumed).map(toPriceBasisKey)
+  const prices = groupBy([...listedPrices, ...storedPrices], ({ name }) => toProductKey(name))
+  const needsBasis = (item: NewItem) =>
+    item.isBasisAssumed || prices.get(toProductKey(item.name))?.some(price => mayBeSamePack(price, item))
+  const basisKeys = items.filter(needsBasis).map(toPriceBasisKey)
   const priceBases = await priceBasisQueries.findByStems(tx, list.id, basisKeys)
   return { currency: list.currency, itemCount, listed, replaced, corrections, remembered, storedPrices, priceBases }
 }

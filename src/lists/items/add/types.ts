@@ -16,7 +16,7 @@ export type NewItem = SubmittedItemFields &
     currency?: string | undefined
     /** Set if the user did not say what the price buys. */
     isBasisAssumed?: boolean
-    /** The line as the user entered it. The whole line may turn out to be a known name. */
+    /** Set for an item of a text: its line, which as a whole may be a known name, or nothing if the name is settled. */
     written?: string
   }
 

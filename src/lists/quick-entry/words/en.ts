@@ -126,7 +126,7 @@ export const priceWords = {
   per: 'per, for',
   article: 'a, an, the',
   each: 'each, ea, ea., apiece',
-  total: 'in total',
+  total: 'in total, for all',
   piece: 'pc, pcs, piece, item, each, ea',
   dozen: 'dozen, doz, dz',
   /** Besides `itemWords.packs`, the count after these has one price: `water case 24`. */

@@ -23,7 +23,8 @@ test('a price without a basis is for a whole pack', () => {
   const packs = `12 pack cola | 6-pack beer | pack of 6 beers | tortillas 12 ct | cola (12 pack) | 3 pack socks |
     12 can pack cola | cola multipack x12 | 12 cans cola multipack | water case 24 | 9 rolls toilet paper |
     cerveja pack x6 | atum pack 3 | atum pack 3 latas | iogurtes emb. 4 un | iogurtes cx 12 | 6 cervejas em pack |
-    12 rolos de papel higiénico | 6 cervezas (pack) | leche paquete x6 | pack de 6 cervezas`
+    12 rolos de papel higiénico | 6 cervezas (pack) | leche paquete x6 | pack de 6 cervezas |
+    24 case beer | 9 toilet rolls`
   assert.deepEqual(
     splitCases(packs).filter(item => !isForAll(item)),
     []
@@ -42,6 +43,10 @@ test('a stated basis, a dozen, a table and our own lines keep their totals, what
   const totals = {
     '6 ovos 0,25€ cada': 150,
     '3 limes for $1': 100,
+    '6 apples £2 for all': 200,
+    '12 eggs @ 25p': 300,
+    '12 eggs x £0.25': 300,
+    '12 ovos a 0,25€': 300,
     '2 dozen eggs £2.80': 560,
     '2dz ovos 2,80€': 560,
     '2 doc huevos 2,80€': 560,
@@ -70,6 +75,11 @@ test('an assumed basis is marked, and stays assumed when the item is written as 
     for (const line of [text, formatListAsText([item], 'pt'), formatItemAsQuickEntry(item, 'en')])
       assert.deepEqual([getTotal(line), parsePriced(line).isBasisAssumed], [getTotal(text), true], line)
   }
+})
+
+test('a number before a leading sign is no part of the price', () => {
+  for (const text of ['nappies size 4 £10', 'eggs x 12 £10', 'Kronenbourg 1664 £10'])
+    assert.equal(parsePriced(text).price, 1000, text)
 })
 
 test('a price for each egg stays one when it is written with its typed sign', () => {
