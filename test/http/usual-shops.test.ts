@@ -128,7 +128,7 @@ forEachEngine('the usual shop', engine => {
       assert.equal(await getFilledShop(list, 'port'), 'Lidl')
     })
 
-    test('is as before a merged addition, whoever undoes it', async () => {
+    test('is as before a merged addition, whichever member undoes it', async () => {
       const { ana, rui } = await createSharedTestList(site.users)
       await ana.add('kefir')
       await expectSuggestions(ana, 'kefir', ['1 kefir @'])

@@ -13,7 +13,8 @@ import { remarkSchema } from '../../http/api/resources/remark.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 
 const MERGE_DESCRIPTION =
-  'Whether to increase the quantity of an existing item with the same name, unit and shop (or no shop) instead, and untick it.'
+  'Whether to increase the quantity of an existing item instead, and untick it. It must have the same name in the ' +
+  'singular or plural, a unit that converts, and the same shop (or none). The sum may have either unit.'
 
 const MAX_IDS_PER_REQUEST = 500
 const MAX_NEW_ITEMS_PER_REQUEST = 200

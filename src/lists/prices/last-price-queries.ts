@@ -9,6 +9,7 @@ import { listStoredProductKeys, toProductKey } from '../aisles/product-key.ts'
 import { toUnitComparisonKey } from '../amounts/quantity.ts'
 import { areUnitsRelated, listRelatedUnits, toCanonicalUnit } from '../amounts/units.ts'
 import type { Item, LockedList } from '../changes/list-writer.ts'
+import type { LastPriceChange, LastPriceRow } from '../changes/side-effects.ts'
 import { MAX_LAST_PRICES_PER_LIST } from '../limits.ts'
 import { deleteOldestBeyondLimit } from '../product-choices.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
@@ -18,16 +19,6 @@ import { hasAnyPrice, SHELF_UNITS } from './price.ts'
 const INSERT_BATCH_SIZE = 500
 /** Each item has several keys. For more items than this, reading all of a list's rows is quicker. */
 const MAX_ITEMS_READ_BY_KEY = 50
-
-type LastPriceRow = Omit<typeof lastPrices.$inferSelect, 'listId'>
-
-/** The effect of a change on one row. Stored with the change. */
-export interface LastPriceChange {
-  itemKey: string
-  before: LastPriceRow | null
-  /** The version of the row that the change left; null if it left none. */
-  after: number | null
-}
 
 const { listId, ...columns } = getTableColumns(lastPrices)
 const COLUMN_KEYS = Object.keys(columns)

@@ -38,7 +38,7 @@ async function findUndoneChanges({ history }: ListStore, db: Db, { listId, versi
   return byAuthor
 }
 
-/** Finds the uses that an undo reverts. They belong to the authors of the undone changes, whoever undoes them. */
+/** Finds the uses that an undo reverts. They belong to the authors of the undone changes, not to the author of the undo. */
 export async function findUndoneUses(store: ListStore, db: Db, undo: ListChangeEvent): Promise<UseRemoval[]> {
   const removals: UseRemoval[] = []
   for (const [accountId, { times, addedIds }] of await findUndoneChanges(store, db, undo)) {
