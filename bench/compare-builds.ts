@@ -3,6 +3,7 @@
  * own database on the same server, filled through its own forms. The builds are measured alternately. The metric is the
  * CPU time of the web server and the database, because other load on the machine hardly affects it.
  */
+import { randomUUID } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import autocannon from 'autocannon'
@@ -18,6 +19,8 @@ import { BenchHttpClient } from './visitor.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 20)
 const REQUESTS = Number(process.env.BENCH_REQUESTS ?? 1500)
+/** The requests of a round that lengthens the list. */
+const NEW_ITEMS = 200
 const CONNECTIONS = 16
 /** Products from many aisles, so that the page has as many headings as a real one. */
 const ITEMS = `laranjas leite pão fiambre frango bacalhau gelado arroz bolachas cerveja
@@ -29,6 +32,8 @@ interface Deployment {
   visitor: BenchHttpClient
   /** Deletes the items added since the initial fill, because a list holds at most 10,000 items. */
   resetList(): Promise<unknown>
+  /** Makes additions look for a last price. */
+  setCurrency(): Promise<unknown>
   databasePid: number | undefined
 }
 
@@ -47,11 +52,11 @@ export async function benchmarkAgainstOlderBuild([folder = '']: string[]): Promi
       await startDeployment(server, 'now', undefined, cleanups),
       await startDeployment(server, 'older', older, cleanups)
     ]
-    for (const [label, buildRequest] of [
-      ['the list page of 20 items', listPageRequest],
-      ['adding an item', addItemRequest]
-    ] as const)
-      await compare(label, deployments, buildRequest)
+    await compare('the list page of 20 items', deployments, listPageRequest)
+    await compare('adding an item', deployments, addItemRequest)
+    await compare('typing a new item', deployments, typeNewItemRequest, NEW_ITEMS)
+    for (const { setCurrency } of deployments) await setCurrency()
+    await compare('typing a new item on a list with prices', deployments, typeNewItemRequest, NEW_ITEMS)
   } finally {
     for (const cleanup of cleanups) await cleanup()
   }
@@ -70,7 +75,8 @@ async function startDeployment(server: string, name: string, folder: string | un
   for (const [n, name] of ITEMS.entries())
     await visitor.add(`${name} extra`, 1 + (n % 12), SHOPS[n % SHOPS.length] ?? '')
   const resetList = () => db.run(`delete from compras where tipo not like '% extra'`)
-  return { app, visitor, resetList, databasePid: await db.findPid() }
+  const setCurrency = () => db.run(`update lists set currency = 'EUR'`)
+  return { app, visitor, resetList, setCurrency, databasePid: await db.findPid() }
 }
 
 type RequestBuilder = (deployment: Deployment) => autocannon.Request
@@ -93,6 +99,17 @@ const addItemRequest: RequestBuilder = ({ visitor }) => ({
     body: new URLSearchParams(visitor.buildNextAddForm()).toString()
   })
 })
+
+const typeNewItemRequest: RequestBuilder = deployment => {
+  const names = ITEMS.flatMap(flavour => ITEMS.map(name => `${name} de ${flavour}`))
+  return {
+    ...addItemRequest(deployment),
+    setupRequest: request => {
+      const fields = { csrf_token: deployment.visitor.csrfToken, operation: randomUUID(), entry: `2 ${names.pop()}` }
+      return { ...request, body: new URLSearchParams(fields).toString() }
+    }
+  }
+}
 
 interface CpuCost {
   webUs: number
@@ -120,15 +137,17 @@ async function measureCost(deployment: Deployment, buildRequest: RequestBuilder,
 async function compare(
   label: string,
   deployments: [Deployment, Deployment],
-  buildRequest: RequestBuilder
+  buildRequest: RequestBuilder,
+  amount = REQUESTS
 ): Promise<void> {
-  for (const deployment of deployments) await measureCost(deployment, buildRequest, 2 * REQUESTS)
+  for (let sent = 0; sent < 2 * REQUESTS; sent += amount)
+    for (const deployment of deployments) await measureCost(deployment, buildRequest, amount)
   const ratios: { web: number; total: number }[] = []
   const costs: [CpuCost[], CpuCost[]] = [[], []]
   for (let round = 0; round < ROUNDS; round++) {
     const order = round % 2 === 0 ? [0, 1] : [1, 0]
     for (const index of order as (0 | 1)[])
-      costs[index].push(await measureCost(deployments[index], buildRequest, REQUESTS))
+      costs[index].push(await measureCost(deployments[index], buildRequest, amount))
     const [current, older] = costs.map(samples => samples.at(-1) as CpuCost) as [CpuCost, CpuCost]
     ratios.push({
       web: current.webUs / older.webUs,
