@@ -15,13 +15,17 @@ const ALTERNATIVE_ENDINGS = [
 const MAX_FORMS = 32
 
 function listWordForms(word: string): string[] {
-  if (!/^[a-z]+$/.test(word)) return [word]
-  const candidates = ALTERNATIVE_ENDINGS.flatMap(endings => {
-    const roots = endings.flatMap(ending => (word.endsWith(ending) ? word.slice(0, word.length - ending.length) : []))
-    return roots.flatMap(root => endings.map(ending => root + ending))
-  })
+  if (!/^[a-z]{3,}$/.test(word)) return [word]
   const stem = stemWord(word)
-  return [...new Set(candidates)].filter(form => stemWord(form) === stem)
+  const forms = new Set([word])
+  for (const endings of ALTERNATIVE_ENDINGS) {
+    for (const ending of endings) {
+      if (!word.endsWith(ending)) continue
+      const root = word.slice(0, word.length - ending.length)
+      for (const other of endings) if (other !== ending && stemWord(root + other) === stem) forms.add(root + other)
+    }
+  }
+  return [...forms]
 }
 
 /**
@@ -33,6 +37,7 @@ export function listNameForms(folded: string): string[] {
   let forms = [words]
   for (const index of new Set([words.length - 1, ...words.keys()])) {
     const wordForms = listWordForms(words[index] as string)
+    if (wordForms.length === 1) continue
     if (forms.length * wordForms.length > MAX_FORMS) break
     forms = forms.flatMap(form => wordForms.map(word => form.with(index, word)))
   }

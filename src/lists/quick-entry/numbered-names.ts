@@ -13,6 +13,7 @@ const ENDS_WITH_NUMBER = /^\D+ \d+$/
  * x2`.
  */
 export function findParsesWithNumberInName(text: string): NamedAmount[] {
+  if (!/\d/.test(text)) return []
   const words = text.split(' ')
   // In `12 pack 7up`, the first number is a size.
   const startsWithSize = /\d.* \d/.test(text) && maskSizes(text)[0] !== text[0]

@@ -32,8 +32,9 @@ const foldNames = (items: readonly { name: string }[]): Set<string> =>
 /** Keeps a leading or trailing number in each name that is known with it. */
 export function applyKnownNames(items: readonly NewItem[], known: readonly { name: string }[]): NewItem[] {
   const names = foldNames(known)
+  const mayBeNumbered = known.some(({ name }) => /\d/.test(name))
   return items.map(item => {
-    const numbered = item.written && names.size > 0 && findKnownNameWithNumber(item.written, item.name, names)
+    const numbered = item.written && mayBeNumbered && findKnownNameWithNumber(item.written, item.name, names)
     if (!numbered) return item
     const { name, thousandths, unit } = numbered
     // A price for all of them is one for the amount that the item really has.
