@@ -36,6 +36,9 @@ import {
 /** A four-byte letter, which a browser counts as two characters. */
 const ASTRAL_LETTER = '𝒳'
 
+/** The fields that a page sets through the radio buttons of `price_basis`. */
+const PRICE_BASIS_FIELDS = ['price_per', 'shelf_price', 'shelf_unit']
+
 type FormResponse = Pick<TestResponse, 'status' | 'text'>
 
 interface FormCase {
@@ -85,7 +88,6 @@ function casesFor(
       validValues: { email: client.account.email },
       isSignedIn: false
     },
-    // Only the form of an item with a unit has an input for the quantity that its price buys.
     { form: itemFieldsForm, page: '/carrinho/novo?entry=1+l+leite', action: '/carrinho/', validValues: item },
     { form: quickEntryForm, page: '/carrinho/', action: '/carrinho/', validValues: { entry: 'leite' } },
     { form: itemFieldsForm, page: `/carrinho/artigo/${id}`, action: `/carrinho/artigo/${id}`, validValues: item },
@@ -186,8 +188,9 @@ forEachEngine('form field limits', engine => {
           .find(({ name }) => name === field.name)
         if (!input) {
           const radios = findHtmlTagAttributes(text, 'input').filter(({ type }) => type === 'radio')
+          const controlName = PRICE_BASIS_FIELDS.includes(field.name) ? 'price_basis' : field.name
           assert.ok(
-            [...findHtmlTagAttributes(text, 'select'), ...radios].some(({ name }) => name === field.name),
+            [...findHtmlTagAttributes(text, 'select'), ...radios].some(({ name }) => name === controlName),
             `${page}: ${field.name}`
           )
           continue
