@@ -50,12 +50,11 @@ export async function fetchListHtmlPage(url: string, seenVersion: number): Promi
 /** Serialises an element without its forms' hidden values, which differ in every response. */
 const toComparableHtml = (part: Element): string => part.outerHTML.replace(/<input[^>]*>/g, '')
 
-/** Copies the list's name, the links to its shops, the invitations and the regulars from a freshly fetched page. */
+/** Copies the list's name, the links to its shops and the invitations from a freshly fetched page. */
 export function copyListHeaderFromFreshPage(page: Document): void {
   for (const selector of ['#ways', '.bar h1', '.top bdi', '#invitations']) {
     const [part, freshPart] = [document, page].map(source => source.querySelector(selector))
     if (part && freshPart && toComparableHtml(part) !== toComparableHtml(freshPart)) part.replaceWith(freshPart)
   }
-  document.querySelector('regulars-offer')?.showOfferFrom(page)
   if (page.title) document.title = page.title
 }

@@ -3,7 +3,6 @@
 
 import '../elements/toast-region.ts'
 import '../elements/unseen-changes.ts'
-import '../elements/regulars-offer.ts'
 import { restoreQuickEntryDraft } from '../elements/draft.ts'
 import { ItemListElement } from '../elements/item-list.ts'
 import { hasListPrices } from '../elements/item-rows.ts'
@@ -42,8 +41,47 @@ const loadMorph = () => {
   return morphModule
 }
 ItemListElement.loadMorph = async () => (await loadMorph()).morph
+
+/** A script that shows a linked page on top of the list. */
+interface Overlay {
+  /** Resolves to false if it cannot be shown, so that the link is followed instead. */
+  open(link: HTMLAnchorElement): Promise<boolean>
+  /** Fetches what `open` needs without a connection. */
+  preload?(link: HTMLAnchorElement): Promise<unknown>
+}
+
+/** The scripts by their link's selector. */
+const OVERLAYS: Record<string, () => Promise<Overlay>> = {
+  '.open-tiles': () => import('./tiles.ts'),
+  '.bar h1 a': () => import('./switcher.ts')
+}
+
+async function openOverlay(link: HTMLAnchorElement, load: () => Promise<Overlay>): Promise<void> {
+  const overlay = await load().catch(() => undefined)
+  if (!(await overlay?.open(link))) location.assign(link.href)
+}
+
+function onOverlayLinkClick(event: MouseEvent): void {
+  if (event.ctrlKey || event.metaKey || event.shiftKey) return
+  for (const [selector, load] of Object.entries(OVERLAYS)) {
+    const link = (event.target as Element).closest<HTMLAnchorElement>(selector)
+    if (!link) continue
+    event.preventDefault()
+    void openOverlay(link, load)
+  }
+}
+
+const preloadOverlays = (): Promise<unknown> =>
+  Promise.allSettled(
+    Object.entries(OVERLAYS).map(async ([selector, load]) => {
+      const link = document.querySelector<HTMLAnchorElement>(selector)
+      if (link) await (await load()).preload?.(link)
+    })
+  )
+
 const list = document.querySelector('item-list')
 if (list) {
+  document.addEventListener('click', onOverlayLinkClick)
   for (const eventType of ['pointerdown', 'keydown']) addEventListener(eventType, loadMorph, { once: true })
   // Preload the editor, so that it works offline even without a service worker.
   list.addEventListener('click', () => loadHints(), { once: true })
@@ -53,7 +91,7 @@ if (list) {
       updates => list.onLiveUpdate(updates),
       showConnectivityOrLoginNotice
     )
-    registerServiceWorker(() => Promise.all([loadMorph(), loadHints()])).catch(() => {})
+    registerServiceWorker(() => Promise.all([loadMorph(), loadHints(), preloadOverlays()])).catch(() => {})
   }
   // This script runs after `load` if its first request failed (retry-scripts.ts).
   if (document.readyState === 'complete') onLoad()

@@ -10,7 +10,6 @@ import { itemFieldsForm, quickEntryForm, readItemInputs } from '../../../lists/i
 import type { ItemService } from '../../../lists/items/service.ts'
 import type { LastListService } from '../../../lists/last-used/service.ts'
 import type { SharingService } from '../../../lists/sharing/service.ts'
-import type { ListSuggestionService } from '../../../lists/suggestions/list-service.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
@@ -19,7 +18,6 @@ import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts
 import { serializeChangeAuthors } from './change-authors.ts'
 import { presentItemInputs } from './item-inputs.ts'
 import { buildListPageView, presentListRows, presentPriceSum } from './list-view.ts'
-import { buildRegularsOffer } from './regulars-offer.ts'
 
 /** The contents of the two forms that add items, and the idempotency key that both are submitted with. */
 export interface AddItemFormState {
@@ -37,7 +35,6 @@ export function getAddItemFormState(raw: RawFormValues, isQuick: boolean): AddIt
 export interface ListPageRendererDeps {
   itemService: ItemService
   historyService: HistoryService
-  listSuggestionService: ListSuggestionService
   lastListService: LastListService
   sharingService: SharingService
 }
@@ -46,7 +43,7 @@ export type ListPageRenderer = ReturnType<typeof createListPageRenderer>
 
 /** Returns a function that renders the list's page, or the new-item page if its form was submitted. */
 export function createListPageRenderer(deps: ListPageRendererDeps) {
-  const { itemService, historyService, listSuggestionService, lastListService, sharingService } = deps
+  const { itemService, historyService, lastListService, sharingService } = deps
   return async (request: FastifyRequest, reply: FastifyReply, formState: AddItemFormState, formErrors: FormErrors) => {
     const { list } = request
     const { base } = list
@@ -72,8 +69,6 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
     const mayWrite = list.role !== 'reader'
     // A first list that has never been written to belongs to a new user.
     const isUsed = view.list.version > 0 || !view.list.isFirst
-    const offersRegulars =
-      mayWrite && isUsed && (view.items.length === 0 || 'habituais' in (request.query as RawFormValues))
     const shopLinks = shops.map(shop => ({
       shop,
       isHere: foldCaseAndAccents(shop) === foldCaseAndAccents(filter.shop ?? '')
@@ -94,7 +89,6 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       isUsed,
       // The chosen shop comes first, where it is in sight.
       shops: shopLinks.sort((a, b) => Number(b.isHere) - Number(a.isHere)),
-      regulars: offersRegulars ? await buildRegularsOffer(listSuggestionService, request, view.items) : null,
       authors: await serializeChangeAuthors(historyService, request, view.list),
       quickFields: quickEntryForm.fields,
       hasRows: groups.length > 0 || done.length > 0,

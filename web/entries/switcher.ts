@@ -1,0 +1,1 @@
+export const open = async (): Promise<boolean> => false
