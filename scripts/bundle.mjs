@@ -51,6 +51,23 @@ const hashedImportsPlugin = hashedNames => ({
 })
 
 /**
+ * Returns the name and the texts of each build of app.ts. Pages link the one for their language. Pages of earlier
+ * releases request `app.js`, which has all languages.
+ */
+async function listAppVariants(root) {
+  const { outputFiles } = await build({
+    absWorkingDir: root,
+    entryPoints: ['src/i18n/list-page-texts.ts'],
+    bundle: true,
+    format: 'esm',
+    write: false
+  })
+  const { LIST_PAGE_TEXTS } = await import(`data:text/javascript,${encodeURIComponent(outputFiles[0].text)}`)
+  const languages = Object.entries(LIST_PAGE_TEXTS)
+  return [['app', LIST_PAGE_TEXTS], ...languages.map(([language, texts]) => [`app.${language}`, { [language]: texts }])]
+}
+
+/**
  * Packages that are not bundled: three that load native code from their own folder, two optional dependencies of other
  * packages, and one that servers load lazily.
  */
@@ -107,11 +124,11 @@ export async function bundleBrowserAssets(root, toDir) {
   const scripts = sources.map(file => ({ in: file, out: getAssetName(file) }))
   const staticFiles = await listFiles(join(root, 'static'))
   const hashedNames = {}
-  const bundleEntries = async (entryPoints, plugins = []) => {
+  const bundleEntries = async (entryPoints, options = {}) => {
     const { metafile } = await build({
       absWorkingDir: root,
       entryPoints,
-      plugins,
+      ...options,
       outdir: toDir,
       entryNames: '[name].[hash]',
       assetNames: '[name].[hash]',
@@ -134,9 +151,14 @@ export async function bundleBrowserAssets(root, toDir) {
       hashedNames[name.replace(/\.[0-9A-Z]{8}(?=\.\w+$)/, '')] = name
     }
   }
-  const [appScripts, otherScripts] = [scripts.filter(isApp), scripts.filter(file => !isApp(file))]
+  const otherScripts = scripts.filter(file => !isApp(file))
   await bundleEntries([...otherScripts, ...staticFiles.filter(file => extname(file) !== '.webmanifest')])
-  await bundleEntries(appScripts, [hashedImportsPlugin(hashedNames)])
+  for (const [out, texts] of await listAppVariants(root)) {
+    await bundleEntries([{ ...scripts.find(isApp), out }], {
+      plugins: [hashedImportsPlugin(hashedNames)],
+      define: { BUNDLED_TEXTS: JSON.stringify(texts) }
+    })
+  }
   for (const file of staticFiles.filter(other => extname(other) === '.webmanifest'))
     await addWebManifest(file, hashedNames, toDir)
   await Promise.all(Object.values(hashedNames).map(name => compress(join(toDir, name))))

@@ -98,7 +98,7 @@ const readList = async (page: Page): Promise<string[]> => {
     }))
   )
   return rows.map(({ isDone, cells: [shown, name, detail], shop }) => {
-    const amount = shown === '…' ? '1' : shown
+    const amount = shown || '1'
     return isDone
       ? `✓ ${name} ${[amount, detail].filter(Boolean).join(' · ')}`
       : [amount, name, detail, shop].filter(Boolean).join(' ')

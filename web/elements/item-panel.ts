@@ -1,27 +1,26 @@
 import { getQuantityStep } from '../../src/lists/amounts/quantity.ts'
-import { querySelectorOrThrow } from '../shared/dom.ts'
+import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../shared/dom.ts'
 import { isImeComposing } from '../shared/ime-composition.ts'
+import { t } from '../shared/texts.ts'
 import {
+  type DisplayedItem,
   findEnclosingRowElement,
   findRowQuantityButton,
   ITEM_ROW_CSS_CLASSES,
-  readDisplayedQuantity,
-  readItemNameFromRow
+  readDisplayedItem,
+  readDisplayedQuantity
 } from './item-rows.ts'
 
 const IDLE_EDITOR_MS = 30_000
+
+type EditorTool = 'showEditor' | 'showPriceEditor' | 'showAislePicker'
 
 interface ItemActions {
   /** Changes the quantity by `delta` thousandths, which may be negative. */
   adjustQuantity(id: string, delta: number): void
   remove(id: string): void
   /** Opens an editor or the aisle picker in the panel. `pageUrl` is the item's own page. */
-  edit(
-    id: string,
-    panel: Element,
-    tool: 'showEditor' | 'showPriceEditor' | 'showAislePicker',
-    pageUrl: string
-  ): Promise<void>
+  edit(id: string, panel: Element, tool: EditorTool, pageUrl: string): Promise<void>
 }
 
 /**
@@ -49,31 +48,50 @@ export class ItemActionsPanel {
     if (this.hasUnsavedText) return
     const wasOpenHere = this.row === row
     this.close()
-    const template = this.list.querySelector<HTMLTemplateElement>('template')
-    if (wasOpenHere || !template) return
-    const panel = document.importNode(template.content, true).firstElementChild as HTMLElement
-    const id = row.getAttribute('data-item') ?? ''
-    panel.setAttribute('aria-label', readItemNameFromRow(row))
-    const link = querySelectorOrThrow<HTMLAnchorElement>(panel, 'a')
-    link.href += id
-    link.addEventListener('click', event => {
-      event.preventDefault()
-      void this.actions.edit(id, panel, 'showEditor', link.href)
-    })
-    panel.addEventListener('click', ({ target }) => {
-      const button = (target as Element).closest('button')
-      if (!button || button.closest('.editor')) return
-      if (button.classList.contains('bad')) this.actions.remove(id)
-      else if (button.classList.contains('set-price')) void this.actions.edit(id, panel, 'showPriceEditor', link.href)
-      else if (button.classList.contains('pick-aisle')) void this.actions.edit(id, panel, 'showAislePicker', link.href)
-      else this.actions.adjustQuantity(id, Number(button.value) * getQuantityStep(readDisplayedQuantity(row).unit))
-      this.update()
-    })
+    if (wasOpenHere) return
+    const panel = this.createPanel(readDisplayedItem(row))
     row.append(panel)
     this.panel = panel
     this.openedAt = Date.now()
     this.update()
     panel.scrollIntoView({ block: 'nearest' })
+  }
+
+  private createPanel({ id, name, aisle }: DisplayedItem): HTMLElement {
+    const { list, actions } = this
+    const panel = createElement('div', 'panel')
+    panel.setAttribute('role', 'group')
+    panel.setAttribute('aria-label', name)
+    const link = createElement('a', 'button', t('list.edit'))
+    link.href = `${list.getAttribute('base')}/artigo/${id}`
+    link.setAttribute('aria-label', t('list.editFields'))
+    link.addEventListener('click', event => {
+      event.preventDefault()
+      void actions.edit(id, panel, 'showEditor', link.href)
+    })
+    const createStep = (sign: number, symbol: string, label: string) => {
+      const adjust = () => {
+        actions.adjustQuantity(id, sign * getQuantityStep(readDisplayedQuantity(this.row as Element).unit))
+        this.update()
+      }
+      const button = Object.assign(createNonSubmitButton('', symbol, adjust), { value: sign })
+      button.setAttribute('aria-label', label)
+      return button
+    }
+    const createTool = (className: string, text: string, tool: EditorTool) =>
+      createNonSubmitButton(className, text, () => actions.edit(id, panel, tool, link.href))
+    const aisleButton = createTool('pick-aisle', t('label.aisle'), 'showAislePicker')
+    aisleButton.dataset.aisle = aisle
+    panel.append(
+      createStep(-1, '−', t('list.less')),
+      createElement('span', ITEM_ROW_CSS_CLASSES.amount),
+      createStep(1, '+', t('list.more')),
+      link,
+      ...(list.hasAttribute('data-priced') ? [createTool('set-price', t('file.column.price'), 'showPriceEditor')] : []),
+      ...(list.hasAttribute('data-no-aisles') ? [] : [aisleButton]),
+      createNonSubmitButton('bad', t('list.remove'), () => actions.remove(id))
+    )
+    return panel
   }
 
   /** Copies the row's quantity into the panel, or closes the panel if a refresh removed the row. */

@@ -42,13 +42,25 @@ function readNumberAttribute(row: Element, name: string): number | null {
   return text === null ? null : Number(text)
 }
 
+/** A row names its shop and its aisle only if its section and its heading do not. */
+const readShop = (row: Element): string =>
+  row.getAttribute('data-shops') ?? row.closest('section')?.getAttribute('data-shop') ?? ''
+const readAisle = (row: Element): string =>
+  row.getAttribute('data-aisle') ?? row.parentElement?.previousElementSibling?.getAttribute('data-aisle') ?? ''
+
+/** Prepares a row for a move away from its section and its heading. */
+export function pinShopAndAisle(row: Element): void {
+  row.setAttribute('data-shops', readShop(row))
+  row.setAttribute('data-aisle', readAisle(row))
+}
+
 export const readDisplayedItem = (row: Element): DisplayedItem => ({
   id: row.getAttribute('data-item') ?? '',
   name: readItemNameFromRow(row),
   ...readDisplayedQuantity(row),
   note: (showsNote(row) ? findRowDetails(row)?.textContent : row.getAttribute('data-note')) ?? '',
-  shop: row.getAttribute('data-shops') ?? '',
-  aisle: row.getAttribute('data-aisle') ?? '',
+  shop: readShop(row),
+  aisle: readAisle(row),
   price: readNumberAttribute(row, 'data-price'),
   pricePer: readNumberAttribute(row, 'data-price-per'),
   shelfPrice: readNumberAttribute(row, 'data-shelf-price'),
@@ -73,7 +85,7 @@ export function setDisplayedQuantity(row: Element, thousandths: number, unit = r
   const label = amount ? `${readItemNameFromRow(row)}, ${amount}` : readItemNameFromRow(row)
   const button = findRowQuantityButton(row)
   if (!button) return
-  button.textContent = amount || '…'
+  button.textContent = amount
   button.classList.toggle(ITEM_ROW_CSS_CLASSES.amount, amount !== '')
   button.setAttribute('aria-label', `${t('list.edit')} ${label}`)
   findItemRowCheckbox(row)?.setAttribute('aria-label', label)

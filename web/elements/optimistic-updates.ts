@@ -15,7 +15,9 @@ import {
   findItemRowCheckbox,
   findItemRowElements,
   ITEM_ROW_CSS_CLASSES,
+  pinShopAndAisle,
   readDisplayedQuantity,
+  readItemNameFromRow,
   setDisplayedNote,
   setDisplayedQuantity,
   toggleRowDeletedStyle
@@ -34,7 +36,6 @@ function insertRow(list: ParentNode, id: string): Element {
   if (!container.querySelector(`.${className}`)) {
     const section = createElement('section', className)
     const items = createElement('ul', 'items')
-    items.setAttribute('role', 'list')
     items.setAttribute('translate', 'no')
     section.append(createElement('h2', 'shop', t(heading)), items)
     container.querySelector('#empty')?.remove()
@@ -49,6 +50,8 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
   const { id, name, thousandths, unit, note, shop, aisle, price, pricePer, delta, isTicked, isRemoved } = effect
   const found = findItemRowElements(list, id)
   for (const row of found.length === 0 && isRemoved === false ? [insertRow(list, id)] : found) {
+    // Only the server knows the icon of another name.
+    if (name !== undefined && name !== readItemNameFromRow(row)) row.removeAttribute('data-icon')
     if (name !== undefined) setElementTextIfChanged(row.querySelector(`.${ITEM_ROW_CSS_CLASSES.name}`), name)
     if (delta !== undefined) setDisplayedQuantity(row, Math.max(readDisplayedQuantity(row).thousandths + delta, 1))
     // This also updates the labels, which contain the name.
@@ -95,6 +98,7 @@ export function moveOfflineTickedRowsToBasket(list: ParentNode, entries: readonl
     basket.append(head, createElement('ul', 'items done'))
     container.append(basket)
   }
+  for (const row of rows) pinShopAndAisle(row)
   container.querySelector('.done')?.prepend(...rows)
   for (const heading of container.querySelectorAll('.aisle-name'))
     if (!heading.nextElementSibling?.querySelector('li')) heading.remove()

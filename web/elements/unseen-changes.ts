@@ -1,5 +1,6 @@
 import { isSessionEndingPath, isSharedComputer } from '../shared/account.ts'
 import { createNonSubmitButton, setElementTextIfChanged } from '../shared/dom.ts'
+import { t } from '../shared/texts.ts'
 import { type DisplayedItem, findItemRowCheckbox, findItemRowElements } from './item-rows.ts'
 import { describeRemoteChanges, type RemoteChange } from './remote-changes.ts'
 
@@ -20,18 +21,35 @@ function getArrowTowards(row: Element): string {
 }
 
 const getHeaderBottom = (): number =>
-  Math.max(0, ...Array.from(document.querySelectorAll('.bar, add-item'), part => part.getBoundingClientRect().bottom))
+  Math.max(
+    0,
+    ...Array.from(document.querySelectorAll('.bar, .guest-bar, add-item'), part => part.getBoundingClientRect().bottom)
+  )
+
+/** Describes changes in a few words: one by name, and several by count. */
+function summarize(changes: readonly RemoteChange[]): string {
+  const sentences = describeRemoteChanges(changes)
+  const count = changes.length
+  if (count === 1) return sentences[0] as string
+  if (changes.some(({ kind }) => kind !== 'added')) return t('news.js.changeCount', { count })
+  const who = sentences.length === 1 && changes[0]?.who
+  return t(who ? 'news.js.addedCountBy' : 'news.js.addedCount', { who, count })
+}
 
 /**
- * Marks the rows that others added or raised until the user has seen them. A button below the header names them, wherever
- * the page is scrolled, and leads to the first.
+ * Marks the rows that others added or raised until the user has seen them. One line in the header names those that arrived
+ * while the page was open, and leads to the first.
  */
 class UnseenChanges extends HTMLElement {
   private changes = new Map<string, RemoteChange>()
+  /** The ids of the items that the line names. Dismissing it leaves their rows marked. */
+  private readonly namedIds = new Set<string>()
   private readonly timers = new Map<string, number>()
-  private readonly button = createNonSubmitButton('', '', () => this.showFirst())
+  private readonly button = createNonSubmitButton('show', '', () => this.showFirst())
+  private readonly closeButton = createNonSubmitButton('close', '×', () => this.dismiss())
 
   connectedCallback(): void {
+    this.closeButton.setAttribute('aria-label', t('list.js.forget'))
     for (const type of ['scroll', 'visibilitychange', 'items-changed'])
       document.addEventListener(type, () => this.update())
     try {
@@ -47,6 +65,7 @@ class UnseenChanges extends HTMLElement {
       const { id } = change.item
       // The first change that the user missed has the amount that they know, and says whether the item is new to them.
       this.changes.set(id, { ...(this.changes.get(id) ?? change), item: change.item })
+      this.namedIds.add(id)
       this.stopTimer(id)
     }
     if (changes.length > 0) this.save()
@@ -64,6 +83,7 @@ class UnseenChanges extends HTMLElement {
 
   private removeMark(id: string): void {
     this.stopTimer(id)
+    this.namedIds.delete(id)
     if (!this.changes.delete(id)) return
     for (const row of findItemRowElements(document, id)) row.classList.remove('unread')
     this.save()
@@ -107,20 +127,26 @@ class UnseenChanges extends HTMLElement {
       if (findItemRowCheckbox(rows[0])?.checked !== false) this.removeMark(id)
       else for (const row of rows) row.classList.add('unread')
     }
-    if (this.changes.size === 0) {
-      this.button.remove()
+    const arrows = new Map(Array.from(this.changes.keys(), id => [id, this.watchRows(id)]))
+    const ids = Array.from(this.namedIds)
+    if (ids.length === 0) {
+      this.replaceChildren()
       return
     }
-    const arrow = Array.from(this.changes.keys(), id => this.watchRows(id)).find(Boolean) ?? ''
-    const sentences = describeRemoteChanges(Array.from(this.changes.values()))
-    setElementTextIfChanged(this.button, `${sentences.join(' · ')} ${arrow}`.trim())
-    this.style.top = `${getHeaderBottom()}px`
-    if (!this.button.isConnected) this.append(this.button)
+    setElementTextIfChanged(this.button, summarize(ids.flatMap(id => this.changes.get(id) ?? [])))
+    this.button.dataset.arrow = ids.map(id => arrows.get(id)).find(Boolean) ?? ''
+    if (!this.button.isConnected) this.append(this.button, this.closeButton)
+  }
+
+  private dismiss(): void {
+    this.namedIds.clear()
+    this.parentElement?.querySelector('summary')?.focus({ preventScroll: true })
+    this.update()
   }
 
   /** Scrolls to the first row that is out of sight, or else to the first one, which then counts as seen. */
   private showFirst(): void {
-    const rows = Array.from(this.changes.keys()).flatMap(id => findItemRowElements(document, id)[0] ?? [])
+    const rows = Array.from(this.namedIds).flatMap(id => findItemRowElements(document, id)[0] ?? [])
     const row = rows.find(candidate => getArrowTowards(candidate) !== '') ?? rows[0]
     if (!row) return
     row.scrollIntoView({ block: 'center' })

@@ -1,6 +1,7 @@
 // Loaded on every page except a guest link's. All pages work without it: it avoids reloads, and retries when no server
 // responds.
 
+import '../shared/bundled-texts.ts'
 import '../elements/toast-region.ts'
 import '../elements/unseen-changes.ts'
 import { restoreQuickEntryDraft } from '../elements/draft.ts'

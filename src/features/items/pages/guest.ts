@@ -23,7 +23,8 @@ import {
 } from '../forms/entry-text.ts'
 import { parsePageAndShopFilter } from '../forms/filter.ts'
 import { describeAddItemsResult } from '../presenters/add-response.ts'
-import { buildListPageView, presentListRows, presentPriceSum } from '../presenters/list-view.ts'
+import { presentListRows } from '../presenters/list-rows.ts'
+import { buildListPageView, presentPriceSum } from '../presenters/list-view.ts'
 
 /** The whole guest page is one form: either of its buttons saves the checkboxes and adds the entered text. */
 const guestForm: AnyFormDefinition = {

@@ -17,7 +17,8 @@ import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
 import { serializeChangeAuthors } from './change-authors.ts'
 import { presentItemInputs } from './item-inputs.ts'
-import { buildListPageView, presentListRows, presentPriceSum } from './list-view.ts'
+import { presentListRows } from './list-rows.ts'
+import { buildListPageView, presentPriceSum } from './list-view.ts'
 
 /** The contents of the two forms that add items, and the idempotency key that both are submitted with. */
 export interface AddItemFormState {
@@ -30,6 +31,14 @@ export interface AddItemFormState {
 export function getAddItemFormState(raw: RawFormValues, isQuick: boolean): AddItemFormState {
   const operation = rawValue(raw, 'operation') || generateRandomId()
   return { entry: rawValue(raw, 'entry'), form: { ...readItemInputs(raw), operation }, isQuick }
+}
+
+/** The chosen shop comes first, where it is in sight, and stays after its last item was ticked. */
+function listShopLinks(shops: readonly string[], chosen: string | undefined): { shop: string; isHere: boolean }[] {
+  if (!chosen) return shops.map(shop => ({ shop, isHere: false }))
+  const isChosen = (shop: string) => foldCaseAndAccents(shop) === foldCaseAndAccents(chosen)
+  const others = shops.filter(shop => !isChosen(shop)).map(shop => ({ shop, isHere: false }))
+  return [{ shop: shops.find(isChosen) ?? chosen, isHere: true }, ...others]
 }
 
 export interface ListPageRendererDeps {
@@ -51,7 +60,7 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
     if (!view) throw notFoundError()
     const filter = parsePageAndShopFilter(request.method === 'POST' ? getFormBody(request) : request.query)
     const pageView = buildListPageView(view, filter)
-    const { groups, done, ticked, page, pages: pageCount, shops } = pageView
+    const { done, ticked, page, pages: pageCount, shops } = pageView
     if (!formState.isQuick) {
       return reply.page('items/new-item', {
         base,
@@ -67,12 +76,9 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
     const tickedBy =
       view.isShared && done.length > 0 ? await itemService.findTickAuthors(request.db, list, view.list.id) : undefined
     const mayWrite = list.role !== 'reader'
-    // A first list that has never been written to belongs to a new user.
-    const isUsed = view.list.version > 0 || !view.list.isFirst
-    const shopLinks = shops.map(shop => ({
-      shop,
-      isHere: foldCaseAndAccents(shop) === foldCaseAndAccents(filter.shop ?? '')
-    }))
+    const toShopQuery = (shop: string) => `?loja=${encodeURIComponent(shop)}`
+    const toShopUrl = (shop: string) => `${base}/${toShopQuery(shop)}`
+    const shopQuery = filter.shop === undefined ? '' : toShopQuery(filter.shop)
     const src = buildFilteredListUrl(list, { ...filter, page })
     return reply.page('items/list', {
       heading: listDisplayName(request, view.list),
@@ -86,16 +92,13 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       isShared: view.isShared,
       hasAisles: view.list.hasAisles,
       base,
-      isUsed,
-      // The chosen shop comes first, where it is in sight.
-      shops: shopLinks.sort((a, b) => Number(b.isHere) - Number(a.isHere)),
+      tilesUrl: `${base}/habituais${shopQuery}`,
+      newItemUrl: `${base}/novo${shopQuery}`,
+      shops: listShopLinks(shops, filter.shop).map(({ shop, isHere }) => ({ shop, isHere, url: toShopUrl(shop) })),
       authors: await serializeChangeAuthors(historyService, request, view.list),
       quickFields: quickEntryForm.fields,
-      hasRows: groups.length > 0 || done.length > 0,
-      ...presentListRows(pageView, format, tickedBy),
+      ...presentListRows(pageView, format, { tickedBy, toShopUrl }),
       priceSum: presentPriceSum(view, pageView, format),
-      left: pageView.left,
-      leftElsewhere: pageView.leftElsewhere,
       ticked,
       pages: pageCount,
       operation: generateRandomId(),

@@ -1,59 +1,30 @@
-import { getTranslatorForLanguage } from '../../../i18n/index.ts'
 import { showsAisles } from '../../../lists/aisles/groups.ts'
-import { formatAisle } from '../../../lists/aisles/labels.ts'
-import { formatItemQuantityLabel } from '../../../lists/amounts/quantity.ts'
 import type { Item, ListInfo } from '../../../lists/items/service.ts'
-import { formatItemPriceLabel, formatPriceSum, type PriceFormat } from '../../../lists/prices/labels.ts'
+import { formatPriceSum, type PriceFormat } from '../../../lists/prices/labels.ts'
 import { hasAnyPrice } from '../../../lists/prices/price.ts'
 import { serializePriceSum, subtractPriceSums, sumPrices } from '../../../lists/prices/sum.ts'
 import { findShopGroup, groupItemsByShop } from '../../../lists/shops/groups.ts'
-import { arrangeOpenItems } from '../../../lists/shops/sections.ts'
+import { arrangeOpenItems, arrangeWalkThroughShop } from '../../../lists/shops/sections.ts'
 import type { ShopAndItemOrdering } from '../../../lists/shops/sort-order-format.ts'
-import { getFirstName } from '../../../shared/text.ts'
 import type { PageAndShopFilter } from '../forms/filter.ts'
 
 /** The number of unticked rows on one page of a long list. Ticked rows, shown below them, have their own limit. */
 export const UNTICKED_ROWS_PER_PAGE = 500
 const TICKED_ROWS_PER_PAGE = 200
 
-/** An item formatted for the list's template. */
-interface ItemView {
-  id: number
+export interface ListPageItemRow {
   /** The HTML id of the row. An item that may be bought in several shops has a row in each. */
-  row: string
-  version: number
-  isTicked: boolean
-  name: string
-  note: string
-  shop: string
-  aisle: string
-  /** The aisle's name if the row is the first of its aisle, otherwise empty. */
-  heading: string
-  amount: string
-  /** The item's name followed by its amount. */
-  label: string
-  price: number | null
-  pricePer: number | null
-  shelfPrice: number | null
-  shelfUnit: string
-  /** The row's total and the price behind it; empty without a price. */
-  priceLabel: string
-  hasPictures: boolean
-  /** The first name of the other user who ticked it (the row has no space for more), or the word for a guest. */
-  tickedBy: string | undefined
-}
-
-interface ListPageItemRow {
-  /** The HTML id of the row, as in `ItemView`. */
   row: string
   item: Item
   startsAisle: boolean
 }
 
-interface ListPageView {
+export interface ListPageView {
   /** The shops that have unticked items, on any page of the list. */
   shops: string[]
   groups: { shop: string; rows: ListPageItemRow[] }[]
+  isByAisle: boolean
+  isOneShop: boolean
   /** The number of unticked items on all pages, and on the other pages alone. */
   left: number
   leftElsewhere: number
@@ -62,52 +33,6 @@ interface ListPageView {
   ticked: number
   page: number
   pages: number
-}
-
-function formatItemForListPage(
-  { item, row, startsAisle }: ListPageItemRow,
-  format: PriceFormat,
-  tickedBy?: ReadonlyMap<number, string | null>
-): ItemView {
-  const { id, version, doneAt, name, note, shop, aisle, unit, thousandths, price, pricePer, pictures } = item
-  const lang = format.language
-  const amount = formatItemQuantityLabel(thousandths, unit, lang)
-  const tickerName = tickedBy?.get(id)
-  return {
-    id,
-    row,
-    version,
-    isTicked: doneAt !== null,
-    name,
-    note,
-    shop,
-    aisle,
-    heading: startsAisle ? formatAisle(aisle, lang) : '',
-    amount,
-    label: amount ? `${name}, ${amount}` : name,
-    price,
-    pricePer,
-    shelfPrice: item.shelfPrice,
-    shelfUnit: item.shelfUnit,
-    priceLabel: formatItemPriceLabel(item, format),
-    hasPictures: pictures !== null,
-    tickedBy:
-      tickerName === null ? getTranslatorForLanguage(lang)('history.guest') : tickerName && getFirstName(tickerName)
-  }
-}
-
-/** Formats a page's rows for the templates of the list and of its guest page. */
-export function presentListRows(
-  { groups, done }: ListPageView,
-  format: PriceFormat,
-  tickedBy?: ReadonlyMap<number, string | null>
-) {
-  const present = (rows: readonly ListPageItemRow[]) => rows.map(row => formatItemForListPage(row, format, tickedBy))
-  return {
-    groups: groups.map(({ shop, rows }) => ({ shop, rows: present(rows) })),
-    basket: present(done),
-    was: done.map(({ item }) => `${item.id}:${item.version}`).join()
-  }
 }
 
 /**
@@ -133,7 +58,7 @@ export function presentPriceSum(
 
 /**
  * Builds one page of a list: unticked items grouped by shop and aisle in the account's order, then ticked items.
- * With a shop filter, items without a shop follow that shop's items.
+ * With a shop filter, that shop's items and those without a shop make one group.
  */
 export function buildListPageView(
   {
@@ -147,11 +72,10 @@ export function buildListPageView(
   const open = arrangeOpenItems(items, ordering, byAisle)
   const ticked = items.filter(item => item.doneAt !== null)
   const { shop } = filter
-  const applyShopFilter = <G extends { shop: string }>(groups: G[]): G[] =>
-    shop === undefined ? groups : [...new Set([shop, ''])].flatMap(name => findShopGroup(groups, name) ?? [])
-  const groups = applyShopFilter(open)
-  const done =
-    shop === undefined ? ticked : ticked.filter(item => applyShopFilter(groupItemsByShop([item], ordering)).length > 0)
+  const groups = shop === undefined ? open : arrangeWalkThroughShop(items, ordering, byAisle, shop)
+  const isForShop = (item: Item, name: string) =>
+    item.shop === '' || findShopGroup(groupItemsByShop([item], ordering), name) !== undefined
+  const done = shop === undefined ? ticked : ticked.filter(item => isForShop(item, shop))
 
   // Every page shows some ticked items; otherwise they could be cleared from the last page only.
   const rowCount = groups.reduce((sum, group) => sum + group.items.length, 0)
@@ -178,6 +102,8 @@ export function buildListPageView(
   return {
     shops: open.flatMap(({ shop }) => shop || []),
     groups: pageGroups.filter(({ rows }) => rows.length > 0),
+    isByAisle: byAisle,
+    isOneShop: shop !== undefined,
     left,
     leftElsewhere: left - renderedIds.size,
     done: inBasket.map(item => ({ row: `item-${item.id}`, item, startsAisle: false })),
