@@ -1,6 +1,7 @@
 // Decides an item's aisle: the one that was sent with it, or else the list's correction for its name, or else a guess.
 
 import { type Language, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
+import { memoize } from '../../shared/memoize.ts'
 import type { Db } from '../../store/db.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 import type { Aisle } from './aisle.ts'
@@ -17,16 +18,7 @@ interface NamedItem {
 const FALLBACK_LANGUAGE: Language = 'pt'
 
 /** Rows without an aisle are guessed on every read, so their guesses are cached by name. */
-const fallbackGuesses = new Map<string, Aisle>()
-
-function getFallbackGuess(name: string): Aisle {
-  const cached = fallbackGuesses.get(name)
-  if (cached) return cached
-  if (fallbackGuesses.size >= MAX_ITEMS_PER_LIST) fallbackGuesses.clear()
-  const aisle = guessAisle(name, FALLBACK_LANGUAGE)
-  fallbackGuesses.set(name, aisle)
-  return aisle
-}
+const getFallbackGuess = memoize(name => guessAisle(name, FALLBACK_LANGUAGE), MAX_ITEMS_PER_LIST)
 
 /** Returns the item with an aisle. Without a language, the guess is the same for every reader. */
 export const withGuessedAisle = <I extends NamedItem>(item: I, language?: Language): I =>

@@ -1,5 +1,6 @@
 // Decides when two names are the same product. Merging, suggestions and all that a list remembers use this key.
 
+import { memoize } from '../../shared/memoize.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 import { DISTINCT_SINGULARS, splitIntoFoldedWords, toDistinctFormKey } from '../names/distinct-forms.ts'
 import { toStoredKey, toStoredNameStem } from '../names/stems.ts'
@@ -16,21 +17,15 @@ function hasDistinctForms(name: string): boolean {
   })
 }
 
-/** Every addition needs the key of every name on its list. */
-const cachedKeys = new Map<string, string>()
-
 /**
  * Returns a key that is equal for names that differ only in case, accents, hyphens or number, unless the lexicon tells
  * them apart. The keys are stored, so a change here needs a migration.
  */
-export function toProductKey(name: string): string {
-  const cached = cachedKeys.get(name)
-  if (cached !== undefined) return cached
-  if (cachedKeys.size >= 2 * MAX_ITEMS_PER_LIST) cachedKeys.clear()
-  const key = hasDistinctForms(name) ? toStoredKey(toDistinctFormKey(name)) : toStoredNameStem(name)
-  cachedKeys.set(name, key)
-  return key
-}
+export const toProductKey = memoize(
+  name => (hasDistinctForms(name) ? toStoredKey(toDistinctFormKey(name)) : toStoredNameStem(name)),
+  // Every addition needs the key of every name on its list.
+  2 * MAX_ITEMS_PER_LIST
+)
 
 /** Returns the keys to look up for a name, best first. Release 1.1 stored `pepper` and `peppers` under their one stem. */
 export function listStoredProductKeys(name: string): string[] {
