@@ -10,7 +10,7 @@ import { normalizeForLexicon, splitIntoTokens, toWords } from './words.ts'
 const MAX_TOKENS = 24
 const MAX_TYPOS = 2
 
-const NON_FOOD: readonly Aisle[] = ['household', 'personal-care', 'baby', 'pets', 'other']
+export const NON_FOOD: readonly Aisle[] = ['household', 'personal-care', 'baby', 'pets', 'other']
 /** The aisles whose products also name the flavour or the filling of others. */
 const INGREDIENTS: readonly Aisle[] = ['produce', 'meat', 'fish']
 
@@ -18,13 +18,16 @@ const INGREDIENTS: readonly Aisle[] = ['produce', 'meat', 'fish']
 const PRODUCT_BRANDS: readonly Aisle[] = ['frozen', 'snacks']
 
 /** One language's interpretation of a name. */
-interface Reading {
+export interface Reading {
   aisle: Aisle | undefined
   /** The number of words that the language does not know. */
   unknownCount: number
+  phrases: readonly Phrase[]
+  modifiers: ReadonlyMap<Modifier, string>
 }
 
 interface Head {
+  phrase: Phrase
   aisle: Aisle
   /** False if an unknown word stands where the head noun would be. */
   isCertain: boolean
@@ -40,6 +43,10 @@ function splitAtAsides(phrases: readonly Phrase[]): Phrase[][] {
   return parts
 }
 
+/** Returns the name proper, without its remarks. A part without any meaning is skipped: `Tesco, bananas`. */
+export const findNameProper = (phrases: readonly Phrase[]): Phrase[] =>
+  splitAtAsides(phrases).find(part => part.some(phrase => !phrase.isNeutral || phrase.product)) ?? []
+
 const isProduct = ({ product, isNeutral }: Phrase): boolean => product !== undefined && !isNeutral
 
 /** Orders phrases by how likely each is the head. It comes last in English, but before an `of`. */
@@ -50,7 +57,7 @@ function orderHeadFirst(phrases: readonly Phrase[], language: Language): readonl
   return of > 0 && !phrases.slice(of).some(isProduct) ? phrases.slice(0, of).toReversed() : phrases.toReversed()
 }
 
-function findHead(part: readonly Phrase[], language: Language): Head | undefined {
+export function findHead(part: readonly Phrase[], language: Language): Head | undefined {
   let isCertain = true
   // A word after a number counts the contents: `9 rolls`.
   const isCounted = (phrase: Phrase) => /^\d+$/.test(part[part.indexOf(phrase) - 1]?.words.at(-1)?.text ?? '')
@@ -60,16 +67,14 @@ function findHead(part: readonly Phrase[], language: Language): Head | undefined
     if (!isProduct(phrase) || (isCounted(phrase) && phrase !== products[0])) continue
     // In `xarope de limão`, the unknown word is the product.
     if (!isCertain && language !== 'en' && phrase.words[0]?.link === 'of') return undefined
-    return { aisle: phrase.product as Aisle, isCertain }
+    return { phrase, aisle: phrase.product as Aisle, isCertain }
   }
   return undefined
 }
 
 /** Combines the head noun with the brand. A brand wins over a word that may be its flavour or its scent. */
 function chooseAisle(phrases: readonly Phrase[], language: Language): Aisle | undefined {
-  const parts = splitAtAsides(phrases)
-  // `Tesco, bananas`: a part without any meaning is skipped.
-  const name = parts.find(part => part.some(phrase => !phrase.isNeutral || phrase.product)) ?? []
+  const name = findNameProper(phrases)
   const head = findHead(name, language)
   const brandPhrase = name.find(({ brand, isNeutral, product = brand }) => brand && !isNeutral && product === brand)
   const brand = brandPhrase?.brand
@@ -114,11 +119,20 @@ function applyModifiers(aisle: Aisle | undefined, modifiers: ReadonlyMap<Modifie
 
 function interpret(words: readonly StemmedWord[], language: Language): Reading {
   const phrases = divideIntoPhrases(words, language)
+  const modifiers = findModifiers(phrases, language)
   return {
-    aisle: applyModifiers(chooseAisle(phrases, language), findModifiers(phrases, language)),
-    unknownCount: phrases.filter(({ isKnown }) => !isKnown).length
+    aisle: applyModifiers(chooseAisle(phrases, language), modifiers),
+    unknownCount: phrases.filter(({ isKnown }) => !isKnown).length,
+    phrases,
+    modifiers
   }
 }
+
+const tokenize = (name: string): string[] => splitIntoTokens(normalizeForLexicon(name)).slice(0, MAX_TOKENS)
+
+/** Reads a name in one language, as it is spelled. */
+export const readName = (name: string, language: Language): Reading =>
+  interpret(stemWords(toWords(tokenize(name), language)), language)
 
 /** Guesses the aisle of a name with its misspelled words corrected. Returns undefined if the possible corrections disagree. */
 function guessWithTypos(words: readonly StemmedWord[], language: Language): Aisle | undefined {
@@ -138,7 +152,7 @@ function guessWithTypos(words: readonly StemmedWord[], language: Language): Aisl
  * the name's words.
  */
 export function guessAisle(name: string, language: Language, correctsTypos = true): Aisle {
-  const tokens = splitIntoTokens(normalizeForLexicon(name)).slice(0, MAX_TOKENS)
+  const tokens = tokenize(name)
   const words = stemWords(toWords(tokens, language))
   let best = interpret(words, language)
   if (best.unknownCount === 0) return best.aisle ?? 'other'

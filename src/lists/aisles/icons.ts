@@ -1,5 +1,113 @@
-import type { Language } from '../../i18n/index.ts'
+// Finds the emoji that depicts an item. A wrong icon is worse than none. docs/aisles.md describes the rules.
 
-/** Returns the emoji that depicts an item, if one clearly does. */
-export const findProductIcon = (_item: { name: string; aisle: string }, _language: Language): string | undefined =>
-  undefined
+import { type Language, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
+import { memoize } from '../../shared/memoize.ts'
+import { MAX_ITEMS_PER_LIST } from '../limits.ts'
+import { AISLES, type Aisle, isAisle } from './aisle.ts'
+import { findHead, findNameProper, NON_FOOD, type Reading, readName } from './guess.ts'
+import { findPhrase, type Phrase } from './phrases.ts'
+
+/** What one language makes of a name. */
+interface Depiction {
+  icon: string | undefined
+  aisle: Aisle | undefined
+  knowsAllWords: boolean
+}
+
+const FOOD = AISLES.filter(aisle => !NON_FOOD.includes(aisle))
+const FLAVOURS = FOOD.filter(aisle => aisle !== 'meat' && aisle !== 'fish' && aisle !== 'deli')
+
+const pairWith = (aisles: readonly Aisle[], icons: string): [string, readonly Aisle[]][] =>
+  icons.split(' ').map(icon => [icon, aisles])
+
+/**
+ * The icons of products that come in varieties, each with the aisles whose products may name a variety. Lemon cake is
+ * cake, and crab cake is not. Any other icon is lost to a word that it does not depict: `marzipan carrots`.
+ */
+const VARIETY_AISLES: ReadonlyMap<string, readonly Aisle[]> = new Map([
+  ...pairWith(FLAVOURS, '🍰 🎂 🧁 🍩 🍪 🍫 🍬 🍭 🍨 🍿 🧇 🥞 🥣 🍯 🍵 ☕ 🧃 🥤 🍺 🍷 🥂 🍾 🥃 🍸'),
+  ...pairWith(FOOD, '🍞 🥖 🥐 🥯 🫓 🧀 🫒 🍕 🥪 🍔 🥧 🥟 🥗 🍲 🍜 🍣'),
+  ...pairWith(AISLES, '🧴 🧼 🧻 🪥 🪒 💊 🕯️ 🔋 💡')
+])
+
+const TIN_WORD = /^(tins?|tinned|cans?|canned|(lata|latinha|latita|enlatad[ao])s?)$/
+
+const isTinned = ({ aisle, modifiers, phrases }: Reading): boolean =>
+  aisle === 'pantry' &&
+  modifiers.has('preserved') &&
+  phrases.some(({ words }) => words.some(({ text }) => TIN_WORD.test(text)))
+
+/** Returns the phrase that names the product. Without a head noun, it is a brand or a word such as `semi-skimmed`. */
+function findSubject(name: readonly Phrase[], language: Language): Phrase | undefined {
+  const head = findHead(name, language)
+  if (head) return head.isCertain ? head.phrase : undefined
+  return name.find(({ brand, isNeutral }) => brand && !isNeutral) ?? name.find(({ product }) => product)
+}
+
+/** Returns the longer product that a remark makes of the subject: `milk (coconut)`. */
+function joinWithRemark(subject: Phrase, remark: Phrase | undefined, language: Language): Phrase | undefined {
+  if (remark?.words[0]?.linkText !== ',') return undefined
+  const words = language === 'en' ? [...remark.words, ...subject.words] : [...subject.words, ...remark.words]
+  return findPhrase(
+    words.map(word => (word.linkText === ',' ? { ...word, link: 'none' } : word)),
+    language
+  )
+}
+
+/** Whether the subject's icon still depicts a name that also has `phrase`. */
+function isHarmless(phrase: Phrase, subject: Phrase, icon: string): boolean {
+  if (phrase.isNeutral || phrase.icon === icon) return true
+  // `Müller rice` is a dessert.
+  if (phrase.brand && !phrase.product) return phrase.brand === (subject.product ?? subject.brand)
+  const varietyAisles = VARIETY_AISLES.get(icon)
+  return varietyAisles !== undefined && (phrase.product === undefined || varietyAisles.includes(phrase.product))
+}
+
+function chooseIcon(reading: Reading, language: Language): string | undefined {
+  const { aisle, modifiers, phrases } = reading
+  const name = findNameProper(phrases)
+  const found = findSubject(name, language)
+  if (!found) return undefined
+  const remark = phrases[phrases.indexOf(name.at(-1) ?? found) + 1]
+  const subject = joinWithRemark(found, remark, language) ?? found
+  const { icon } = subject
+  // A brand or a modifier that moves a product to another aisle makes it another product, but freezing does not.
+  const isSameProduct = aisle === (found.product ?? found.brand) || (aisle === 'frozen' && modifiers.has('frozen'))
+  if (icon === undefined || !isSameProduct) return isTinned(reading) ? '🥫' : undefined
+  if (modifiers.has('dried') && aisle === 'dairy') return undefined
+  return name.every(phrase => phrase === found || isHarmless(phrase, subject, icon)) ? icon : undefined
+}
+
+const createDepicter = (language: Language): ((name: string) => Depiction) =>
+  memoize(name => {
+    const reading = readName(name, language)
+    return { icon: chooseIcon(reading, language), aisle: reading.aisle, knowsAllWords: reading.unknownCount === 0 }
+  }, MAX_ITEMS_PER_LIST)
+
+/** Cached, because every view of a list needs the icon of every row. */
+const DEPICTERS: Record<Language, (name: string) => Depiction> = {
+  pt: createDepicter('pt'),
+  en: createDepicter('en'),
+  es: createDepicter('es')
+}
+
+/** Whether a user has filed food as something that is not, or the reverse. `other` may mean either. */
+const contradicts = (stored: string, guessed: Aisle | undefined): boolean =>
+  isAisle(stored) && stored !== 'other' && guessed !== undefined && FOOD.includes(stored) !== FOOD.includes(guessed)
+
+/**
+ * Returns the emoji that depicts an item, if one clearly does. `language` is the viewer's. The writer's may differ, and
+ * the item's aisle then tells which was meant: `salsa` is parsley in `produce`, and sauce in `pantry`.
+ */
+export function findProductIcon(item: { name: string; aisle: string }, language: Language): string | undefined {
+  const { name, aisle } = item
+  const own = DEPICTERS[language](name)
+  if (own.knowsAllWords && (own.aisle === aisle || !isAisle(aisle))) return own.icon
+  const all = [own, ...SUPPORTED_LANGUAGES.filter(other => other !== language).map(other => DEPICTERS[other](name))]
+  const best =
+    all.find(depiction => depiction.knowsAllWords && depiction.aisle === aisle) ??
+    all.find(depiction => depiction.knowsAllWords) ??
+    all.find(depiction => depiction.aisle === aisle) ??
+    own
+  return contradicts(aisle, best.aisle) ? undefined : best.icon
+}

@@ -18,6 +18,8 @@ export interface LexiconEntry {
   isNeutral?: true
   /** The aisles of products that differ from the first one only in number, by their folded words: `pepper`, `peppers`. */
   spellings?: Map<string, Aisle>
+  /** The emoji that depicts the product or brand. It does not apply to the `spellings`. */
+  icon?: string
 }
 
 export interface Lexicon {
@@ -31,7 +33,7 @@ export interface Lexicon {
   modifiers: ReadonlyMap<string, Modifier>
 }
 
-const FILE_NAMES = [...AISLES, 'brands', 'neutral', 'modifiers'] as const
+const FILE_NAMES = [...AISLES, 'brands', 'neutral', 'modifiers', 'icons'] as const
 type LexiconFiles = Record<(typeof FILE_NAMES)[number], string>
 
 export const readLexiconFiles = (language: Language): LexiconFiles =>
@@ -52,7 +54,7 @@ const FILES: Record<Language, LexiconFiles> = {
 const toLines = (text: string): string[] => text.split(/\r?\n/).filter(line => line !== '' && !line.startsWith('#'))
 
 /** Returns the lines of a file that has `[section]` headers, each with its section. */
-function toSectionLines<Section extends string>(text: string): [Section, string][] {
+export function toSectionLines<Section extends string>(text: string): [Section, string][] {
   let section = ''
   return toLines(text).flatMap(line => {
     if (!line.startsWith('[')) return [[section as Section, line]]
@@ -113,6 +115,7 @@ function buildLexicon(language: Language): Lexicon {
     modifiers.set(second === undefined ? getStem(first) : `${first} ${getStem(second)}`, modifier)
     if (second === undefined) getEntry(line).entry.isNeutral = true
   }
+  for (const [icon, line] of toSectionLines(files.icons)) getEntry(line).entry.icon = icon
   return { entries, stems: new Set(stemsByWord.values()), wordsByInitial, modifiers }
 }
 

@@ -17,6 +17,7 @@ export interface Phrase {
   isNeutral: boolean
   /** False for a single word that the lexicon lacks. */
   isKnown: boolean
+  icon: string | undefined
 }
 
 const MAX_PHRASE_WORDS = 6
@@ -29,11 +30,12 @@ const SIZE_OR_INITIAL = /\d|^.$/
 export const stemWords = (words: readonly Word[]): StemmedWord[] =>
   words.map(({ text, link, linkText }) => ({ text, link, linkText, stem: stemWord(text) }))
 
-function findPhrase(words: readonly StemmedWord[], language: Language): Phrase | undefined {
+export function findPhrase(words: readonly StemmedWord[], language: Language): Phrase | undefined {
   const entry = getLexicon(language).entries.get(toPhraseKey(words, language))
   if (!entry) return undefined
   const product = entry.spellings?.get(words.map(({ text }) => text).join(' ')) ?? entry.product
-  return { words, product, brand: entry.brand, isNeutral: entry.isNeutral === true, isKnown: true }
+  const icon = product === entry.product ? entry.icon : undefined
+  return { words, product, brand: entry.brand, isNeutral: entry.isNeutral === true, isKnown: true, icon }
 }
 
 /** Divides words into the longest known phrases, beginning at the head noun's end of the name. */
@@ -55,7 +57,14 @@ export function divideIntoPhrases(words: readonly StemmedWord[], language: Langu
     }
     if (!phrase) {
       const isSize = SIZE_OR_INITIAL.test(take(1)[0]?.text ?? '')
-      phrase = { words: take(1), product: undefined, brand: undefined, isNeutral: isSize, isKnown: isSize }
+      phrase = {
+        words: take(1),
+        product: undefined,
+        brand: undefined,
+        isNeutral: isSize,
+        isKnown: isSize,
+        icon: undefined
+      }
     }
     phrases.push(phrase)
     rest = isHeadLast ? rest.slice(0, -phrase.words.length) : rest.slice(phrase.words.length)
