@@ -25,17 +25,23 @@ const pairWith = (aisles: readonly Aisle[], icons: string): [string, readonly Ai
  * cake, and crab cake is not. Any other icon is lost to a word that it does not depict: `marzipan carrots`.
  */
 const VARIETY_AISLES: ReadonlyMap<string, readonly Aisle[]> = new Map([
-  ...pairWith(FLAVOURS, '🍰 🎂 🧁 🍩 🍪 🍫 🍬 🍭 🍨 🍿 🧇 🥞 🥣 🍯 🍵 ☕ 🧃 🥤 🍺 🍷 🥂 🍾 🥃 🍸'),
-  ...pairWith(FOOD, '🍞 🥖 🥐 🥯 🫓 🧀 🫒 🍕 🥪 🍔 🥧 🥟 🥗 🍲 🍜 🍣'),
-  ...pairWith(AISLES, '🧴 🧼 🧻 🪥 🪒 💊 🕯️ 🔋 💡')
+  ...pairWith(['produce', 'bakery', 'dairy', 'snacks'], '🍰'),
+  ...pairWith(['produce', 'dairy', 'meat'], '🧀'),
+  ...pairWith(FLAVOURS, '🎂 🧁 🍩 🍪 🍬 🍭 🍨 🍿 🧇 🥞 🥣 🍯 🍵 ☕ 🧃 🥤 🍺 🍷 🥂 🍾 🥃 🍸'),
+  ...pairWith(FOOD, '🍞 🥖 🥐 🥯 🫓 🫒 🍕 🥪 🍔 🥧 🥟 🥗 🍲 🍜 🍣'),
+  ...pairWith(AISLES, '🧴 🧼 🧻 🪥 💊 🕯️ 🔋 💡')
 ])
 
 const TIN_WORD = /^(tins?|tinned|cans?|canned|(lata|latinha|latita|enlatad[ao])s?)$/
+const FLAVOUR_WORD = /^(flavou?r(ed)?|scent(ed)?|sabor|aroma)$/
+/** The words that a purpose may turn into another product: `massa para rissóis`, `leche para el cuerpo`. */
+const MULTI_PURPOSE_WORD = /^(massa|pasta|leite|leche)$/
+const PURPOSE_LINK = /^(para|pra|pro|pa|p)$/
+
+const hasWord = ({ words }: Phrase, pattern: RegExp): boolean => words.some(({ text }) => pattern.test(text))
 
 const isTinned = ({ aisle, modifiers, phrases }: Reading): boolean =>
-  aisle === 'pantry' &&
-  modifiers.has('preserved') &&
-  phrases.some(({ words }) => words.some(({ text }) => TIN_WORD.test(text)))
+  aisle === 'pantry' && modifiers.has('preserved') && phrases.some(phrase => hasWord(phrase, TIN_WORD))
 
 /** Returns the phrase that names the product. Without a head noun, it is a brand or a word such as `semi-skimmed`. */
 function findSubject(name: readonly Phrase[], language: Language): Phrase | undefined {
@@ -44,9 +50,9 @@ function findSubject(name: readonly Phrase[], language: Language): Phrase | unde
   return name.find(({ brand, isNeutral }) => brand && !isNeutral) ?? name.find(({ product }) => product)
 }
 
-/** Returns the longer product that a remark makes of the subject: `milk (coconut)`. */
+/** Returns the other product that a remark makes of the subject: `milk (coconut)`, but not `tomatoes, chopped`. */
 function joinWithRemark(subject: Phrase, remark: Phrase | undefined, language: Language): Phrase | undefined {
-  if (remark?.words[0]?.linkText !== ',') return undefined
+  if (remark?.words[0]?.linkText !== ',' || remark.isNeutral) return undefined
   const words = language === 'en' ? [...remark.words, ...subject.words] : [...subject.words, ...remark.words]
   return findPhrase(
     words.map(word => (word.linkText === ',' ? { ...word, link: 'none' } : word)),
@@ -54,12 +60,23 @@ function joinWithRemark(subject: Phrase, remark: Phrase | undefined, language: L
   )
 }
 
+const isChangedByPurpose = (subject: Phrase, remark: Phrase | undefined): boolean =>
+  subject.words.length === 1 &&
+  hasWord(subject, MULTI_PURPOSE_WORD) &&
+  PURPOSE_LINK.test(remark?.words[0]?.linkText ?? '')
+
 /** Whether the subject's icon still depicts a name that also has `phrase`. */
 function isHarmless(phrase: Phrase, subject: Phrase, icon: string): boolean {
-  if (phrase.isNeutral || phrase.icon === icon) return true
-  // `Müller rice` is a dessert.
-  if (phrase.brand && !phrase.product) return phrase.brand === (subject.product ?? subject.brand)
+  if (phrase.icon === icon) return true
   const varietyAisles = VARIETY_AISLES.get(icon)
+  if (phrase.isNeutral) {
+    // A neutral word may also be a product, and the subject its ingredient: `doce de pera`.
+    const mayBeHead =
+      subject.words[0]?.link === 'of' && FOOD.some(aisle => aisle === phrase.product && aisle !== subject.product)
+    return !mayBeHead && (varietyAisles !== undefined || !hasWord(phrase, FLAVOUR_WORD))
+  }
+  // `Müller rice` is a dessert, and after a brand of biscuits, chocolate is a flavour.
+  if (phrase.brand && !phrase.product) return icon !== '🍫' && phrase.brand === (subject.product ?? subject.brand)
   return varietyAisles !== undefined && (phrase.product === undefined || varietyAisles.includes(phrase.product))
 }
 
@@ -74,7 +91,8 @@ function chooseIcon(reading: Reading, language: Language): string | undefined {
   // A brand or a modifier that moves a product to another aisle makes it another product, but freezing does not.
   const isSameProduct = aisle === (found.product ?? found.brand) || (aisle === 'frozen' && modifiers.has('frozen'))
   if (icon === undefined || !isSameProduct) return isTinned(reading) ? '🥫' : undefined
-  if (modifiers.has('dried') && aisle === 'dairy') return undefined
+  const isPowder = modifiers.has('dried') && aisle === 'dairy'
+  if (isPowder || isChangedByPurpose(subject, remark)) return undefined
   return name.every(phrase => phrase === found || isHarmless(phrase, subject, icon)) ? icon : undefined
 }
 
