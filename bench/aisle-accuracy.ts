@@ -1,7 +1,8 @@
-/** Scores the aisle guesses on the labelled names in bench/aisle-names/. docs/aisles.md describes the two sets. */
+/** Scores the aisle guesses and the icons on the labelled names in bench/aisle-names/. docs/aisles.md describes the two sets. */
 import { readFileSync } from 'node:fs'
 import type { Language } from '../src/i18n/index.ts'
 import { guessAisle } from '../src/lists/aisles/guess.ts'
+import { findProductIcon } from '../src/lists/aisles/icons.ts'
 
 export type NameSet = 'held-out' | 'development'
 
@@ -17,11 +18,18 @@ interface Accuracy {
   misses: string[]
 }
 
-export function scoreGuesses(set: NameSet, language: Language, kind: NameKind): Accuracy {
+/** Returns each name with its labels. */
+function readRows(set: NameSet, language: Language, kind: NameKind): string[][] {
   const text = readFileSync(new URL(`aisle-names/${set}/${language}-${kind}.tsv`, import.meta.url), 'utf8')
-  const rows = text.trim().split('\n')
-  const misses = rows.flatMap(row => {
-    const [name = '', labels = ''] = row.split('\t')
+  return text
+    .trim()
+    .split('\n')
+    .map(row => row.split('\t'))
+}
+
+export function scoreGuesses(set: NameSet, language: Language, kind: NameKind): Accuracy {
+  const rows = readRows(set, language, kind)
+  const misses = rows.flatMap(([name = '', labels = '']) => {
     const guess = guessAisle(name, language)
     return labels.split(',').includes(guess) ? [] : { guess, description: `${name}: ${guess}, not ${labels}` }
   })
@@ -32,4 +40,25 @@ export function scoreGuesses(set: NameSet, language: Language, kind: NameKind): 
     wrong: toPercent(misses.filter(({ guess }) => guess !== 'other').length),
     misses: misses.map(({ description }) => description)
   }
+}
+
+export const readListNames = (set: NameSet, language: Language): string[] =>
+  readRows(set, language, 'list').map(([name = '']) => name)
+
+/** The least share of a weekly list that has an icon, in per cent. */
+export const MIN_WEEKLY_ICON_COVERAGE = 60
+
+/** Returns a family's list for one week. Unlike the two sets, it has mostly common products. */
+export const readWeeklyList = (language: Language): string[] =>
+  readFileSync(new URL(`aisle-names/weekly/${language}.txt`, import.meta.url), 'utf8')
+    .trim()
+    .split('\n')
+
+/** Returns the share of the names that get an icon, in per cent, and those names with their icons. */
+export function scoreIcons(names: readonly string[], language: Language): { coverage: number; found: string[] } {
+  const found = names.flatMap(name => {
+    const icon = findProductIcon({ name, aisle: guessAisle(name, language) }, language)
+    return icon === undefined ? [] : `${icon} ${name}`
+  })
+  return { coverage: (100 * found.length) / names.length, found }
 }

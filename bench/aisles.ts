@@ -1,11 +1,21 @@
 /**
- * `npm run bench -- aisles`: measures the accuracy of the aisle guesses, and what the lexicon costs. With `development`,
- * it scores that set instead, and lists its misses. The misses of the held-out set are never shown.
+ * `npm run bench -- aisles`: measures the accuracy of the aisle guesses, the coverage of the icons, and what the lexicon
+ * costs. With `development`, it scores that set instead, and lists its misses and its icons. The misses of the held-out
+ * set are never shown.
  */
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { SUPPORTED_LANGUAGES } from '../src/i18n/index.ts'
-import { ACCURACY_TARGETS, type NameKind, scoreGuesses } from './aisle-accuracy.ts'
+import { type Language, SUPPORTED_LANGUAGES } from '../src/i18n/index.ts'
+import {
+  ACCURACY_TARGETS,
+  MIN_WEEKLY_ICON_COVERAGE,
+  type NameKind,
+  type NameSet,
+  readListNames,
+  readWeeklyList,
+  scoreGuesses,
+  scoreIcons
+} from './aisle-accuracy.ts'
 import { formatBenchNumber, median, recordBenchResult } from './results.ts'
 
 const COST_RUNS = 5
@@ -22,9 +32,13 @@ function benchmarkCost(): void {
         number
       >
   )
-  const [startMs, indexMs, megabytes] = ['startMs', 'indexMs', 'megabytes'].map(key =>
-    median(runs.map(run => run[key] ?? Number.NaN))
-  ) as [number, number, number]
+  const [startMs, indexMs, megabytes, newIconUs, cachedIconUs] = [
+    'startMs',
+    'indexMs',
+    'megabytes',
+    'newIconUs',
+    'cachedIconUs'
+  ].map(key => median(runs.map(run => run[key] ?? Number.NaN))) as [number, number, number, number, number]
   const format = formatBenchNumber
   recordBenchResult(
     'lexicon: CPU time at start-up',
@@ -38,6 +52,24 @@ function benchmarkCost(): void {
     `${format(megabytes)} MB`,
     `≤ ${MAX_MEMORY_MB} MB`,
     megabytes <= MAX_MEMORY_MB
+  )
+  recordBenchResult(
+    'icon: CPU time for a new name; for a cached one',
+    `${format(newIconUs)} µs; ${cachedIconUs.toFixed(2)} µs`,
+    '',
+    true
+  )
+}
+
+function benchmarkIcons(set: NameSet, language: Language): void {
+  const weekly = scoreIcons(readWeeklyList(language), language)
+  const all = scoreIcons(readListNames(set, language), language)
+  if (set === 'development') console.error(all.found.sort().join('\n'))
+  recordBenchResult(
+    `${language}, names with an icon: weekly list; ${set} list names`,
+    `${weekly.coverage.toFixed(1)} %; ${all.coverage.toFixed(1)} %`,
+    `≥ ${MIN_WEEKLY_ICON_COVERAGE} % of the weekly list`,
+    weekly.coverage >= MIN_WEEKLY_ICON_COVERAGE
   )
 }
 
@@ -56,6 +88,7 @@ export function benchmarkAisles([set = 'held-out']: string[]): void {
         right >= target.right && wrong <= target.wrong
       )
     }
+    benchmarkIcons(set, language)
   }
   if (set === 'held-out') benchmarkCost()
 }

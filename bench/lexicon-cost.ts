@@ -15,10 +15,23 @@ function measureCpuMs(work: () => unknown): number {
 }
 
 const memoryBefore = readMemoryMb()
-const { getLexicon, readLexiconFiles } = await import('../src/lists/aisles/lexicon.ts')
+const { getLexicon, listProductNames, readLexiconFiles } = await import('../src/lists/aisles/lexicon.ts')
 const { completeProductName } = await import('../src/lists/aisles/completions.ts')
 // The import has already read the files, but its time is mostly that of compiling TypeScript.
 const startMs = measureCpuMs(() => SUPPORTED_LANGUAGES.map(readLexiconFiles))
 const indexMs = measureCpuMs(() => SUPPORTED_LANGUAGES.map(getLexicon)) / SUPPORTED_LANGUAGES.length
 for (const language of SUPPORTED_LANGUAGES) completeProductName('ba', language, 1, [])
-console.log(JSON.stringify({ startMs, indexMs, megabytes: readMemoryMb() - memoryBefore }))
+const megabytes = readMemoryMb() - memoryBefore
+
+const { findProductIcon } = await import('../src/lists/aisles/icons.ts')
+const names = listProductNames('pt', 'pantry')
+/** Each round has new strings, as rows from the database do, so that no hash is cached. */
+function measureIconUs(rounds: number): number {
+  const items: { name: string; aisle: string }[] = JSON.parse(
+    JSON.stringify(Array.from({ length: rounds }, () => names.map(name => ({ name, aisle: 'pantry' }))).flat())
+  )
+  return (1000 * measureCpuMs(() => items.map(item => findProductIcon(item, 'pt')))) / items.length
+}
+const newIconUs = measureIconUs(1)
+const cachedIconUs = measureIconUs(100)
+console.log(JSON.stringify({ startMs, indexMs, megabytes, newIconUs, cachedIconUs }))
