@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
-import { describe, test } from 'node:test'
+import { describe, type TestContext, test } from 'node:test'
 import { startInterceptingHttpProxy } from '../helper/http-proxy.ts'
+import { waitForPageCondition } from '../helper/page-condition.ts'
 import { createInvitationLinkViaForm, createSignedInClient, eventually, setUpSuiteSite } from '../helper.ts'
 import { expectFocus, findCoveredElements, recordLiveRegionTexts } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS, openIsolatedPage, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
@@ -9,6 +10,18 @@ import { expectAllSavedMessage, expectNeedLookMessage, expectUnsentChangeCount, 
 
 describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
+
+  /** Opens a guest's page whose clock only the test advances. */
+  async function openWithPausedClock(t: TestContext, options: Parameters<typeof openIsolatedPage>[2] = {}) {
+    const ana = await createSignedInClient(t, site.server)
+    await ana.addItem({ tipo: 'Leite' })
+    const page = await openIsolatedPage(t, site, options)
+    const link = await createInvitationLinkViaForm(ana, { guest: '1' })
+    await page.clock.install()
+    await page.clock.pauseAt(Date.now() + 60_000)
+    await page.goto(link)
+    return { ana, page, link }
+  }
 
   test("shows live updates, preserves the guest's input, and closes when the link is revoked", async t => {
     const ana = await createSignedInClient(t, site.server)
@@ -32,10 +45,11 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
     await page.locator('.done').getByText('Sal', { exact: true }).waitFor()
     for (const type of [/Chá/, /Sal/]) await eventually(async () => assert.match(await getAnnouncements(), type))
     assert.ok(await locateItemCheckbox(page, 'Leite').isChecked(), 'the guest’s own tick stays')
-    await expectFocus(locateItemCheckbox(page, 'Leite'))
     assert.equal(await page.getByLabel(translateToPortuguese('quick.label')).inputValue(), 'ov')
 
     await page.locator('.done').getByText('Leite', { exact: true }).waitFor()
+    // The focus does not follow the ticked row into the basket.
+    await expectFocus(locateItemCheckbox(page, 'Pão'))
     assert.deepEqual((await ana.items()).flatMap(item => ('done' in item && item.done ? [item.tipo] : [])).sort(), [
       'Leite',
       'Sal'
@@ -57,6 +71,75 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
       await locateItemCheckbox(page, 'Chá').waitFor()
     })
   }
+
+  test('ignores a tap on a row that has just moved', async t => {
+    const { ana, page } = await openWithPausedClock(t)
+    await ana.addItem({ tipo: 'Chá' })
+    const box = locateItemCheckbox(page, 'Chá')
+    await box.click()
+    assert.equal(await box.isChecked(), false)
+    await page.clock.runFor(500)
+    await box.click()
+    await expectItemsOnServer(ana, ['5 Leite', '✓ 5 Chá'])
+  })
+
+  test('holds the rows while a finger is down, however long', async t => {
+    const { ana, page } = await openWithPausedClock(t)
+    await page.locator('#list h2').first().dispatchEvent('pointerdown')
+    await ana.addItem({ tipo: 'Chá' })
+    await page.clock.runFor(6_000)
+    await page.waitForTimeout(300)
+    assert.equal(await locateItemCheckbox(page, 'Chá').count(), 0)
+    await page.locator('#list h2').first().dispatchEvent('pointerup')
+    await page.clock.runFor(6_000)
+    await locateItemCheckbox(page, 'Chá').waitFor()
+  })
+
+  test('ends the pause after a tap when the guest types', async t => {
+    const { ana, page } = await openWithPausedClock(t)
+    await locateItemCheckbox(page, 'Leite').press('Shift')
+    await page.getByLabel(translateToPortuguese('quick.label')).fill('ov')
+    await ana.addItem({ tipo: 'Chá' })
+    await locateItemCheckbox(page, 'Chá').waitFor()
+  })
+
+  test('waits 30 s after a failed poll', async t => {
+    const { page, link } = await openWithPausedClock(t, { blocksEventStream: true, allowsNetworkErrors: true })
+    let polls = 0
+    await page.route(`**${link}`, route => {
+      polls += 1
+      return route.fulfill({ status: 429 })
+    })
+    await page.clock.runFor(5_000)
+    await eventually(async () => assert.equal(polls, 1))
+    await page.clock.runFor(29_000)
+    await page.waitForTimeout(300)
+    assert.equal(polls, 1)
+    await eventually(async () => {
+      await page.clock.runFor(1_000)
+      assert.ok(polls > 1)
+    })
+  })
+
+  test('dispatches `rows-updated` at once for a tick and again for the fresh list, like the member view', async t => {
+    const { page, client } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'Leite' }, { tipo: 'Pão' }] })
+    const link = await createInvitationLinkViaForm(client, { guest: '1' })
+    for (const path of ['/carrinho/', link]) {
+      await page.goto(path)
+      const isImmediate = await page.evaluate(`{
+        let count = 0
+        const box = document.querySelector('#list li input:not(:checked)')
+        document.addEventListener('rows-updated', () => {
+          count += 1
+          window.hasSeenBasket = document.querySelector('.done input[value="' + box.value + '"]') !== null
+        })
+        box.click()
+        count > 0
+      }`)
+      assert.ok(isImmediate, path)
+      await waitForPageCondition(page, 'window.hasSeenBasket')
+    }
+  })
 
   test('saves each tick, retries failed ticks across a reload, and reports a tick of a removed item', async t => {
     const ana = await createSignedInClient(t, site.server)

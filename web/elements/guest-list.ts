@@ -8,22 +8,16 @@ import { followEventStream } from '../shared/event-stream.ts'
 import { generateIdempotencyKey } from '../shared/idempotency-key.ts'
 import { fetchBufferedWithTimeout, fetchOwnAppResponse, isOwnAppHtmlResponse, sleep } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
-import { throttle } from '../shared/throttle.ts'
-import { findEnclosingRowElement, findItemRowCheckbox, readItemNameFromRow } from './item-rows.ts'
+import { dispatchListEvent, readListVersion, showFreshRows } from './fresh-rows.ts'
+import { findEnclosingRowElement, readItemNameFromRow } from './item-rows.ts'
 import { attachKeyboardNavigation } from './keyboard-navigation.ts'
 import { applyOutboxEntriesToListDom, markRowsWithUnsentChanges } from './optimistic-updates.ts'
-import { announceRemoteChanges, findRemoteChanges, snapshotDisplayedItems } from './remote-changes.ts'
-import { captureScrollAnchor } from './scroll-anchor.ts'
+import { PollingListElement, type RefreshResult } from './refreshing-list.ts'
 import { TAP_PAUSE_MS } from './tap-guard.ts'
 
 const TIMEOUT_MS = 10_000
 /** How long an addition waits for a pending tick of the same item to be sent. */
 const SEND_TIMEOUT_MS = 3_000
-const POLL_INTERVAL_MS = 5_000
-/** The poll delay while the site is unavailable or rate-limits this network. */
-const RETRY_DELAY_MS = 30_000
-/** The minimum time between two refreshes for live updates. The guests of a link share a rate limit. */
-const LIVE_PAUSE_MS = 1_000
 
 const showFieldError = (text: string): void => setElementTextIfChanged(document.getElementById('e-entry'), text)
 
@@ -38,23 +32,13 @@ function showAdditionResult(page: Document, text: string): void {
   querySelectorOrThrow<HTMLInputElement>(document, '[name="operation"]').value = generateIdempotencyKey()
 }
 
-/**
- * The list as shown to a guest. Ticks go through the outbox. The page refreshes on each live update, and
- * also polls, because a link has a limited number of event streams.
- */
-class GuestList extends HTMLElement {
-  private timer?: number
-  private touchedAt = Number.NEGATIVE_INFINITY
+/** The list as shown to a guest. Ticks go through the outbox. */
+class GuestList extends PollingListElement {
   private isAdding = false
   private copy!: RenderedListStamp
 
   connectedCallback(): void {
     this.copy = this.toListCopy(this, pageRequestedAt)
-    for (const type of ['pointerdown', 'keydown', 'change']) {
-      this.addEventListener(type, () => {
-        this.touchedAt = performance.now()
-      })
-    }
     this.addEventListener('change', ({ target }) => this.tick(target as HTMLInputElement))
     // Hides the Save button. `:defined` would also hide it from the script of release 1.0, which needs it.
     this.closest('form')?.classList.add('saves-ticks')
@@ -68,26 +52,22 @@ class GuestList extends HTMLElement {
         this.isAdding = false
       })
     })
-    onOutboxChange(() => this.showOutbox(this))
+    onOutboxChange(() => this.showOutbox())
     void pruneCompletedOutboxEntries(this.copy)
-    document.addEventListener('visibilitychange', () => void this.poll())
-    this.schedulePoll(POLL_INTERVAL_MS)
-    const refresh = throttle(
-      async () => (this.holdMs > 0 ? this.schedulePoll(this.holdMs) : this.poll()),
-      LIVE_PAUSE_MS
-    )
+    this.startPolling()
     followEventStream(`${this.basePath}/eventos`, {
       onUpdate: ({ version }) => {
-        if (version !== this.copy.version) refresh()
+        if (version !== this.copy.version) this.catchUp()
       }
     })
   }
 
   private toListCopy(list: Element, requestedAt: number): RenderedListStamp {
-    return { paths: [this.basePath], version: Number(list.getAttribute('version')), requestedAt }
+    return { paths: [this.basePath], version: readListVersion(list), requestedAt }
   }
 
   private tick(box: HTMLInputElement): void {
+    this.taps.pause()
     const fields = { [box.checked ? 'done' : 'open']: box.value }
     const entry = createOutboxEntry({
       account: pageOutbox.account,
@@ -101,8 +81,8 @@ class GuestList extends HTMLElement {
       showFieldError(t('list.js.tooMany'))
       return
     }
-    void pageOutbox.enqueue(entry, () => {}).then(() => this.schedulePoll(TAP_PAUSE_MS))
-    this.showOutbox(this)
+    void pageOutbox.enqueue(entry, () => {}).then(() => this.refreshWhenQuiet(TAP_PAUSE_MS))
+    this.showOutbox()
   }
 
   /** Posts the field's text, unless it would overtake a tick of the same item. Without a response the text stays. */
@@ -124,8 +104,7 @@ class GuestList extends HTMLElement {
     const fresh = page.querySelector('guest-list')
     if (!response.ok || !fresh) return this.submitForErrorPage(form)
     showAdditionResult(page, entry)
-    this.copy = this.toListCopy(fresh, requestedAt)
-    this.show(fresh)
+    this.show(fresh, requestedAt)
   }
 
   /** Returns a tick of an item in this text that is still pending after an attempt to send it. */
@@ -145,62 +124,52 @@ class GuestList extends HTMLElement {
     for (const input of inputs) input.disabled = false
   }
 
-  private showOutbox(list: Element): void {
+  private showOutbox(): void {
+    this.applyOutbox(this)
+    dispatchListEvent(this, 'rows-updated')
+  }
+
+  private applyOutbox(list: Element): void {
     const entries = findOutboxEntriesNotYetInPage(pageOutbox.entries, this.copy)
     applyOutboxEntriesToListDom(list, entries)
     markRowsWithUnsentChanges(list, entries)
     document.querySelector('price-sum')?.update(list, entries)
   }
 
-  private schedulePoll(delayMs: number): void {
-    clearTimeout(this.timer)
-    this.timer = setTimeout(() => void this.poll(), delayMs)
-  }
-
-  private async poll(): Promise<void> {
-    clearTimeout(this.timer)
-    if (document.hidden) return
+  protected async fetchList(): Promise<RefreshResult | undefined> {
     const requestedAt = Date.now()
     const response = await fetchOwnAppResponse(this.getAttribute('src') ?? '', {
       headers: { accept: 'text/html' },
       timeoutMs: TIMEOUT_MS
     })
-    const isLinkInvalid = response && isOwnAppHtmlResponse(response) && [404, 410].includes(response.status)
-    // The link's page says why it no longer works. Before that, the guest has to see which ticks were not saved.
-    if (
-      isLinkInvalid &&
-      pageOutbox.entries.every(entry => entry.list !== this.basePath || isCompletedOutboxEntry(entry))
-    )
-      return location.reload()
-    const fresh = response?.ok ? parseHtmlPage(response.text).querySelector('guest-list') : null
-    if (fresh && this.holdMs === 0 && requestedAt >= this.copy.requestedAt) {
-      this.copy = this.toListCopy(fresh, requestedAt)
-      this.show(fresh)
+    // An invalid link's page says why it no longer works. Before that, the guest has to see which ticks were not saved.
+    if (response && isOwnAppHtmlResponse(response) && [404, 410].includes(response.status))
+      return { isUrgent: true, show: () => this.ownEntries.every(isCompletedOutboxEntry) && location.reload() }
+    const fresh = response?.ok && parseHtmlPage(response.text).querySelector('guest-list')
+    // The response to an addition may overtake this one.
+    return fresh ? { show: () => requestedAt >= this.copy.requestedAt && this.show(fresh, requestedAt) } : undefined
+  }
+
+  private show(fresh: Element, requestedAt: number): void {
+    this.copy = this.toListCopy(fresh, requestedAt)
+    this.applyOutbox(fresh)
+    // A guest does not get the members' names. The guest's own ticks are already in the rows.
+    const findAuthor = this.isAdding ? undefined : () => ''
+    // Most polls change nothing, and then leave the elements alone.
+    if (fresh.innerHTML !== this.innerHTML) {
+      showFreshRows(this, fresh, findAuthor, () => this.replaceChildren(...fresh.childNodes))
+    } else {
+      copyAttributes(this, fresh)
+      dispatchListEvent(this, 'rows-updated')
     }
-    this.schedulePoll(fresh || isLinkInvalid ? this.holdMs || POLL_INTERVAL_MS : RETRY_DELAY_MS)
   }
 
-  private show(fresh: Element): void {
-    this.showOutbox(fresh)
-    copyAttributes(this, fresh)
-    if (fresh.innerHTML === this.innerHTML) return
-    const focused = this.contains(document.activeElement) ? findEnclosingRowElement(document.activeElement) : null
-    const before = snapshotDisplayedItems(this)
-    const restoreScroll = captureScrollAnchor(this)
-    this.replaceChildren(...Array.from(fresh.childNodes))
-    if (focused) findItemRowCheckbox(document.getElementById(focused.id))?.focus({ preventScroll: true })
-    restoreScroll()
-    // A guest does not get the members' names. The guest's own ticks were already in the first snapshot.
-    const changes = this.isAdding ? [] : findRemoteChanges(before, snapshotDisplayedItems(this), () => '')
-    announceRemoteChanges(changes)
-    document.querySelector('unseen-changes')?.add(changes)
-    this.dispatchEvent(new CustomEvent('items-changed', { bubbles: true }))
+  protected get holdMs(): number {
+    return this.isAdding ? TAP_PAUSE_MS : this.taps.remainingMs
   }
 
-  /** The time until the rows may change. */
-  private get holdMs(): number {
-    if (this.isAdding) return TAP_PAUSE_MS
-    return Math.max(0, Math.ceil(this.touchedAt + TAP_PAUSE_MS - performance.now()))
+  get ownEntries(): OutboxEntry[] {
+    return pageOutbox.entries.filter(({ list }) => list === this.basePath)
   }
 
   private get basePath(): string {

@@ -11,14 +11,14 @@ import {
 } from '../outbox/page-outbox.ts'
 import { readAccountIdFromPage } from '../shared/account.ts'
 import type { ListIdAndVersion } from '../shared/connectivity-check.ts'
-import { copyAttributes, createElement, parseHtmlPage, setElementTextIfChanged } from '../shared/dom.ts'
-import { sleep, withJitter } from '../shared/request.ts'
+import { createElement, parseHtmlPage, setElementTextIfChanged } from '../shared/dom.ts'
+import { sleep } from '../shared/request.ts'
 import { t } from '../shared/texts.ts'
-import { throttle } from '../shared/throttle.ts'
 import { createAuthorFinder, findSeenVersion } from './change-authors.ts'
 import { isTypingQuickEntryDraft, reloadPageKeepingDraft } from './draft.ts'
+import { dispatchListEvent, readListVersion, showFreshRows } from './fresh-rows.ts'
 import { ItemActionsPanel } from './item-panel.ts'
-import { findEnclosingRowElement, findNextOpenCheckbox, findRowQuantityButton, restoreRowFocus } from './item-rows.ts'
+import { findEnclosingRowElement, findRowQuantityButton } from './item-rows.ts'
 import { attachKeyboardNavigation } from './keyboard-navigation.ts'
 import { isAmidBacklog, ListUserActionHandler } from './list-actions.ts'
 import { copyListHeaderFromFreshPage, fetchListHtmlPage } from './list-page-refresh.ts'
@@ -27,21 +27,12 @@ import {
   markRowsWithUnsentChanges,
   moveOfflineTickedRowsToBasket
 } from './optimistic-updates.ts'
-import {
-  announceRemoteChanges,
-  findRemoteChanges,
-  type ItemSnapshot,
-  snapshotDisplayedItems
-} from './remote-changes.ts'
-import { captureScrollAnchor, describeVisibleRows } from './scroll-anchor.ts'
+import { INITIAL_RETRY_MS, RefreshingListElement, type RefreshResult } from './refreshing-list.ts'
+import { keepRowsInPlace } from './scroll-anchor.ts'
 import type { filterByShop } from './shop-filter.ts'
-import { MovingRowTapGuard, TAP_PAUSE_MS } from './tap-guard.ts'
+import { TAP_PAUSE_MS } from './tap-guard.ts'
 
 const MORPH_TIMEOUT_MS = 10_000
-const INITIAL_RETRY_MS = 500
-const MAX_RETRY_MS = 5_000
-/** The minimum time between two refreshes for live updates. */
-const LIVE_PAUSE_MS = 100
 /** The delay before a page that came from a lagging database node is fetched again. */
 const STALE_RETRY_MS = 1_000
 /** How long a refresh waits for the next entry of a backlog, so that the list is not fetched once for each entry. */
@@ -51,7 +42,7 @@ const BACKLOG_PAUSE_MS = 2_000
  * The custom element of a shopping list: the server's HTML with the pending outbox entries applied to it. Rows stay in
  * place until a while after the last tap; then they are updated to the server's state, row by row.
  */
-export class ItemListElement extends HTMLElement {
+export class ItemListElement extends RefreshingListElement {
   /** Loads the morph function; app.ts sets this. Without it the rows are replaced. */
   static loadMorph: () => Promise<((list: Element, fresh: Element) => unknown) | undefined> = async () => undefined
   /** Loads the shop filter for cached pages; app.ts sets this. */
@@ -59,7 +50,6 @@ export class ItemListElement extends HTMLElement {
 
   readonly changes: ListUserActionHandler = new ListUserActionHandler(this)
   private readonly panel = new ItemActionsPanel(this, this.changes)
-  private readonly taps = new MovingRowTapGuard()
   /** The server's latest HTML, without local changes. */
   private serverHtml = ''
   /** The keys of the outbox entries that the rows already show. */
@@ -70,14 +60,8 @@ export class ItemListElement extends HTMLElement {
   private pendingKeys = new Set<string>()
   /** Until when refreshes are postponed, by `performance.now()`. */
   private backlogPauseEndsAt = 0
-  /** The delay before the next attempt, while refreshing fails. */
-  private retryMs?: number
   /** The outbox has changed since the rows were last rebuilt. */
   private needsRedraw = false
-  private timer?: number
-  private refreshCount = 0
-  /** The latest refresh. */
-  private refreshing?: Promise<void>
   /** The version of this page's own latest change. */
   private ownVersion = 0
   /** While this list has no id yet, the update may concern any list. */
@@ -89,26 +73,23 @@ export class ItemListElement extends HTMLElement {
     for (const control of document.querySelectorAll('[form="items"]')) {
       for (const name of ['form', 'formaction']) control.removeAttribute(name)
     }
-    this.taps.attach(this)
     // Listens to clicks, because a `submit` event identifies its button only from Safari 15.4.
     this.addEventListener('click', event => this.onClick(event), true)
-    this.addEventListener('change', event => {
-      const box = event.target as HTMLInputElement
-      if (box.name !== 'done') return
-      this.taps.pause()
-      this.changes.tick(box)
-    })
+    this.addEventListener('change', ({ target }) => this.tick(target as HTMLInputElement))
     this.addEventListener('submit', event => event.preventDefault())
     this.panel.connect()
     attachKeyboardNavigation(this)
     onOutboxChange(this.showOutbox)
     if (!isPageFromOfflineCache()) void pruneCompletedOutboxEntries(this.copy)
     // Saves boxes that were ticked before this script ran. Browsers do not restore them (`autocomplete="off"`).
-    for (const box of this.querySelectorAll<HTMLInputElement>('input[name="done"]')) {
-      if (box.checked === box.defaultChecked) continue
-      this.taps.pause()
-      this.changes.tick(box)
-    }
+    for (const box of this.querySelectorAll<HTMLInputElement>('input[name="done"]'))
+      if (box.checked !== box.defaultChecked) this.tick(box)
+  }
+
+  private tick(box: HTMLInputElement): void {
+    if (box.name !== 'done') return
+    this.taps.pause()
+    this.changes.tick(box)
   }
 
   /** Handles a live update: refreshes, unless the page already shows that version. */
@@ -123,64 +104,59 @@ export class ItemListElement extends HTMLElement {
     }
   }
 
-  private readonly catchUp = throttle(async () => {
+  protected override async refreshForUpdate(): Promise<void> {
     // A lower version also needs a refresh: the database may have been restored.
     if (!this.isOffline && [this.version, this.ownVersion].includes(this.lastLiveUpdate.version)) return
     // The update may be that of a pending entry, whose response causes a refresh anyway.
-    if (this.isOffline || this.holdMs > 0 || this.pendingKeys.size > 0) this.refreshWhenQuiet()
-    else await this.refresh()
-  }, LIVE_PAUSE_MS)
+    if (this.isOffline || this.pendingKeys.size > 0) this.refreshWhenQuiet()
+    else await super.refreshForUpdate()
+  }
 
   /** Fetches the list, and shows it once the taps have stopped. `highlightNew` highlights the added rows. */
-  async refresh(highlightNew = false): Promise<void> {
+  override async refresh(highlightNew = false): Promise<void> {
     if (performance.now() < this.backlogPauseEndsAt) return this.refreshWhenQuiet()
     if (this.isOffline && this.needsRedraw && !this.panel.holdsRows) await this.redraw()
     const previousIds = new Set(Array.from(this.querySelectorAll('li'), row => row.id))
-    this.refreshing = this.fetchPage()
-    await this.refreshing
+    await super.refresh()
     if (highlightNew)
       for (const row of this.querySelectorAll('li')) if (!previousIds.has(row.id)) row.classList.add('new')
   }
 
-  private async fetchPage(): Promise<void> {
-    this.refreshCount += 1
-    const { refreshCount: refreshId, lastLiveUpdate } = this
+  protected async fetchList(): Promise<RefreshResult | undefined> {
+    const { lastLiveUpdate } = this
+    const requestedAt = Date.now()
     const fetched = await fetchListHtmlPage(this.sourceUrl, findSeenVersion(this.version, this.ownEntries))
     const morph = await this.getMorph()
-    // A newer refresh has started, so the caller waits for that one.
-    if (refreshId !== this.refreshCount) return this.refreshing
-    if (fetched.state === 'unavailable') return this.retryRefresh()
-    this.retryMs = undefined
-    if (fetched.state === 'signedOut' || (fetched.state === 'otherAccount' && pageOutbox.pending.length > 0))
-      return redirectToLoginWithOutboxState()
-    if (fetched.state !== 'found') return location.reload()
-    // After a first list was handed over, `/carrinho/` is a new one.
+    if (!fetched) return undefined
+    if (fetched === 'signedOut' || (fetched === 'otherAccount' && pageOutbox.pending.length > 0))
+      return { isUrgent: true, show: redirectToLoginWithOutboxState }
+    if (typeof fetched === 'string') return { isUrgent: true, show: () => location.reload() }
+    // Once its owner has handed a first list over to another member, `/carrinho/` refers to a new list.
     const isHandedOver = this.listId > 0 && fetched.listId !== this.listId
     // Another release's rows need its script, and another role needs other controls.
     const needsReload = fetched.isOtherRelease || fetched.isOtherRole || isHandedOver
     // The reload waits while it would interrupt or lose something.
     if (needsReload && (isTypingQuickEntryDraft() || hasMemoryOnlyOutboxEntries())) this.taps.pause()
     if (fetched.isOtherRelease && this.panel.isOpen) this.taps.pause()
-    // The list was touched during the fetch.
-    if (this.holdMs > 0) return this.refreshWhenQuiet()
-    if (isHandedOver) history.replaceState(null, '', `${this.path}/${location.search}`)
-    if (needsReload) return reloadPageKeepingDraft()
-    this.serverHtml = fetched.html
-    this.requestedAt = fetched.requestedAt
-    delete document.body.dataset.saved
-    this.show(fetched.page, morph)
-    const isStale = lastLiveUpdate.list === this.listId && lastLiveUpdate.version > this.version
-    if (isStale && !document.hidden) this.refreshWhenQuiet(STALE_RETRY_MS)
-    if (location.pathname + location.search !== this.sourceUrl) history.replaceState(null, '', this.sourceUrl)
+    const show = () => {
+      if (isHandedOver) history.replaceState(null, '', `${this.path}/${location.search}`)
+      if (needsReload) return reloadPageKeepingDraft()
+      this.serverHtml = fetched.html
+      this.requestedAt = requestedAt
+      delete document.body.dataset.saved
+      this.show(fetched.page, morph)
+      const isStale = lastLiveUpdate.list === this.listId && lastLiveUpdate.version > this.version
+      if (isStale && !document.hidden) this.refreshWhenQuiet(STALE_RETRY_MS)
+      if (location.pathname + location.search !== this.sourceUrl) history.replaceState(null, '', this.sourceUrl)
+    }
+    return { show }
   }
 
-  private async retryRefresh(): Promise<void> {
-    // Additions that were not shown optimistically must be shown now.
-    this.needsRedraw ||= this.retryMs === undefined
-    this.retryMs = Math.min(2 * (this.retryMs ?? INITIAL_RETRY_MS / 2), MAX_RETRY_MS)
+  protected override async retryRefresh(): Promise<void> {
+    // After the first failure, additions that were not shown optimistically must be shown.
+    this.needsRedraw ||= this.retryMs === INITIAL_RETRY_MS
     if (this.needsRedraw && this.holdMs === 0) await this.redraw()
-    // A hidden page refreshes when its stream opens again.
-    if (!document.hidden) this.refreshWhenQuiet(withJitter(this.retryMs))
+    await super.retryRefresh()
   }
 
   /** Filters and refreshes a page from the service worker, which serves the whole list for the URL of a single shop. */
@@ -211,44 +187,21 @@ export class ItemListElement extends HTMLElement {
   private show(page: Document, morph?: (list: Element, fresh: Element) => unknown): void {
     const fresh = page.querySelector('item-list')
     if (!fresh) return
-    const version = Number(fresh.getAttribute('version'))
-    const entries = this.findEntriesToShow({ ...this.copy, version })
+    const entries = this.findEntriesToShow({ ...this.copy, version: readListVersion(fresh) })
     this.appliedKeys = new Set(entries.map(({ key }) => key))
     this.needsRedraw = false
     applyOutboxEntriesToListDom(fresh, entries)
     markRowsWithUnsentChanges(fresh, entries)
     if (this.isOffline) moveOfflineTickedRowsToBasket(fresh, entries)
-
-    const before = version > this.version ? snapshotDisplayedItems(this) : undefined
-    const hasRemoteChanges = findSeenVersion(this.version, this.ownEntries) < version
-    const layout = describeVisibleRows(this)
-    const focused = this.contains(document.activeElement) ? (document.activeElement as HTMLElement) : null
-    const focusedRow = findEnclosingRowElement(focused)
-    const nextOpen = focusedRow && !focusedRow.closest('.done') ? findNextOpenCheckbox(focusedRow) : null
-    const restoreScroll = captureScrollAnchor(this)
-    if (morph) morph(this, fresh)
-    else this.replaceChildren(...Array.from(fresh.childNodes))
-    this.panel.update()
-    for (const box of this.querySelectorAll<HTMLInputElement>('input[name="done"]'))
-      box.checked = box.hasAttribute('checked')
-    restoreRowFocus(this, focused)
-    // The focus does not follow a row into the basket.
-    if (nextOpen && document.activeElement?.closest('.done')) restoreRowFocus(this, nextOpen)
-    copyAttributes(this, fresh)
-    copyListHeaderFromFreshPage(page)
-    this.showPrices(entries, page)
-    restoreScroll()
-    if (hasRemoteChanges && describeVisibleRows(this) !== layout) this.taps.recordMovement()
-    if (before) this.reportRemoteChanges(before, page)
-    this.showItemsLeft()
-    this.dispatchEvent(new CustomEvent('items-changed', { bubbles: true }))
-  }
-
-  /** Announces and marks other users' changes. */
-  private reportRemoteChanges(before: ItemSnapshot, page: Document): void {
-    const changes = findRemoteChanges(before, snapshotDisplayedItems(this), createAuthorFinder(page, this.ownEntries))
-    announceRemoteChanges(changes)
-    document.querySelector('unseen-changes')?.add(changes)
+    showFreshRows(this, fresh, createAuthorFinder(page, this.ownEntries), () => {
+      if (morph) morph(this, fresh)
+      else this.replaceChildren(...fresh.childNodes)
+      this.panel.update()
+      for (const box of this.querySelectorAll<HTMLInputElement>('input[name="done"]')) box.checked = box.defaultChecked
+      copyListHeaderFromFreshPage(page)
+      this.showPrices(entries, page)
+      this.showItemsLeft()
+    })
   }
 
   private showItemsLeft(): void {
@@ -265,25 +218,20 @@ export class ItemListElement extends HTMLElement {
     else if (sum && serverSum) sum.textContent = serverSum.textContent
   }
 
-  /** The time until the rows may change. */
-  private get holdMs(): number {
+  protected get holdMs(): number {
     return this.panel.holdsRows ? TAP_PAUSE_MS : this.taps.remainingMs
   }
 
   /** This device's outbox entries for the list. */
-  private get ownEntries(): OutboxEntry[] {
+  get ownEntries(): OutboxEntry[] {
     const { paths } = this.copy
     return pageOutbox.entries.filter(({ list }) => paths.includes(list))
   }
 
   /** Runs a change to the content above the list, and scrolls so that the rows stay where they are. */
   withStableScroll(change: () => void): void {
-    const { top } = this.getBoundingClientRect()
-    const restoreScroll = captureScrollAnchor(this)
-    change()
-    restoreScroll()
-    // Movement while the page is loading blocks no taps.
-    if (this.getBoundingClientRect().top !== top && document.readyState === 'complete') this.taps.recordMovement()
+    // Notices that appear while the page loads must not cancel the user's first tap.
+    if (keepRowsInPlace(this, change) && document.readyState === 'complete') this.taps.recordMovement()
   }
 
   /** Records the version of this page's own change, so that its live update is ignored. */
@@ -293,7 +241,7 @@ export class ItemListElement extends HTMLElement {
 
   /** Whether the list cannot be updated from the server at present. */
   get isOffline(): boolean {
-    return pageOutbox.isOffline || this.retryMs !== undefined || isPageFromOfflineCache()
+    return pageOutbox.isOffline || this.retryMs > 0 || isPageFromOfflineCache()
   }
 
   /** The list's id; 0 for a first list until its first change. */
@@ -326,7 +274,7 @@ export class ItemListElement extends HTMLElement {
   }
 
   private get version(): number {
-    return Number(this.getAttribute('version'))
+    return readListVersion(this)
   }
 
   private get basePath(): string {
@@ -335,14 +283,6 @@ export class ItemListElement extends HTMLElement {
 
   private get sourceUrl(): string {
     return this.getAttribute('src') ?? ''
-  }
-
-  refreshWhenQuiet(delayMs = 250): void {
-    clearTimeout(this.timer)
-    this.timer = setTimeout(() => {
-      if (this.holdMs > 0) this.refreshWhenQuiet()
-      else void this.refresh()
-    }, this.holdMs || delayMs)
   }
 
   private onClick(event: MouseEvent): void {
@@ -365,14 +305,15 @@ export class ItemListElement extends HTMLElement {
     this.showItemsLeft()
     this.showPrices(entries)
     const pendingKeys = new Set(this.ownEntries.filter(isPendingOutboxEntry).map(({ key }) => key))
+    const settledKeys = [...this.pendingKeys].filter(key => !pendingKeys.has(key))
     // A receipt only approximates the server's page, and no live update follows one that changed nothing.
-    const hasSettled =
-      !unapplied.every(isPendingOutboxEntry) || [...this.pendingKeys].some(key => !pendingKeys.has(key))
-    const settled = this.ownEntries.find(({ key }) => this.pendingKeys.has(key) && !pendingKeys.has(key))
+    const hasSettled = !unapplied.every(isPendingOutboxEntry) || settledKeys.length > 0
+    const settled = this.ownEntries.find(({ key }) => settledKeys.includes(key))
     if (settled) this.backlogPauseEndsAt = isAmidBacklog(settled) ? performance.now() + BACKLOG_PAUSE_MS : 0
     this.needsRedraw ||= hasSettled || unapplied.length > 0
     if (hasSettled || (unapplied.length > 0 && this.isOffline)) this.refreshWhenQuiet()
     this.pendingKeys = pendingKeys
+    dispatchListEvent(this, 'rows-updated')
   }
 
   /** Rebuilds the rows from the server's latest HTML and the outbox, without a request. */
@@ -382,7 +323,7 @@ export class ItemListElement extends HTMLElement {
   }
 
   private getMorph() {
-    return Promise.race([ItemListElement.loadMorph(), sleep(MORPH_TIMEOUT_MS).then(() => undefined)])
+    return Promise.race([ItemListElement.loadMorph(), sleep(MORPH_TIMEOUT_MS) as Promise<undefined>])
   }
 }
 

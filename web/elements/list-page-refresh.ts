@@ -4,17 +4,13 @@ import { fetchOwnAppResponse, isOwnAppHtmlResponse, isSignedOutResponse } from '
 
 const TIMEOUT_MS = 10_000
 
-export type ListPageFetchResult =
-  | { state: 'unavailable' | 'signedOut' | 'otherAccount' | 'gone' }
-  | {
-      state: 'found'
-      html: string
-      page: Document
-      requestedAt: number
-      listId: number
-      isOtherRelease: boolean
-      isOtherRole: boolean
-    }
+interface FetchedListPage {
+  html: string
+  page: Document
+  listId: number
+  isOtherRelease: boolean
+  isOtherRole: boolean
+}
 
 const isWritable = (page: Document): boolean => page.querySelector('add-item') !== null
 
@@ -23,24 +19,24 @@ const getScriptUrl = (page: Document): string | null | undefined =>
 
 /**
  * Fetches a list's page, and checks whether it has the same account, release and role as the open page. The page names
- * the authors of the changes after `seenVersion`.
+ * the authors of the changes after `seenVersion`. Resolves to undefined if the site is unavailable.
  */
-export async function fetchListHtmlPage(url: string, seenVersion: number): Promise<ListPageFetchResult> {
-  const requestedAt = Date.now()
+export async function fetchListHtmlPage(
+  url: string,
+  seenVersion: number
+): Promise<FetchedListPage | 'signedOut' | 'otherAccount' | 'gone' | undefined> {
   const headers = { accept: 'text/html', 'x-seen-version': String(seenVersion) }
   const response = await fetchOwnAppResponse(url, { headers, timeoutMs: TIMEOUT_MS })
-  if (!response || !isOwnAppHtmlResponse(response)) return { state: 'unavailable' }
-  if (isSignedOutResponse(response)) return { state: 'signedOut' }
+  if (!response || !isOwnAppHtmlResponse(response)) return undefined
+  if (isSignedOutResponse(response)) return 'signedOut'
   const page = parseHtmlPage(response.text)
   const list = response.ok ? page.querySelector('item-list') : null
-  if (!list && response.status !== 404) return { state: 'unavailable' }
-  if (page.body.dataset.user !== readAccountIdFromPage()) return { state: 'otherAccount' }
-  if (!list) return { state: 'gone' }
+  if (!list && response.status !== 404) return undefined
+  if (page.body.dataset.user !== readAccountIdFromPage()) return 'otherAccount'
+  if (!list) return 'gone'
   return {
-    state: 'found',
     html: response.text,
     page,
-    requestedAt,
     listId: Number(list.getAttribute('list')),
     isOtherRelease: getScriptUrl(page) !== getScriptUrl(document),
     isOtherRole: isWritable(page) !== isWritable(document)

@@ -15,8 +15,8 @@ export class MovingRowTapGuard {
   private pressed: Element | null = null
   private movedAt = Number.NEGATIVE_INFINITY
 
-  /** Must be called before other click listeners are added to the list. */
-  attach(list: HTMLElement): void {
+  /** Must be created before other click listeners are added to the list. */
+  constructor(list: HTMLElement) {
     list.addEventListener('pointerdown', event => {
       this.isPressed = true
       this.pressed = performance.now() - this.movedAt < REACTION_MS ? list : findEnclosingRowElement(event.target)
