@@ -28,31 +28,42 @@ import {
 
 const KEEP_TWO = translateToPortuguese('offer.keepRest', { amount: '2' })
 
-const locateNewsButton = (page: Page) => page.locator('unseen-changes button')
+const locateNewsButton = (page: Page) => page.locator('unseen-changes .show')
+const expectArrow = (page: Page, arrow: string) =>
+  page.locator(`unseen-changes .show[data-arrow="${arrow}"]`).waitFor()
 const describeByRui = (kind: 'added' | 'ticked', names: string) =>
   translateToPortuguese(`news.js.${kind}By`, { who: 'Rui', names })
 
 describe('shopping while a partner changes the list', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
 
-  test('an addition off the screen shows a button that outlasts a raise and a reload, and leads to the row', async t => {
+  test('an addition off the screen shows a button that outlasts a raise, and leads to the row', async t => {
     const { page, rui } = await openFamilyList(t, site, WEEKLY_LIST)
     const row = locateRow(page, 'champô')
     await scrollToCentre(row)
     const top = await readTop(row)
     await rui.add('natas')
-    const text = `${describeByRui('added', 'natas')} ↑`
+    const text = describeByRui('added', 'natas')
     await expectText(locateNewsButton(page), text)
+    await expectArrow(page, '↑')
     assert.ok(Math.abs((await readTop(row)) - top) <= 1, 'the list stays where it was')
     await rui.raise('natas', 1)
     await expectText(locateRow(page, 'natas').locator('.n'), '2')
     await expectText(locateNewsButton(page), text)
-    await page.reload()
     await locateNewsButton(page).tap()
     await expectFocus(locateItemCheckbox(page, 'natas'))
     const newTop = await readTop(locateRow(page, 'natas'))
     assert.ok(newTop > 100 && newTop < 800, `the row is at ${newTop}`)
     await locateNewsButton(page).waitFor({ state: 'detached' })
+  })
+
+  test('a reload removes the button, and keeps the row’s mark', async t => {
+    const { page, rui } = await openFamilyList(t, site, WEEKLY_LIST)
+    await rui.add('sabonete')
+    await locateNewsButton(page).waitFor()
+    await page.reload()
+    await page.locator('.unread').waitFor()
+    assert.equal(await locateNewsButton(page).count(), 0)
   })
 
   test('signing out deletes the stored marks, also where the browser’s storage is kept', async t => {
@@ -70,10 +81,11 @@ describe('shopping while a partner changes the list', BROWSER_SUITE_OPTIONS, () 
     const { page, rui } = await openFamilyList(t, site, WEEKLY_LIST)
     await page.clock.install()
     await rui.add('sabonete')
-    await expectText(locateNewsButton(page), `${describeByRui('added', 'sabonete')} ↓`)
+    await expectText(locateNewsButton(page), describeByRui('added', 'sabonete'))
+    await expectArrow(page, '↓')
     await page.clock.runFor(5_000)
     await scrollToCentre(page.locator('.unread'))
-    await expectText(locateNewsButton(page), describeByRui('added', 'sabonete'))
+    await expectArrow(page, '')
     await page.clock.runFor(5_000)
     assert.equal(await page.locator('.unread, unseen-changes button').count(), 0)
   })

@@ -91,7 +91,7 @@ describe('the offline copy of a list', BROWSER_SUITE_OPTIONS, () => {
     await openCachedPage(page, '/')
     await expectListRows(page, allRows)
     await page.locator('#ways').getByRole('link', { name: 'Padaria' }).click()
-    await expectListRows(page, ['5 Pão Padaria', '5 Sal Em qualquer loja'])
+    await expectListRows(page, ['5 Pão Padaria', '5 Sal Padaria'])
     await page.locator('#ways [aria-current]').getByText('Padaria').waitFor()
     await submitQuickEntry(page, 'broa')
     await expectUnsentChangeCount(page, 1)

@@ -42,7 +42,7 @@ describe("a page's scripts", BROWSER_SUITE_OPTIONS, () => {
     test(`work offline after a refresh has fetched a new release's page, whose script is ${isAvailable ? 'available' : 'unavailable'}`, async t => {
       const { page, client, proxy } = await openListBehindTestProxy(t, site, { serviceWorkers: 'allow' })
       const { text: html } = await client.get('/carrinho/')
-      const [currentScript = ''] = /\/static\/app\.\w+\.js/.exec(html) ?? []
+      const [currentScript = ''] = /\/static\/app\.pt\.\w+\.js/.exec(html) ?? []
       const headers = { 'x-served-by': 'web02', 'cache-control': 'immutable' }
       const nextPage = {
         status: 200,

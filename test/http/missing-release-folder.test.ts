@@ -77,7 +77,7 @@ forEachEngine(
         assert.ok(visited.has(path), `${path} is linked from none of ${[...visited].join(' ')}`)
       }
       assert.ok([...visited].some(path => path.endsWith('/fotografias')))
-      assert.ok([...visited].some(path => /^\/static\/app\.\w+\.js$/.test(path)))
+      assert.ok([...visited].some(path => /^\/static\/app\.pt\.\w+\.js$/.test(path)))
       await client.logout()
     })
 

@@ -214,15 +214,15 @@ forEachEngine('the shops page', engine => {
       ['Lidl', 'Pão', 'Leite', 'Sal']
     ])
     assert.deepEqual(await getSections('/carrinho/?loja=aldi'), [['Aldi', 'Leite']])
-    // Items without a shop appear below the filtered shop, and stay visible once ticked.
+    // Items without a shop join those of the filtered shop, and stay visible once ticked.
     await client.get('/carrinho/')
     await client.addItem({ tipo: 'Velas', local: '' })
     const [candles] = await client.items()
     const anywhere = ['', 'Velas']
-    assert.deepEqual(await getSections('/carrinho/?loja=aldi'), [['Aldi', 'Leite'], anywhere])
+    assert.deepEqual(await getSections('/carrinho/?loja=aldi'), [['Aldi', 'Leite', 'Velas']])
     assert.deepEqual(await getSections('/carrinho/?loja='), [anywhere])
     await client.postJson('/carrinho/marcar', { done: [candles?.id], open: [] })
-    assert.match((await client.get('/carrinho/?loja=aldi')).text, /aria-labelledby="basket"[\s\S]*Velas/)
+    assert.match((await client.get('/carrinho/?loja=aldi')).text, /class="basket"[\s\S]*Velas/)
     await client.postJson('/apagar_artigo', { id: candles?.id })
     await pressButton(client, '/lojas', 'Subir: Lidl')
 

@@ -30,11 +30,16 @@ describe('a page with files of another release', { ...BROWSER_SUITE_OPTIONS, ski
     ['old', 'new'],
     ['new', 'old']
   ] as const) {
-    /** The other release serves the matching files. Writes go to the new release, which accepts those of both. */
+    /**
+     * The other release serves the matching files. Writes go to the new release, which accepts those of both. So does the
+     * second request for a language's main script, which the old release lacks.
+     */
     const setUp = async (t: TestContext, files: RegExp) => {
       const proxy = await startInterceptingHttpProxy(t, ports[own])
+      let mainScriptRequests = 0
       proxy.intercept(({ method, url = '' }) => {
-        proxy.target = method === 'POST' ? ports.new : ports[files.test(url) ? other : own]
+        const isRetry = url.includes('/app.pt.') && ++mainScriptRequests > 1
+        proxy.target = method === 'POST' || isRetry ? ports.new : ports[files.test(url) ? other : own]
         return undefined
       })
       const client = await createSignedInClient(t, site.server)

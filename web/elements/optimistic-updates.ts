@@ -22,6 +22,7 @@ import {
   setDisplayedQuantity,
   toggleRowDeletedStyle
 } from './item-rows.ts'
+import { countItemsLeft } from './items-left.ts'
 
 /** Returns the parent of the list's sections, which for a viewer is a disabled fieldset. */
 const getSectionContainer = (list: ParentNode): ParentNode =>
@@ -84,7 +85,7 @@ export function applyOutboxEntriesToListDom(list: ParentNode, entries: readonly 
 }
 
 /** Moves rows that were ticked offline into the basket. */
-export function moveOfflineTickedRowsToBasket(list: ParentNode, entries: readonly OutboxEntry[]): void {
+export function moveOfflineTickedRowsToBasket(list: HTMLElement, entries: readonly OutboxEntry[]): void {
   const ticked = entries.flatMap(getOptimisticRowUpdates).filter(({ isTicked }) => isTicked)
   const rows = ticked
     .flatMap(({ id }) => findItemRowElements(list, id))
@@ -102,7 +103,12 @@ export function moveOfflineTickedRowsToBasket(list: ParentNode, entries: readonl
   container.querySelector('.done')?.prepend(...rows)
   for (const heading of container.querySelectorAll('.aisle-name'))
     if (!heading.nextElementSibling?.querySelector('li')) heading.remove()
+  for (const group of container.querySelectorAll('ul')) if (!group.querySelector('li')) group.remove()
   for (const section of container.querySelectorAll('section')) if (!section.querySelector('li')) section.remove()
+  if (countItemsLeft(list) === 0) {
+    container.querySelector('.basket .head')?.classList.add('all-done')
+    setElementTextIfChanged(container.querySelector('.basket h2'), t('list.js.allDone'))
+  }
 }
 
 /** Puts an arrow on the rows whose changes are still waiting to be sent. */

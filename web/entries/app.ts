@@ -4,6 +4,7 @@
 import '../shared/bundled-texts.ts'
 import '../elements/toast-region.ts'
 import '../elements/unseen-changes.ts'
+import '../elements/items-left.ts'
 import { restoreQuickEntryDraft } from '../elements/draft.ts'
 import { ItemListElement } from '../elements/item-list.ts'
 import { hasListPrices } from '../elements/item-rows.ts'

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { createBrowserI18nSerializer, getTranslatorForLanguage } from '../../../src/i18n/index.ts'
+import { LIST_PAGE_TEXTS } from '../../../src/i18n/list-page-texts.ts'
 import { REPO_ROOT } from '../../helper.ts'
 
 const read = (path: string) => readFileSync(join(REPO_ROOT, path), 'utf8')
@@ -25,12 +26,12 @@ const findEmbeddedKeys = (view: string): string[] => {
 }
 
 describe('translated texts for scripts', () => {
-  test('each page embeds every message key that its scripts use', () => {
-    for (const [folder, ...views] of [
-      ['web/elements', 'items/list', 'errors/resend'],
+  test('each page or its script has every message key that its scripts use', () => {
+    for (const [folder, view] of [
+      ['web/elements', 'errors/resend'],
       ['web/cluster', 'site/cluster']
     ] as const) {
-      const embedded = views.flatMap(findEmbeddedKeys)
+      const embedded = [...findEmbeddedKeys(view), ...Object.keys(LIST_PAGE_TEXTS.pt ?? {})]
       const used = findUsedKeys(folder)
       assert.ok(used.length > 5)
       assert.deepEqual(

@@ -1,0 +1,92 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import type { Page } from 'playwright-core'
+import { eventually, setUpSuiteSite } from '../helper.ts'
+import { findAxeViolations, findCoveredElements, findSmallTapTargets } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
+import { expectText, goOffline, locateRow, openFamilyList, readTop, WEEKLY_LIST } from './family.ts'
+import { expectItemsOnServer, locateItemCheckbox } from './list-page.ts'
+import { clickButton, dropAllRequests, openCachedPage, openListBehindTestProxy } from './outbox.ts'
+
+/** 35 items in eight aisles and two shops, some with prices. The first twelve are under five headings. */
+const LONG_LIST = `2 kg laranjas 1,29 €/kg|bananas|alface|pão de forma 1,49€|croissants|6 leite 0,89€|12 ovos|manteiga
+peito de frango|hambúrgueres|ervilhas congeladas|gelado|arroz 1,25€|azeite 5,79€|café|esparguete|cerveja|água|vinho tinto
+papel higiénico|sacos do lixo|maçãs @Lidl|8 iogurtes @Lidl|queijo ralado @Lidl|carne picada @Lidl|farinha @Lidl
+sumo de laranja @Lidl|lixívia @Lidl|esponjas @Lidl|tomate @Mercado|cebolas @Mercado|coentros @Mercado|morangos @Mercado
+broa @Mercado|mel @Mercado`.split(/[|\n]/)
+
+const ALL_DONE = translateToPortuguese('list.js.allDone')
+
+const countRowsInSight = (page: Page) =>
+  page.evaluate<number>(
+    `[...document.querySelectorAll('#list li')].filter(row => row.getBoundingClientRect().bottom <= innerHeight).length`
+  )
+
+const readWalk = (page: Page) => page.locator('#list :is(h3, label)').allTextContents()
+
+describe('the layout of a list', BROWSER_SUITE_OPTIONS, () => {
+  const site = setUpSuiteSite('sqlite', { chromium: true })
+
+  test('fits twelve of 35 items on a phone and nine on a laptop, with full tap targets', async t => {
+    const { page } = await openFamilyList(t, site, LONG_LIST)
+    const onPhone = await countRowsInSight(page)
+    assert.deepEqual(await findSmallTapTargets(page), [])
+    await page.setViewportSize({ width: 1366, height: 768 })
+    const onLaptop = await countRowsInSight(page)
+    t.diagnostic(`${onPhone} items on the phone, ${onLaptop} on the laptop`)
+    assert.ok(onPhone >= 12 && onLaptop >= 9)
+  })
+
+  test('shows an icon that screen readers do not get', async t => {
+    const { page } = await openFamilyList(t, site, ['bananas'])
+    const row = locateRow(page, 'bananas')
+    assert.match(await page.evaluate<string>(`getComputedStyle(document.querySelector('#list li'), '::before').content`), /🍌/)
+    assert.doesNotMatch(await row.ariaSnapshot(), /🍌/)
+  })
+
+  test('the notice of a partner’s additions is one line that covers nothing and can be dismissed', async t => {
+    const { page, rui } = await openFamilyList(t, site, WEEKLY_LIST)
+    const top = await readTop(page.locator('#list'))
+    await rui.add(Array.from({ length: 12 }, (_, n) => `prenda ${'abcdefghijkl'[n]}x`).join('\n'))
+    const notice = page.locator('unseen-changes')
+    await expectText(notice.locator('.show'), translateToPortuguese('news.js.addedCountBy', { who: 'Rui', count: 12 }))
+    assert.equal((await notice.boundingBox())?.height, 44)
+    assert.equal(await readTop(page.locator('#list')), top)
+    assert.deepEqual(await findCoveredElements(page, '.bar h1 a, .menu summary, #f-entry, #ways a'), [])
+    assert.deepEqual(await findAxeViolations(page), [])
+    await clickButton(notice, translateToPortuguese('list.js.forget'))
+    assert.equal(await notice.locator('button').count(), 0)
+    assert.equal(await page.locator('.unread').count(), 12)
+  })
+
+  for (const isOffline of [false, true]) {
+    test(`the last tick says that all is done, with the total and Clear, ${isOffline ? 'offline' : 'online'}`, async t => {
+      const { page, ana } = await openFamilyList(t, site, ['leite 0,89€', 'pão 1,20€ @Lidl, Aldi'])
+      await page.locator('price-sum:defined').waitFor()
+      if (isOffline) await goOffline(page)
+      await locateItemCheckbox(page, 'leite').tap()
+      await locateItemCheckbox(page, 'pão').first().tap()
+      assert.equal(await page.locator('#left').textContent(), ALL_DONE)
+      const toast = page.locator('toast-region')
+      await toast.getByText(new RegExp(`${ALL_DONE}.*2,09`)).waitFor()
+      await clickButton(toast, translateToPortuguese('list.js.clear'))
+      await page.context().setOffline(false)
+      await expectItemsOnServer(ana, [])
+    })
+  }
+
+  test('a shop’s view is the same walk offline as online', async t => {
+    const { page, client, proxy } = await openListBehindTestProxy(t, site, { items: [], serviceWorkers: 'allow' })
+    await client.get('/carrinho/')
+    await client.post('/carrinho/', { entry: [...LONG_LIST, 'sabonete @Lidl, Aldi'].join('\n') })
+    await locateItemCheckbox(page, 'mel').waitFor()
+    await page.goto('/carrinho/?loja=Lidl')
+    const online = await readWalk(page)
+    await eventually(async () =>
+      assert.match(await page.evaluate<string>(`caches.match('/carrinho/').then(page => page.text())`), /sabonete/)
+    )
+    dropAllRequests(proxy)
+    await openCachedPage(page, '/carrinho/?loja=Lidl')
+    await eventually(async () => assert.deepEqual(await readWalk(page), online))
+  })
+})

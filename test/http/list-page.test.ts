@@ -1,0 +1,72 @@
+import assert from 'node:assert/strict'
+import { describe, type TestContext, test } from 'node:test'
+import {
+  createSignedInClient,
+  decodeHtmlEntities,
+  extractVisibleText,
+  findHtmlTagAttributes,
+  setUpSuiteSite
+} from '../helper.ts'
+
+const TWO_SHOPS = 'bananas\nfrango\narroz\nbifes @Lidl\nlixívia @Lidl, Aldi\nsardinhas @Mercado'
+
+const getRows = (html: string) =>
+  Array.from(html.matchAll(/<label><input type="checkbox".*?<\/label>/g), ([row]) => extractVisibleText(row).trim())
+const getShopLinks = (html: string) => extractVisibleText(/<div id="ways".*?<\/div>/s.exec(html)?.[0] ?? '').trim()
+
+describe('the list page', () => {
+  const site = setUpSuiteSite('sqlite')
+
+  async function createList(t: TestContext, entry: string) {
+    const client = await createSignedInClient(t, site.server)
+    await client.get('/carrinho/')
+    await client.post('/carrinho/', { entry })
+    // The first page has the confirmation.
+    await client.get('/carrinho/')
+    return client
+  }
+
+  test('merges a shop’s items with those for any shop, and marks what is for that shop only', async t => {
+    const { text } = await (await createList(t, TWO_SHOPS)).get('/carrinho/?loja=lidl')
+    const aisles = findHtmlTagAttributes(text, 'h3').map(tag => tag['data-aisle'])
+    assert.deepEqual(aisles, ['produce', 'meat', 'pantry', 'household'])
+    assert.deepEqual(getRows(text), ['bananas', 'bifes só aqui', 'frango', 'arroz', 'lixívia'])
+  })
+
+  test('has only shops in the row of shops, and keeps the chosen one after its last tick', async t => {
+    const client = await createList(t, TWO_SHOPS)
+    assert.equal(getShopLinks((await client.get('/carrinho/')).text), 'Aldi Lidl Mercado')
+    const sardines = (await client.items()).find(({ tipo }) => tipo === 'sardinhas')
+    await client.postJson('/carrinho/marcar', { done: [sardines?.id], open: [] })
+    assert.equal(getShopLinks((await client.get('/carrinho/?loja=Mercado')).text), 'Todas as lojas Mercado Aldi Lidl')
+  })
+
+  test('has icons that are no part of the text, the labels or an export', async t => {
+    const client = await createList(t, 'bananas\nxyzzy')
+    const { text } = await client.get('/carrinho/')
+    const icons = findHtmlTagAttributes(text, 'li').flatMap(row => row['data-icon'] ?? [])
+    assert.deepEqual(icons.map(decodeHtmlEntities), ['🍌'])
+    assert.equal(decodeHtmlEntities(text).split('🍌').length, 2)
+    for (const path of ['texto', 'ficheiro.csv', 'ficheiro.md', 'ficheiro.json'])
+      assert.doesNotMatch((await client.get(`/carrinho/${path}`)).text, /🍌|&#127820;/, path)
+  })
+
+  test('says that all is done once every item is ticked, above the button that clears them', async t => {
+    const client = await createList(t, 'leite 0,89€\npão 1,20€')
+    const ids = (await client.items()).map(({ id }) => id)
+    await client.postJson('/carrinho/marcar', { done: ids.slice(1), open: [] })
+    assert.doesNotMatch(extractVisibleText((await client.get('/carrinho/')).text), /Tudo comprado/)
+    await client.postJson('/carrinho/marcar', { done: ids, open: [] })
+    assert.match(extractVisibleText((await client.get('/carrinho/')).text), /2,09.*Tudo comprado Limpar comprados/)
+  })
+
+  test('has at most 13 KB of HTML for 20 items in many aisles and four shops', async t => {
+    const names = `laranjas leite pão fiambre frango bacalhau gelado arroz bolachas cerveja
+      detergente champô fraldas ração bananas iogurtes azeite café ovos cebolas`.split(/\s+/)
+    const shops = ['Mercearia', 'Padaria', 'Talho', 'Mercado']
+    const client = await createList(t, names.map((name, n) => `${2 + n} ${name} extra @${shops[n % 4]}`).join('\n'))
+    const { text } = await client.get('/carrinho/')
+    assert.equal(getRows(text).length, 20)
+    assert.ok(Buffer.byteLength(text) <= 13 * 1024, `${Buffer.byteLength(text)} bytes`)
+  })
+})
