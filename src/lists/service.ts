@@ -33,7 +33,7 @@ export interface ListSummary extends ListInfo {
 }
 
 /** A list in the overview of an account's lists. */
-interface ListOverviewEntry extends ListSummary {
+export interface ListOverviewEntry extends ListSummary {
   /** The names of the list's other users, starting with its owner. */
   people: string[]
 }

@@ -171,6 +171,8 @@ describe('import and export pages', () => {
       await createSignedInClient(t, site.server)
     ]
     const id = await shareFirstList(ana, rui, 'writer')
+    // An unused first list would not be offered.
+    for (const client of [rui, ines]) await client.addItem()
     const assertRejected = async (to: string) => {
       const response = await submitImport(ines, { text: 'sal', to, do: 'import' })
       assert.equal(response.status, 400, to)

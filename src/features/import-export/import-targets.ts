@@ -4,6 +4,7 @@ import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { hasRole, type ListId } from '../../lists/access.ts'
 import { toListIdOrFirst } from '../../lists/ids.ts'
 import type { ListService } from '../../lists/service.ts'
+import { omitUnusedFirstList } from '../../lists/unused-first-list.ts'
 
 /** An existing list that can receive imported items. */
 export interface ImportTarget {
@@ -11,6 +12,8 @@ export interface ImportTarget {
   name: string
   /** Empty if the list has none yet. */
   currency: string
+  /** False for an unused first list, which a form may still name. */
+  isOffered: boolean
 }
 
 /** Returns the lists that the signed-in user may write to. */
@@ -19,7 +22,13 @@ export async function loadImportTargets(
   listService: Pick<ListService, 'findAll'>
 ): Promise<ImportTarget[]> {
   const lists = await listService.findAll(request.db, getSignedInAccount(request).id)
+  const offered = omitUnusedFirstList(lists)
   return lists
     .filter(({ role }) => hasRole(role, 'writer'))
-    .map(list => ({ id: toListIdOrFirst(list), name: listDisplayName(request, list), currency: list.currency }))
+    .map(list => ({
+      id: toListIdOrFirst(list),
+      name: listDisplayName(request, list),
+      currency: list.currency,
+      isOffered: offered.includes(list)
+    }))
 }

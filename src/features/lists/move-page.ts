@@ -11,6 +11,7 @@ import { findListById, parseNumericId, parseNumericIds, toListIdOrFirst } from '
 import type { ItemService } from '../../lists/items/service.ts'
 import { parseListIdField } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
+import { omitUnusedFirstList } from '../../lists/unused-first-list.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
@@ -65,7 +66,7 @@ export function registerMoveItemsRoutes(
         amount: formatItemQuantityLabel(thousandths, unit, getRequestLanguage(request)),
         isChosen: selection.isAll || selection.ids.includes(id)
       })),
-      targets: all
+      targets: omitUnusedFirstList(all)
         .filter(target => target !== source && hasRole(target.role, 'writer'))
         .map(target => ({ ref: String(toListIdOrFirst(target)), name: listDisplayName(request, target) })),
       to: selection.to,

@@ -3,6 +3,7 @@ import type { ListId } from '../access.ts'
 import type { ViewerState } from '../items/queries.ts'
 import type { ListInfo } from '../items/service.ts'
 import type { ListStore } from '../store.ts'
+import { isListUnused } from '../unused-first-list.ts'
 
 export type LastListService = ReturnType<typeof createLastListService>
 
@@ -17,23 +18,25 @@ interface ViewedList {
  * @param onError receives the errors of background writes
  */
 export function createLastListService(store: ListStore, onError: (error: unknown) => void) {
-  const { lastLists, lists } = store
+  const { lastLists, lists, members } = store
 
-  const isFirstListUntouched = async (db: DbSession, accountId: number): Promise<boolean> =>
-    (await lists.find(db, { ownerId: accountId, id: 'first' }))?.version
-      ? false
-      : (await lists.countFirstListItems(db, accountId)) === 0
+  const isFirstListUnused = async (db: DbSession, accountId: number): Promise<boolean> => {
+    const first = await lists.find(db, { ownerId: accountId, id: 'first' })
+    if (!first) return (await lists.countFirstListItems(db, accountId)) === 0
+    const people = (await members.findNames(db, [first.id])).map(({ name }) => name)
+    return isListUnused({ ...first, people })
+  }
 
   return {
     /**
      * Returns the list to open for an account: the one it used last, or else its first list. A shared list takes the
-     * place of a first list that was never written to.
+     * place of an unused first list, even if that was opened last.
      */
     async getListToOpen(db: DbSession, accountId: number): Promise<ListId> {
       const last = await lastLists.find(db, accountId)
-      if (last !== undefined) return last
+      if (last !== undefined && last !== 'first') return last
       const joined = await lastLists.findFirstJoined(db, accountId)
-      return joined !== undefined && (await isFirstListUntouched(db, accountId)) ? joined : 'first'
+      return joined !== undefined && (await isFirstListUnused(db, accountId)) ? joined : 'first'
     },
 
     /** Stores a viewed list as the last one, in the background. After a failure, the next view tries again. */
