@@ -4,6 +4,7 @@ import { checkListAccess, listBasePath, listDisplayName } from '../../http/auth/
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { searchForm } from '../../http/request/search-form.ts'
+import { getPendingFlashKey } from '../../http/response/flash.ts'
 import {
   formIdempotencyKey,
   getRawFormIdempotencyKey,
@@ -15,8 +16,9 @@ import { findListById, toListIdOrFirst } from '../../lists/ids.ts'
 import type { ItemService, ListInfo } from '../../lists/items/service.ts'
 import type { LastListService } from '../../lists/last-used/service.ts'
 import { listActionForm, listNameForm, parseListIdField } from '../../lists/schema.ts'
-import type { ListService } from '../../lists/service.ts'
+import type { ListOverviewEntry, ListService } from '../../lists/service.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
+import { omitUnusedFirstList } from '../../lists/unused-first-list.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
@@ -37,22 +39,23 @@ export function registerListOverviewRoutes(
   app: FastifyInstance,
   { listService, itemService, lastListService, sharingService }: ListOverviewDeps
 ): void {
-  const loadLists = async (request: FastifyRequest) => {
-    const { id } = getSignedInAccount(request)
-    const all = await listService.findAll(request.db, id)
+  const findAllLists = (request: FastifyRequest) => listService.findAll(request.db, getSignedInAccount(request).id)
+
+  const loadOverview = async (request: FastifyRequest, all: ListOverviewEntry[]) => {
     const withPaths = all.map(list => ({ ...list, base: listBasePath(toListIdOrFirst(list)) }))
     const active = withPaths.filter(({ putAwayAt }) => putAwayAt === null)
     return {
       lists: active.filter(({ isTemplate }) => !isTemplate),
       templates: active.filter(({ isTemplate }) => isTemplate),
       away: withPaths.filter(({ putAwayAt }) => putAwayAt !== null),
-      removed: await listService.findRecentlyRemoved(request.db, id)
+      removed: await listService.findRecentlyRemoved(request.db, getSignedInAccount(request).id)
     }
   }
 
   const renderPage = async (request: FastifyRequest, reply: FastifyReply, raw: RawFormValues, formErrors: FormErrors) =>
     reply.page('lists/lists', {
-      ...(await loadLists(request)),
+      ...(await loadOverview(request, omitUnusedFirstList(await findAllLists(request)))),
+      flashKey: getPendingFlashKey(request),
       invitations: await sharingService.findReceivedInvitations(request.db, getSignedInAccount(request).id),
       displayName: (list: ListInfo) => listDisplayName(request, list),
       search: searchForm.fields,
@@ -63,7 +66,7 @@ export function registerListOverviewRoutes(
 
   app.get<{ Querystring: RawFormValues }>(LISTS_PATH, (request, reply) =>
     sendRouteOutcome(request, reply, {
-      json: () => loadLists(request),
+      json: async () => loadOverview(request, await findAllLists(request)),
       page: () => renderPage(request, reply, request.query, NO_ERRORS)
     })
   )

@@ -1,16 +1,19 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { listBasePath, listDisplayName } from '../../http/auth/list-access.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
+import { getPendingFlashKey } from '../../http/response/flash.ts'
 import { formIdempotencyKey, rejectAction } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
-import type { Language, MessageKey } from '../../i18n/index.ts'
+import { getTranslatorForLanguage, type Language, type MessageKey, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
 import { hasRole } from '../../lists/access.ts'
 import { findListById, toListIdOrFirst } from '../../lists/ids.ts'
 import { LOCALES } from '../../lists/prices/currency.ts'
 import { COMMON_CURRENCIES, isCurrencyCode } from '../../lists/prices/locale-currency.ts'
 import { listActionForm, listNameForm } from '../../lists/schema.ts'
 import type { ListService, ListSummary } from '../../lists/service.ts'
+import { omitUnusedFirstList } from '../../lists/unused-first-list.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
@@ -56,6 +59,16 @@ function listCurrencyOptions(current: string, language: Language): { code: strin
     .sort((a, b) => compare(a.name, b.name))
 }
 
+/**
+ * Returns whether `text` is what the options page shows the owner in place of a missing name. Every language counts,
+ * because the user may have chosen another one since the page was rendered.
+ */
+function isDefaultName({ name, isFirst }: ListSummary, owner: string, text: string): boolean {
+  const key = isFirst ? 'list.title' : 'list.ofOwner'
+  const defaults = SUPPORTED_LANGUAGES.map(language => getTranslatorForLanguage(language)(key, { owner }))
+  return name === '' && defaults.includes(text.trim())
+}
+
 /** Registers a list's options page and its actions: rename, template, aisles, currency, archive and delete. */
 export function registerListOptionsRoutes(scope: FastifyInstance, { listService }: { listService: ListService }): void {
   const config = { form: listActionForm, page: `${scope.prefix}/`, requiredRole: 'owner' } as const
@@ -69,19 +82,21 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
     const all = await listService.findAll(request.db, request.list.actorId)
     const info = findListById(all, request.list.id)
     if (!info) throw notFoundError()
-    const others = all.filter(list => list !== info)
+    const others = omitUnusedFirstList(all).filter(list => list !== info)
     // The first list has a numeric id too, but its own pages are under /carrinho.
     const ref = toListIdOrFirst(info)
     const toOption = (list: ListSummary) => ({ ref: toListIdOrFirst(list), name: listDisplayName(request, list) })
+    const shownName = listDisplayName(request, info)
     return reply.page('lists/list-options', {
-      list: { ...info, base: listBasePath(ref), ref, shownName: listDisplayName(request, info) },
+      list: { ...info, base: listBasePath(ref), ref, shownName },
       targets: others
         .filter(list => !list.isTemplate && list.putAwayAt === null && hasRole(list.role, 'writer'))
         .map(toOption),
       templates: hasRole(info.role, 'writer') ? others.filter(({ isTemplate }) => isTemplate).map(toOption) : [],
       currencies: info.currency === '' ? [] : listCurrencyOptions(info.currency, getRequestLanguage(request)),
       fields: listNameForm.fields,
-      form: raw ? listNameForm.rawValues(raw) : { name: info.name },
+      form: raw ? listNameForm.rawValues(raw) : { name: shownName },
+      flashKey: getPendingFlashKey(request),
       operation: generateRandomId(),
       ...formErrors
     })
@@ -91,6 +106,15 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
 
   scope.post('/nome', { compress: false, config: { ...config, form: listNameForm } }, async (request, reply) => {
     const fields = getFormBody(request)
+    const current = await listService.find(request.db, request.list)
+    if (current && isDefaultName(current, getSignedInAccount(request).name, rawValue(fields, 'name'))) {
+      // Storing it would show "My list" to every member, in the owner's language.
+      return sendRouteOutcome(request, reply, {
+        redirectTo: `${listBasePath(toListIdOrFirst(current))}/`,
+        flash: { kind: 'info', key: 'flash.nameKept' },
+        json: { status: 'done', id: current.id, version: current.version }
+      })
+    }
     const checked = listNameForm.check(fields)
     if (!checked.ok) {
       return sendRouteOutcome(request, reply, {

@@ -7,6 +7,7 @@ import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { getPublicBaseUrl } from '../../http/request/public-url.ts'
+import { getPendingFlashKey } from '../../http/response/flash.ts'
 import {
   formIdempotencyKey,
   getRawFormIdempotencyKey,
@@ -70,6 +71,7 @@ export function registerSharingRoutes(
       ...(await loadSharing(request)),
       invitees: await loadInvitees(request),
       me: getSignedInAccount(request).id,
+      flashKey: getPendingFlashKey(request),
       terms: INVITATION_EXPIRY_DAY_CHOICES,
       guestTerms: GUEST_LINK_EXPIRY_DAY_CHOICES,
       operation: generateRandomId(),

@@ -63,19 +63,25 @@ export function setFlashMessage(reply: FastifyReply, flash: FlashMessage): void 
   setCookie(reply, FLASH_COOKIE, `${text}.${reply.server.flashSigner.sign(text)}`, FLASH_MAX_AGE_SECONDS)
 }
 
-/**
- * Returns the pending flash message and clears its cookie. A cookie without a valid signature belongs to another site
- * on this host, and is left alone.
- */
-export function consumeFlashMessage(request: FastifyRequest, reply: FastifyReply): FlashMessage | undefined {
+/** A cookie without a valid signature belongs to another site on this host, and is ignored. */
+function findSignedFlashMessage(request: FastifyRequest): FlashMessage | undefined {
   for (const value of trustedCookieValues(request, FLASH_COOKIE)) {
     const [text = '', signature = ''] = value.split('.')
     if (request.server.flashSigner.findSigningKey(text, signature) === undefined) continue
-    clearCookie(reply, FLASH_COOKIE)
-    const flash = JSON.parse(Buffer.from(text, 'base64url').toString()) as FlashMessage
-    // An older release may have signed it, with message keys that no longer exist.
-    const messages = [flash, ...(flash.also ?? []), ...getFlashButtons(flash)]
-    return messages.every(({ key }) => isMessageKey(key)) ? flash : undefined
+    return JSON.parse(Buffer.from(text, 'base64url').toString()) as FlashMessage
   }
   return undefined
+}
+
+/** Returns the message key of the pending flash message, or ''. It tells a page what the user has just done. */
+export const getPendingFlashKey = (request: FastifyRequest): string => findSignedFlashMessage(request)?.key ?? ''
+
+/** Returns the pending flash message and clears its cookie. */
+export function consumeFlashMessage(request: FastifyRequest, reply: FastifyReply): FlashMessage | undefined {
+  const flash = findSignedFlashMessage(request)
+  if (!flash) return undefined
+  clearCookie(reply, FLASH_COOKIE)
+  // An older release may have signed it, with message keys that no longer exist.
+  const messages = [flash, ...(flash.also ?? []), ...getFlashButtons(flash)]
+  return messages.every(({ key }) => isMessageKey(key)) ? flash : undefined
 }

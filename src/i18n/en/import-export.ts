@@ -84,6 +84,7 @@ export const importExportTexts: Translations<typeof pt> = {
   },
   'export.title': 'Import and export',
   'export.one': 'Save as a file',
+  'export.formats': 'For Excel, as text or as JSON',
   'export.all': 'Save all as a file',
   'export.csv': 'CSV for Excel (.csv)',
   'export.json': 'JSON (.json)',

@@ -86,6 +86,7 @@ export const importExportTexts: Translations<typeof pt> = {
   },
   'export.title': 'Importar y exportar',
   'export.one': 'Guardar en un archivo',
+  'export.formats': 'Para Excel, como texto o en JSON',
   'export.all': 'Guardar todas en un archivo',
   'export.csv': 'CSV para Excel (.csv)',
   'export.json': 'JSON (.json)',

@@ -83,6 +83,7 @@ export const importExportTexts = {
   },
   'export.title': 'Importar e exportar',
   'export.one': 'Guardar num ficheiro',
+  'export.formats': 'Para Excel, em texto ou em JSON',
   'export.all': 'Guardar todas num ficheiro',
   'export.csv': 'CSV para Excel (.csv)',
   'export.json': 'JSON (.json)',

@@ -68,8 +68,9 @@ forEachEngine('two users on one list', engine => {
     const bea = await createSignedInClient(t, site.server, 'Bea')
     await shareFirstListViaForms(ines, bea)
     assert.match(await getPageText(ines, '/listas/'), /A minha lista 1 por comprar · com Rui Melo, Bea/)
+    await rui.addItem()
     const ruiOverview = await getPageText(rui, '/listas/')
-    assert.match(ruiOverview, /A minha lista 0 por comprar Opções/)
+    assert.match(ruiOverview, /A minha lista 1 por comprar Opções/)
     assert.match(ruiOverview, /Compras · Inês 1 por comprar · com Inês, Bea/)
 
     await ines.get('/carrinho/partilhar')
