@@ -1,6 +1,6 @@
 /**
  * Menus are `<details class="menu">`, which open and close natively. This also closes them on Escape, and on a click or
- * focus elsewhere. A tap on a row that closes a menu, or an item's panel, does nothing else.
+ * focus elsewhere. A tap on a row that closes a menu, the list switcher or an item's panel does nothing else.
  */
 
 const closeMenus = (shouldClose: (menu: Element) => boolean): void => {
@@ -14,7 +14,7 @@ let isClosing = false
 addEventListener(
   'pointerdown',
   ({ target }) => {
-    const open = document.querySelector('details.menu[open], .items .panel')
+    const open = document.querySelector('details.menu[open], .switcher, .items .panel')
     isClosing = open !== null && !open.contains(target as Node) && (target as Element).closest('.items label') !== null
   },
   true

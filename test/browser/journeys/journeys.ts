@@ -72,6 +72,7 @@ export function defineJourneys(engine: BrowserEngine, scheme: 'HTTP' | 'HTTPS'):
       const { ana, expectList } = await startShopping(t, ['leite', 'sal'])
       const leave = async () => {
         await ana.click('h1 a')
+        await ana.click('.switcher a[href$="/listas/"]')
         await ana.find('nav a[href="/listas/"][aria-current]')
       }
       await leave()
@@ -94,6 +95,7 @@ export function defineJourneys(engine: BrowserEngine, scheme: 'HTTP' | 'HTTPS'):
         `addEventListener('beforeunload', () => document.querySelector('#list li input').click())`
       )
       await ana.click('h1 a')
+      await ana.click('.switcher a[href$="/listas/"]')
       await ana.find('nav a[href="/listas/"][aria-current]')
       proxy.intercept()
       await ana.click('main a[href="/carrinho/"]')
