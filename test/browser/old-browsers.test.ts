@@ -147,6 +147,7 @@ describe('the built assets', () => {
 
   /** Without these features a page looks plainer, but nothing moves, overlaps or is cut off. */
   const harmlessFeatures = [
+    ':file-selector-button',
     ':focus-visible',
     ':has', // without it the links to the shops stay while the user types
     'appearance', // supported there under its older name
