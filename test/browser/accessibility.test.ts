@@ -53,6 +53,7 @@ async function openInvalidItemForm(page: Page): Promise<void> {
 
 async function createGuestLink(page: Page): Promise<void> {
   await page.goto('/carrinho/partilhar')
+  await page.locator('#guest summary').click()
   await page.locator('#f-guest').click()
   await page.getByRole('img', { name: translateToPortuguese('invitation.guestCode') }).waitFor()
 }
@@ -145,6 +146,9 @@ const authenticatedPages: PageCase[] = [
         await page.waitForURL(/listas\/\d+\/$/)
         if (!actionKey) continue
         await page.goto(`${page.url()}opcoes`)
+        await page.locator('.collapsible > summary').evaluateAll(summaries => {
+          for (const summary of summaries) summary.click()
+        })
         await page.getByRole('button', { name: translateToPortuguese(actionKey) }).click()
         await page.locator('toast-region').getByText(name).waitFor()
       }

@@ -29,8 +29,7 @@ import {
 const KEEP_TWO = translateToPortuguese('offer.keepRest', { amount: '2' })
 
 const locateNewsButton = (page: Page) => page.locator('unseen-changes .show')
-const expectArrow = (page: Page, arrow: string) =>
-  page.locator(`unseen-changes .show[data-arrow="${arrow}"]`).waitFor()
+const expectArrow = (page: Page, arrow: string) => page.locator(`unseen-changes .show[data-arrow="${arrow}"]`).waitFor()
 const describeByRui = (kind: 'added' | 'ticked', names: string) =>
   translateToPortuguese(`news.js.${kind}By`, { who: 'Rui', names })
 

@@ -40,7 +40,10 @@ describe('the layout of a list', BROWSER_SUITE_OPTIONS, () => {
   test('shows an icon that screen readers do not get', async t => {
     const { page } = await openFamilyList(t, site, ['bananas'])
     const row = locateRow(page, 'bananas')
-    assert.match(await page.evaluate<string>(`getComputedStyle(document.querySelector('#list li'), '::before').content`), /🍌/)
+    assert.match(
+      await page.evaluate<string>(`getComputedStyle(document.querySelector('#list li'), '::before').content`),
+      /🍌/
+    )
     assert.doesNotMatch(await row.ariaSnapshot(), /🍌/)
   })
 

@@ -11,9 +11,8 @@ import {
 } from '../outbox/page-outbox.ts'
 import { readAccountIdFromPage } from '../shared/account.ts'
 import type { ListIdAndVersion } from '../shared/connectivity-check.ts'
-import { createElement, parseHtmlPage, setElementTextIfChanged } from '../shared/dom.ts'
+import { createElement, parseHtmlPage } from '../shared/dom.ts'
 import { sleep } from '../shared/request.ts'
-import { t } from '../shared/texts.ts'
 import { createAuthorFinder, findSeenVersion } from './change-authors.ts'
 import { isTypingQuickEntryDraft, reloadPageKeepingDraft } from './draft.ts'
 import { dispatchListEvent, readListVersion, showFreshRows } from './fresh-rows.ts'
@@ -200,15 +199,7 @@ export class ItemListElement extends RefreshingListElement {
       for (const box of this.querySelectorAll<HTMLInputElement>('input[name="done"]')) box.checked = box.defaultChecked
       copyListHeaderFromFreshPage(page)
       this.showPrices(entries, page)
-      this.showItemsLeft()
     })
-  }
-
-  private showItemsLeft(): void {
-    const rows = Array.from(this.querySelectorAll<HTMLInputElement>('li:not(.going) input[name="done"]'))
-    const open = new Set(rows.flatMap(({ checked, value }) => (checked ? [] : value)))
-    const count = open.size + Number(this.dataset.elsewhere ?? 0)
-    setElementTextIfChanged(document.getElementById('left'), rows.length > 0 ? t('list.left', { count }) : '')
   }
 
   /** Updates the prices. Until the script for that has loaded, shows the sum of the server's `page`. */
@@ -302,7 +293,6 @@ export class ItemListElement extends RefreshingListElement {
     for (const { key } of unapplied) this.appliedKeys.add(key)
     applyOutboxEntriesToListDom(this, unapplied)
     markRowsWithUnsentChanges(this, entries)
-    this.showItemsLeft()
     this.showPrices(entries)
     const pendingKeys = new Set(this.ownEntries.filter(isPendingOutboxEntry).map(({ key }) => key))
     const settledKeys = [...this.pendingKeys].filter(key => !pendingKeys.has(key))

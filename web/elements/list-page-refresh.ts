@@ -43,8 +43,8 @@ export async function fetchListHtmlPage(
   }
 }
 
-/** Serialises an element without its forms' hidden values, which differ in every response. */
-const toComparableHtml = (part: Element): string => part.outerHTML.replace(/<input[^>]*>/g, '')
+/** Serialises an element without its forms' hidden values, which differ in every response, and the switcher's state. */
+const toComparableHtml = (part: Element): string => part.outerHTML.replace(/<input[^>]*>| aria-expanded="\w+"/g, '')
 
 /** Copies the list's name, the links to its shops and the invitations from a freshly fetched page. */
 export function copyListHeaderFromFreshPage(page: Document): void {

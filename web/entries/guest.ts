@@ -2,6 +2,7 @@
 
 // The list uses `<price-sum>` as soon as it is defined.
 import '../elements/price-sum.ts'
+import '../elements/items-left.ts'
 import '../elements/guest-list.ts'
 import '../elements/notices.ts'
 import '../elements/outbox-state.ts'
