@@ -76,8 +76,9 @@ function findSignedFlashMessage(request: FastifyRequest): FlashMessage | undefin
 /** Returns the message key of the pending flash message, or ''. It tells a page what the user has just done. */
 export const getPendingFlashKey = (request: FastifyRequest): string => findSignedFlashMessage(request)?.key ?? ''
 
-/** Returns the pending flash message and clears its cookie. */
+/** Returns the pending flash message and clears its cookie. A prefetch leaves it for the page that the user will see. */
 export function consumeFlashMessage(request: FastifyRequest, reply: FastifyReply): FlashMessage | undefined {
+  if (request.headers.purpose === 'prefetch') return undefined
   const flash = findSignedFlashMessage(request)
   if (!flash) return undefined
   clearCookie(reply, FLASH_COOKIE)
