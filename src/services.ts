@@ -30,6 +30,7 @@ import { createSharingService } from './lists/sharing/service.ts'
 import { createShopService } from './lists/shops/service.ts'
 import { createListSuggestionService } from './lists/suggestions/list-service.ts'
 import { createSuggestionService } from './lists/suggestions/service.ts'
+import { createTileService } from './lists/suggestions/tile-service.ts'
 import type { Store } from './open-store.ts'
 
 const MEGABYTE = 1024 * 1024
@@ -103,6 +104,7 @@ export async function createServices(
     shopService,
     suggestionService,
     listSuggestionService: createListSuggestionService(store, suggestionService),
+    tileService: createTileService(store, suggestionService),
     historyService: createHistoryService(store),
     importService: createImportService(store, listService),
     pictureService: createPictureService(store, files),

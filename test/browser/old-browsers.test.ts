@@ -163,12 +163,14 @@ describe('the built assets', () => {
     'mask-size', // supported there with a prefix
     // Browsers without this property do no scroll anchoring anyway.
     'overflow-anchor',
+    'overscroll-behavior', // without it the list may scroll behind the sheet of tiles
     'print-color-adjust', // supported there with a prefix
     'resize',
     'scroll-margin-top', // Safari 14.0 lacks it, and may focus a row behind the add field
     'scrollbar-width', // without it the list's navigation links show a scroll bar
     'text-size-adjust',
-    'text-wrap'
+    'text-wrap',
+    'touch-action: pinch-zoom' // as for overscroll-behavior
   ]
 
   test('style sheets use only harmless features that the oldest supported browsers lack', () => {

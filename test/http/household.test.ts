@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { describe, test } from 'node:test'
 import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
 import { buildTickedItemsFormFields, submitFollowUpButton, submitRowForm } from '../helper/row-forms.ts'
+import { readTiles } from '../helper/tiles.ts'
 import {
   assertProblemResponse,
   createSharedTestList,
@@ -64,7 +65,7 @@ forEachEngine('a household', engine => {
         assert.deepEqual(pluckNames(viaApi.suggestions), ['ananás'])
         const page = await list.getPage('/habituais')
         assert.match(page, /ananás/)
-        assert.doesNotMatch(page + (await list.getPage('/?habituais=1')), /noivado/)
+        assert.doesNotMatch(page, /noivado/)
       }
     })
 
@@ -76,9 +77,7 @@ forEachEngine('a household', engine => {
         const { headers } = await ana.user.get(ana.base + path)
         return Number(/(\d+) round trips/.exec(String(headers['server-timing']))?.[1] ?? assert.fail('no count'))
       }
-      const forSuggestions = await countRoundTrips('/sugestoes')
-      // Each page also reads the list.
-      for (const path of ['/', '/habituais']) assert.equal(await countRoundTrips(path), forSuggestions + 1, path)
+      assert.ok((await countRoundTrips('/habituais')) <= (await countRoundTrips('/sugestoes')) + 1)
     })
 
     test('are not found by anybody else', async () => {
@@ -126,24 +125,15 @@ forEachEngine('a household', engine => {
       await ana.add('pepper', 'peppers')
       await ana.buy('pepper', 'peppers')
       await ana.add('pepper')
-      assert.match(extractVisibleText(await ana.getPage('/habituais')), /peppers pepper já está na lista/)
+      const tiles = readTiles(await ana.getPage('/habituais')).filter(({ section }) => section === 'regulars')
+      assert.deepEqual(tiles.map(({ name, isMarked }) => `${name} ${isMarked}`).sort(), [
+        'pepper true',
+        'peppers false'
+      ])
       await ana.user.post(`${ana.base}/habituais/esquecer`, { entry: 'peppers', seen: ana.user.hidden('seen') ?? '' })
       assert.deepEqual(await getSuggestedNames(ana), ['pepper'])
       await site.database.query(`update hidden_suggestions set stem = 'pepper' where list_id = ${ana.id}`)
       assert.deepEqual(await getSuggestedNames(ana), [])
-    })
-
-    test('are grouped by aisle on the page of regulars, with the list’s corrections', async () => {
-      const { ana, rui } = await createSharedTestList(site.users)
-      const names = ['detergente', 'leite', 'maçãs', 'pão', 'bananas']
-      await ana.add(...names)
-      await ana.edit('pão', { aisle: 'frozen' })
-      await ana.buy(...names)
-      await ana.add('maçã')
-      assert.match(
-        extractVisibleText(await rui.getPage('/habituais')),
-        /Fruta e legumes bananas .*Laticínios e ovos leite .*Congelados pão .*Casa e limpeza detergente .*Já na lista maçãs/
-      )
     })
   })
 
@@ -214,28 +204,6 @@ forEachEngine('a household', engine => {
     await rui.submit('/habituais', '/habituais/repetir', {})
     const rows = (await ana.getItems()).map(({ name, shop }) => `${name} @${shop}`)
     assert.deepEqual(rows.sort(), ['gaze @', 'leite @Aldi', 'leite @Lidl'])
-  })
-
-  test('an empty list offers its regulars with one button each, which stay while the user picks', async () => {
-    const { ana, rui } = await createSharedTestList(site.users)
-    const getOffers = (page: string) =>
-      findHtmlTagAttributes(page, 'button')
-        .filter(({ name }) => name === 'entry')
-        .map(button => [button.value, 'aria-disabled' in button])
-    assert.deepEqual(getOffers(await rui.getPage()), [])
-    await ana.add('leite', { name: 'bananas', quantity: 6 })
-    await ana.buy('leite', 'bananas')
-    assert.deepEqual(getOffers(await rui.getPage()), [
-      ['6 bananas', false],
-      ['leite', false]
-    ])
-    const { headers } = await rui.submit('/', '/habituais', { entry: '6 bananas' })
-    assert.deepEqual(getOffers((await rui.user.get(headers.location ?? '')).text), [
-      ['6 bananas', true],
-      ['leite', false]
-    ])
-    assert.deepEqual(await describeItems(ana), ['6 bananas'])
-    assert.deepEqual(getOffers(await ana.getPage()), [])
   })
 
   test('a singular meets its plural on the list, typed or merged by the API', async () => {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
+import { readTiles } from '../helper/tiles.ts'
 import {
   createSignedInClient,
   eventually,
@@ -37,15 +38,9 @@ forEachEngine('suggestions', engine => {
   const site = setUpSuiteSite(engine)
 
   const page = '/carrinho/habituais'
-  /** Returns the page's suggestion checkboxes, each with its label text and its value. */
-  const parseCheckboxes = (html: string): [label: string, entry: string][] =>
-    html
-      .split('<label')
-      .slice(1)
-      .flatMap(label => {
-        const box = findHtmlTagAttributes(label, 'input').find(({ name }) => name === 'entry')
-        return box ? [[extractVisibleText(`<p${label.split('</label')[0]}`).trim(), box.value ?? '']] : []
-      })
+  /** Returns the entries of the regulars that the page offers to hide. */
+  const readCheckboxes = (html: string): string[] =>
+    findHtmlTagAttributes(html, 'input').flatMap(({ name, value = '' }) => (name === 'entry' ? value : []))
   /** Submits the current page's form with these checkboxes selected. */
   const submitSelection = (client: TestClient, entries: string[], path = page) => {
     const hidden = ['csrf_token', 'operation', 'seen'].map((name): [string, string] => [
@@ -80,7 +75,7 @@ forEachEngine('suggestions', engine => {
     assert.equal((await client.get('/sugestoes?q=maca')).headers.location, `${page}?q=maca`, 'the legacy URL redirects')
   })
 
-  test('selected suggestions are added to the current list as one idempotent change, which can be undone', async t => {
+  test('suggestions selected on the page of release 1.1 are added to the current list as one idempotent change, which can be undone', async t => {
     const client = await createSignedInClient(t, site.server)
     await client.get('/carrinho/')
     await client.post('/carrinho/', {
@@ -94,9 +89,8 @@ forEachEngine('suggestions', engine => {
     const created = await client.post('/listas/', { name: 'Festa', operation: 'party' })
     const party = (created.headers.location ?? '').replace(/\/$/, '')
     const suggestionsPath = `${party}/habituais`
-    const offered = parseCheckboxes((await client.get(suggestionsPath)).text)
-    assert.equal(offered.length, 3)
-    const entries = offered.map(([, entry]) => entry)
+    const entries = readCheckboxes((await client.get(suggestionsPath)).text)
+    assert.equal(entries.length, 3)
     for (let attempt = 0; attempt < 2; attempt++) {
       const added = await submitSelection(client, entries, suggestionsPath)
       assert.equal(added.headers.location, `${party}/`)
@@ -114,7 +108,7 @@ forEachEngine('suggestions', engine => {
     assert.deepEqual(await summariseList(client), before, 'with their units, decimals and shops')
   })
 
-  test('items on the list are marked instead of offered, and items deleted unticked are not suggested', async t => {
+  test('items on the list are marked, and items deleted unticked are not suggested', async t => {
     const client = await createSignedInClient(t, site.server)
     for (const tipo of ['Arroz', 'Manteiga', 'Mantiega']) await client.addItem({ tipo, quantidade: 1 })
     await waitForNames(client, 'm', ['Mantiega', 'Manteiga'])
@@ -124,12 +118,12 @@ forEachEngine('suggestions', engine => {
     const rice = await getItemId('Arroz')
     await client.postJson('/carrinho/marcar', { done: [rice], open: [] })
     const { text } = await client.get(page)
+    const marked = readTiles(text).filter(({ isMarked }) => isMarked)
     assert.deepEqual(
-      parseCheckboxes(text).map(([, entry]) => entry.split(' ')[0]),
-      ['Arroz'],
-      'only the ticked item is offered'
+      marked.map(({ name }) => name),
+      ['Manteiga'],
+      'a ticked item is offered again'
     )
-    assert.ok(extractVisibleText(text).includes(`Manteiga ${getTranslatorForLanguage('pt')('usual.there')}`))
 
     // Undoing a deletion restores the suggestion.
     const removal = (await client.postJson('/apagar_artigo', { id: await getItemId('Manteiga') })).json() as {
@@ -150,8 +144,8 @@ forEachEngine('suggestions', engine => {
     await eventually(async () =>
       assert.ok((await getSuggestions(client)).every(({ boughtAt }) => boughtAt >= beforePurchase))
     )
-    const offered = parseCheckboxes((await client.get(page)).text)
-    const selected = offered.map(([, entry]) => entry).filter(entry => !entry.startsWith('Pato'))
+    const offered = readCheckboxes((await client.get(page)).text)
+    const selected = offered.filter(entry => !entry.startsWith('Pato'))
     const seen = client.hidden('seen')
     await client.addItem({ tipo: 'Salsa', quantidade: 1 })
     await eventually(async () =>
@@ -227,8 +221,8 @@ forEachEngine('suggestions', engine => {
         ['3 caixas']
       )
     )
-    const [[label, entry] = ['', '']] = parseCheckboxes((await client.get(page)).text)
-    assert.ok(label.includes('3 caixas'))
+    const [{ details, entry } = assert.fail('no tile')] = readTiles((await client.get(page)).text)
+    assert.equal(details, '3 caixas')
     await submitSelection(client, [entry])
     await client.postJson('/carrinho/', { entry: '1 caixa ovos', operation: 'more' })
     const items = (await client.items()) as unknown as { thousandths: number; unit: string }[]

@@ -1,3 +1,3 @@
-// Loaded with app.ts on the suggestions page. Without it the Add button works the same, but shows no count.
+// Only the page of regulars of release 1.1 loads this, as `usual.js`. It shows a count on that page's Add button.
 
 import '../elements/marked-count.ts'

@@ -77,7 +77,7 @@ export function registerSuggestionApiRoute(
     const access = id === undefined ? undefined : await checkListAccess(request, id)
     const found = access && (await listSuggestionService.suggest(request.db, access, text, limit))
     if (!found) throw new ApiProblem('not_found')
-    return found.suggestions
+    return found
   }
 
   api.addSchema(suggestionSchema)

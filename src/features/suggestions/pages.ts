@@ -72,8 +72,8 @@ export function registerListSuggestionRoute(
     if (!found) throw notFoundError()
     return sendRouteOutcome(request, reply, {
       json: () => ({
-        suggestions: found.suggestions.map(suggestion => toSuggestionJson(suggestion, language)),
-        completions: completeProductName(query, language, DEFAULT_SUGGESTION_COUNT, found.suggestions)
+        suggestions: found.map(suggestion => toSuggestionJson(suggestion, language)),
+        completions: completeProductName(query, language, DEFAULT_SUGGESTION_COUNT, found)
       }),
       page: async () => reply.redirect(`${request.list.base}/habituais?q=${encodeURIComponent(query)}`, 302)
     })

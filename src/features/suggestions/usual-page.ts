@@ -1,90 +1,51 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
-import { getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
-import { getSearchText, searchForm } from '../../http/request/search-form.ts'
-import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
+import { getRequestTranslator } from '../../http/request/language.ts'
+import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
-import { showsAisles, sortItemsByAisle, splitByAisle } from '../../lists/aisles/groups.ts'
 import { toProductKey } from '../../lists/aisles/product-key.ts'
-import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
+import type { HistoryService } from '../../lists/history/service.ts'
 import { parseListVersion } from '../../lists/ids.ts'
-import { type ItemService, type NewItem, type TypedRequest, toNewItem } from '../../lists/items/service.ts'
+import { type NewItem, type TypedRequest, toNewItem } from '../../lists/items/service.ts'
 import { parseQuickEntryText } from '../../lists/quick-entry/entries.ts'
-import { formatItemAsQuickEntry } from '../../lists/quick-entry/format.ts'
 import type { ParsedLine } from '../../lists/quick-entry/line.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
 import { parseEpochMs } from '../../lists/suggestions/schema.ts'
-import { generateRandomId } from '../../shared/crypto.ts'
-import { badRequestError, notFoundError } from '../../shared/errors.ts'
-import type { AnyFormDefinition, RawFormValues } from '../../shared/form-schema.ts'
+import { MAX_SHOWN_REGULARS } from '../../lists/suggestions/tiles.ts'
+import { badRequestError, nothingToUndoError } from '../../shared/errors.ts'
+import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { removeSuggestedNames, type SuggestionRemovalDeps } from './remove-names.ts'
-
-const USUAL_ITEMS_PATH = '/habituais'
-/** The number of usual purchases shown. Further ones are found by searching. */
-const PAGE_SIZE = 60
+import { renderTileSheet, type TileSheetDeps } from './sheet-html.ts'
+import { buildSheetUrl, parseSheetState, SHEET_PATH, withAddedVersion } from './sheet-state.ts'
 
 /**
  * Each `entry` is an item as a line of text. `seen` is when the latest of them was bought. `until` is the list's version
- * for repeating its last trip. `offer` marks the buttons of an empty list.
+ * for repeating its last trip. `undo` is the version of a tile's addition, a colon and the product's name. `added`, `loja`
+ * and `q` are the sheet's state. `offer` marks the buttons that release 1.1 showed on an empty list.
  */
 const usualForm: AnyFormDefinition = {
   fields: {},
-  hidden: ['operation', 'seen', 'until', 'offer'],
+  hidden: ['operation', 'seen', 'until', 'offer', 'undo', 'added', 'loja', 'q'],
   repeated: ['entry']
 }
 
-interface UsualItemsDeps extends SuggestionRemovalDeps {
-  itemService: ItemService
+interface UsualItemsDeps extends SuggestionRemovalDeps, TileSheetDeps {
+  historyService: HistoryService
   listSuggestionService: ListSuggestionService
 }
 
-/**
- * Registers the page of a list's usual purchases, with checkboxes and a button that adds the selected ones to the
- * list.
- */
-export function registerUsualItemsRoutes(
-  scope: FastifyInstance,
-  { suggestionService, listSuggestionService, shopService, itemService }: UsualItemsDeps
-): void {
-  const renderPage = async (request: FastifyRequest, reply: FastifyReply, query: string, formErrors: FormErrors) => {
-    const { db, list } = request
-    const view = await itemService.findListView(db, list)
-    if (!view) throw notFoundError()
-    const lang = getRequestLanguage(request)
-    const found = await listSuggestionService.suggest(db, list, query, PAGE_SIZE)
-    if (!found) throw notFoundError()
-    const { isShared, suggestions } = found
-    const toBuy = new Set(view.items.filter(({ doneAt }) => doneAt === null).map(({ name }) => toProductKey(name)))
-    const rows = suggestions.map(suggestion => ({
-      ...suggestion,
-      amount: formatItemQuantityLabel(suggestion.thousandths, suggestion.unit, lang),
-      entry: formatItemAsQuickEntry({ ...suggestion, note: '', done: false }, lang),
-      isOnList: toBuy.has(toProductKey(suggestion.name))
-    }))
-    const offered = rows.filter(({ isOnList }) => !isOnList)
-    const byName = offered.toSorted((a, b) => a.name.localeCompare(b.name, lang))
-    return reply.page('items/suggestions', {
-      base: list.base,
-      list: listDisplayName(request, view.list),
-      search: searchForm.fields,
-      query,
-      isShared,
-      hasOffers: offered.length > 0,
-      groups: showsAisles(view.list, rows)
-        ? splitByAisle(sortItemsByAisle(byName))
-        : [{ aisle: undefined, items: offered }],
-      version: view.list.version,
-      lastTripCount: await found.countLastTrip(),
-      onList: rows.filter(({ isOnList }) => isOnList),
-      hasMore: suggestions.length === PAGE_SIZE,
-      seen: Math.max(0, ...suggestions.map(({ boughtAt }) => boughtAt)),
-      operation: generateRandomId(),
-      ...formErrors
-    })
-  }
+interface AdditionIdentity {
+  key: string | undefined
+  typed: TypedRequest
+}
 
-  const options = { config: { form: usualForm, page: scope.prefix + USUAL_ITEMS_PATH } }
+/** Registers a list's sheet of tiles, and the routes of its forms. */
+export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItemsDeps): void {
+  const { listSuggestionService, itemService, historyService } = deps
+  const options = { config: { form: usualForm, page: scope.prefix + SHEET_PATH } }
+
+  const renderWithErrors = (request: FastifyRequest, reply: FastifyReply) => (formErrors: FormErrors) =>
+    renderTileSheet(deps, reply, parseSheetState(getFormBody(request)), formErrors)
 
   /** Renders the page with an error, because nothing was selected. */
   const rejectEmptySelection = (request: FastifyRequest, reply: FastifyReply) =>
@@ -92,13 +53,11 @@ export function registerUsualItemsRoutes(
       status: 400,
       error: 'invalid',
       message: getRequestTranslator(request)('move.none'),
-      page: formErrors => renderPage(request, reply, '', formErrors)
+      page: renderWithErrors(request, reply)
     })
 
-  scope.get<{ Querystring: RawFormValues }>(
-    USUAL_ITEMS_PATH,
-    { config: { requiredRole: 'writer' } },
-    (request, reply) => renderPage(request, reply, getSearchText(request.query), NO_ERRORS)
+  scope.get<{ Querystring: RawFormValues }>(SHEET_PATH, { config: { requiredRole: 'writer' } }, (request, reply) =>
+    renderTileSheet(deps, reply, parseSheetState(request.query), NO_ERRORS)
   )
 
   /** @param items undefined if `typed` cannot be parsed, although an earlier release may have accepted it */
@@ -106,9 +65,11 @@ export function registerUsualItemsRoutes(
     request: FastifyRequest,
     reply: FastifyReply,
     items: readonly NewItem[] | undefined,
-    { key, typed, redirectTo }: { key: string | undefined; typed?: TypedRequest; redirectTo: string }
+    { key, typed }: { key: string | undefined; typed?: TypedRequest }
   ) => {
     const { db, list } = request
+    const t = getRequestTranslator(request)
+    const redirectTo = `${list.base}/`
     if (items?.length === 0) return rejectEmptySelection(request, reply)
     // A regular brings its own shop, or none. The account's usual shop may come from a private list.
     const result = items
@@ -120,51 +81,100 @@ export function registerUsualItemsRoutes(
       return sendRouteOutcome(request, reply, {
         redirectTo,
         flash: { kind: 'info', key: 'flash.usualThere' },
-        json: { status: result.status }
+        json: { status: result.status, message: t('flash.usualThere') }
       })
     }
-    if (!('items' in result)) {
-      return rejectForm(request, reply, result.status, {
-        page: formErrors => renderPage(request, reply, '', formErrors)
-      })
-    }
+    if (!('items' in result))
+      return rejectForm(request, reply, result.status, { page: renderWithErrors(request, reply) })
     const { status, version } = result
+    const params = { count: result.items.length }
     return sendRouteOutcome(request, reply, {
       redirectTo,
       flash: {
         kind: 'success',
         key: 'flash.filled',
-        params: { count: result.items.length },
+        params,
         undo: { path: `${list.base}/anular`, version }
       },
+      json: { status, version, message: t('flash.filled', params) }
+    })
+  }
+
+  /** Adds a tile's product, unless it is on the list in any amount or for any shop, and returns to the tile. */
+  const addTile = async (request: FastifyRequest, reply: FastifyReply, item: NewItem, identity: AdditionIdentity) => {
+    const { db, list } = request
+    const state = parseSheetState(getFormBody(request))
+    const listed = (await itemService.findListView(db, list))?.items ?? []
+    const isListed = listed.some(
+      ({ name, doneAt }) => doneAt === null && toProductKey(name) === toProductKey(item.name)
+    )
+    // A request that was sent twice finds its own item.
+    const result = isListed
+      ? await itemService.replayTypedAddition(db, list, identity.key, identity.typed)
+      : await itemService.add(db, list, { items: [item], ifListed: 'report', shop: state.shop ?? '' }, identity)
+    const params = { type: item.name }
+    if (!result || result.status === 'again') {
+      return sendRouteOutcome(request, reply, {
+        redirectTo: buildSheetUrl(list, state, item.name),
+        flash: { kind: 'info', key: 'flash.again', params },
+        json: { status: 'again' }
+      })
+    }
+    if (!('items' in result))
+      return rejectForm(request, reply, result.status, { page: renderWithErrors(request, reply) })
+    const { status, version } = result
+    return sendRouteOutcome(request, reply, {
+      redirectTo: buildSheetUrl(list, withAddedVersion(state, version), item.name),
+      flash: { kind: 'success', key: 'flash.added', params },
       json: { status, version }
     })
   }
 
-  scope.post(USUAL_ITEMS_PATH, options, (request, reply) => {
+  scope.post(SHEET_PATH, options, (request, reply) => {
     const fields = getFormBody(request)
     const texts = getEntryValues(fields).map(String)
-    return addAndRespond(request, reply, parseSelectedEntries(fields)?.map(toNewItem), {
+    const items = parseSelectedEntries(fields)?.map(toNewItem)
+    const identity = {
       // The idempotency key includes the items, because the user may go back to the page and select others.
       key: formIdempotencyKey(fields, 'usual', ...texts),
-      typed: { text: texts.join('\n'), variant: 'usual' },
-      redirectTo: `${request.list.base}/${fields.offer === undefined ? '' : '?habituais=1'}`
+      typed: { text: texts.join('\n'), variant: 'usual' }
+    }
+    const [item, second] = items ?? []
+    const isTile = (fields.added ?? fields.offer) !== undefined
+    // The checkboxes of release 1.1 add several items, and lead to the list.
+    return isTile && item && !second
+      ? addTile(request, reply, item, identity)
+      : addAndRespond(request, reply, items, identity)
+  })
+
+  scope.post(`${SHEET_PATH}/anular`, { config: { ...options.config, readsHistory: true } }, async (request, reply) => {
+    const { db, list } = request
+    const fields = getFormBody(request)
+    const state = parseSheetState(fields)
+    const [, versionText, name = ''] = /^(\d+):(.{1,280})$/u.exec(rawValue(fields, 'undo')) ?? []
+    const version = parseListVersion(versionText)
+    if (version === undefined) throw badRequestError('bad_field')
+    const result = await historyService.undo(db, list, version, formIdempotencyKey(fields, 'undo', version))
+    if (result.status === 'notThere') throw nothingToUndoError()
+    const redirectTo = buildSheetUrl(list, state, name)
+    if (!('version' in result)) return rejectAction(request, reply, result.status, { redirectTo })
+    return sendRouteOutcome(request, reply, {
+      redirectTo,
+      flash: { kind: 'success', key: 'undo.done' },
+      json: { status: result.status, version: result.version }
     })
   })
 
-  scope.post(`${USUAL_ITEMS_PATH}/repetir`, options, async (request, reply) => {
+  scope.post(`${SHEET_PATH}/repetir`, options, async (request, reply) => {
     const fields = getFormBody(request)
     const version = parseListVersion(fields.until)
     if (version === undefined) throw badRequestError('bad_field')
     const purchases = await listSuggestionService.findLastTrip(request.db, request.list, version)
     const items = purchases.map(({ name, thousandths, unit, shop, note }) => ({ name, thousandths, unit, shop, note }))
-    return addAndRespond(request, reply, items, {
-      key: formIdempotencyKey(fields, 'last trip', version),
-      redirectTo: `${request.list.base}/`
-    })
+    return addAndRespond(request, reply, items, { key: formIdempotencyKey(fields, 'last trip', version) })
   })
 
-  scope.post(`${USUAL_ITEMS_PATH}/esquecer`, options, async (request, reply) => {
+  scope.post(`${SHEET_PATH}/esquecer`, options, async (request, reply) => {
     const fields = getFormBody(request)
     const names = parseSelectedEntries(fields)?.map(({ name }) => name)
     if (!names) throw badRequestError('bad_field')
@@ -173,9 +183,9 @@ export function registerUsualItemsRoutes(
     const seenAt = parseEpochMs(fields.seen) ?? 0
     const forgotten =
       (await listSuggestionService.hide(db, list, names, seenAt)) ??
-      (await removeSuggestedNames({ suggestionService, shopService }, db, list.actorId, names, seenAt))
+      (await removeSuggestedNames(deps, db, list.actorId, names, seenAt))
     return sendRouteOutcome(request, reply, {
-      redirectTo: list.base + USUAL_ITEMS_PATH,
+      redirectTo: buildSheetUrl(list, parseSheetState(fields)),
       flash:
         forgotten > 0
           ? { kind: 'success', key: 'flash.forgottenMany', params: { count: forgotten } }
@@ -190,7 +200,7 @@ const getEntryValues = ({ entry = [] }: RawFormValues): unknown[] => [entry].fla
 /** Parses the selected checkboxes as items. Returns undefined for values that the page never sends. */
 function parseSelectedEntries(fields: RawFormValues): ParsedLine[] | undefined {
   const texts = getEntryValues(fields)
-  if (texts.length > PAGE_SIZE) return undefined
+  if (texts.length > MAX_SHOWN_REGULARS) return undefined
   const entries: ParsedLine[] = []
   for (const text of texts) {
     const parsed = typeof text === 'string' ? parseQuickEntryText(text) : undefined

@@ -2,13 +2,9 @@ export const suggestionTexts = {
   'suggestions.title': 'Habituais',
   'suggestions.lead': 'Sugestões do que já comprou. Mais ninguém as vê.',
   'suggestions.names': 'Sugestões',
-  'suggestions.empty': 'Ainda nada. O que adicionar à lista aparece aqui.',
   'suggestions.none': 'Nada do que costuma comprar começa assim.',
   'flash.forgotten': '«{name}» deixa de ser sugerido.',
   'flash.notForgotten': 'Já não era sugerido, ou foi comprado outra vez entretanto.',
-  'usual.to': 'Para a lista «{list}»',
-  'usual.there': 'já está na lista',
-  'usual.add': 'Adicionar os marcados',
   'usual.forget': 'Não sugerir estes',
   'flash.usualThere': 'Já estava tudo na lista.',
   'flash.forgottenMany': {
@@ -16,10 +12,19 @@ export const suggestionTexts = {
     other: '{count} artigos deixam de ser sugeridos.'
   },
   'suggestions.leadShared': 'Sugestões do que foi comprado nesta lista. São as mesmas para todos.',
-  'suggestions.emptyShared': 'Ainda nada. O que for comprado nesta lista aparece aqui.',
   'usual.js.add': { one: 'Adicionar {count} artigo', other: 'Adicionar {count} artigos' },
-  'usual.onList': 'Já na lista',
-  'usual.offer': 'Toque para adicionar',
-  'usual.close': 'Fechar as sugestões',
-  'usual.again': 'O mesmo da última vez ({count})'
+  'usual.again': 'O mesmo da última vez ({count})',
+  'suggestions.open': 'Escolher produtos',
+  'tiles.done': 'Concluir',
+  'tiles.hint': 'Toque para adicionar, e outra vez para retirar.',
+  'tiles.sections': 'Secções',
+  'tiles.otherLists': 'Das suas outras listas',
+  'tiles.other': 'Bricolage e outros',
+  'tiles.found': 'Habituais encontrados',
+  'tiles.all': 'Mostrar todos os produtos',
+  'tiles.manage': 'Procurar ou ocultar',
+  'tiles.search': 'Procurar nos habituais',
+  'tiles.choose': 'Ocultar sugestões',
+  'tiles.js.changed': '«{type}» foi alterado entretanto, e fica na lista.',
+  'tiles.js.offline': 'Para isto é preciso ter ligação.'
 } as const

@@ -18,6 +18,9 @@ const TRIP_MS = 12 * 60 * 60_000
 /** An item that was ticked. */
 export type Purchase = ItemContent & { doneAt: number }
 
+/** A product's latest purchase, with the score of all its purchases. */
+export type ScoredPurchase = Purchase & { score: number }
+
 export const isPurchase = (item: Partial<ItemContent> | null): item is Purchase => Boolean(item?.doneAt)
 
 /** Returns the ticked items that left a list up to a version, latest change first. Undone changes do not count. */
@@ -43,7 +46,7 @@ export async function findPastPurchases(
 }
 
 /** Returns the latest purchase of each product by its key, ranked by how often and how recently it was bought. */
-export function rankPurchases(purchases: readonly Purchase[]): Map<string, Purchase> {
+export function rankPurchases(purchases: readonly Purchase[]): Map<string, ScoredPurchase> {
   const byProduct = new Map<string, { latest: Purchase; score: number }>()
   for (const purchase of purchases) {
     const key = toProductKey(purchase.name)
@@ -55,7 +58,7 @@ export function rankPurchases(purchases: readonly Purchase[]): Map<string, Purch
   }
   // Purchases of one day score the same, and then follow the order of the trip.
   const ranked = [...byProduct].sort(([, a], [, b]) => b.score - a.score || a.latest.doneAt - b.latest.doneAt)
-  return new Map(ranked.map(([key, { latest }]) => [key, latest]))
+  return new Map(ranked.map(([key, { latest, score }]) => [key, { ...latest, score }]))
 }
 
 /** Returns the purchases of the latest trip in the order of their ticks, each name once for each unit and shop. */

@@ -146,6 +146,7 @@ const ROUTES_BY_ACCESS = {
     POST /listas/:list/artigo/:item/fotografias
     POST /listas/:list/artigo/:item/fotografias/apagar
     GET POST /listas/:list/habituais
+    POST /listas/:list/habituais/anular
     POST /listas/:list/habituais/esquecer
     POST /listas/:list/habituais/repetir
     POST /listas/:list/historico/:version/anular

@@ -1,0 +1,86 @@
+import type { FastifyReply } from 'fastify'
+import { listDisplayName } from '../../http/auth/list-access.ts'
+import { getRequestLanguage } from '../../http/request/language.ts'
+import { searchForm } from '../../http/request/search-form.ts'
+import type { FormErrors } from '../../http/response/respond.ts'
+import type { Language, MessageKey } from '../../i18n/index.ts'
+import { findProductIcon } from '../../lists/aisles/icons.ts'
+import { toProductKey } from '../../lists/aisles/product-key.ts'
+import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
+import type { ItemService } from '../../lists/items/service.ts'
+import { formatItemAsQuickEntry } from '../../lists/quick-entry/format.ts'
+import type { PurchasedItem } from '../../lists/suggestions/service.ts'
+import type { TileService, TileSheet } from '../../lists/suggestions/tile-service.ts'
+import type { TileProduct, TileSection } from '../../lists/suggestions/tiles.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
+import { notFoundError } from '../../shared/errors.ts'
+import { buildSheetUrl, type SheetState, toSheetFields, toTileId } from './sheet-state.ts'
+
+export interface TileSheetDeps {
+  itemService: ItemService
+  tileService: TileService
+}
+
+function getHeadingKey({ key }: TileSection): MessageKey {
+  if (key === 'regulars') return 'suggestions.title'
+  return key === 'otherLists' || key === 'found' || key === 'other' ? `tiles.${key}` : `aisle.${key}`
+}
+
+const toEntry = ({ name, thousandths, unit, shop }: PurchasedItem, language: Language): string =>
+  formatItemAsQuickEntry({ name, thousandths, unit, shop, note: '', done: false }, language)
+
+function presentTile(product: TileProduct, { listedKeys, undoableVersions }: TileSheet, language: Language) {
+  const { name, shop, thousandths, unit } = product
+  const key = toProductKey(name)
+  return {
+    id: toTileId(name),
+    name,
+    shop,
+    amount: formatItemQuantityLabel(thousandths, unit, language),
+    entry: toEntry(product, language),
+    icon: findProductIcon(product, language) ?? '',
+    initial: /[\p{L}\p{N}]/u.exec(name)?.[0].toLocaleUpperCase(language) ?? '',
+    isListed: listedKeys.has(key),
+    undoVersion: undoableVersions.get(key) ?? 0
+  }
+}
+
+/** Renders the sheet of tiles. It is a page of its own, which a list's script shows on top of the list. */
+export async function renderTileSheet(
+  { itemService, tileService }: TileSheetDeps,
+  reply: FastifyReply,
+  state: SheetState,
+  formErrors: FormErrors
+): Promise<string> {
+  const { request } = reply
+  const { db, list } = request
+  const view = await itemService.findListView(db, list)
+  if (!view) throw notFoundError()
+  const language = getRequestLanguage(request)
+  const sheet = await tileService.buildSheet(db, list, view, { ...state, language })
+  const { regulars } = sheet
+  return reply.page('items/suggestions', {
+    base: list.base,
+    listName: listDisplayName(request, view.list),
+    listId: view.list.id,
+    version: view.list.version,
+    isShared: view.isShared,
+    sections: sheet.sections.map(section => ({
+      key: section.key,
+      heading: getHeadingKey(section),
+      tiles: section.products.map(product => presentTile(product, sheet, language))
+    })),
+    regulars: regulars
+      .map(regular => ({ name: regular.name, entry: toEntry(regular, language) }))
+      .sort((a, b) => a.name.localeCompare(b.name, language)),
+    seen: Math.max(0, ...regulars.map(({ boughtAt }) => boughtAt)),
+    lastTripCount: sheet.lastTripCount,
+    search: searchForm.fields,
+    query: state.query,
+    shopQuery: state.shop === undefined ? '' : `?${new URLSearchParams({ loja: state.shop })}`,
+    stateFields: toSheetFields(state),
+    allTilesUrl: buildSheetUrl(list, { ...state, query: '' }),
+    operation: generateRandomId(),
+    ...formErrors
+  })
+}

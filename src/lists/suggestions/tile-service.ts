@@ -1,0 +1,170 @@
+import type { Language } from '../../i18n/index.ts'
+import type { DbSession } from '../../store/db-session.ts'
+import type { ListAccess } from '../access.ts'
+import { applyAisleCorrections, withGuessedAisle } from '../aisles/assign.ts'
+import { toProductKey } from '../aisles/product-key.ts'
+import { type ItemContent, revertChanges } from '../changes/diff.ts'
+import { type Item, indexItemContentsById } from '../changes/list-writer.ts'
+import type { HistoryChange } from '../history/queries.ts'
+import type { ListStore } from '../store.ts'
+import { findSharedRegulars } from './list-service.ts'
+import { mergeProductForms } from './products.ts'
+import { findPastPurchases, isPurchase, type Purchase, selectLastTrip } from './purchases.ts'
+import { getPurchaseRecencyScore } from './queries.ts'
+import { filterByNamePrefix, type ItemSuggestion, type SuggestionService, toSuggestion } from './service.ts'
+import {
+  arrangeTiles,
+  isMostlyFood,
+  MAX_SHOWN_REGULARS,
+  type Regular,
+  rankRegulars,
+  type TileSection
+} from './tiles.ts'
+import { listUses } from './uses.ts'
+
+/** How many of an account's names are ranked. A common product may lead although its score is not among the best. */
+const MAX_CANDIDATE_NAMES = 300
+const SCORE_DIGITS = 8
+const SCAN_LIMITS = { maxRows: 300, maxSize: 400_000 }
+
+/** A list as `findListView` returns it. */
+interface ListView {
+  list: { id: number; version: number; isFirst: boolean }
+  isShared: boolean
+  items: readonly Item[]
+}
+
+interface TileSheetRequest {
+  language: Language
+  /** If it is not empty, the sheet has only the regulars that begin with it. */
+  query: string
+  /** The versions of the additions that this sheet's tiles have made. */
+  addedVersions: readonly number[]
+}
+
+export interface TileSheet {
+  sections: TileSection[]
+  regulars: ItemSuggestion[]
+  lastTripCount: number
+  /** The keys of the products that are still to buy. */
+  listedKeys: Set<string>
+  /** By product key, the versions of the tiles' additions whose items are unchanged, and can be undone. */
+  undoableVersions: Map<string, number>
+}
+
+export type TileService = ReturnType<typeof createTileService>
+
+const toOpenKeys = (items: readonly ItemContent[]): Set<string> =>
+  new Set(items.flatMap(({ name, doneAt }) => (doneAt === null ? toProductKey(name) : [])))
+
+/** Creates the service that builds a list's sheet of tiles. Its regulars have the same sources as the list's suggestions. */
+export function createTileService(store: ListStore, accountSuggestions: Pick<SuggestionService, 'suggest'>) {
+  /** Returns the caller's additions with these versions, latest first. */
+  const findAdditions = async (db: DbSession, list: ListAccess, listId: number, versions: readonly number[]) => {
+    const additions: HistoryChange[] = []
+    if (versions.length === 0) return additions
+    const range = { after: Math.min(...versions) - 1, before: Math.max(...versions) + 1 }
+    for await (const change of store.history.iterateBackwards(db, listId, { ...range, ...SCAN_LIMITS, kinds: ['add'] }))
+      if (change.accountId === list.actorId && versions.includes(change.version)) additions.push(change)
+    return additions
+  }
+
+  const findListRegulars = async (db: DbSession, listId: number, purchases: readonly Purchase[]): Promise<Regular[]> =>
+    Array.from((await findSharedRegulars(store, db, listId, purchases)).values(), purchase => ({
+      ...toSuggestion({ ...purchase, boughtAt: purchase.doneAt }),
+      score: purchase.score,
+      isFromThisList: true,
+      isNew: false
+    }))
+
+  /** Returns what an account uses on any list, without the uses at the `ignoredTimes`. */
+  const findAccountRegulars = async (
+    db: DbSession,
+    { accountId, listId }: Record<'accountId' | 'listId', number>,
+    openKeys: ReadonlySet<string>,
+    ignoredTimes: ReadonlySet<number>
+  ): Promise<Regular[]> => {
+    const keysOnList = new Set<string>()
+    const useCounts = new Map<string, number>()
+    const rows = (await store.suggestions.findTop(db, accountId, MAX_CANDIDATE_NAMES)).flatMap(row => {
+      const allUses = listUses(row)
+      const uses = allUses.filter(({ boughtAt }) => !ignoredTimes.has(boughtAt))
+      if (uses.length === 0) return []
+      const key = toProductKey(row.name)
+      if (uses.some(use => use.listId === listId)) keysOnList.add(key)
+      useCounts.set(key, (useCounts.get(key) ?? 0) + uses.length)
+      // An item that is still to buy does not count yet, so that the sheet looks the same when it is opened again.
+      const isToBuy = openKeys.has(key) && uses[0]?.listId === listId
+      const counted = uses.slice(isToBuy && uses.length > 1 ? 1 : 0)
+      const ignored = allUses.filter(use => !counted.includes(use))
+      const ignoredScore = ignored.reduce((sum, { boughtAt }) => sum + getPurchaseRecencyScore(boughtAt), 0)
+      // Products of one addition have equal scores, and the subtraction's rounding error must not reorder them.
+      return { ...row, ...uses[0], score: Number((row.score - ignoredScore).toPrecision(SCORE_DIGITS)) }
+    })
+    return Array.from(mergeProductForms(rows), ([key, row]) => ({
+      ...toSuggestion(row),
+      score: row.score,
+      isFromThisList: keysOnList.has(key),
+      isNew: useCounts.get(key) === 1 && openKeys.has(key)
+    }))
+  }
+
+  const withAisles = async <P extends { name: string }>(
+    db: DbSession,
+    listId: number,
+    products: readonly P[],
+    language: Language
+  ) => {
+    const withoutAisles = products.map(product => ({ ...product, aisle: '' }))
+    return (await applyAisleCorrections(db, listId, withoutAisles)).map(product => withGuessedAisle(product, language))
+  }
+
+  return {
+    /** Builds the sheet. Its tiles are arranged as if they had added nothing, so that none moves while the user picks. */
+    async buildSheet(
+      db: DbSession,
+      access: ListAccess,
+      { list, isShared, items }: ListView,
+      { language, query, addedVersions }: TileSheetRequest
+    ): Promise<TileSheet> {
+      const additions = await findAdditions(db, access, list.id, addedVersions)
+      const inEffect = additions.filter(({ undoneBy }) => undoneBy === null)
+      const snapshot = indexItemContentsById(items)
+      for (const { detail } of inEffect) revertChanges(snapshot, detail.items)
+      const itemsBefore = [...snapshot.values()]
+      const past = await findPastPurchases(store, db, list)
+      const findRegulars = () =>
+        isShared
+          ? findListRegulars(db, list.id, [...itemsBefore.filter(isPurchase), ...past])
+          : findAccountRegulars(
+              db,
+              { accountId: access.actorId, listId: list.id },
+              toOpenKeys(itemsBefore),
+              new Set(additions.map(({ at }) => at))
+            )
+
+      const browse = async () => {
+        const regulars = await withAisles(db, list.id, rankRegulars(await findRegulars()), language)
+        const usedHere = [...regulars.filter(({ isFromThisList }) => isFromThisList), ...itemsBefore]
+        return { regulars, sections: arrangeTiles(regulars, list.isFirst || isMostlyFood(usedHere), language) }
+      }
+      const search = async () => {
+        const found: ItemSuggestion[] = isShared
+          ? filterByNamePrefix(await findRegulars(), query).slice(0, MAX_SHOWN_REGULARS)
+          : await accountSuggestions.suggest(db, access.actorId, query, MAX_SHOWN_REGULARS)
+        const byName = found.toSorted((a, b) => a.name.localeCompare(b.name, language))
+        const regulars = await withAisles(db, list.id, byName, language)
+        return { regulars, sections: regulars.length > 0 ? [{ key: 'found' as const, products: regulars }] : [] }
+      }
+
+      const versions = new Set(inEffect.map(({ version }) => version))
+      const added = items.filter(({ version, doneAt }) => doneAt === null && versions.has(version))
+      return {
+        ...(await (query === '' ? browse() : search())),
+        lastTripCount: selectLastTrip(past).length,
+        listedKeys: toOpenKeys(items),
+        undoableVersions: new Map(added.map(({ name, version }) => [toProductKey(name), version]))
+      }
+    }
+  }
+}

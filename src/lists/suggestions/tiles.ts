@@ -1,0 +1,93 @@
+// Decides which products the sheet of tiles shows, and in which order. It is a pure function.
+
+import type { Language } from '../../i18n/index.ts'
+import { AISLES, type Aisle } from '../aisles/aisle.ts'
+import { toProductKey } from '../aisles/product-key.ts'
+import { QUANTITY_SCALE } from '../amounts/quantity.ts'
+import { estimateCommonness, listCommonProducts } from './common-products.ts'
+import type { ItemSuggestion, PurchasedItem } from './service.ts'
+
+/** The number of regulars on the sheet. Further ones are found by searching. */
+export const MAX_SHOWN_REGULARS = 60
+/** The number of regulars in a section of their own. The others are in their aisles. It fills rows of three and of four. */
+const MAX_LEADING_REGULARS = 24
+/** What the most common product adds to its score. It is below 1, so that a second purchase counts for more. */
+const COMMONNESS_WEIGHT = 0.9
+
+const FOOD_AISLES: readonly string[] = AISLES.slice(0, AISLES.indexOf('household'))
+/** The aisles that lead on a list that is not known to be for groceries. */
+const HARDWARE_AISLES: readonly Aisle[] = ['other', 'household']
+
+export interface Regular extends ItemSuggestion {
+  /** Grows with the number and the recency of its uses. */
+  score: number
+  /** Whether it was used on this list. */
+  isFromThisList: boolean
+  /** Set if its only use is the addition of an item that is still to buy. */
+  isNew: boolean
+}
+
+export type TileProduct = PurchasedItem & { aisle: string }
+
+export interface TileSection {
+  /** `otherLists` holds the regulars of the account's other lists. */
+  key: Aisle | 'regulars' | 'otherLists' | 'found'
+  products: TileProduct[]
+}
+
+/** Returns the regulars to show, best first. How common a product is decides among those that were bought about as often. */
+export function rankRegulars(regulars: readonly Regular[]): Regular[] {
+  const ranked = regulars.map(regular => ({
+    ...regular,
+    score: regular.score * (1 + COMMONNESS_WEIGHT * estimateCommonness(regular.name))
+  }))
+  ranked.sort(
+    (a, b) => Number(b.isFromThisList) - Number(a.isFromThisList) || b.score - a.score || a.name.localeCompare(b.name)
+  )
+  return ranked.slice(0, MAX_SHOWN_REGULARS)
+}
+
+/** Whether most of the products are food or drink. */
+export function isMostlyFood(products: readonly { name: string; aisle: string }[]): boolean {
+  const aisles = [...new Map(products.map(({ name, aisle }) => [toProductKey(name), aisle])).values()]
+  return 2 * aisles.filter(aisle => FOOD_AISLES.includes(aisle)).length > aisles.length
+}
+
+/** Returns an aisle's common products and then its other regulars. A regular takes the place of the same common product. */
+function fillAisle(aisle: Aisle, language: Language, regulars: ReadonlyMap<string, TileProduct>): TileProduct[] {
+  const common = listCommonProducts(language, aisle).map(
+    name => regulars.get(toProductKey(name)) ?? { name, aisle, thousandths: QUANTITY_SCALE, unit: '', shop: '' }
+  )
+  return [...new Set([...common, ...regulars.values()])].filter(product => product.aisle === aisle)
+}
+
+/**
+ * Divides ranked regulars and the common products into sections. Each product is in one.
+ * @param isForGroceries if false, food leads only if it was used on this list
+ */
+export function arrangeTiles(
+  regulars: readonly (Regular & TileProduct)[],
+  isForGroceries: boolean,
+  language: Language
+): TileSection[] {
+  const established = regulars.filter(({ isNew }) => !isNew)
+  const selectLeading = (isWanted: (regular: Regular) => boolean) =>
+    established.filter(isWanted).slice(0, MAX_LEADING_REGULARS)
+  const leading = selectLeading(({ isFromThisList }) => isForGroceries || isFromThisList)
+  const fromOtherLists = selectLeading(({ isFromThisList }) => !isForGroceries && !isFromThisList)
+
+  const regularsByKey = new Map(regulars.map(regular => [toProductKey(regular.name), regular]))
+  const placed = new Set<TileProduct>([...leading, ...fromOtherLists])
+  const toSection = (aisle: Aisle): TileSection => ({
+    key: aisle,
+    products: fillAisle(aisle, language, regularsByKey).filter(product => !placed.has(product))
+  })
+  const firstAisles = isForGroceries ? [] : HARDWARE_AISLES
+  const sections: TileSection[] = [
+    { key: 'regulars', products: leading },
+    ...firstAisles.map(toSection),
+    { key: 'otherLists', products: fromOtherLists },
+    ...AISLES.filter(aisle => !firstAisles.includes(aisle)).map(toSection)
+  ]
+  return sections.filter(({ products }) => products.length > 0)
+}
