@@ -143,14 +143,6 @@ export class ListUserActionHandler {
       await this.list.refreshNow()
   }
 
-  /** Adds one line of quick-entry text, with no shop but its own. Returns true if it succeeded. */
-  async addLine(entry: string, name: string): Promise<boolean> {
-    const change = { action: '', fields: { entry, loja: '' }, name, rows: [{ type: name, amount: '' }] }
-    const isAdded = await this.sendAndReport(change, () => name)
-    await this.list.refreshNow()
-    return isAdded
-  }
-
   async clearBasket(button: HTMLButtonElement): Promise<void> {
     const rows = Array.from(this.list.querySelectorAll('.done li:not(.going)')).filter(
       row => findItemRowCheckbox(row)?.checked
@@ -281,18 +273,20 @@ export class ListUserActionHandler {
     return true
   }
 
+  private send(change: EntryDraft): Promise<OutboxEntry | undefined> {
+    return this.submit(createOutboxEntry({ ...this.list.entryTarget, ...change }))
+  }
+
   /**
-   * Shows a change at once and sends it. Returns the entry with its outcome, or undefined if it was dropped or became a
-   * notice.
+   * Shows an entry at once and sends it. Returns it with its outcome, or undefined if it was dropped or became a notice.
    */
-  private async send(change: EntryDraft): Promise<OutboxEntry | undefined> {
-    if (!pageOutbox.hasCapacity(change.file?.content)) {
+  async submit(entry: OutboxEntry): Promise<OutboxEntry | undefined> {
+    if (!pageOutbox.hasCapacity(entry.file?.content)) {
       showToast(t('list.js.tooMany'), 'error')
       await this.list.redraw()
       return undefined
     }
-    for (const { id } of change.before ?? []) document.querySelector('unseen-changes')?.markSeen(id)
-    const entry = createOutboxEntry({ ...this.list.entryTarget, ...change })
+    for (const { id } of entry.before ?? []) document.querySelector('unseen-changes')?.markSeen(id)
     const settling = this.enqueue(entry)
     this.list.showOutbox()
     const settled = await settling

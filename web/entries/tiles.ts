@@ -1,1 +1,31 @@
-export const open = async (): Promise<boolean> => false
+// Loaded by app.ts on a list's page. It shows the sheet of tiles on top of the list.
+
+import { TileAdditions } from '../elements/tile-additions.ts'
+import { TileDialog } from '../elements/tile-dialog.ts'
+import { TileSheetSource } from '../elements/tile-sheet-source.ts'
+
+let source: TileSheetSource | undefined
+let additions: TileAdditions | undefined
+let isOpening = false
+
+function connect(link: HTMLAnchorElement) {
+  const list = document.querySelector('item-list')
+  if (!list) throw new Error('the page has no list')
+  source ??= new TileSheetSource(list, link.pathname)
+  additions ??= new TileAdditions(list)
+  return { list, source, additions }
+}
+
+export const preload = (link: HTMLAnchorElement): Promise<unknown> => connect(link).source.refresh()
+
+export async function open(link: HTMLAnchorElement): Promise<boolean> {
+  if (isOpening || document.getElementById('tiles')) return true
+  const parts = connect(link)
+  isOpening = true
+  link.setAttribute('aria-busy', 'true')
+  const copy = await parts.source.load()
+  link.removeAttribute('aria-busy')
+  isOpening = false
+  if (copy) new TileDialog({ ...parts, copy, link }).open()
+  return copy !== undefined
+}

@@ -1,5 +1,5 @@
-// Caches pages for offline use: the overview of lists, and each list without a shop filter, of the account that signed
-// in last.
+// Caches pages for offline use: the overview of lists, and each list without a shop filter and its sheet of tiles, of the
+// account that signed in last.
 
 import { buildListUrlWithText, getSharedText, SHARE_TARGET_PATH } from '../../src/shared/share-target.ts'
 import { bufferHttpResponse, isOwnAppHtmlResponse } from '../shared/request.ts'
@@ -11,6 +11,7 @@ const PAGE_CACHE_PREFIX = 'pages-'
 const START_PATHS = ['/', '/listas/ultima', SHARE_TARGET_PATH]
 /** How often the later pages of a long list are fetched again. It must be less than the time that receipts are kept. */
 const NEXT_PAGE_MAX_AGE_MS = 24 * 60 * 60_000
+const TILE_SHEET_PATH = /\/habituais$/
 
 const readVersion = (html: string): string | undefined => /<item-list [^>]*(list="\d+" version="\d+")/.exec(html)?.[1]
 const readRequestTime = (html: string): number => Number(/<body data-saved="(\d+)"/.exec(html)?.[1] ?? 0)
@@ -33,6 +34,8 @@ const readCached = async (cache: Cache, key: string): Promise<string> =>
 export async function findCachedPage(url: string): Promise<Response | undefined> {
   const cache = await findPageCache()
   const { pathname, searchParams } = new URL(url)
+  // Only a list's script can use the sheet's copy: its marks and its forms are out of date.
+  if (TILE_SHEET_PATH.test(pathname)) return undefined
   if (!START_PATHS.includes(pathname)) {
     // Release 1.0 cached each URL as it was.
     return (await cache?.match(toCacheKey(url), { ignoreVary: true })) ?? cache?.match(url, { ignoreVary: true })
@@ -46,6 +49,14 @@ export async function findCachedPage(url: string): Promise<Response | undefined>
 export async function clearPageCaches(except = ''): Promise<void> {
   for (const name of await caches.keys())
     if (name.startsWith(PAGE_CACHE_PREFIX) && name !== except) await caches.delete(name)
+}
+
+/** Deletes the copies of a page and, if it is a list's, of its sheet of tiles. */
+async function evictPage(url: string): Promise<void> {
+  const cache = await findPageCache()
+  const { origin, pathname } = new URL(url)
+  for (const key of [url, `${origin}${pathname}habituais`])
+    await cache?.delete(key, { ignoreSearch: true, ignoreVary: true })
 }
 
 /**
@@ -62,8 +73,9 @@ export async function updateOfflinePageCache(url: string, response: Response, re
   await clearPageCaches(PAGE_CACHE_PREFIX + account)
   const { origin, pathname, search } = new URL(url)
   const version = readVersion(page.text)
-  if (page.status === 404) await (await findPageCache())?.delete(url, { ignoreSearch: true, ignoreVary: true })
-  if (!page.ok || (version === undefined && pathname !== '/listas/')) return
+  if (page.status === 404) await evictPage(url)
+  const isTileSheet = TILE_SHEET_PATH.test(pathname) && search === '' && page.text.includes(' id="tiles"')
+  if (!page.ok || (version === undefined && pathname !== '/listas/' && !isTileSheet)) return
 
   const cache = await caches.open(PAGE_CACHE_PREFIX + account)
   const key = origin + pathname + search

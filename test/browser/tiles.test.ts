@@ -1,0 +1,187 @@
+import assert from 'node:assert/strict'
+import { describe, type TestContext, test } from 'node:test'
+import type { Page } from 'playwright-core'
+import { eventually, setUpSuiteSite } from '../helper.ts'
+import { expectFocus, findAxeViolations, findCoveredElements, findSmallTapTargets } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
+import { expectText, locateRow, openFamilyList, refreshListNow, WEEKLY_LIST } from './family.ts'
+import { expectItemsOnServer } from './list-page.ts'
+import {
+  clickButton,
+  dropAllRequests,
+  expectOutboxDrained,
+  openCachedPage,
+  openListBehindTestProxy,
+  waitUntilTappable
+} from './outbox.ts'
+
+const locateSheet = (page: Page) => page.getByRole('dialog', { name: translateToPortuguese('suggestions.open') })
+const locateTile = (page: Page, name: string) =>
+  page.locator('.tile', { has: page.locator('.tile-name').getByText(name, { exact: true }) })
+const locateStatus = (page: Page) => locateSheet(page).getByRole('status')
+
+async function openSheet(page: Page): Promise<void> {
+  await page.locator('.open-tiles').first().click()
+  await locateSheet(page).waitFor()
+}
+
+const closeSheet = (page: Page) => clickButton(locateSheet(page), translateToPortuguese('tiles.done'))
+
+const expectMarked = (page: Page, names: string[]) =>
+  eventually(async () =>
+    assert.deepEqual((await page.locator('.tile[aria-pressed="true"] .tile-name').allTextContents()).sort(), names)
+  )
+
+describe('the sheet of tiles', BROWSER_SUITE_OPTIONS, () => {
+  const site = setUpSuiteSite('sqlite', { chromium: true })
+
+  /** Opens a shared list whose items were all bought. */
+  async function openAfterTrip(t: TestContext, lines: readonly string[]) {
+    const family = await openFamilyList(t, site, lines)
+    const { page, ana } = family
+    await ana.postJson('/carrinho/marcar', { done: (await ana.items()).map(({ id }) => id) })
+    const items = (await ana.items()) as unknown as { id: number; version: number }[]
+    await ana.postJson('/carrinho/limpar', { was: items.map(({ id, version }) => `${id}:${version}`).join() })
+    await page.locator('#empty').waitFor()
+    return family
+  }
+
+  test('adds ten regulars with eleven taps, while no tile moves or is covered', async t => {
+    const { page, ana } = await openAfterTrip(t, WEEKLY_LIST)
+    await openSheet(page)
+    const readBoxes = () =>
+      page.locator('.tile').evaluateAll(tiles => tiles.map(tile => tile.getBoundingClientRect().toJSON()))
+    const boxes = await readBoxes()
+    assert.ok(boxes[11].bottom <= Number((await page.locator('.tile-foot').boundingBox())?.y), 'twelve are in sight')
+    for (const { x, y } of boxes.slice(0, 10)) await page.touchscreen.tap(x + 20, y + 20)
+    await expectOutboxDrained(page)
+    await page.locator('#list .i').nth(9).waitFor()
+    assert.deepEqual(await readBoxes(), boxes)
+    assert.deepEqual(await findCoveredElements(page, '#tiles-regulars .tile:nth-child(-n + 12)'), [])
+    const names = (await page.locator('.tile-name').allTextContents()).slice(0, 10).sort()
+    await expectMarked(page, names)
+    await eventually(async () => assert.deepEqual((await ana.items()).map(({ tipo }) => tipo).sort(), names))
+    assert.equal((await ana.items()).find(({ tipo }) => tipo === 'ovos')?.quantidade, 12)
+  })
+
+  test('takes an addition back, also while it is in flight, after reopening, and into the basket', async t => {
+    const { page, ana, rui } = await openFamilyList(t, site, ['arroz', 'café'])
+    await rui.tick('café')
+    await page.locator('.done li').waitFor()
+    await openSheet(page)
+    for (const [name, count] of Object.entries({ leite: 2, ovos: 3, pão: 4, bananas: 1, café: 1 })) {
+      await locateTile(page, name).evaluate((tile, taps) => {
+        for (let tap = 0; tap < taps; tap++) tile.click()
+      }, count)
+    }
+    await expectOutboxDrained(page)
+    await expectItemsOnServer(ana, ['1 arroz', '1 bananas', '1 café', '1 ovos'])
+    await expectMarked(page, ['arroz', 'bananas', 'café', 'ovos'])
+    await closeSheet(page)
+    await openSheet(page)
+    for (const name of ['ovos', 'café']) await locateTile(page, name).tap()
+    await expectItemsOnServer(ana, ['1 arroz', '1 bananas', '✓ 1 café'])
+    await expectMarked(page, ['arroz', 'bananas'])
+  })
+
+  test('marks what the partner adds, and removes neither that nor what the partner changed', async t => {
+    const { page, ana, rui } = await openFamilyList(t, site, ['arroz'])
+    await openSheet(page)
+    await rui.add('banana')
+    await expectMarked(page, ['arroz', 'bananas'])
+    await locateTile(page, 'bananas').tap()
+    await expectText(locateStatus(page), translateToPortuguese('flash.again', { type: 'bananas' }))
+    await locateTile(page, 'leite').tap()
+    await locateRow(page, 'leite').waitFor()
+    await rui.raise('leite', 2)
+    await locateTile(page, 'leite').and(page.locator(':not(.added)')).waitFor()
+    await locateTile(page, 'leite').tap()
+    await expectText(locateStatus(page), translateToPortuguese('tiles.js.changed', { type: 'leite' }))
+    await expectItemsOnServer(ana, ['1 arroz', '1 banana', '3 leite'])
+  })
+
+  test('leaves an item that the partner added unseen, however often its tile is tapped', async t => {
+    const { page, ana, rui } = await openFamilyList(t, site, ['arroz'], { blocksEventStream: true })
+    await openSheet(page)
+    for (const name of ['leite', 'ovos']) await rui.add(name)
+    await locateTile(page, 'leite').evaluate(tile => [tile.click(), tile.click()])
+    await locateTile(page, 'ovos').tap()
+    await expectOutboxDrained(page)
+    await expectMarked(page, ['arroz', 'leite', 'ovos'])
+    await locateTile(page, 'ovos').tap()
+    await expectText(locateStatus(page), translateToPortuguese('flash.again', { type: 'ovos' }))
+    await expectItemsOnServer(ana, ['1 arroz', '1 leite', '1 ovos'])
+  })
+
+  test('adds for the shop of the view, and marks what is listed for another', async t => {
+    const { page, ana } = await openFamilyList(t, site, ['arroz @Lidl', 'ovos @Mercado'])
+    await page.goto('/carrinho/?loja=Lidl')
+    await openSheet(page)
+    await locateTile(page, 'leite').tap()
+    await locateRow(page, 'leite').waitFor()
+    await expectMarked(page, ['arroz', 'leite', 'ovos'])
+    assert.equal((await ana.items()).find(({ tipo }) => tipo === 'leite')?.local, 'Lidl')
+  })
+
+  test('repeats the last trip, and offers to undo that on the list', async t => {
+    const { page, ana } = await openAfterTrip(t, ['arroz', '6 ovos'])
+    await openSheet(page)
+    await clickButton(locateSheet(page), translateToPortuguese('usual.again', { count: 2 }))
+    await expectItemsOnServer(ana, ['1 arroz', '6 ovos'])
+    await clickButton(page.locator('toast-region'), translateToPortuguese('undo.button'))
+    await expectItemsOnServer(ana, [])
+  })
+
+  test('works on a cached page, with the regulars of the latest trip and the marks of the list', async t => {
+    const items = ['funcho', 'leite'].map(tipo => ({ tipo, quantidade: 1 }))
+    const { page, proxy, client } = await openListBehindTestProxy(t, site, { serviceWorkers: 'allow', items })
+    const expectCachedSheet = (text: string) =>
+      eventually(async () => {
+        const html = await page.evaluate(
+          `caches.match('/carrinho/habituais', { ignoreVary: true }).then(r => r?.text())`
+        )
+        assert.ok(String(html).includes(text))
+      })
+    await expectCachedSheet('funcho')
+    await locateRow(page, 'funcho').getByRole('checkbox').click()
+    await expectOutboxDrained(page)
+    await refreshListNow(page)
+    await waitUntilTappable(page)
+    await page.locator('.clear').first().click()
+    await expectCachedSheet(translateToPortuguese('usual.again', { count: 1 }))
+    await expectOutboxDrained(page)
+
+    dropAllRequests(proxy)
+    await openCachedPage(page)
+    await locateRow(page, 'leite').getByRole('checkbox').click()
+    await openSheet(page)
+    await expectMarked(page, [])
+    for (const name of ['funcho', 'ovos', 'pão', 'ovos']) await locateTile(page, name).click()
+    await expectMarked(page, ['funcho', 'pão'])
+    proxy.intercept()
+    await page.evaluate(`dispatchEvent(new Event('online'))`)
+    await expectOutboxDrained(page)
+    await expectItemsOnServer(client, ['1 funcho', '✓ 1 leite', '1 pão'])
+  })
+
+  test('is an accessible modal dialog', async t => {
+    const { page } = await openAfterTrip(t, ['arroz', '6 ovos @Lidl'])
+    const opener = page.locator('.open-tiles').first()
+    await opener.press('Enter')
+    await expectFocus(locateSheet(page))
+    await page.keyboard.press('Shift+Tab')
+    await expectFocus(page.locator('.tile-done'))
+    await page.keyboard.press('Tab')
+    await expectFocus(locateSheet(page).getByRole('link', { name: translateToPortuguese('list.fields') }))
+    await locateTile(page, 'ovos').press('Space')
+    await locateRow(page, 'ovos').waitFor()
+    assert.deepEqual([...(await findAxeViolations(page)), ...(await findSmallTapTargets(page))], [])
+    await page.emulateMedia({ colorScheme: 'dark' })
+    assert.deepEqual(await findAxeViolations(page, 'colours'), [])
+    await page.keyboard.press('Escape')
+    await expectFocus(opener)
+    await openSheet(page)
+    await page.touchscreen.tap(200, 20)
+    await locateSheet(page).waitFor({ state: 'detached' })
+  })
+})
