@@ -154,7 +154,6 @@ describe('the built assets', () => {
     'break-after: avoid',
     'color-scheme',
     'container-type',
-    'cursor: default',
     'cursor: pointer',
     'cursor: progress',
     'field-sizing', // guarded by @supports; without it the note field does not grow
