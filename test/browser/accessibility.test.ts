@@ -317,7 +317,7 @@ const createSharedListStates = (rui: Awaited<ReturnType<typeof openFamilyList>>[
       await page.reload()
       // A click would be ignored if the notices had just moved the list.
       await page.locator('.clear').press('Enter')
-      await page.locator('.regulars').waitFor()
+      await page.locator('#empty').waitFor()
     }
   }
 ]

@@ -69,12 +69,13 @@ describe('the list switcher', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await page.getByRole('checkbox', { checked: true }).count(), 0)
   })
 
-  test('shows a flash message that its request consumed', async t => {
+  test('leaves a pending flash message for the next page', async t => {
     const { page, client } = await openList(t)
     await submitForm(client, '/listas/', { name: 'Festa' })
     const value = client.cookies.get('carrinho_flash') ?? ''
     await page.context().addCookies([{ name: 'carrinho_flash', value, url: site.server.url }])
     await openSwitcher(page)
+    await page.reload()
     await page.locator('toast-region').getByText('Lista «Festa» criada.').waitFor()
   })
 

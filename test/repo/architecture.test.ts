@@ -164,6 +164,7 @@ const isIsomorphic = (path: string) =>
   /^src\/lists\/(quick-entry|amounts|names)\//.test(path) ||
   [
     'src/shared/text.ts',
+    'src/lists/shops/walk.ts',
     'src/shared/field-error.ts',
     'src/shared/normalize-email.ts',
     'src/shared/share-target.ts',

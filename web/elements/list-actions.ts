@@ -20,7 +20,8 @@ import {
   readDisplayedItem,
   restoreRowFocus
 } from './item-rows.ts'
-import { showToast } from './toast-region.ts'
+import { countItemsLeft } from './items-left.ts'
+import { showToast, type ToastAction, type ToastKind } from './toast-region.ts'
 
 /** An extra button that the server offers with its message. Pressing it posts one field. */
 interface ToastFollowUpButton {
@@ -143,10 +144,13 @@ export class ListUserActionHandler {
       await this.list.refreshNow()
   }
 
-  async clearBasket(button: HTMLButtonElement): Promise<void> {
-    const rows = Array.from(this.list.querySelectorAll('.done li:not(.going)')).filter(
+  /** Removes the ticked items among the rows of `part`: by default those that have moved into the basket. */
+  async clearBasket(button: HTMLElement | null, part = '.done'): Promise<void> {
+    const ticked = Array.from(this.list.querySelectorAll(`${part} li:not(.going)`)).filter(
       row => findItemRowCheckbox(row)?.checked
     )
+    // An item with several shops has a row under each.
+    const rows = Array.from(new Map(ticked.map(row => [row.getAttribute('data-item'), row])).values())
     const before = rows.map(row => ({ ...readDisplayedItem(row), isRemoved: false }))
     const versionedIds = rows
       .map(row => `${findItemRowCheckbox(row)?.value}:${row.getAttribute('data-version')}`)
@@ -230,7 +234,7 @@ export class ListUserActionHandler {
   private reportWaiting(entry: OutboxEntry): void {
     const isStored = !hasMemoryOnlyOutboxEntries() && !pageOutboxStore.isAdding(entry.key)
     const text = pageOutbox.isPaused ? 'list.js.paused' : isStored ? 'list.js.waiting' : 'list.js.waitingHere'
-    showToast(t(text, { type: entry.name }), 'info', this.findUndo(entry))
+    this.showEntryToast(entry, t(text, { type: entry.name }), 'info')
     this.list.refreshWhenQuiet()
   }
 
@@ -255,7 +259,20 @@ export class ListUserActionHandler {
       text: offer.text,
       onClick: () => this.runFollowUp(entry, offer, entry.fields.product_type ?? entry.name)
     }))
-    showToast(message, kind, this.findUndo(entry), actions)
+    this.showEntryToast(entry, message, kind, actions)
+  }
+
+  /** Shows a toast with Undo. After the last tick it also says that all is done, with the total, and offers Clear. */
+  private showEntryToast(entry: OutboxEntry, message: string, kind: ToastKind, actions: ToastAction[] = []): void {
+    const undo = this.findUndo(entry)
+    if (entry.fields.done === undefined || countItemsLeft(this.list) !== 0) {
+      showToast(message, kind, undo, actions)
+      return
+    }
+    const total = document.querySelector('price-sum')?.basketText
+    const title = [t('list.js.allDone'), total].filter(Boolean).join(' · ')
+    const onClick = () => this.clearBasket(document.activeElement as HTMLElement | null, 'section')
+    showToast(message, kind, undo, [...actions, { text: t('list.js.clear'), onClick }], title)
   }
 
   private readRow(id: string) {

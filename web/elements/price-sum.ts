@@ -1,4 +1,4 @@
-import { FALLBACK_CURRENCY } from '../../src/lists/prices/currency.ts'
+import { FALLBACK_CURRENCY, formatMoney } from '../../src/lists/prices/currency.ts'
 import { formatPriceSum } from '../../src/lists/prices/labels.ts'
 import { addPriceSums, isEmptyPriceSum, type PriceSum, subtractPriceSums } from '../../src/lists/prices/sum.ts'
 import { isTemporaryItemId, type OutboxEntry } from '../outbox/entry.ts'
@@ -46,6 +46,8 @@ function sumItemsElsewhere(list: Element, rows: readonly Element[], entries: rea
 class PriceSumElement extends HTMLElement {
   /** The currency in which the list shows its prices. */
   currency = FALLBACK_CURRENCY
+  /** What the ticked items cost; empty if none of them has a price. */
+  basketText = ''
 
   connectedCallback(): void {
     // This script loads late, so the list may have changed already.
@@ -59,6 +61,7 @@ class PriceSumElement extends HTMLElement {
     this.currency = list.getAttribute('data-currency') || typed || readExpectedCurrency(list)
     if (!list.querySelector('[data-price], [data-shelf-price], .price') && readSumElsewhere(list).pricedCount === 0n) {
       setElementTextIfChanged(this, '')
+      this.basketText = ''
       return
     }
     const format = createPriceFormat(this.currency)
@@ -67,6 +70,7 @@ class PriceSumElement extends HTMLElement {
     for (const row of rows) if (changedIds.has(row.getAttribute('data-item'))) showRowPrice(row, format)
     const sum = addPriceSums(sumRows(list), sumItemsElsewhere(list, rows, entries))
     setElementTextIfChanged(this, formatPriceSum(sum, format))
+    this.basketText = sum.basket > 0n ? formatMoney(sum.basket, this.currency, format.language) : ''
   }
 }
 

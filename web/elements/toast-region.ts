@@ -4,11 +4,11 @@ import { t } from '../shared/texts.ts'
 
 const VISIBLE_MS = 8_000
 
-type ToastKind = 'success' | 'error' | 'info'
+export type ToastKind = 'success' | 'error' | 'info'
 type Undo = () => Promise<void>
 
 /** An extra button beside a toast's message. */
-interface ToastAction {
+export interface ToastAction {
   text: string
   onClick: () => Promise<void>
 }
@@ -37,10 +37,12 @@ class ToastRegion extends HTMLElement {
       window.visualViewport?.removeEventListener(eventType, this.stayAboveKeyboard)
   }
 
-  show(text: string, kind: ToastKind, undo?: Undo, actions: ToastAction[] = []): void {
+  show(text: string, kind: ToastKind, undo?: Undo, actions: ToastAction[] = [], title = ''): void {
     this.previousFocus = this.contains(document.activeElement) ? null : document.activeElement
     const note = createElement('div', `note ${kind}`)
-    note.append(createElement('p', '', text))
+    const message = createElement('p', '', text)
+    if (title) message.prepend(createElement('strong', '', title), ' ')
+    note.append(message)
     for (const action of actions) note.append(this.createButton('plain act', action.text, action.onClick))
     if (undo) {
       const button = this.createButton('plain act undo', t('undo.button'), undo)
@@ -145,5 +147,5 @@ customElements.define('toast-region', ToastRegion)
  * Shows a message at the bottom of the page. With `undo` or `actions` it has buttons, and stays until the user's next
  * action.
  */
-export const showToast = (text: string, kind: ToastKind, undo?: Undo, actions?: ToastAction[]): void =>
-  querySelectorOrThrow<ToastRegion>(document, 'toast-region').show(text, kind, undo, actions)
+export const showToast = (text: string, kind: ToastKind, undo?: Undo, actions?: ToastAction[], title?: string): void =>
+  querySelectorOrThrow<ToastRegion>(document, 'toast-region').show(text, kind, undo, actions, title)

@@ -35,19 +35,11 @@ async function readCachedHtml(url: string): Promise<string | undefined> {
 async function loadOverview(url: string): Promise<Overview | undefined> {
   const cachedHtml = await readCachedHtml(url)
   const timeoutMs = cachedHtml ? CACHE_FALLBACK_AFTER_MS : TIMEOUT_MS
-  // With this header, the service worker updates its copy.
-  const response = await fetchOwnAppResponse(url, { headers: { accept: 'text/html' }, timeoutMs })
+  // With these headers, the service worker updates its copy, and the server keeps a pending flash message.
+  const response = await fetchOwnAppResponse(url, { headers: { accept: 'text/html', purpose: 'prefetch' }, timeoutMs })
   const page = parseHtmlPage(response?.text ?? cachedHtml ?? '')
   const isUsable = page.querySelector('#lists') && page.body.dataset.user === readAccountIdFromPage()
   return isUsable ? { page, url, isCached: !response } : undefined
-}
-
-/** Shows a flash message that the request has consumed. */
-function showFlashMessage({ page, isCached }: Overview): void {
-  const note = page.querySelector('toast-region .note')
-  if (!note || isCached) return
-  const kind = note.matches('.error') ? 'error' : 'info'
-  document.querySelector('toast-region')?.show(note.querySelector('p')?.textContent ?? '', kind)
 }
 
 const createLink = (href: string, text = ''): HTMLAnchorElement => Object.assign(createElement('a', '', text), { href })
@@ -145,7 +137,6 @@ export async function open(link: HTMLAnchorElement): Promise<boolean> {
   const collapse = expandTitle()
   close = collapse
   const overview = await loadOverview(link.href)
-  if (overview) showFlashMessage(overview)
   const isAborted = close !== collapse
   if (isAborted) return true
   if (!overview) {
