@@ -10,6 +10,13 @@ export const expectFocus = (element: Locator): Promise<void> =>
     assert.ok(await element.evaluate(node => node === node.ownerDocument.activeElement), `no focus on ${element}`)
   )
 
+/** Returns the text that a screen reader reads after an element's name. */
+export async function readDescription(element: Locator): Promise<string> {
+  const ids = (await element.getAttribute('aria-describedby'))?.trim().split(' ') ?? []
+  const texts = await Promise.all(ids.map(id => element.page().locator(`#${id}`).innerText()))
+  return texts.join(' ')
+}
+
 /**
  * Records every text that a live region announces from now on, since each replaces the last. Returns a function that
  * reads them.

@@ -68,7 +68,7 @@ describe('pages without JavaScript', BROWSER_SUITE_OPTIONS, () => {
     await page.getByText(translateToPortuguese('flash.added', { type: 'Leite' })).waitFor()
     await addItemViaForm(page, { type: 'Pão', quantity: '0', shop: 'Padaria' })
     const alert = page.getByRole('alert')
-    await alert.getByText(translateToPortuguese('field.amount', { max: 9999 })).waitFor()
+    await page.getByText(translateToPortuguese('field.amount', { max: 9999 })).waitFor()
     await expectFocus(alert)
     assert.deepEqual(await readAddItemForm(page), { type: 'Pão', quantity: '0', shop: 'Padaria' })
     await alert.getByRole('link', { name: translateToPortuguese('label.quantity') }).click()

@@ -63,11 +63,11 @@ forEachEngine(
         assert.equal(reply.status, status)
         assert.match(reply.text, message)
         assert.match(reply.text, /aria-invalid="true"/)
-        // The hint appears at the field and in the summary above it, because browsers never refill a file input.
+        // The hint appears at the field, because browsers never refill a file input.
         const hintParts = reply.text.split(
           '<span class="choose-again">O navegador não guardou a fotografia: escolha-a outra vez.'
         )
-        assert.equal(hintParts.length - 1, title === 'nothing' ? 0 : 2)
+        assert.equal(hintParts.length - 1, title === 'nothing' ? 0 : 1)
         assert.deepEqual(findPictureLinksInHtml((await client.get(page)).text), [])
         assert.deepEqual(await listPictureFileNames(folder), [])
       })

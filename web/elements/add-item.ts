@@ -128,7 +128,10 @@ class AddItem extends HTMLElement {
   /** Shows an error at the field; an empty text removes it. */
   private showError(text: string): void {
     this.querySelector('.summary')?.remove()
-    querySelectorOrThrow(this, '#e-entry').textContent = text
+    const error = querySelectorOrThrow(this, '#e-entry')
+    // The field usually has the focus already, so its new description would not be read out.
+    error.setAttribute('role', 'alert')
+    error.textContent = text
     for (const [name, value] of Object.entries({ 'aria-invalid': 'true', 'aria-describedby': 'e-entry' })) {
       if (text) this.field.setAttribute(name, value)
       else this.field.removeAttribute(name)

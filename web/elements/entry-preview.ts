@@ -7,6 +7,7 @@ import { foldCaseAndAccents } from '../../src/shared/text.ts'
 import type { EnteredNameAndAmount } from '../outbox/entry.ts'
 import { createElement, parseHtmlPage, querySelectorOrThrow, setElementTextIfChanged } from '../shared/dom.ts'
 import { t } from '../shared/texts.ts'
+import { isShownAtEntryField, onEntryErrorChange } from './entry-error.ts'
 import { applyKnownNames, knownToAccount, readEntryText, toOptimisticRows } from './entry-reading.ts'
 import { findItemRowElements } from './item-rows.ts'
 import { type OffPageItems, type PreviewItem, toPreviewItems } from './preview-items.ts'
@@ -26,11 +27,6 @@ export interface PreviewSubmission {
 const splitLines = (text: string): string[] => text.split(LINE_BREAK)
 
 export const needsPreview = (text: string): boolean => splitLines(text.trim()).length > 1 || mayBeTable(text)
-
-const translateRemarks = (parsed: QuickEntryParseResult): string[] =>
-  (parsed.ok ? parsed.doubts.map(({ why }) => why) : parsed.errors.map(({ error }) => error)).map(({ key, params }) =>
-    t(key, params)
-  )
 
 /**
  * Shows the items of several lines or a table in the quick-entry field, each with a checkbox. Lines are read here, and
@@ -61,6 +57,7 @@ class EntryPreview extends HTMLElement {
     this.field.addEventListener('input', this.onInput)
     document.addEventListener('item-added', this.onInput)
     document.addEventListener('items-changed', () => this.isOpen && this.render())
+    onEntryErrorChange(() => this.isOpen && this.render())
     addEventListener('online', () => this.isOpen && this.askServer())
     this.addEventListener('click', this.onClick)
     this.addEventListener('change', this.onChange)
@@ -73,7 +70,7 @@ class EntryPreview extends HTMLElement {
     const { items, checkedEntries } = this
     if (items.length === 0) {
       // Sending the whole text would discard the user's choices.
-      const reason = this.querySelector('.error')?.textContent ?? (this.isWaiting && t('preview.js.reading'))
+      const reason = this.firstError ?? (this.isWaiting && t('preview.js.reading'))
       return reason && (this.uncheckedKeys.size > 0 || this.columns !== '') ? { error: reason } : {}
     }
     const rows = toOptimisticRows(checkedEntries)
@@ -92,6 +89,12 @@ class EntryPreview extends HTMLElement {
 
   private get checkedEntries(): ParsedLine[] {
     return this.items.filter(({ key }) => !this.uncheckedKeys.has(key)).map(({ entry }) => entry)
+  }
+
+  private get firstError(): string | undefined {
+    const parsed = this.read()
+    const [first] = parsed?.ok === false ? parsed.errors : []
+    return parsed && first && t('quick.inLine', { line: first.line, problem: this.translateRemarks(parsed)[0] })
   }
 
   private readonly onInput = (): void => {
@@ -155,8 +158,14 @@ class EntryPreview extends HTMLElement {
     this.showSelection()
   }
 
+  /** Returns the explanation of each doubt or error. */
+  private translateRemarks(parsed: QuickEntryParseResult): string[] {
+    const remarks = parsed.ok ? parsed.doubts.map(({ why }) => why) : parsed.errors.map(({ error }) => error)
+    return this.table?.messages ?? remarks.map(({ key, params }) => t(key, params))
+  }
+
   private createContent(parsed: QuickEntryParseResult): Element[] {
-    const messages = this.table?.messages ?? translateRemarks(parsed)
+    const messages = this.translateRemarks(parsed)
     const chooser = this.table ? Array.from(parseHtmlPage(this.table.chooserHtml).body.children) : []
     const list = createElement('ul', 'choices')
     list.setAttribute('role', 'list')
@@ -190,19 +199,19 @@ class EntryPreview extends HTMLElement {
     this.addButton.hidden = count === 0
     setElementTextIfChanged(this.toggleButton, t(count < items.length ? 'preview.js.all' : 'preview.js.none'))
     setElementTextIfChanged(this.addButton, t('preview.js.add', { count }))
-    setElementTextIfChanged(this.status, this.summarize())
+    const summary = this.summarize().filter(part => part && !isShownAtEntryField(part))
+    setElementTextIfChanged(this.status, summary.join(' · '))
   }
 
-  private summarize(): string {
+  private summarize(): string[] {
     const { items, checkedEntries } = this
-    if (!this.content.hasChildNodes()) return t(this.isWaiting ? 'preview.js.reading' : 'preview.js.later')
+    if (!this.content.hasChildNodes()) return [t(this.isWaiting ? 'preview.js.reading' : 'preview.js.later')]
     const remarkCount = this.querySelectorAll('.note').length
-    const parts = [
-      items.length > 0 && t('list.js.lines', { count: checkedEntries.length }),
+    return [
+      items.length > 0 ? t('list.js.lines', { count: checkedEntries.length }) : '',
       findCurrencyError(checkedEntries) ?? formatTotalOfLines(checkedEntries),
-      remarkCount > 0 && t('preview.js.doubts', { count: remarkCount })
+      remarkCount > 0 ? t('preview.js.doubts', { count: remarkCount }) : ''
     ]
-    return parts.filter(Boolean).join(' · ')
   }
 
   private readonly onChange = ({ target }: Event): void => {

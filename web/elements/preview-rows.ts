@@ -7,6 +7,7 @@ import { formatExplicitShopHeading } from '../../src/lists/quick-entry/headings.
 import type { LineRemark, OutlineLine } from '../../src/lists/quick-entry/remarks.ts'
 import { createElement } from '../shared/dom.ts'
 import { type MessageKey, t } from '../shared/texts.ts'
+import { isShownAtEntryField } from './entry-error.ts'
 import type { PreviewItem } from './preview-items.ts'
 import { getCurrencyOfLines } from './price-preview.ts'
 import { createPriceFormat } from './price-rows.ts'
@@ -117,6 +118,10 @@ export const createErrorRows = (
   errors.map(({ line }, index) => {
     const characters = Array.from(lines[line - 1] ?? '')
     const start = characters.slice(0, MAX_QUOTED_LENGTH).join('') + (characters.length > MAX_QUOTED_LENGTH ? '…' : '')
-    const problem = createElement('p', 'note error', t('quick.inLine', { line, problem: messages[index] }))
-    return createParent('li', 'outline', createUserText(start), problem)
+    const problem = messages[index] ?? ''
+    const message = t('quick.inLine', { line, problem })
+    // The server leaves out the number of a first line that is the only invalid one.
+    if (isShownAtEntryField(message) || (errors.length === 1 && isShownAtEntryField(problem)))
+      return createParent('li', 'outline', createUserText(start, 'wrong'))
+    return createParent('li', 'outline', createUserText(start), createElement('p', 'note error', message))
   })

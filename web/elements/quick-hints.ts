@@ -8,6 +8,7 @@ import { readAccountIdFromPage } from '../shared/account.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../shared/dom.ts'
 import { fetchOwnAppResponse, parseOwnAppJsonResponse } from '../shared/request.ts'
 import { getPageLanguage, t } from '../shared/texts.ts'
+import { isShownAtEntryField, onEntryErrorChange } from './entry-error.ts'
 import { needsPreview } from './entry-preview.ts'
 import { knownToAccount, readEntryText, toOptimisticRows } from './entry-reading.ts'
 import { fetchPriceBases } from './preview-request.ts'
@@ -48,6 +49,7 @@ class QuickHints extends HTMLElement {
   connectedCallback(): void {
     this.input.addEventListener('input', this.onInput)
     document.addEventListener('item-added', this.clear)
+    onEntryErrorChange(() => needsPreview(this.input.value) || this.show(this.querySelector('.chips')))
     if (this.input.value) this.onInput()
   }
 
@@ -90,7 +92,7 @@ class QuickHints extends HTMLElement {
   private renderPreview(): Element[] {
     const parsed = readEntryText(this.input.value)
     const priceError = findPriceError(parsed)
-    if (priceError) return [createElement('p', 'wrong', priceError)]
+    if (priceError) return isShownAtEntryField(priceError) ? [] : [createElement('p', 'wrong', priceError)]
     if (!parsed.ok) return []
     const total = formatTotalOfLines(parsed.entries)
     const joinParts = (...parts: string[]) => parts.filter(Boolean).join(' · ')
