@@ -114,9 +114,10 @@ describe('aisles on the list page', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(Number((await page.locator('.basket .head').boundingBox())?.height) < 60)
   })
 
-  test('without JavaScript a correction also takes three taps, and can be undone', async t => {
+  test('without JavaScript a correction takes four taps, and can be undone', async t => {
     const { page } = await openFamilyList(t, site, SHORT_LIST, { javaScriptEnabled: false })
     await locateQuantityButton(page, 'arroz').tap()
+    await page.locator('.item-details summary').tap()
     await page.getByRole('radio', { name: translateToPortuguese('aisle.baby') }).tap()
     await page.getByRole('button', { name: translateToPortuguese('item.save'), exact: true }).tap()
     await expectUnderHeading(page, 'baby', 'arroz')

@@ -32,6 +32,12 @@ const expectText = (element: Locator, text: string) =>
   eventually(async () => assert.equal((await element.textContent())?.replace(/\s/g, ' '), text))
 const expectSum = (page: Page, text: string) => expectText(page.locator('price-sum'), text)
 
+async function openEditorDetails(page: Page, name: string): Promise<Locator> {
+  const editor = await openRowEditor(page, name)
+  await editor.locator('summary').click()
+  return editor
+}
+
 /** Types a price over the old one, and presses Enter. */
 async function typePrice(page: Page, name: string, price: string): Promise<void> {
   await locateQuantityButton(page, name).click()
@@ -77,10 +83,10 @@ describe('prices', BROWSER_SUITE_OPTIONS, () => {
     await goOffline(page)
     const [total, rowPrice] = [page.locator('.edit-total'), locateRow(page, 'iogurtes').locator('.price')]
     const fill = (name: string, value: string) => page.locator(`.editor [name="${name}"]`).fill(value)
-    await openRowEditor(page, 'iogurtes')
+    await openEditorDetails(page, 'iogurtes')
     await expectText(total, 'Total 6,00 €')
     await page.getByRole('radio', { name: 'no total' }).check()
-    await expectText(total, 'Total 2,00 €')
+    await expectText(total, '')
     await page.getByRole('radio', { name: 'por kg' }).check()
     await fill('price', '£8')
     await page.keyboard.press('Enter')
@@ -88,7 +94,7 @@ describe('prices', BROWSER_SUITE_OPTIONS, () => {
     await fill('price', '8 €')
     await page.keyboard.press('Enter')
     await expectText(rowPrice, '8,00 €/kg')
-    await openRowEditor(page, 'iogurtes')
+    await openEditorDetails(page, 'iogurtes')
     await fill('quantity', '250')
     await fill('unit', 'lb')
     assert.notEqual(await page.locator('.editor [name="price"]').inputValue(), '8,00')
@@ -100,6 +106,20 @@ describe('prices', BROWSER_SUITE_OPTIONS, () => {
     await expectAllSavedMessage(page)
     await page.reload()
     await expectText(rowPrice, '2,00 € · 8,00 €/kg')
+  })
+
+  test('have a switch in the editor only while its choices differ', async t => {
+    const { page } = await openFamilyList(t, site, ['azeite 6€', 'pão'])
+    const editor = await openEditorDetails(page, 'pão')
+    for (const [name, value, choices] of [
+      ['price', '', []],
+      ['price', '2', ['cada', 'por kg']],
+      ['unit', 'kg', []],
+      ['quantity', '2', ['por kg', 'no total']]
+    ] as const) {
+      await editor.locator(`[name="${name}"]`).fill(value)
+      assert.deepEqual(await editor.locator('.price-choices label:visible').allTextContents(), choices)
+    }
   })
 
   test('follow the buttons of confirmations: for all, add up, merge and undo', async t => {
@@ -130,8 +150,8 @@ describe('prices', BROWSER_SUITE_OPTIONS, () => {
       .click()
     await expectSum(page, 'Cesto 0,00 € de 2,00 €, 1 sem preço')
     await waitUntilTappable(page)
-    const editor = await openRowEditor(page, 'colas')
-    await page.getByRole('radio', { name: 'no total', checked: true }).waitFor()
+    const editor = await openEditorDetails(page, 'colas')
+    await editor.locator('[value="all"]:checked').waitFor({ state: 'attached' })
     await editor.locator('[name="price"]').fill('3')
     await page.keyboard.press('Enter')
     await expectSum(page, 'Cesto 0,00 € de 5,00 €')

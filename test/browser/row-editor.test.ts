@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Locator, Route } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
-import { expectFocus } from './accessibility.ts'
+import { expectFocus, findAxeViolations, findCoveredElements } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS, hasNoReloadMarker, setNoReloadMarker, translateToPortuguese } from './browser.ts'
 import {
   expectText,
@@ -15,17 +15,29 @@ import {
   scrollToCentre,
   WEEKLY_LIST
 } from './family.ts'
-import { expectItemsOnServer, locateQuantityButton, openRowEditor, refreshListInPage } from './list-page.ts'
+import {
+  expectItemsOnServer,
+  expectSuggestionOnServer,
+  locateQuantityButton,
+  openRowEditor,
+  refreshListInPage
+} from './list-page.ts'
 import {
   clickButton,
   expectAllSavedMessage,
   expectNeedLookMessage,
   expectOutboxDrained,
   expectUnsentChangeCount,
-  submitQuickEntry
+  submitQuickEntry,
+  waitUntilTappable
 } from './outbox.ts'
 
 const locateField = (editor: Locator, name: string) => editor.locator(`[name="${name}"]`)
+
+const openDetails = (editor: Locator) => editor.locator('summary').click()
+
+const locateShopButton = (editor: Locator, name: string, pressed: boolean) =>
+  editor.getByRole('button', { name, pressed })
 
 async function save(editor: Locator, values: Record<string, string>): Promise<void> {
   for (const [name, value] of Object.entries(values)) await locateField(editor, name).fill(value)
@@ -58,6 +70,7 @@ describe('the editor in a row', BROWSER_SUITE_OPTIONS, () => {
     const { page, rui } = await openFamilyList(t, site, SHORT_LIST)
     await goOffline(page)
     const editor = await openRowEditor(page, 'arroz')
+    await openDetails(editor)
     await locateField(editor, 'aisle').selectOption('baby')
     await save(editor, { product_type: 'arroz agulha', note: 'do bom' })
     await expectText(page.locator('outbox-state'), translateToPortuguese('list.js.offlineCount', { count: 1 }))
@@ -73,13 +86,59 @@ describe('the editor in a row', BROWSER_SUITE_OPTIONS, () => {
     await goOffline(page)
     await submitQuickEntry(page, '2 pilhas @Lidl')
     const editor = await openRowEditor(page, 'pilhas')
-    assert.equal(await locateField(editor, 'local').inputValue(), 'Lidl')
+    await openDetails(editor)
+    await locateShopButton(editor, 'Lidl', true).click()
     await save(editor, { product_type: 'pilhas AAA', quantity: '4', local: 'Aldi' })
     await expectUnsentChangeCount(page, 2)
     await page.context().setOffline(false)
     await expectAllSavedMessage(page)
     await expectItemsOnServer(ana, ['1 pão', '4 pilhas AAA'])
     assert.equal((await ana.items())[0]?.local, 'Aldi')
+  })
+
+  test('shows only the name, the amount and the note, and stays above a keyboard with its Save button', async t => {
+    const { page } = await openFamilyList(t, site, [...WEEKLY_LIST, 'mel 4€ @Lidl'])
+    const editor = await openRowEditor(page, 'mel')
+    const names = await editor
+      .locator('[name]:visible')
+      .evaluateAll(controls => controls.map(control => control.getAttribute('name')))
+    assert.deepEqual(names, ['product_type', 'quantity', 'unit', 'note'])
+    assert.match(await editor.locator('summary').innerText(), /Lidl · 4,00\s€ · Mercearia/)
+    await page.keyboard.press('Escape')
+
+    await openRowEditor(page, 'café')
+    await editor.evaluate(element => element.scrollIntoView({ block: 'end' }))
+    const heightAboveKeyboard = 844 - 330
+    await page.setViewportSize({ width: 390, height: heightAboveKeyboard })
+    await eventually(async () => {
+      const { y, height } = (await editor.boundingBox()) ?? assert.fail()
+      assert.ok(y >= 0 && y + height <= heightAboveKeyboard)
+    })
+    assert.deepEqual(await findCoveredElements(page, '.editor > *'), [])
+  })
+
+  test('has a button for each of the list’s shops, also for one without an item now, and takes another', async t => {
+    const { page, ana, rui } = await openFamilyList(t, site, ['pão @Lidl', 'sal @Aldi', 'figos @Mercado'])
+    await rui.tick('figos')
+    await page.locator('.basket').waitFor()
+    await waitUntilTappable(page)
+    await clickButton(page.locator('#list'), translateToPortuguese('list.clear'))
+    await expectItemsOnServer(ana, ['1 pão', '1 sal'])
+    await expectSuggestionOnServer(ana, 'figos')
+    await page.reload()
+    const editor = await openRowEditor(page, 'pão')
+    await openDetails(editor)
+    await locateShopButton(editor, 'Mercado', false).click()
+    await locateShopButton(editor, 'Aldi', false).waitFor()
+    assert.deepEqual(await findAxeViolations(page), [])
+    await locateField(editor, 'local').fill('x'.repeat(140))
+    await openDetails(editor)
+    await save(editor, {})
+    await expectFocus(editor.locator('[name="local"][aria-invalid="true"]'))
+    await save(editor, { local: 'Padaria' })
+    await eventually(async () =>
+      assert.equal((await ana.items()).find(({ tipo }) => tipo === 'pão')?.local, 'Lidl, Mercado, Padaria')
+    )
   })
 
   test('rejects invalid input at its field, and keeps the rest', async t => {
@@ -115,6 +174,7 @@ describe('the editor in a row', BROWSER_SUITE_OPTIONS, () => {
     await rui.tick('arroz')
     await refreshListNow(page)
     assert.equal(await locateField(editor, 'note').inputValue(), 'do bom')
+    await openDetails(editor)
     await editor.getByRole('link').tap()
     await page.waitForURL(/artigo/)
     assert.equal(await page.getByLabel(translateToPortuguese('label.note')).inputValue(), 'do bom')

@@ -205,9 +205,9 @@ forEachEngine('adding, listing and deleting items', engine => {
     assert.ok(text.includes('uma linha\nou &lt;b&gt;duas&lt;/b&gt; &amp; &quot;aspas&quot;'))
     assert.equal(text.match(/<span class="m">/g)?.length, notes.length)
     for (const [lang, label] of [
-      ['pt', 'Nota (opcional)'],
-      ['en', 'Note (optional)'],
-      ['es', 'Nota (opcional)']
+      ['pt', 'Nota'],
+      ['en', 'Note'],
+      ['es', 'Nota']
     ] as const) {
       const page = await client.get('/carrinho/novo', { 'accept-language': lang })
       assert.ok(page.text.includes(`<label for="f-note">${label}</label>`), lang)

@@ -181,6 +181,7 @@ const isIsomorphic = (path: string) =>
     'src/lists/prices/price.ts',
     'src/lists/prices/sum.ts',
     'src/lists/prices/conversion.ts',
+    'src/lists/shops/shop-choices.ts',
     'src/lists/shops/shop-names.ts'
   ].includes(path)
 

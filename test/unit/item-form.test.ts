@@ -3,18 +3,10 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import Type from 'typebox'
-import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import { ITEM_FIELDS } from '../../src/lists/items/fields.ts'
 import { itemFieldsForm } from '../../src/lists/items/schema.ts'
 import { defineForm, integerField, multilineField } from '../../src/shared/form-schema.ts'
 import { REPO_ROOT } from '../helper.ts'
-
-test('an item field\'s label ends with "(opcional)" exactly when the field is optional', () => {
-  // The aisle need not be chosen, but every item has one.
-  const { aisle: _, ...fields } = itemFieldsForm.fields
-  for (const { label, limits } of Object.values(fields))
-    assert.equal(getTranslatorForLanguage('pt')(label).endsWith('(opcional)'), !limits.includes('required'), label)
-})
 
 describe('item form', () => {
   test('reports each violated limit at its field, and normalises valid multi-line text', () => {

@@ -24,7 +24,7 @@ export const knownToAccount = {
 }
 
 /** Returns the shops of the rows, and those of the links to shops whose rows are filtered out. */
-const readShopsOnPage = (): string[] =>
+export const readShopsOnPage = (): string[] =>
   Array.from(document.querySelectorAll<HTMLElement>('item-list [data-shops], #ways [translate]')).flatMap(element =>
     splitShopNames(element.dataset.shops ?? element.textContent ?? '')
   )

@@ -14,12 +14,14 @@ import { buildPriceEditFields } from '../../src/lists/prices/form-fields.ts'
 import { hasAnyPrice } from '../../src/lists/prices/price.ts'
 import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../src/shared/text.ts'
 import { type ItemRowTargetState, isTemporaryItemId } from '../outbox/entry.ts'
-import { createElement, createNonSubmitButton } from '../shared/dom.ts'
+import { createElement, createNonSubmitButton, setElementTextIfChanged } from '../shared/dom.ts'
 import { isImeComposing } from '../shared/ime-composition.ts'
 import { ACCEPTED_IMAGE_TYPES, downscaleImageBeforeUpload } from '../shared/resize-image.ts'
 import { getPageLanguage, type MessageKey, t } from '../shared/texts.ts'
+import { keepAboveKeyboard, scrollIntoViewWithFocus } from './above-keyboard.ts'
 import { type DisplayedItem, hasListPrices } from './item-rows.ts'
 import { PriceEditor, predictPrices } from './price-editor.ts'
+import { ShopEditor } from './shop-editor.ts'
 
 export interface ItemEditorHost {
   item: DisplayedItem
@@ -72,13 +74,19 @@ function saveChanges({ item, save, close }: ItemEditorHost, edited: DisplayedIte
   })
 }
 
-function createField<C extends Control>(label: MessageKey, control: C, attributes: Record<string, string | number>) {
+function setUpControl<C extends Control>(control: C, attributes: Record<string, string | number>): C {
   for (const [name, value] of Object.entries({ dir: 'auto', autocomplete: 'off', ...attributes }))
     control.setAttribute(name, String(value))
-  const field = createElement('label', `edit-${attributes.name}`, t(label))
-  field.append(control)
-  return { field, control }
+  return control
 }
+
+function createParent(tag: 'div' | 'label' | 'summary' | 'details', className: string, ...children: (Node | string)[]) {
+  const parent = createElement(tag, className)
+  parent.append(...children)
+  return parent
+}
+
+const createField = (label: MessageKey, control: Control): HTMLElement => createParent('label', '', t(label), control)
 
 function createAisleSelect({ aisle }: DisplayedItem): HTMLSelectElement {
   const select = createElement('select')
@@ -101,92 +109,177 @@ function createPageLinkOrPictureInput({ pageUrl, addPicture }: ItemEditorHost): 
   return label
 }
 
-/** Replaces a panel's buttons with the item's fields. The editor has the class `dirty` once something was typed. */
-function showFields(panel: Element, host: ItemEditorHost, isPriceOnly: boolean): void {
-  const input = () => createElement('input')
-  const fields = {
-    name: createField('file.column.name', input(), { name: 'product_type', maxlength: MAX_TEXT_FIELD_LENGTH }),
-    quantity: createField('file.column.quantity', input(), { name: 'quantity', inputmode: 'decimal' }),
-    unit: createField('file.column.unit', input(), {
-      name: 'unit',
-      maxlength: MAX_UNIT_LENGTH,
-      autocapitalize: 'none'
-    }),
-    price: createField('file.column.price', input(), { name: 'price', inputmode: 'decimal' }),
-    note: createField('file.column.note', createElement('textarea'), {
-      name: 'note',
-      rows: 1,
-      maxlength: MAX_NOTE_LENGTH
-    }),
-    aisle: createField('file.column.aisle', createAisleSelect(host.item), { name: 'aisle' }),
-    shop: createField('file.column.shop', input(), { name: 'local', maxlength: MAX_TEXT_FIELD_LENGTH })
+/** Creates a control for each of an item's fields. The inputs for the price and for another shop start empty. */
+function createControls(item: DisplayedItem) {
+  const createInput = (attributes: Record<string, string | number>) => setUpControl(createElement('input'), attributes)
+  const filled = {
+    name: createInput({ name: 'product_type', maxlength: MAX_TEXT_FIELD_LENGTH }),
+    quantity: createInput({ name: 'quantity', inputmode: 'decimal' }),
+    unit: createInput({ name: 'unit', maxlength: MAX_UNIT_LENGTH, autocapitalize: 'none' }),
+    note: setUpControl(createElement('textarea'), { name: 'note', rows: 1, maxlength: MAX_NOTE_LENGTH }),
+    aisle: setUpControl(createAisleSelect(item), { name: 'aisle' })
   }
-  const values = toFormFields(host.item)
-  for (const { control } of Object.values(fields)) control.value = values[control.name] ?? ''
-  for (const { field } of Object.values(fields)) field.hidden = isPriceOnly
-  fields.aisle.field.hidden ||= !host.hasAisles
-  const prices = new PriceEditor(host.item, fields.price.control)
-  for (const element of [fields.price.field, prices.total, prices.choices]) element.hidden = !hasListPrices()
-  const read = (key: keyof typeof fields) => fields[key].control.value.trim()
-  const readAmount = () => ({
-    thousandths: parseQuantityField(read('quantity')).value,
-    unit: parseUnitField(read('unit')).value
-  })
-  const error = Object.assign(createElement('p', 'wrong'), { id: 'e-editor' })
+  const values = toFormFields(item)
+  for (const control of Object.values(filled)) control.value = values[control.name] ?? ''
+  return {
+    ...filled,
+    shop: createInput({ name: 'local', maxlength: MAX_TEXT_FIELD_LENGTH }),
+    price: createInput({ name: 'price', inputmode: 'decimal' })
+  }
+}
 
-  const reject = ({ control }: { control: Control }, text: string) => {
-    error.textContent = text
-    control.setAttribute('aria-invalid', 'true')
-    control.setAttribute('aria-describedby', error.id)
-    control.focus()
-  }
-  const save = () => {
-    for (const { control } of Object.values(fields))
-      for (const name of ['aria-invalid', 'aria-describedby']) control.removeAttribute(name)
-    const { thousandths, unit } = readAmount()
-    const price = prices.read()
-    if (!hasVisibleCharacters(read('name'))) return reject(fields.name, t('field.required'))
-    if (thousandths === undefined) return reject(fields.quantity, t('field.amount', { max: MAX_QUANTITY }))
-    if (unit === undefined) return reject(fields.unit, t('field.unit'))
-    if (price.error) return reject(fields.price, price.error)
-    const texts = { name: read('name'), note: read('note'), shop: read('shop'), aisle: read('aisle') }
-    saveChanges(host, { ...host.item, ...texts, thousandths, unit }, price.entered)
-  }
+/**
+ * The item's fields, arranged as on its page (views/partials/item-fields.njk). The element has the class `dirty` once
+ * something was entered.
+ */
+class ItemEditor {
+  readonly element = createElement('div', 'editor')
+  readonly controls: ReturnType<typeof createControls>
+  private readonly host: ItemEditorHost
+  private readonly prices: PriceEditor
+  private readonly shops: ShopEditor
+  private readonly pageControl: HTMLElement
+  private readonly summary = createElement('span')
+  private readonly error = Object.assign(createElement('p', 'wrong'), { id: 'e-editor' })
 
-  const extraControl = createPageLinkOrPictureInput(host)
-  const actions = createElement('div', 'editor-actions')
-  actions.append(
-    createNonSubmitButton('primary', t('item.save'), save),
-    createNonSubmitButton('', t('list.js.cancel'), host.close),
-    extraControl
-  )
-  const editor = createElement('div', 'editor')
-  editor.append(...Object.values(fields).map(({ field }) => field), error, actions)
-  fields.price.field.after(prices.total, prices.choices)
-  editor.addEventListener('input', ({ target }) => {
-    if ((target as Control).type === 'file') return
-    editor.classList.add('dirty')
-    const { thousandths, unit } = readAmount()
-    prices.update(thousandths === undefined || unit === undefined ? undefined : { thousandths, unit })
-    if (!host.pageUrl) return
-    // The item's page takes over what was typed.
-    const { price: _, ...typed } = Object.fromEntries(
-      Object.values(fields).map(({ control }) => [control.name, control.value])
+  constructor(host: ItemEditorHost, isPriceOnly: boolean) {
+    this.host = host
+    this.controls = createControls(host.item)
+    this.prices = new PriceEditor(host.item, this.controls.price)
+    this.shops = new ShopEditor(host.item.shop, this.controls.shop)
+    this.pageControl = createPageLinkOrPictureInput(host)
+    this.error.setAttribute('role', 'alert')
+    const actions = createParent(
+      'div',
+      'editor-actions',
+      createNonSubmitButton('primary', t('item.save'), () => this.save()),
+      createNonSubmitButton('', t('list.js.cancel'), host.close)
     )
-    const query = new URLSearchParams({ ...buildEditFields(host.item, host.item), ...typed, ...prices.pageFields })
-    extraControl.setAttribute('href', `${host.pageUrl}?${query}`)
-  })
-  editor.addEventListener('keydown', event => {
+    const fields = isPriceOnly ? [this.prices.element] : [...this.createMainFields(), this.createDetails()]
+    this.element.append(...fields, this.error, actions)
+    this.element.addEventListener('input', this.onInput)
+    this.element.addEventListener('keydown', this.onKeyDown)
+    this.showSummary()
+  }
+
+  private createMainFields(): HTMLElement[] {
+    const { name, quantity, unit, note } = this.controls
+    for (const attribute of ['aria-label', 'placeholder']) unit.setAttribute(attribute, t('file.column.unit'))
+    return [
+      createField('file.column.name', name),
+      createParent('div', 'amount-fields', createField('file.column.quantity', quantity), unit),
+      createField('file.column.note', note)
+    ]
+  }
+
+  private createDetails(): HTMLElement {
+    const details = createParent(
+      'details',
+      'item-details',
+      createParent('summary', '', t('list.js.details'), ' ', this.summary),
+      this.shops.element,
+      ...(hasListPrices() ? [this.prices.element] : []),
+      createParent(
+        'div',
+        'editor-actions',
+        ...(this.host.hasAisles ? [createField('file.column.aisle', this.controls.aisle)] : []),
+        this.pageControl
+      )
+    )
+    details.addEventListener('toggle', () => void this.shops.loadOfferedShops(), { once: true })
+    details.addEventListener('toggle', () => scrollIntoViewWithFocus(this.element))
+    return details
+  }
+
+  /** Shows the value of each folded field, or its label if it has none. */
+  private showSummary(): void {
+    const aisle = AISLES.find(key => key === this.controls.aisle.value)
+    const parts = [
+      this.shops.value || t('file.column.shop'),
+      hasListPrices() && (this.prices.summary || t('file.column.price')),
+      this.host.hasAisles && t(aisle ? `aisle.${aisle}` : 'file.column.aisle')
+    ]
+    setElementTextIfChanged(this.summary, parts.filter(Boolean).join(' · '))
+  }
+
+  private readAmount() {
+    const { quantity, unit } = this.controls
+    return {
+      thousandths: parseQuantityField(quantity.value.trim()).value,
+      unit: parseUnitField(unit.value.trim()).value
+    }
+  }
+
+  private reject(control: Control, text: string): void {
+    this.error.textContent = text
+    control.setAttribute('aria-invalid', 'true')
+    control.setAttribute('aria-describedby', this.error.id)
+    control.closest('details')?.setAttribute('open', '')
+    control.focus()
+    this.error.scrollIntoView({ block: 'nearest' })
+  }
+
+  private save(): void {
+    const { controls, host } = this
+    for (const control of Object.values(controls))
+      for (const name of ['aria-invalid', 'aria-describedby']) control.removeAttribute(name)
+    const { thousandths, unit } = this.readAmount()
+    const price = this.prices.read()
+    const texts = {
+      name: controls.name.value.trim(),
+      note: controls.note.value.trim(),
+      shop: this.shops.value,
+      aisle: controls.aisle.value
+    }
+    if (!hasVisibleCharacters(texts.name)) this.reject(controls.name, t('field.required'))
+    else if (thousandths === undefined) this.reject(controls.quantity, t('field.amount', { max: MAX_QUANTITY }))
+    else if (unit === undefined) this.reject(controls.unit, t('field.unit'))
+    else if (Array.from(texts.shop).length > MAX_TEXT_FIELD_LENGTH)
+      this.reject(controls.shop, t('field.tooLong', { max: MAX_TEXT_FIELD_LENGTH }))
+    else if (price.error) this.reject(controls.price, price.error)
+    else saveChanges(host, { ...host.item, ...texts, thousandths, unit }, price.entered)
+  }
+
+  private readonly onInput = ({ target }: Event): void => {
+    if ((target as Control).type === 'file') return
+    this.element.classList.add('dirty')
+    const { thousandths, unit } = this.readAmount()
+    this.prices.update(thousandths === undefined || unit === undefined ? undefined : { thousandths, unit })
+    this.showSummary()
+    this.passInputToPageLink()
+  }
+
+  /** Lets the item's page take over what was entered. */
+  private passInputToPageLink(): void {
+    const { item, pageUrl } = this.host
+    if (!pageUrl) return
+    const { price: _, ...controls } = this.controls
+    const query = new URLSearchParams({
+      ...buildEditFields(item, item),
+      ...Object.fromEntries(Object.values(controls).map(({ name, value }) => [name, value])),
+      local: this.shops.value,
+      ...this.prices.pageFields
+    })
+    this.pageControl.setAttribute('href', `${pageUrl}?${query}`)
+  }
+
+  private readonly onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' || isImeComposing(event) || !(event.target as Element).matches('input[name]')) return
     // Enter would otherwise press the first button of the list's form.
     event.preventDefault()
-    save()
-  })
-  panel.replaceChildren(editor)
-  ;(isPriceOnly ? fields.price : fields.name).control.focus({ preventScroll: true })
+    this.save()
+  }
+}
+
+/** Replaces a panel's buttons with the item's fields. */
+function showFields(panel: Element, host: ItemEditorHost, isPriceOnly: boolean): void {
+  const { element, controls } = new ItemEditor(host, isPriceOnly)
+  panel.replaceChildren(element)
+  ;(isPriceOnly ? controls.price : controls.name).focus({ preventScroll: true })
   // Typing then replaces the old price.
-  if (isPriceOnly) fields.price.control.select()
+  if (isPriceOnly) controls.price.select()
   panel.scrollIntoView({ block: 'nearest' })
+  keepAboveKeyboard(element)
 }
 
 export const showEditor = (panel: Element, host: ItemEditorHost): void => showFields(panel, host, false)

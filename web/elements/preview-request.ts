@@ -32,11 +32,17 @@ export async function fetchPreview(url: string, fields: Record<string, string>):
   return 'listed' in json ? (json as unknown as PreviewResponse) : undefined
 }
 
-/** Fetches what the list remembers that a price buys, for the items of a text. */
-export async function fetchPriceBases(entry: string): Promise<PreviewResponse['priceBases'] | undefined> {
+async function fetchFromPageList(fields: Record<string, string>): Promise<PreviewResponse | undefined> {
   const url = document.querySelector('entry-preview')?.getAttribute('src')
-  return url ? (await fetchPreview(url, { entry }))?.priceBases : undefined
+  return url ? fetchPreview(url, fields) : undefined
 }
+
+/** Fetches what the list remembers that a price buys, for the items of a text. */
+export const fetchPriceBases = async (entry: string): Promise<PreviewResponse['priceBases'] | undefined> =>
+  (await fetchFromPageList({ entry }))?.priceBases
+
+export const fetchOfferedShops = async (): Promise<string[] | undefined> =>
+  (await fetchFromPageList({ offer: 'shops' }))?.offeredShops
 
 function toChosenItem(entry: ParsedLine, currency: string): ChosenItem {
   const { name, thousandths, unit, shop, note, aisle = '', done } = entry

@@ -1,4 +1,4 @@
-// The part of the row editor that chooses what the price buys, and shows the total.
+// The part of the row editor with the price, the switch for what it buys, and the total.
 
 import type { Amount } from '../../src/lists/amounts/units.ts'
 import { hasBasisChoice, type PriceBasis } from '../../src/lists/prices/basis.ts'
@@ -8,6 +8,7 @@ import {
   applyEnteredPrice,
   type EnteredPrice,
   fitPriceChoice,
+  formatEnteredPrice,
   formatPriceChoice,
   listPriceChoices,
   type PriceChoice,
@@ -35,8 +36,9 @@ export function predictPrices<I extends PricedItem>(
 }
 
 export class PriceEditor {
-  readonly total = createElement('output', 'edit-total')
-  readonly choices = createElement('fieldset', 'price-choices')
+  readonly element = createElement('div', 'price-fields')
+  private readonly total = createElement('output', 'edit-total')
+  private readonly choices = createElement('fieldset', 'price-choices')
   private readonly format = createPriceFormat(
     querySelectorOrThrow<HTMLElementTagNameMap['price-sum']>(document, 'price-sum').currency
   )
@@ -51,6 +53,9 @@ export class PriceEditor {
   constructor(item: DisplayedItem, input: HTMLInputElement) {
     this.item = item
     this.input = input
+    const label = createElement('label', '', t('file.column.price'))
+    label.append(input)
+    this.element.append(label, this.choices, this.total)
     input.addEventListener('input', () => {
       this.isTouched = true
     })
@@ -75,6 +80,13 @@ export class PriceEditor {
     return this.isTouched ? { price: this.input.value, [PRICE_CHOICE_FIELD]: selected.value } : {}
   }
 
+  /** The price in the input, as money; empty if there is no valid one. */
+  get summary(): string {
+    const { cents = null } = parsePriceInput(this.input.value, this.format.currency) ?? {}
+    const choice = fitPriceChoice(this.choice, (this.amount ?? this.item).unit)
+    return cents === null || this.read().error ? '' : formatEnteredPrice(cents, choice, this.format)
+  }
+
   /** Returns the entered price or its error; neither if the price is untouched. */
   read(): { entered?: EnteredPrice; error?: string } {
     if (!this.isTouched) return {}
@@ -95,7 +107,9 @@ export class PriceEditor {
     const { currency, language } = this.format
     const cents =
       amount && !error ? computeRowTotal(predictPrices(this.item, { ...this.item, ...amount }, entered)) : null
-    const text = cents === null ? '' : t('price.toBuy', { total: formatMoney(cents, currency, language) })
+    // A total that equals the price says nothing new.
+    const isObvious = cents === null || cents === parsePriceInput(this.input.value, currency)?.cents
+    const text = isObvious ? '' : t('price.toBuy', { total: formatMoney(cents, currency, language) })
     setElementTextIfChanged(this.total, text)
   }
 
@@ -112,7 +126,12 @@ export class PriceEditor {
 
   private showChoices(amount: Amount): void {
     const selected = fitPriceChoice(this.choice, amount.unit)
-    const choices = [...new Set([...listPriceChoices(this.item, amount.unit), selected])]
+    // For one piece or one kilogram, "each" and "for all" are the same.
+    const redundant = selected === 'all' ? fitPriceChoice('each', amount.unit) : 'all'
+    const choices = [...new Set([...listPriceChoices(this.item, amount.unit), selected])].filter(
+      choice => choice !== redundant || hasBasisChoice(amount)
+    )
+    this.choices.hidden = choices.length < 2 || this.input.value.trim() === ''
     const shown = Array.from(this.choices.querySelectorAll('input'), radio => radio.value)
     // Replacing the buttons would take the focus from the one just chosen.
     if (choices.join() !== shown.join() && !this.choices.contains(document.activeElement))
@@ -121,7 +140,7 @@ export class PriceEditor {
   }
 
   private createButton(value: PriceChoice): HTMLElement {
-    const label = createElement('label')
+    const label = createElement('label', 'toggle')
     label.append(
       Object.assign(createElement('input'), { type: 'radio', name: PRICE_CHOICE_FIELD, value }),
       createElement('span', '', formatPriceChoice(value, this.format))

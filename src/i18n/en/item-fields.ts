@@ -8,19 +8,22 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
   'doubt.js.priceInName': 'The name seems to contain a price.',
   'doubt.js.amountInName': 'The name seems to contain a quantity, or another item.',
   'doubt.js.longName': 'The name was too long, so the rest is in the note.',
+  'list.js.details': 'Details',
 
   'label.quantity': 'Quantity',
   'history.field.amount': 'quantity: {before} → {after}',
   'file.column.quantity': 'Quantity',
 
-  'label.unit': 'Unit (optional)',
+  'label.unit': 'Unit',
   'file.column.unit': 'Unit',
 
-  'label.shop': 'Shop (optional)',
+  'label.shop': 'Shop',
   'history.field.shop': 'shop: {before} → {after}',
   'file.column.shop': 'Shop',
+  'list.js.otherShop': 'Another shop',
+  'list.js.shopName': 'Name of the shop',
 
-  'label.note': 'Note (optional)',
+  'label.note': 'Note',
   'history.field.note': 'note: {before} → {after}',
   'file.column.note': 'Note',
 
@@ -28,20 +31,20 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
   'history.field.aisle': 'aisle: {before} → {after}',
   'file.column.aisle': 'Aisle',
 
-  'label.price': 'Price (optional)',
+  'label.price': 'Price',
   'history.field.price': 'price: {before} → {after}',
   'file.column.price': 'Price',
   'field.price': 'Type a price from 0 to {max}, with two decimals at most: 2 or 1.29.',
 
-  'label.pricePer': 'Quantity that the price is for (optional)',
+  'label.pricePer': 'Quantity that the price is for',
   'history.field.pricePer': 'price per: {before} → {after}',
   'file.column.pricePer': 'Price per',
 
-  'label.shelfPrice': 'Price by weight or volume (optional)',
+  'label.shelfPrice': 'Price by weight or volume',
   'history.field.shelfPrice': 'price by weight or volume: {before} → {after}',
   'file.column.shelfPrice': 'Price by weight or volume',
 
-  'label.shelfUnit': 'Unit of that price (optional)',
+  'label.shelfUnit': 'Unit of that price',
   'history.field.shelfUnit': 'unit of the price: {before} → {after}',
   'file.column.shelfUnit': 'Unit of weight or volume'
 }

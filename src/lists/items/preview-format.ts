@@ -7,6 +7,8 @@ import type { QuickEntryParseResult } from '../quick-entry/entries.ts'
 export interface PreviewResponse {
   /** The shops that the text may name without an at sign. */
   shops: readonly string[]
+  /** The shops that the list's editors offer. Set only if the request has the field `offer`. */
+  offeredShops?: string[]
   /** The items to buy that have one of the text's names, on any page of the list. */
   listed: { id: number; name: string; unit: string; shop: string }[]
   /** The text's names that the account has used before, each with the shop where it was last bought. */

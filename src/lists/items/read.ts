@@ -3,6 +3,7 @@ import type { ListAccess } from '../access.ts'
 import type { Item, ListRow } from '../changes/list-writer.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
+import { MAX_SHOP_BUTTONS } from '../shops/shop-choices.ts'
 import { splitShopNames } from '../shops/shop-names.ts'
 import { buildShopAndItemOrdering, type ShopAndItemOrdering } from '../shops/sort-order-format.ts'
 import type { ListStore } from '../store.ts'
@@ -147,6 +148,20 @@ export function createItemReadOperations(store: ListStore) {
 
     findShopNames: async (db: DbSession, list: ListAccess): Promise<string[]> =>
       (await items.findShopFields(db, list)).flatMap(splitShopNames),
+
+    /**
+     * Returns the shops that editors offer: those of the list's items, and then those that the actor has used on it
+     * before. Other lists' shops may be private.
+     */
+    async findOfferedShops(db: DbSession, access: ListAccess): Promise<string[]> {
+      const list = await items.findList(db, access)
+      const current = await items.findShopFields(db, access)
+      // In remembered names, the id 0 stands for an unknown list.
+      const past = list?.id
+        ? await store.shopOrders.findPastShopFields(db, access.actorId, list.id, MAX_SHOP_BUTTONS)
+        : []
+      return splitShopNames([...current.sort(), ...past].join())
+    },
 
     async findRememberedNames(db: DbSession, access: ListAccess, names: readonly string[]): Promise<RememberedName[]> {
       const list = await items.findList(db, access)

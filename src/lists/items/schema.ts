@@ -16,6 +16,7 @@ import {
   POST_V1_ITEM_FIELD_KEYS,
   type SubmittedItemFields
 } from './fields.ts'
+import { resolveShopChoices } from './shop-fields.ts'
 
 /** The form for adding or editing one item, with an input for each field. `operation` is its idempotency key. */
 export const itemFieldsForm = defineForm(Type.Object(buildRecordFromItemFields((key, { form }) => [key, form])), {
@@ -25,7 +26,7 @@ export const itemFieldsForm = defineForm(Type.Object(buildRecordFromItemFields((
 
 /** Returns what was entered into an item form, without validation. */
 export const readItemInputs = (raw: RawFormValues): Record<string, string> => ({
-  ...itemFieldsForm.rawValues(raw),
+  ...itemFieldsForm.rawValues(resolveShopChoices(raw)),
   [PRICE_CHOICE_FIELD]: rawValue(raw, PRICE_CHOICE_FIELD)
 })
 

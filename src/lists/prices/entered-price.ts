@@ -4,6 +4,7 @@ import { formatQuantityWithUnit, inflectUnit, isValidQuantity, QUANTITY_SCALE } 
 import { type Amount, areUnitsRelated, findDimension } from '../amounts/units.ts'
 import { findPriceBasis, isPriceBasis, type PriceBasis, toPricePer } from './basis.ts'
 import { canApplyShelfPrice, convertPrice, NO_PRICE, NO_SHELF_PRICE, type PricedItem } from './conversion.ts'
+import { formatMoney } from './currency.ts'
 import { LARGE_UNITS, type PriceFormat } from './labels.ts'
 import { getPricePer, type ItemPrice, SHELF_UNITS, type ShelfPrice } from './price.ts'
 
@@ -57,6 +58,12 @@ export function formatPriceChoice(choice: PriceChoice, { language, t }: Omit<Pri
   return thousandths === QUANTITY_SCALE && unit
     ? t('price.js.choice.unit', { unit: inflectUnit(thousandths, unit) })
     : t('price.js.choice.amount', { amount: formatQuantityWithUnit(thousandths, unit, language) })
+}
+
+/** Formats an entered price briefly: with its choice only if that names an amount, as in `£8.99 per kg`. */
+export function formatEnteredPrice(cents: number, choice: string, format: PriceFormat): string {
+  const money = formatMoney(cents, format.currency, format.language)
+  return isPriceChoice(choice) && !isPriceBasis(choice) ? `${money} ${formatPriceChoice(choice, format)}` : money
 }
 
 /**

@@ -41,7 +41,7 @@ interface Sample {
   /** Another field, without which this one is not stored. */
   requires?: { form: Record<string, string>; json: ItemJson }
   /** The edit page's inputs for each value, if the field has no input of its own there. */
-  editInputs?: [Record<string, string>, Record<string, string>]
+  editInputs?: [Record<string, string>, Record<string, string | undefined>]
 }
 
 const text = (value: string): Value => ({ text: value, json: value })
@@ -67,6 +67,7 @@ const SAMPLES: Record<ItemFieldKey, Sample> = {
     values: [text('Feira'), text('Praça')],
     invalid: text('a\u0007b'),
     merged: ['Feira', 'Praça'],
+    editInputs: [{ shops: 'Feira' }, { shops: undefined, local: 'Praça' }],
     isInMarkdown: true
   },
   note: {

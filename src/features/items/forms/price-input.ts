@@ -2,6 +2,7 @@ import type { FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestCurrency } from '../../../http/request/language.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
+import { resolveShopChoices } from '../../../lists/items/shop-fields.ts'
 import { resolveCurrency } from '../../../lists/prices/currency.ts'
 import { formatPriceInput } from '../../../lists/prices/form-fields.ts'
 import { parsePriceField, parsePriceNumber } from '../../../lists/prices/price.ts'
@@ -20,7 +21,7 @@ export const loadExpectedCurrency = async (request: FastifyRequest, itemService:
 
 /** Returns an item form's values. A price that only its currency explains, such as `1.990`, becomes a plain number. */
 export async function readItemFormValues(request: FastifyRequest, itemService: ItemService): Promise<ItemFormValues> {
-  const fields = getFormBody(request)
+  const fields = resolveShopChoices(getFormBody(request))
   const text = rawValue(fields, 'price')
   if (typeof fields.price === 'number' || text === '' || !parsePriceNumber(text).error) return { fields }
   const expected = await loadExpectedCurrency(request, itemService)

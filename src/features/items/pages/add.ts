@@ -5,6 +5,7 @@ import { getRawFormIdempotencyKey, isFromBrowserOutbox, rejectForm } from '../..
 import { type FormErrors, sendRouteOutcome } from '../../../http/response/respond.ts'
 import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
 import type { ItemService, TypedRequest } from '../../../lists/items/service.ts'
+import { getShopChoiceInputs, SHOP_CHOICE_FIELD } from '../../../lists/items/shop-fields.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { type AnyFormDefinition, type FieldErrors, rawValue } from '../../../shared/form-schema.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
@@ -30,10 +31,10 @@ import { type AddItemFormState, getAddItemFormState, type ListPageRenderer } fro
 const addForms: AnyFormDefinition = {
   fields: { ...quickEntryForm.fields, ...itemFieldsForm.fields },
   hidden: [...itemFieldsForm.hidden, 'merge', 'chosen'],
-  repeated: ['boxes', 'was', 'done', 'loja'],
+  repeated: ['boxes', 'was', 'done', 'loja', SHOP_CHOICE_FIELD],
   afterLogin: raw => ({
     ...encodePreLoginTicks(raw),
-    ...(typeof raw.loja === 'string' && { inputs: [{ name: 'loja', value: raw.loja }] })
+    inputs: [...(typeof raw.loja === 'string' ? [{ name: 'loja', value: raw.loja }] : []), ...getShopChoiceInputs(raw)]
   })
 }
 

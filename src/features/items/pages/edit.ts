@@ -20,6 +20,12 @@ import {
 } from '../../../lists/items/fields.ts'
 import { itemFieldsForm, parseItemForm, readItemInputs } from '../../../lists/items/schema.ts'
 import type { Item, ItemService, ItemWithSharedFlag } from '../../../lists/items/service.ts'
+import {
+  getShopChoiceInputs,
+  resolveShopChoices,
+  SEEN_SHOPS_FIELD,
+  SHOP_CHOICE_FIELD
+} from '../../../lists/items/shop-fields.ts'
 import { parsePictureHashes } from '../../../lists/pictures/hashes.ts'
 import { hasBasisChoice } from '../../../lists/prices/basis.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
@@ -37,8 +43,11 @@ const editForm: AnyFormDefinition = {
   fields: itemFieldsForm.fields,
   hidden: [
     ...itemFieldsForm.hidden,
+    SEEN_SHOPS_FIELD,
     ...Object.values(itemFieldsForm.fields).flatMap(({ name }) => [`seen_${name}`, `pick_${name}`])
-  ]
+  ],
+  repeated: [SHOP_CHOICE_FIELD],
+  afterLogin: raw => ({ inputs: getShopChoiceInputs(raw) })
 }
 
 /** A field that two users changed concurrently, with both values formatted for display. */
@@ -107,15 +116,11 @@ export function registerEditItemRoutes(
     return reply.page('items/item', {
       base: request.list.base,
       item,
-      fields: itemFieldsForm.fields,
       seen,
-      ...presentItemInputs(
-        { ...form, ...toSeenFields(seen) },
-        formErrors,
-        getRequestLanguage(request),
-        false,
-        chosen?.basis
-      ),
+      ...(await presentItemInputs(itemService, request, { ...form, ...toSeenFields(seen) }, formErrors, {
+        chosenBasis: chosen?.basis,
+        conflicts: choices.map(({ field }) => itemFieldsForm.fields[field].name)
+      })),
       choices: choices.map(choice => ({
         ...choice,
         name: itemFieldsForm.fields[choice.field].name,
@@ -161,7 +166,7 @@ export function registerEditItemRoutes(
     }
     const currentValues = toFormValues(request, item)
     const seenFields = toSeenFields(currentValues)
-    const values = { ...currentValues, ...seenFields, ...request.query }
+    const values = { ...currentValues, ...seenFields, ...resolveShopChoices(request.query) }
     return renderPage(
       request,
       reply,
@@ -293,7 +298,7 @@ function findChangedFields(fields: RawFormValues): ItemFieldKey[] {
 
 function getEditIdempotencyKey(
   request: FastifyRequest,
-  fields = resolvePriceChoice(getFormBody(request), getRequestLanguage(request))
+  fields = resolvePriceChoice(resolveShopChoices(getFormBody(request)), getRequestLanguage(request))
 ): string | undefined {
   const checked = itemFieldsForm.check(fields)
   if (!checked.ok) return undefined

@@ -10,7 +10,13 @@ import { parsePageAndShopFilter } from '../forms/filter.ts'
 import { toNewItemFormValues } from '../forms/new-item.ts'
 import { loadExpectedCurrency } from '../forms/price-input.ts'
 import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
-import { createListPageRenderer, getAddItemFormState, type ListPageRendererDeps } from '../presenters/list-html.ts'
+import {
+  createListPageRenderer,
+  getAddItemFormState,
+  type ListPageRenderer,
+  type ListPageRendererDeps
+} from '../presenters/list-html.ts'
+import { renderNewItemPage } from '../presenters/new-item-html.ts'
 import { registerAddItemRoute } from './add.ts'
 import { registerFollowUpButtonRoute } from './follow-up.ts'
 import { registerMessageButtonRoutes } from './message-buttons.ts'
@@ -40,7 +46,12 @@ async function lineToFormFields(
 /** Registers a list's page and the routes that add items to it. */
 export function registerListPageRoutes(scope: FastifyInstance, deps: ListPageDeps): void {
   const { itemService, shopService, legacyListJson } = deps
-  const renderList = createListPageRenderer(deps)
+  const renderRows = createListPageRenderer(deps)
+  /** Renders the list's page, or the new-item page if its form is in use. */
+  const renderList: ListPageRenderer = (request, reply, formState, formErrors) =>
+    formState.isQuick
+      ? renderRows(request, reply, formState, formErrors)
+      : renderNewItemPage(itemService, request, reply, formState, formErrors)
 
   // With `slash`, the route appears in logs and metrics as `/carrinho/`, as it does in redirects.
   scope.get<{ Querystring: RawFormValues }>('/', { prefixTrailingSlash: 'slash' }, async (request, reply) => {

@@ -17,11 +17,12 @@ import { hasBasisChoice } from '../../../lists/prices/basis.ts'
 import type { QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
 import { findParsesWithNumberInName } from '../../../lists/quick-entry/numbered-names.ts'
 import { mayBeTable } from '../../../lists/quick-entry/table-hint.ts'
+import { listShopChoices } from '../../../lists/shops/shop-choices.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type AnyFormDefinition, rawValue } from '../../../shared/form-schema.ts'
 import { type EntryTextDeps, loadParseOptions } from '../forms/entry-text.ts'
 
-const previewForm: AnyFormDefinition = { fields: quickEntryForm.fields, hidden: ['columns', 'do'] }
+const previewForm: AnyFormDefinition = { fields: quickEntryForm.fields, hidden: ['columns', 'do', 'offer'] }
 
 /** All items of a pasted table go to the open list. */
 const PASTED_COLUMN_ROLES = COLUMN_ROLES.filter(role => role !== 'list')
@@ -66,6 +67,9 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
     reply.header('cache-control', 'no-store')
     return {
       shops: parseOptions.shops,
+      ...(fields.offer !== undefined && {
+        offeredShops: listShopChoices('', await itemService.findOfferedShops(db, list))
+      }),
       listed: view.items
         .filter(({ name, doneAt }) => doneAt === null && productKeys.has(toProductKey(name)))
         .map(({ id, name, unit, shop }) => ({ id, name, unit, shop })),

@@ -1,23 +1,49 @@
+import type { FastifyRequest } from 'fastify'
+import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
+import { getPriceFormat } from '../../../http/response/price-format.ts'
 import type { FormErrors } from '../../../http/response/respond.ts'
 import { getTranslatorForLanguage, type Language } from '../../../i18n/index.ts'
+import { isAisle } from '../../../lists/aisles/aisle.ts'
 import { itemFieldsForm } from '../../../lists/items/schema.ts'
+import type { ItemService } from '../../../lists/items/service.ts'
+import { SEEN_SHOPS_FIELD, SHOP_CHOICE_FIELD } from '../../../lists/items/shop-fields.ts'
 import type { PriceBasis } from '../../../lists/prices/basis.ts'
-import { formatPriceChoice, isPriceChoice, listPriceChoices } from '../../../lists/prices/entered-price.ts'
+import { resolveCurrency } from '../../../lists/prices/currency.ts'
+import {
+  formatEnteredPrice,
+  formatPriceChoice,
+  isPriceChoice,
+  listPriceChoices
+} from '../../../lists/prices/entered-price.ts'
 import { PRICE_CHOICE_FIELD } from '../../../lists/prices/form-fields.ts'
-import { isFirstPriceForAll } from '../../../lists/quick-entry/price-input.ts'
+import { isFirstPriceForAll, parsePriceInput } from '../../../lists/quick-entry/price-input.ts'
+import { listShopChoices } from '../../../lists/shops/shop-choices.ts'
+import { splitShopNames } from '../../../lists/shops/shop-names.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
+import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { AUTOMATIC_PRICE_CHOICE, CHOSEN_PRICE_FIELDS, readPricedItem, toItemPageValues } from '../forms/price-choice.ts'
+import { loadExpectedCurrency } from '../forms/price-input.ts'
+
+/** The fields that are always in sight. The others are in the form's details. */
+const MAIN_FIELD_KEYS = ['name', 'thousandths', 'unit', 'note']
+
+interface ItemInputOptions {
+  isNew?: boolean
+  /** What the list remembers that the item's price buys. */
+  chosenBasis?: PriceBasis | undefined
+  /** The names of the fields that are in conflict with another user's edit. */
+  conflicts?: readonly string[]
+}
 
 /**
  * Returns the values of an item form's inputs, and the radio buttons for what its price buys. If a field for which the
  * buttons stand was submitted with an error, there are none, and the page shows those fields.
  */
-export function presentItemInputs(
+function presentPrice(
   fields: RawFormValues,
   { errors }: FormErrors,
   language: Language,
-  isNew: boolean,
-  chosenBasis?: PriceBasis
+  { isNew, chosenBasis }: ItemInputOptions
 ) {
   if (CHOSEN_PRICE_FIELDS.some(name => name in errors)) return { values: fields, priceChoices: null }
   const t = getTranslatorForLanguage(language)
@@ -36,4 +62,58 @@ export function presentItemInputs(
     ...Array.from(choices, value => ({ value, label: formatPriceChoice(value, { language, t }) }))
   ]
   return { values, priceChoices: { name: PRICE_CHOICE_FIELD, selected, buttons, hasEach: choices.has('each') } }
+}
+
+/** Returns a checkbox for each known shop, and as `typed` the form's shops that have none. */
+function presentShops(fields: RawFormValues, known: readonly string[]) {
+  const entered = rawValue(fields, 'local')
+  const names = listShopChoices(rawValue(fields, 'seen_local'), known)
+  const remaining = new Map(splitShopNames(entered).map(name => [foldCaseAndAccents(name), name]))
+  const buttons = names.map(name => ({ name, isChecked: remaining.delete(foldCaseAndAccents(name)) }))
+  const typed = buttons.some(({ isChecked }) => isChecked) ? [...remaining.values()].join(', ') : entered
+  return { name: SHOP_CHOICE_FIELD, seenName: SEEN_SHOPS_FIELD, buttons, typed }
+}
+
+/** Formats a form's price for the summary of its details. Returns an empty or invalid one as it is. */
+async function summarizePrice(
+  itemService: ItemService,
+  request: FastifyRequest,
+  values: RawFormValues
+): Promise<string> {
+  const text = rawValue(values, 'price')
+  if (text === '') return text
+  const expected = await loadExpectedCurrency(request, itemService)
+  const { cents = null, currency = '' } = parsePriceInput(text, expected) ?? {}
+  const format = getPriceFormat(request, { currency: resolveCurrency(currency, expected) })
+  return cents === null ? text : formatEnteredPrice(cents, rawValue(values, PRICE_CHOICE_FIELD), format)
+}
+
+/** Returns what views/partials/item-fields.njk needs to show a form with these values. */
+export async function presentItemInputs(
+  itemService: ItemService,
+  request: FastifyRequest,
+  fields: RawFormValues,
+  formErrors: FormErrors,
+  options: ItemInputOptions
+) {
+  const [t, language] = [getRequestTranslator(request), getRequestLanguage(request)]
+  const { values, priceChoices } = presentPrice(fields, formErrors, language, options)
+  const aisle = rawValue(values, 'aisle')
+  const summary = [
+    rawValue(values, 'local') || t('label.shop'),
+    (await summarizePrice(itemService, request, values)) || t('label.price'),
+    t(isAisle(aisle) ? `aisle.${aisle}` : 'label.aisle')
+  ].join(' · ')
+  const detailFields = Object.entries(itemFieldsForm.fields).filter(([key]) => !MAIN_FIELD_KEYS.includes(key))
+  const isOpen = detailFields.some(([, { name }]) => name in formErrors.errors || options.conflicts?.includes(name))
+  return {
+    fields: itemFieldsForm.fields,
+    inputs: {
+      isNew: options.isNew === true,
+      values,
+      priceChoices,
+      shopChoices: presentShops(fields, await itemService.findOfferedShops(request.db, request.list)),
+      details: { fields: Object.fromEntries(detailFields), summary, isOpen }
+    }
+  }
 }

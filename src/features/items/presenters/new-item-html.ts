@@ -1,0 +1,21 @@
+import type { FastifyReply, FastifyRequest } from 'fastify'
+import type { FormErrors } from '../../../http/response/respond.ts'
+import type { ItemService } from '../../../lists/items/service.ts'
+import { presentItemInputs } from './item-inputs.ts'
+import type { AddItemFormState } from './list-html.ts'
+
+/** Renders the page that adds one item in separate fields. */
+export async function renderNewItemPage(
+  itemService: ItemService,
+  request: FastifyRequest,
+  reply: FastifyReply,
+  formState: AddItemFormState,
+  formErrors: FormErrors
+) {
+  return reply.page('items/new-item', {
+    base: request.list.base,
+    ...(await presentItemInputs(itemService, request, formState.form, formErrors, { isNew: true })),
+    ...formState,
+    ...formErrors
+  })
+}
