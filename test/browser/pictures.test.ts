@@ -49,6 +49,7 @@ describe('pictures in a browser', BROWSER_SUITE_OPTIONS, () => {
     await page.goto('/carrinho/')
     await locateQuantityButton(page, 'Iogurte').click()
     await page.locator('.panel').getByRole('link').click()
+    await page.locator('.editor summary').click()
     await page.getByRole('link', { name: translateToPortuguese('list.js.itemPage') }).click()
     await page.getByRole('link', { name: translateToPortuguese('pictures.add') }).click()
     assert.deepEqual(await findAxeViolations(page), [])
