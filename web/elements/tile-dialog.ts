@@ -104,7 +104,7 @@ export class TileDialog {
   }
 
   private onClick(event: MouseEvent): void {
-    const control = (event.target as Element).closest('.tile, .tile-done, .tile-nav a, .tile-note')
+    const control = (event.target as Element).closest('.tile, .tile-done, .tile-note, a[href^="#"]')
     if (!control) return
     if (control.matches('.tile-note')) {
       this.requireConnection(event)

@@ -26,6 +26,10 @@ function getHeadingKey({ key }: TileSection): MessageKey {
   return key === 'otherLists' || key === 'found' || key === 'other' ? `tiles.${key}` : `aisle.${key}`
 }
 
+/** A list that is not known to be for groceries may still be. Returns the section where they begin, unless they lead. */
+const findGroceriesKey = (sections: readonly TileSection[]): string | undefined =>
+  sections[0]?.key === 'other' ? sections.find(({ key }) => key === 'otherLists' || key === 'produce')?.key : undefined
+
 const toEntry = ({ name, thousandths, unit, shop }: PurchasedItem, language: Language): string =>
   formatItemAsQuickEntry({ name, thousandths, unit, shop, note: '', done: false }, language)
 
@@ -70,6 +74,7 @@ export async function renderTileSheet(
       heading: getHeadingKey(section),
       tiles: section.products.map(product => presentTile(product, sheet, language))
     })),
+    groceriesKey: findGroceriesKey(sheet.sections),
     regulars: regulars
       .map(regular => ({ name: regular.name, entry: toEntry(regular, language) }))
       .sort((a, b) => a.name.localeCompare(b.name, language)),

@@ -23,6 +23,7 @@ export const suggestionTexts: Translations<typeof pt> = {
   'tiles.sections': 'Sections',
   'tiles.otherLists': 'From your other lists',
   'tiles.other': 'DIY and other',
+  'tiles.groceries': 'Go to food and drink',
   'tiles.found': 'Regulars found',
   'tiles.all': 'Show all products',
   'tiles.manage': 'Search or hide',

@@ -20,6 +20,7 @@ export const suggestionTexts: Translations<typeof pt> = {
   'tiles.sections': 'Secciones',
   'tiles.otherLists': 'De tus otras listas',
   'tiles.other': 'Bricolaje y otros',
+  'tiles.groceries': 'Ir a comida y bebida',
   'tiles.found': 'Resultados',
   'tiles.all': 'Ver todos los productos',
   'tiles.manage': 'Buscar u ocultar',

@@ -20,6 +20,7 @@ export const suggestionTexts = {
   'tiles.sections': 'Secções',
   'tiles.otherLists': 'Das suas outras listas',
   'tiles.other': 'Bricolage e outros',
+  'tiles.groceries': 'Ir para a comida e as bebidas',
   'tiles.found': 'Habituais encontrados',
   'tiles.all': 'Mostrar todos os produtos',
   'tiles.manage': 'Procurar ou ocultar',
