@@ -43,6 +43,8 @@ export async function recordOutbox(
   const edit = async (name: string, line: string, fields: Record<string, string>) => {
     const editor = await openRowEditor(page, name)
     if (hasFeaturesOf11) {
+      // Release 1.1 has no folded fields.
+      for (const summary of await editor.locator('summary').all()) await summary.click()
       for (const [field, value] of Object.entries(fields)) await editor.locator(`[name="${field}"]`).fill(value)
       await editor.locator('[name="aisle"]').selectOption('baby')
     } else await editor.locator('input').first().fill(line)
