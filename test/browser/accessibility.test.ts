@@ -217,6 +217,7 @@ const authenticatedPages: PageCase[] = [
       await page.goto('/carrinho/')
       await page.locator('#items li > button').first().click()
       await page.locator('.panel').getByRole('link').click()
+      await page.locator('.editor summary').click()
       await page.getByRole('link', { name: translateToPortuguese('list.js.itemPage') }).click()
       await page.waitForURL(/artigo/)
     }

@@ -19,7 +19,7 @@ export const locateQuickEntryButton = (page: Page) => page.locator('#quick .send
 const nameField = (page: Page) => page.getByLabel(translateToPortuguese('label.type'), { exact: true })
 export const locateQuantityField = (page: Page) =>
   page.getByLabel(translateToPortuguese('label.quantity'), { exact: true })
-const shopField = (page: Page) => page.getByLabel(translateToPortuguese('label.shop'), { exact: true })
+const shopField = (page: Page) => page.locator('#f-local')
 export const locateAddButton = (page: Page) => page.locator('#add button:not(.step)')
 /** Locates the checkbox that ticks an item. */
 export const locateItemCheckbox = (page: Page, type: string) =>
@@ -64,6 +64,7 @@ async function fillItem(page: Page, { type, quantity = '1', shop }: ItemInput): 
   await openAddItemForm(page)
   await nameField(page).fill(type)
   await locateQuantityField(page).fill(quantity)
+  if (!(await shopField(page).isVisible())) await page.locator('.item-details summary').click()
   await shopField(page).fill(shop)
 }
 

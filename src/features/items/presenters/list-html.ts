@@ -2,11 +2,10 @@ import type { FastifyReply, FastifyRequest } from 'fastify'
 import { isPageViewByUser } from '../../../http/auth/last-list.ts'
 import { listDisplayName } from '../../../http/auth/list-access.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
-import { getRequestLanguage } from '../../../http/request/language.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import type { FormErrors } from '../../../http/response/respond.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
-import { itemFieldsForm, quickEntryForm, readItemInputs } from '../../../lists/items/schema.ts'
+import { quickEntryForm, readItemInputs } from '../../../lists/items/schema.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
 import type { LastListService } from '../../../lists/last-used/service.ts'
 import type { SharingService } from '../../../lists/sharing/service.ts'
@@ -16,7 +15,6 @@ import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
 import { serializeChangeAuthors } from './change-authors.ts'
-import { presentItemInputs } from './item-inputs.ts'
 import { presentListRows } from './list-rows.ts'
 import { buildListPageView, presentPriceSum } from './list-view.ts'
 
@@ -50,7 +48,7 @@ export interface ListPageRendererDeps {
 
 export type ListPageRenderer = ReturnType<typeof createListPageRenderer>
 
-/** Returns a function that renders the list's page, or the new-item page if its form was submitted. */
+/** Returns a function that renders the list's page. */
 export function createListPageRenderer(deps: ListPageRendererDeps) {
   const { itemService, historyService, lastListService, sharingService } = deps
   return async (request: FastifyRequest, reply: FastifyReply, formState: AddItemFormState, formErrors: FormErrors) => {
@@ -61,16 +59,6 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
     const filter = parsePageAndShopFilter(request.method === 'POST' ? getFormBody(request) : request.query)
     const pageView = buildListPageView(view, filter)
     const { done, ticked, page, pages: pageCount, shops } = pageView
-    if (!formState.isQuick) {
-      return reply.page('items/new-item', {
-        base,
-        shops,
-        fields: itemFieldsForm.fields,
-        ...presentItemInputs(formState.form, formErrors, getRequestLanguage(request), true),
-        ...formState,
-        ...formErrors
-      })
-    }
     if (isPageViewByUser(request)) lastListService.recordView(list.actorId, view)
     const format = getPriceFormat(request, view.list)
     const tickedBy =
