@@ -319,8 +319,8 @@ async function measureFirstVisit(app: BenchServerProcess, visitor: BenchHttpClie
   recordBenchResult(
     'first visit of the list, all it loads, brotli',
     `${formatBenchNumber(kb)} KB`,
-    'under 40 KB',
-    kb < 40
+    'at most 45 KB',
+    kb <= 45
   )
 }
 

@@ -21,14 +21,22 @@ const docs = join(root, 'docs')
 const FAMILY_LIST = `
 2 kg Laranjas 1,29 €/kg
 Couve portuguesa 1,49€
+Bananas 1,15€
 6 Leite meio-gordo 0,89€
+12 Ovos 2,89€
 750 g Sardinhas 5,99 €/kg
-Azeite 5,79€
+Arroz carolino 1,25€
 6 Pastéis de nata 0,55€
 Pão de Mafra 1,69€`.trim()
 
 /** Five items, the fewest that get aisle headings. */
 const SHORT_LIST = '2 Leite 0,89€\n4 Iogurtes 0,35€\nCafé 3,49€\nArroz 1,25€\n6 Pães 0,20€'
+
+const LAST_WEEK =
+  `6 Leite|12 Ovos|Pão|Bananas|1 kg Maçãs|Tomate|Cebolas|Cenouras|Queijo|Manteiga|Frango|Arroz|Esparguete|Café|Papel higiénico`.replaceAll(
+    '|',
+    '\n'
+  )
 
 const PHONE = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true }
 
@@ -201,6 +209,26 @@ async function captureListPage(browser: Browser, baseURL: string): Promise<void>
   }
 }
 
+/** Captures the sheet of tiles in the week after a trip, with three regulars added. */
+async function captureTiles(browser: Browser, baseURL: string): Promise<void> {
+  const page = await browser.newPage({ ...commonOptions, baseURL, ...PHONE })
+  await signUp(page, 'Marta', 'marta.toque@exemplo.pt')
+  await addEntries(page, LAST_WEEK)
+  await page.waitForTimeout(500)
+  for (const box of await page.getByRole('checkbox').all()) await box.check()
+  await page.locator('.all-done .clear').click()
+  await page.locator('#empty').waitFor()
+  // Regulars are updated shortly after the clearing.
+  await page.waitForTimeout(1_000)
+  await page.reload()
+  await page.locator('#empty .open-tiles').tap()
+  for (const name of ['Leite', 'Ovos', 'Bananas']) await page.locator('.tile', { hasText: name }).first().tap()
+  await page.locator('#items li').nth(2).waitFor({ state: 'attached' })
+  await page.waitForTimeout(500)
+  await page.screenshot({ path: join(docs, 'tiles-phone.png') })
+  await page.close()
+}
+
 async function captureAll(url: string, balancer: string, second: ChildProcess): Promise<void> {
   const browser = await chromium.launch({
     executablePath: programs.env.CARRINHO_TEST_CHROMIUM,
@@ -213,6 +241,7 @@ async function captureAll(url: string, balancer: string, second: ChildProcess): 
     if (isSelected('--together')) await captureTwoPhones(browser, url)
     if (isSelected('--offline')) await captureOfflineFlow(browser, url)
     if (isSelected('--list')) await captureListPage(browser, url)
+    if (isSelected('--list')) await captureTiles(browser, url)
   } finally {
     await browser.close()
   }

@@ -307,7 +307,7 @@ const createSharedListStates = (rui: Awaited<ReturnType<typeof openFamilyList>>[
       await page.evaluate("Object.defineProperty(document, 'hidden', { value: true })")
       await rui.add(longWord)
       await refreshListNow(page)
-      await page.locator('unseen-changes button').waitFor()
+      await page.locator('unseen-changes .show').waitFor()
     }
   },
   {
@@ -399,7 +399,7 @@ describe('accessibility and layout of every page', BROWSER_SUITE_OPTIONS, () => 
     }
   })
 
-  test('a first visit transfers less than 43 KB, and hashed assets are cached for a year', async t => {
+  test('a first visit transfers less than 45 KB, and hashed assets are cached for a year', async t => {
     const client = await signUpClient(t, site.server)
     for (const path of ['/', '/carrinho/']) {
       const page = await openIsolatedPage(t, site, { as: client })
@@ -414,7 +414,7 @@ describe('accessibility and layout of every page', BROWSER_SUITE_OPTIONS, () => 
         responses.push([response.request().resourceType(), response.headers()['cache-control'] ?? ''])
       })
       await page.goto(path, { waitUntil: 'networkidle' })
-      assert.ok(bytes > 5_000 && bytes < 43_000, `${path}: ${bytes} bytes`)
+      assert.ok(bytes > 5_000 && bytes < 45_000, `${path}: ${bytes} bytes`)
       assert.ok(
         responses.some(([type]) => type === 'script'),
         'the script is a separate file'

@@ -62,7 +62,7 @@ describe('aisles on the list page', BROWSER_SUITE_OPTIONS, () => {
     const top = await readTop(row)
     const field = await readTop(locateQuickEntryField(page))
     assert.ok(field > 0 && field < 100, `the field is at ${field}`)
-    assert.deepEqual(await findCoveredElements(page, '#quick textarea, #quick .send, #left'), [])
+    assert.deepEqual(await findCoveredElements(page, '#quick textarea, #quick .send, .bar h1 a'), [])
     await page.touchscreen.tap(100, field + 20)
     await page.keyboard.type('peras')
     await page.keyboard.press('Enter')
@@ -109,7 +109,7 @@ describe('aisles on the list page', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('the basket’s heading and its button share a line on a phone', async t => {
-    const { page, rui } = await openFamilyList(t, site, ['pão'], { viewport: { width: 360, height: 740 } })
+    const { page, rui } = await openFamilyList(t, site, ['pão', 'sal'], { viewport: { width: 360, height: 740 } })
     await rui.tick('pão')
     assert.ok(Number((await page.locator('.basket .head').boundingBox())?.height) < 60)
   })

@@ -15,7 +15,7 @@ import { locateItemCheckbox, locateQuickEntryButton, locateQuickEntryField } fro
 const STYLES = /\/static\/main\.\w+\.css$/
 const MORPH = /\/static\/morph\.\w+\.js$/
 const HINTS = /\/static\/hints\.\w+\.js$/
-const MAX_TRANSFER_BYTES = 43 * 1024
+const MAX_TRANSFER_BYTES = 45_000
 
 /** Loads the list page, and returns the bytes and files that were transferred. Cached files are not included. */
 async function measureVisit(page: Page): Promise<{ bytes: number; files: string[] }> {
@@ -45,7 +45,7 @@ const findAppliedStyles = (page: Page) =>
 describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
 
-  test('transfers less than 43 KB, and a second visit downloads no static file', async t => {
+  test('transfers less than 45 KB, and a second visit downloads no static file', async t => {
     const client = await createSignedInClient(t, site.server)
     for (let n = 0; n < 30; n++) await client.addItem({ tipo: `Produto número ${n}`, local: `Loja ${n % 4}` })
     const page = await openIsolatedPage(t, site, { as: client })

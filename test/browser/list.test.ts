@@ -421,10 +421,9 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
     await opener.press('Enter')
     assert.deepEqual(
       await menu.getByRole('link').evaluateAll(links => links.map(link => link.getAttribute('href'))),
-      ['historico', 'texto', 'mover', 'imprimir', 'opcoes']
+      ['novo', 'mover', 'texto', 'imprimir', 'historico']
         .map(name => `/carrinho/${name}`)
-        .toSpliced(4, 0, '/lojas')
-        .concat('/listas/', '/conta')
+        .concat('/lojas', '/carrinho/opcoes', '/conta')
     )
     await page.keyboard.press('Tab')
     await page.keyboard.press('Escape')

@@ -242,8 +242,8 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
         const cache = await caches.open(name)
         for (const request of await cache.keys()) {
           const answer = await cache.match(request)
-          const earlier = text => text.replace(/app\\.\\w{8}\\.js/g, 'app.EARLIER1.js')
-          if (/app\\.\\w{8}\\.js$/.test(request.url)) {
+          const earlier = text => text.replace(/app\\.pt\\.\\w{8}\\.js/g, 'app.EARLIER1.js')
+          if (/app\\.pt\\.\\w{8}\\.js$/.test(request.url)) {
             await cache.put(earlier(request.url), answer)
             await cache.delete(request)
           } else if (request.url.endsWith('/carrinho/'))

@@ -61,7 +61,7 @@ describe('the editor in a row', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await readTop(row), top)
     await expectFocus(locateQuantityButton(page, 'café <b>moído'))
     await clickButton(page.locator('toast-region'), translateToPortuguese('undo.button'))
-    await expectText(row, 'café…')
+    await expectText(row, 'café')
     assert.ok((await ana.items()).some(({ tipo }) => tipo === 'café'))
     assert.ok(await hasNoReloadMarker(page))
   })
@@ -166,7 +166,7 @@ describe('the editor in a row', BROWSER_SUITE_OPTIONS, () => {
     const { page, rui } = await openFamilyList(t, site, SHORT_LIST)
     const editor = await openRowEditor(page, 'arroz')
     await locateField(editor, 'note').fill('do bom')
-    await page.locator('#left').tap()
+    await page.locator('.bar').tap({ position: { x: 5, y: 20 } })
     for (const control of [locateQuantityButton(page, 'bananas'), locateRow(page, 'bananas').locator('label')]) {
       await control.tap()
       await expectFocus(locateField(editor, 'product_type'))

@@ -189,7 +189,6 @@ forEachEngine('lists', engine => {
       return findHtmlTagAttributes(nav, 'a').map(({ href, 'aria-current': current }) => [href, current])
     }
     assert.deepEqual(await getNavLinks(`/listas/${id}/`), [
-      [`/listas/${id}/`, 'page'],
       ['/listas/', undefined],
       ['/conta', undefined]
     ])

@@ -48,7 +48,7 @@ const toComparableHtml = (part: Element): string => part.outerHTML.replace(/<inp
 
 /** Copies the list's name, the links to its shops and the invitations from a freshly fetched page. */
 export function copyListHeaderFromFreshPage(page: Document): void {
-  for (const selector of ['#ways', '.bar h1', '.top bdi', '#invitations']) {
+  for (const selector of ['#ways', '.bar h1', '#invitations']) {
     const [part, freshPart] = [document, page].map(source => source.querySelector(selector))
     if (part && freshPart && toComparableHtml(part) !== toComparableHtml(freshPart)) part.replaceWith(freshPart)
   }

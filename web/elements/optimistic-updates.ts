@@ -101,7 +101,7 @@ export function moveOfflineTickedRowsToBasket(list: HTMLElement, entries: readon
   }
   for (const row of rows) pinShopAndAisle(row)
   container.querySelector('.done')?.prepend(...rows)
-  for (const heading of container.querySelectorAll('.aisle-name'))
+  for (const heading of container.querySelectorAll('h3'))
     if (!heading.nextElementSibling?.querySelector('li')) heading.remove()
   for (const group of container.querySelectorAll('ul')) if (!group.querySelector('li')) group.remove()
   for (const section of container.querySelectorAll('section')) if (!section.querySelector('li')) section.remove()
