@@ -40,6 +40,17 @@ describe('an error in the quick-entry text', BROWSER_SUITE_OPTIONS, () => {
     }
   })
 
+  test('goes away when the text is corrected', async t => {
+    const { page } = await openFamilyList(t, site, ['azeite 6€'])
+    await loadLazyScripts(page)
+    await page.evaluate('window.setTimeout = () => 0; 0')
+    await locateQuickEntryField(page).fill('chá £2')
+    await page.keyboard.press('Enter')
+    await page.getByRole('alert').getByText(OTHER_CURRENCY).waitFor()
+    await locateQuickEntryField(page).fill('chá 2€')
+    await page.getByText(OTHER_CURRENCY).waitFor({ state: 'detached' })
+  })
+
   test('is shown once without scripts, and describes the summary that gets the focus', async t => {
     const { page } = await openFamilyList(t, site, ['azeite 6€'], { javaScriptEnabled: false })
     await locateQuickEntryField(page).fill('chá £2')

@@ -78,6 +78,14 @@ describe('the layout of a list', BROWSER_SUITE_OPTIONS, () => {
     })
   }
 
+  test('the message that all is done goes away when a partner adds an item', async t => {
+    const { page, rui } = await openFamilyList(t, site, ['leite'])
+    await locateItemCheckbox(page, 'leite').tap()
+    await page.locator('toast-region').getByText(ALL_DONE).waitFor()
+    await rui.add('sal')
+    await eventually(async () => assert.equal(await page.getByText(ALL_DONE).count(), 0))
+  })
+
   test('a shop’s view is the same walk offline as online', async t => {
     const { page, client, proxy } = await openListBehindTestProxy(t, site, { items: [], serviceWorkers: 'allow' })
     await client.get('/carrinho/')

@@ -3,7 +3,7 @@ import { describe, type TestContext, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
 import { expectFocus, findAxeViolations, findCoveredElements, findSmallTapTargets } from './accessibility.ts'
-import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
 import { expectText, locateRow, openFamilyList, refreshListNow, WEEKLY_LIST } from './family.ts'
 import { expectItemsOnServer } from './list-page.ts'
 import {
@@ -62,6 +62,29 @@ describe('the sheet of tiles', BROWSER_SUITE_OPTIONS, () => {
     await expectMarked(page, names)
     await eventually(async () => assert.deepEqual((await ana.items()).map(({ tipo }) => tipo).sort(), names))
     assert.equal((await ana.items()).find(({ tipo }) => tipo === 'ovos')?.quantidade, 12)
+  })
+
+  test('keeps “Don’t suggest these” in sight, in place of Done, once a regular is chosen', async t => {
+    const { page } = await openAfterTrip(t, WEEKLY_LIST)
+    await openSheet(page)
+    await locateSheet(page).getByText(translateToPortuguese('tiles.choose')).tap()
+    await locateSheet(page).getByRole('checkbox', { name: 'água' }).tap()
+    await page.locator('.tile-done').waitFor({ state: 'hidden' })
+    const box = await page.locator('.tile-forget').boundingBox()
+    assert.ok(box && box.y + box.height <= 844, JSON.stringify(box))
+    await page.touchscreen.tap(box.x + 20, box.y + 20)
+    await page.getByText(translateToPortuguese('flash.forgottenMany', { count: 1 })).waitFor()
+  })
+
+  test('leads from the hardware of a new list to food with one tap', async t => {
+    const { page, client } = await signUpAndOpenListPage(t, site, { viewport: { width: 390, height: 844 } })
+    await client.get('/listas/')
+    await page.goto(String((await client.post('/listas/', { name: 'Fim de semana' })).headers.location))
+    await openSheet(page)
+    await locateSheet(page)
+      .getByRole('link', { name: translateToPortuguese('tiles.groceries') })
+      .click()
+    await expectFocus(page.locator('#tiles-produce'))
   })
 
   test('takes an addition back, also while it is in flight, after reopening, and into the basket', async t => {

@@ -44,7 +44,7 @@ describe('a page with files of another release', { ...BROWSER_SUITE_OPTIONS, ski
       })
       const client = await createSignedInClient(t, site.server)
       for (const tipo of ['Leite', 'Ovos']) await client.addItem({ tipo })
-      return { client, options: { baseURL: proxy.url, allowsNetworkErrors: true } }
+      return { client, options: { baseURL: proxy.url, allowsNetworkErrors: true, allowsMissingAssets: /\/app\.pt\./ } }
     }
 
     for (const [part, files] of [

@@ -28,6 +28,8 @@ const splitIntoRows = (text: string): EnteredNameAndAmount[] =>
 class AddItem extends HTMLElement {
   /** The additions that are in their first attempt. */
   private readonly sending = new Set<OutboxEntry>()
+  /** The text that the field's error is about. */
+  private rejectedText = ''
 
   connectedCallback(): void {
     this.addEventListener('submit', event => {
@@ -35,6 +37,8 @@ class AddItem extends HTMLElement {
       void this.send()
     })
     this.field.addEventListener('keydown', this.onKeyDown)
+    this.rejectedText = this.field.defaultValue
+    this.field.addEventListener('input', this.removeOutdatedError)
     document.addEventListener('click', this.copyTextToLink)
     // During an upgrade, a page may get an earlier release's version of this script, which would ignore the checkboxes.
     document.querySelector('entry-preview')?.removeAttribute('hidden')
@@ -56,6 +60,12 @@ class AddItem extends HTMLElement {
     const url = new URL(link.href)
     url.searchParams.set('entry', text)
     link.href = url.href
+  }
+
+  /** An error stays while the user writes further lines, and goes once its own text is changed. */
+  private readonly removeOutdatedError = (): void => {
+    const { field, rejectedText } = this
+    if (field.hasAttribute('aria-invalid') && !`${field.value}\n`.startsWith(`${rejectedText}\n`)) this.showError('')
   }
 
   /** Enter sends, and Shift+Enter begins a new line. */
@@ -116,7 +126,7 @@ class AddItem extends HTMLElement {
     const { field } = this
     field.value = field.value ? `${text}\n${field.value}` : text
     field.dispatchEvent(new Event('input'))
-    this.showError(error)
+    this.showError(error, text)
   }
 
   private showState(text: string, isError = false): void {
@@ -126,7 +136,8 @@ class AddItem extends HTMLElement {
   }
 
   /** Shows an error at the field; an empty text removes it. */
-  private showError(text: string): void {
+  private showError(text: string, rejectedText = this.field.value): void {
+    this.rejectedText = rejectedText
     this.querySelector('.summary')?.remove()
     const error = querySelectorOrThrow(this, '#e-entry')
     // The field usually has the focus already, so its new description would not be read out.

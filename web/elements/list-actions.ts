@@ -67,6 +67,9 @@ export class ListUserActionHandler {
 
   constructor(list: ActionTarget) {
     this.list = list
+    list.addEventListener('rows-updated', () => {
+      if (countItemsLeft(list) !== 0) document.querySelector('toast-region')?.hideTitled()
+    })
   }
 
   tick(box: HTMLInputElement): void {

@@ -47,6 +47,8 @@ export class TileDialog {
     this.adaptMarkup()
     sheet.addEventListener('click', event => this.onClick(event))
     sheet.addEventListener('submit', event => this.onSubmit(event))
+    // What it opens is below the end of the sheet.
+    sheet.querySelector('details')?.addEventListener('toggle', ({ target }) => (target as Element).scrollIntoView())
     list.addEventListener('items-changed', this.onListChange)
     this.toastObserver.observe(querySelectorOrThrow(document, 'toast-region'), { childList: true })
     this.onListChange()

@@ -56,6 +56,11 @@ class ToastRegion extends HTMLElement {
     else this.timer = setTimeout(() => note.classList.add('compact'), VISIBLE_MS)
   }
 
+  /** Hides the toast if it has a title, as only the one after the last tick does. */
+  hideTitled(): void {
+    if (this.querySelector('strong')) this.hide()
+  }
+
   private hideLater(): void {
     this.timer = setTimeout(() => this.hide(), VISIBLE_MS)
   }

@@ -41,6 +41,7 @@ export const sharingTexts: Translations<typeof pt> = {
   'sharing.make.reader': 'Change to view only',
   'sharing.make.owner': 'Make them the owner',
   'sharing.make.none': 'Remove from the list',
+  'sharing.ownerInvites': 'Only the owner can invite other people.',
   'sharing.leave': 'Leave this list',
   'sharing.open': 'Active links',
   'sharing.links': { one: '{count} link', other: '{count} links' },

@@ -40,6 +40,7 @@ export const sharingTexts: Translations<typeof pt> = {
   'sharing.make.reader': 'Dejar que solo la vea',
   'sharing.make.owner': 'Entregarle la lista',
   'sharing.make.none': 'Quitar de la lista',
+  'sharing.ownerInvites': 'Solo quien administra la lista puede invitar a otras personas.',
   'sharing.leave': 'Salir de esta lista',
   'sharing.open': 'Enlaces activos',
   'sharing.links': { one: '{count} enlace', other: '{count} enlaces' },

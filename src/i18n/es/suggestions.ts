@@ -24,7 +24,7 @@ export const suggestionTexts: Translations<typeof pt> = {
   'tiles.found': 'Resultados',
   'tiles.all': 'Ver todos los productos',
   'tiles.manage': 'Buscar u ocultar',
-  'tiles.search': 'Buscar en lo de siempre',
+  'tiles.search': 'Buscar entre tus productos habituales',
   'tiles.choose': 'Ocultar sugerencias',
   'tiles.js.changed': '«{type}» ha cambiado desde entonces y se queda en la lista.',
   'tiles.js.offline': 'Para esto hace falta conexión.'

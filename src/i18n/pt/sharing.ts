@@ -37,6 +37,7 @@ export const sharingTexts = {
   'sharing.make.reader': 'Deixar só ver',
   'sharing.make.owner': 'Entregar-lhe a lista',
   'sharing.make.none': 'Retirar da lista',
+  'sharing.ownerInvites': 'Só quem gere a lista pode convidar outras pessoas.',
   'sharing.leave': 'Sair desta lista',
   'sharing.open': 'Links ativos',
   'sharing.links': { one: '{count} link', other: '{count} links' },

@@ -1,6 +1,7 @@
 // The main journeys of a shopper, written once for all engines. Each stays in one tab, because faults of the
 // back/forward cache show only there.
 
+import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { createSelfSignedCertificate } from '../../helper/certificates.ts'
 import { startInterceptingHttpProxy } from '../../helper/http-proxy.ts'
@@ -55,6 +56,19 @@ export function defineJourneys(engine: BrowserEngine, scheme: 'HTTP' | 'HTTPS'):
       await expectList(['✓ 1 leite', '1 sal grosso'])
       await ana.click('toast-region .undo')
       await expectList(['✓ 1 leite', '1 sal'])
+    })
+
+    test('the list’s name is shown whole, and a tile adds a product and takes it back', async t => {
+      const { ana, expectList } = await startShopping(t, ['sal'])
+      const isNameWhole = `document.body.style.width = '360px'
+        const name = document.querySelector('.bar h1 bdi')
+        return name.scrollWidth <= name.clientWidth`
+      assert.ok(await ana.driver.executeScript(isNameWhole))
+      await ana.click('.quick .open-tiles')
+      await ana.click('.tile[value="bananas"]')
+      await expectList(['1 sal', '1 bananas'])
+      await ana.click('.tile[value="bananas"]')
+      await expectList(['1 sal'])
     })
 
     test('a shared recipe is previewed, and only its checked ingredients are added', async t => {
