@@ -32,6 +32,8 @@ interface Deployment {
   visitor: BenchHttpClient
   /** Deletes the items added since the initial fill, because a list holds at most 10,000 items. */
   resetList(): Promise<unknown>
+  /** False for release 1.0. */
+  hasPrices(): Promise<boolean>
   /** Makes additions look for a last price. */
   setCurrency(): Promise<unknown>
   databasePid: number | undefined
@@ -55,6 +57,7 @@ export async function benchmarkAgainstOlderBuild([folder = '']: string[]): Promi
     await compare('the list page of 20 items', deployments, listPageRequest)
     await compare('adding an item', deployments, addItemRequest)
     await compare('typing a new item', deployments, typeNewItemRequest, NEW_ITEMS)
+    if (!(await deployments[1].hasPrices())) return
     for (const { setCurrency } of deployments) await setCurrency()
     await compare('typing a new item on a list with prices', deployments, typeNewItemRequest, NEW_ITEMS)
   } finally {
@@ -76,7 +79,8 @@ async function startDeployment(server: string, name: string, folder: string | un
     await visitor.add(`${name} extra`, 1 + (n % 12), SHOPS[n % SHOPS.length] ?? '')
   const resetList = () => db.run(`delete from compras where tipo not like '% extra'`)
   const setCurrency = () => db.run(`update lists set currency = 'EUR'`)
-  return { app, visitor, resetList, setCurrency, databasePid: await db.findPid() }
+  const hasPrices = async () => (await visitor.open('/carrinho/')).includes('<price-sum')
+  return { app, visitor, resetList, hasPrices, setCurrency, databasePid: await db.findPid() }
 }
 
 type RequestBuilder = (deployment: Deployment) => autocannon.Request

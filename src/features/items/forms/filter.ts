@@ -23,6 +23,8 @@ export function parsePageAndShopFilter(fields: unknown): PageAndShopFilter {
   return { page: parseNumericId(pagina) ?? 1, shop: typeof loja === 'string' ? loja : undefined }
 }
 
+export const toShopQuery = (shop: string): string => `?loja=${encodeURIComponent(shop)}`
+
 interface ListLocation {
   base: string
 }

@@ -61,7 +61,6 @@ export async function registerGuestLinkRoutes(
       name: view.list.name || getRequestTranslator(request)('guest.title'),
       isNamed: view.list.name !== '',
       mayWrite: list.role === 'writer',
-      isGuest: true,
       ...presentListRows(pageView, format),
       priceSum: presentPriceSum(view, pageView, format),
       pageNumber: page,

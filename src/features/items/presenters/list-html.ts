@@ -13,7 +13,7 @@ import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
+import { buildFilteredListUrl, parsePageAndShopFilter, toShopQuery } from '../forms/filter.ts'
 import { serializeChangeAuthors } from './change-authors.ts'
 import { presentListRows } from './list-rows.ts'
 import { buildListPageView, presentPriceSum } from './list-view.ts'
@@ -64,8 +64,6 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
     const tickedBy =
       view.isShared && done.length > 0 ? await itemService.findTickAuthors(request.db, list, view.list.id) : undefined
     const mayWrite = list.role !== 'reader'
-    const toShopQuery = (shop: string) => `?loja=${encodeURIComponent(shop)}`
-    const toShopUrl = (shop: string) => `${base}/${toShopQuery(shop)}`
     const shopQuery = filter.shop === undefined ? '' : toShopQuery(filter.shop)
     const src = buildFilteredListUrl(list, { ...filter, page })
     return reply.page('items/list', {
@@ -82,10 +80,10 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       base,
       tilesUrl: `${base}/habituais${shopQuery}`,
       newItemUrl: `${base}/novo${shopQuery}`,
-      shops: listShopLinks(shops, filter.shop).map(({ shop, isHere }) => ({ shop, isHere, url: toShopUrl(shop) })),
+      shops: listShopLinks(shops, filter.shop).map(({ shop, isHere }) => ({ shop, isHere, url: `${base}/${toShopQuery(shop)}` })),
       authors: await serializeChangeAuthors(historyService, request, view.list),
       quickFields: quickEntryForm.fields,
-      ...presentListRows(pageView, format, { tickedBy, toShopUrl }),
+      ...presentListRows(pageView, format, { member: { base, mayWrite }, tickedBy }),
       priceSum: presentPriceSum(view, pageView, format),
       ticked,
       pages: pageCount,

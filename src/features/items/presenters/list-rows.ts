@@ -2,42 +2,51 @@ import { getTranslatorForLanguage } from '../../../i18n/index.ts'
 import { findProductIcon } from '../../../lists/aisles/icons.ts'
 import { formatAisle } from '../../../lists/aisles/labels.ts'
 import { formatItemQuantityLabel } from '../../../lists/amounts/quantity.ts'
+import type { Item } from '../../../lists/items/service.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../lists/prices/labels.ts'
 import { splitShopNames } from '../../../lists/shops/shop-names.ts'
 import { getFirstName } from '../../../shared/text.ts'
+import { toShopQuery } from '../forms/filter.ts'
 import type { ListPageItemRow, ListPageView } from './list-view.ts'
 
-/** An item formatted for the list's template. */
+/** What only some rows have. */
+interface RowDetails {
+  /** The row's `data-` attributes, by their names without that prefix. */
+  data: Record<string, string | number>
+  /** In a shop's view, the mark of an item that is to be bought nowhere else. */
+  onlyHere: string
+  /** The item's note, or in the basket its shop. */
+  remark: string
+  /** The first name of the other user who ticked it (the row has no space for more), or the word for a guest. */
+  tickedBy: string
+  /** The row's total and the price behind it. */
+  price: string
+}
+
+/** An item formatted for views/partials/rows.njk. Texts are empty where the row has none. */
 interface ItemView {
   id: number
   row: string
-  version: number
   isTicked: boolean
   name: string
-  note: string
-  shop: string
   aisle: string
-  /** The aisle's name if the row is the first of its aisle, otherwise empty. */
+  /** The aisle's name if the row is the first of its aisle. */
   heading: string
-  /** Whether the row has to name its aisle and its shop, because no heading above it does. */
-  namesAisle: boolean
-  namesShop: boolean
-  /** Set in a shop's view for an item that is to be bought nowhere else. */
-  isOnlyHere: boolean
-  /** The product's icon as HTML; empty if it has none. */
+  /** The product's icon, as HTML. */
   icon: string
   amount: string
   /** The item's name followed by its amount. */
   label: string
-  price: number | null
-  pricePer: number | null
-  shelfPrice: number | null
-  shelfUnit: string
-  /** The row's total and the price behind it; empty without a price. */
-  priceLabel: string
-  hasPictures: boolean
-  /** The first name of the other user who ticked it (the row has no space for more), or the word for a guest. */
-  tickedBy: string | undefined
+  /** The label of the button with the item's actions. */
+  editLabel: string
+  pictures: { url: string; label: string } | undefined
+  details: RowDetails | undefined
+}
+
+interface ListRowsOptions {
+  /** Omitted for a guest, whose rows lead to no other page. */
+  member?: { base: string; mayWrite: boolean }
+  tickedBy?: ReadonlyMap<number, string | null>
 }
 
 /** What the headings above a row say about it. */
@@ -56,57 +65,75 @@ function toCharacterReferences(text: string): string {
   return html
 }
 
+/** Returns the values that web/elements/item-rows.ts cannot read from a row's text or from its headings. */
+function listRowData(item: Item, context: RowContext): RowDetails['data'] {
+  return {
+    ...(!context.isByAisle && { aisle: item.aisle }),
+    ...(item.shop !== context.shop && { shops: item.shop }),
+    ...(item.price !== null && { price: item.price }),
+    ...(item.pricePer !== null && { 'price-per': item.pricePer }),
+    ...(item.shelfPrice !== null && { 'shelf-price': item.shelfPrice, 'shelf-unit': item.shelfUnit }),
+    ...(item.doneAt !== null && { version: item.version, note: item.note })
+  }
+}
+
+function formatDetails(
+  item: Item,
+  context: RowContext,
+  format: PriceFormat,
+  tickerName: string | null | undefined
+): RowDetails | undefined {
+  const t = getTranslatorForLanguage(format.language)
+  const data = listRowData(item, context)
+  const isOnlyHere = context.isOneShop && splitShopNames(item.shop).length === 1
+  if (item.note === '' && !isOnlyHere && Object.keys(data).length === 0) return undefined
+  return {
+    data,
+    onlyHere: isOnlyHere ? t('list.js.onlyHere') : '',
+    remark: item.doneAt === null ? item.note : item.shop,
+    tickedBy: tickerName === null ? t('history.guest') : getFirstName(tickerName ?? ''),
+    price: formatItemPriceLabel(item, format)
+  }
+}
+
 function formatRow(
   { item, row, startsAisle }: ListPageItemRow,
   context: RowContext,
   format: PriceFormat,
-  tickedBy?: ReadonlyMap<number, string | null>
+  { member, tickedBy }: ListRowsOptions
 ): ItemView {
-  const { id, version, doneAt, name, note, shop, aisle, unit, thousandths, price, pricePer, pictures } = item
-  const lang = format.language
-  const amount = formatItemQuantityLabel(thousandths, unit, lang)
-  const tickerName = tickedBy?.get(id)
+  const { id, name, aisle } = item
+  const { language } = format
+  const t = getTranslatorForLanguage(language)
+  const amount = formatItemQuantityLabel(item.thousandths, item.unit, language)
+  const label = amount ? `${name}, ${amount}` : name
   return {
     id,
     row,
-    version,
-    isTicked: doneAt !== null,
+    isTicked: item.doneAt !== null,
     name,
-    note,
-    shop,
     aisle,
-    heading: startsAisle ? formatAisle(aisle, lang) : '',
-    namesAisle: !context.isByAisle,
-    namesShop: shop !== context.shop,
-    isOnlyHere: context.isOneShop && splitShopNames(shop).length === 1,
-    icon: toCharacterReferences(findProductIcon(item, lang) ?? ''),
+    heading: startsAisle ? formatAisle(aisle, language) : '',
+    icon: toCharacterReferences(findProductIcon(item, language) ?? ''),
     amount,
-    label: amount ? `${name}, ${amount}` : name,
-    price,
-    pricePer,
-    shelfPrice: item.shelfPrice,
-    shelfUnit: item.shelfUnit,
-    priceLabel: formatItemPriceLabel(item, format),
-    hasPictures: pictures !== null,
-    tickedBy:
-      tickerName === null ? getTranslatorForLanguage(lang)('history.guest') : tickerName && getFirstName(tickerName)
+    label,
+    editLabel: member?.mayWrite ? `${t('list.edit')} ${label}` : '',
+    pictures:
+      member && item.pictures !== null
+        ? { url: `${member.base}/artigo/${id}/fotografias`, label: `${t('pictures.link')}: ${name}` }
+        : undefined,
+    details: formatDetails(item, context, format, tickedBy?.get(id))
   }
-}
-
-interface ListRowsOptions {
-  tickedBy?: ReadonlyMap<number, string | null>
-  /** Returns the URL of a shop's view. Without it, the shops' headings are not links. */
-  toShopUrl?: (shop: string) => string
 }
 
 /** Formats a page's rows for the templates of the list and of its guest page. */
 export function presentListRows(
   { groups, done, left, leftElsewhere, isByAisle, isOneShop }: ListPageView,
   format: PriceFormat,
-  { tickedBy, toShopUrl }: ListRowsOptions = {}
+  options: ListRowsOptions = {}
 ) {
   const present = (rows: readonly ListPageItemRow[], context: RowContext) =>
-    rows.map(row => formatRow(row, context, format, tickedBy))
+    rows.map(row => formatRow(row, context, format, options))
   return {
     groups: groups.map(({ shop, rows }, index) => {
       // Items for any shop need no heading at the top, and a shop's view has its name in the row of shops.
@@ -115,7 +142,7 @@ export function presentListRows(
         shop,
         name: shop || getTranslatorForLanguage(format.language)('list.anywhere'),
         isNamed,
-        url: isNamed && toShopUrl ? toShopUrl(shop) : '',
+        url: isNamed && options.member ? `${options.member.base}/${toShopQuery(shop)}` : '',
         rows: present(rows, { shop, isByAisle, isOneShop })
       }
     }),

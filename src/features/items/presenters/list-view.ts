@@ -2,7 +2,7 @@ import { showsAisles } from '../../../lists/aisles/groups.ts'
 import type { Item, ListInfo } from '../../../lists/items/service.ts'
 import { formatPriceSum, type PriceFormat } from '../../../lists/prices/labels.ts'
 import { hasAnyPrice } from '../../../lists/prices/price.ts'
-import { serializePriceSum, subtractPriceSums, sumPrices } from '../../../lists/prices/sum.ts'
+import { serializePriceSum, sumPrices } from '../../../lists/prices/sum.ts'
 import { findShopGroup, groupItemsByShop } from '../../../lists/shops/groups.ts'
 import { arrangeOpenItems, arrangeWalkThroughShop } from '../../../lists/shops/sections.ts'
 import type { ShopAndItemOrdering } from '../../../lists/shops/sort-order-format.ts'
@@ -45,12 +45,13 @@ export function presentPriceSum(
   format: PriceFormat
 ) {
   const sumItems = (part: readonly Item[]) => sumPrices(part, ({ doneAt }) => doneAt !== null)
-  const shown = new Set([...groups.flatMap(({ rows }) => rows), ...done].map(({ item }) => item))
+  const shown = new Set(done.map(({ item }) => item))
+  for (const { rows } of groups) for (const { item } of rows) shown.add(item)
   const sum = sumItems(items)
   return {
     text: formatPriceSum(sum, format),
     hasPrices: items.some(hasAnyPrice),
-    elsewhere: serializePriceSum(subtractPriceSums(sum, sumItems([...shown]))),
+    elsewhere: serializePriceSum(sumItems(items.filter(item => !shown.has(item)))),
     currency: format.currency,
     isListCurrency: list.currency !== ''
   }
