@@ -80,7 +80,11 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       base,
       tilesUrl: `${base}/habituais${shopQuery}`,
       newItemUrl: `${base}/novo${shopQuery}`,
-      shops: listShopLinks(shops, filter.shop).map(({ shop, isHere }) => ({ shop, isHere, url: `${base}/${toShopQuery(shop)}` })),
+      shops: listShopLinks(shops, filter.shop).map(({ shop, isHere }) => ({
+        shop,
+        isHere,
+        url: `${base}/${toShopQuery(shop)}`
+      })),
       authors: await serializeChangeAuthors(historyService, request, view.list),
       quickFields: quickEntryForm.fields,
       ...presentListRows(pageView, format, { member: { base, mayWrite }, tickedBy }),
