@@ -22,7 +22,9 @@ describe('the item edit page', () => {
   /** Returns the fields that the form starting with `openingTag` would submit. */
   const parseFormFields = (text: string, openingTag: RegExp) => {
     const [form = ''] = new RegExp(`${openingTag.source}[\\s\\S]*?</form>`).exec(text) ?? []
-    const inputs = findHtmlTagAttributes(form, 'input').map(({ name = '', value = '' }) => [name, value])
+    const inputs = findHtmlTagAttributes(form, 'input')
+      .filter(input => input.type !== 'checkbox' || 'checked' in input)
+      .map(({ name = '', value = '' }) => [name, value])
     const [, note = ''] = /<textarea[^>]*name="note"[^>]*>\n?([\s\S]*?)<\/textarea>/.exec(form) ?? []
     return Object.fromEntries([...inputs, ['note', decodeHtmlEntities(note)]]) as Record<string, string>
   }
@@ -37,7 +39,7 @@ describe('the item edit page', () => {
       303
     )
     assert.equal(
-      (await client.postRaw(`/carrinho/artigo/${id}`, { ...secondForm, local: 'Lidl', note: 'fresco' })).status,
+      (await client.postRaw(`/carrinho/artigo/${id}`, { ...secondForm, shops: 'Lidl', note: 'fresco' })).status,
       303
     )
     const [row] = await fetchListPageItems(client)
@@ -63,7 +65,7 @@ describe('the item edit page', () => {
     const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
     assert.equal((await client.postRaw(`/carrinho/artigo/${id}`, { ...firstForm, quantity: '4' })).status, 303)
-    const input = { note: 'fresco,\nmeio-gordo', unit: 'l', local: '' }
+    const input = { note: 'fresco,\nmeio-gordo', unit: 'l', shops: '' }
     const rejected = await client.postRaw(`/carrinho/artigo/${id}`, { ...secondForm, ...input, csrf_token: 'old' })
     assert.equal(rejected.status, 403)
     const returnedForm = parseFormFields(
@@ -117,8 +119,8 @@ describe('the item edit page', () => {
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
-    await client.postRaw(`/carrinho/artigo/${id}`, { ...firstForm, local: 'Lidl' })
-    const conflict = await client.postRaw(`/carrinho/artigo/${id}`, { ...secondForm, local: 'Aldi', quantity: '7' })
+    await client.postRaw(`/carrinho/artigo/${id}`, { ...firstForm, shops: 'Lidl' })
+    const conflict = await client.postRaw(`/carrinho/artigo/${id}`, { ...secondForm, shops: 'Aldi', quantity: '7' })
     assert.equal(conflict.status, 409)
     const pageText = extractVisibleText(conflict.text)
     assert.ok(pageText.includes('Agora está: Lidl') && pageText.includes('O que escreveu: Aldi'), pageText)
@@ -129,10 +131,10 @@ describe('the item edit page', () => {
     const form = {
       ...secondForm,
       operation: findHtmlInputByName(conflict.text, 'operation')?.value ?? '',
-      seen_local: findHtmlInputByName(conflict.text, 'seen_local')?.value ?? '',
+      seen_shops: findHtmlInputByName(conflict.text, 'seen_shops')?.value ?? '',
       seen_quantity: findHtmlInputByName(conflict.text, 'seen_quantity')?.value ?? '',
       quantity: '7',
-      local: 'Aldi'
+      shops: 'Aldi'
     }
     assert.equal((await client.postRaw(`/carrinho/artigo/${id}`, { ...form, pick_local: 'theirs' })).status, 303)
     assert.equal((await fetchListPageItems(client))[0]?.local, 'Lidl')
@@ -145,8 +147,8 @@ describe('the item edit page', () => {
     await client.addItem({ tipo: 'Leite', quantidade: 2, local: 'Mercado' })
     const id = (await fetchListPageItems(client))[0]?.id
     const [firstForm, secondForm] = [await openEditForm(client, id), await openEditForm(client, id)]
-    await client.postRaw(`/carrinho/artigo/${id}`, { ...firstForm, local: 'Lidl', note: 'sem lactose' })
-    const conflict = await client.postRaw(`/carrinho/artigo/${id}`, { ...secondForm, local: 'Aldi', quantity: '7' })
+    await client.postRaw(`/carrinho/artigo/${id}`, { ...firstForm, shops: 'Lidl', note: 'sem lactose' })
+    const conflict = await client.postRaw(`/carrinho/artigo/${id}`, { ...secondForm, shops: 'Aldi', quantity: '7' })
     assert.equal(conflict.status, 409)
     const returnedForm = parseFormFields(conflict.text, /<form method="post" action="[^"]*\/artigo\//)
     assert.equal((await client.postRaw(`/carrinho/artigo/${id}`, { ...returnedForm, pick_local: 'yours' })).status, 303)

@@ -38,7 +38,7 @@ describe('the list form without JavaScript', () => {
         [
           ['product_type', 'Açúcar'],
           ['quantity', '1,5'],
-          ['local', 'Mercado']
+          ['local', 'Praça']
         ]
       ] as [string, string][][]) {
         const form = [...(await buildTickedItemsFormFields(client)), ...entryFields, [...button] as [string, string]]

@@ -192,9 +192,9 @@ forEachEngine('two users on one list', engine => {
   test('a conflict on one field shows both values and the other member’s name', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     const [inesForm, ruiForm] = [await getEditForm(ines, '/carrinho', id), await getEditForm(rui, base, id)]
-    await submit(rui, `${base}/artigo/${id}`, { ...ruiForm, local: 'Lidl' })
+    await submit(rui, `${base}/artigo/${id}`, { ...ruiForm, shops: 'Lidl' })
     await tick(ines, '/carrinho', id)
-    const conflict = await ines.post(`/carrinho/artigo/${id}`, { ...inesForm, local: 'Aldi', note: 'fresco' })
+    const conflict = await ines.post(`/carrinho/artigo/${id}`, { ...inesForm, shops: 'Aldi', note: 'fresco' })
     assert.equal(conflict.status, 409)
     const pageText = extractVisibleText(conflict.text)
     assert.ok(pageText.includes('Rui Melo mudou para: Lidl') && pageText.includes('O que escreveu: Aldi'), pageText)

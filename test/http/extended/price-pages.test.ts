@@ -40,7 +40,7 @@ describe('prices on pages', () => {
       for (const path of ['/', '/imprimir']) {
         const html = await list.getPage(path)
         assert.doesNotMatch(extractVisibleText(html), /preço|€|total/i)
-        assert.doesNotMatch(html, /data-price|set-price/)
+        assert.doesNotMatch(html, /data-price/)
       }
     })
 
@@ -49,7 +49,7 @@ describe('prices on pages', () => {
       await list.add({ name: 'fiambre', shelfPrice: 8.99 })
       const html = await list.getPage()
       assert.deepEqual([readRowPrices(html), readSum(html)], [['8,99 €/kg'], ''])
-      assert.match(html, /set-price/)
+      assert.match(html, /data-priced/)
       assert.deepEqual(readRowPrices(await list.getPage('/imprimir')), ['(8,99 €/kg)'])
       assert.match(await list.getPage('/texto'), /fiambre 8,99 €\/kg/)
       await list.add({ name: 'pão', price: 1 })

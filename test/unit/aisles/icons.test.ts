@@ -55,7 +55,7 @@ const RULES: Record<string, Examples> = {
     es: { calabacín: NONE, coliflor: NONE }
   },
   'tells a singular from a plural that is another product': {
-    en: { peppers: '🫑', pepper: NONE, 'red pepper': '🫑', 'black pepper': NONE, mint: '🌿', mints: NONE }
+    en: { peppers: '🫑', pepper: NONE, 'green pepper': '🫑', 'black pepper': NONE, mint: '🌿', mints: NONE }
   },
   'survives a brand, unless that makes the product a flavour': {
     pt: { 'leite Mimosa': '🥛', 'Coca-Cola zero': '🥤', 'Fairy limão': NONE, 'Filipinos chocolate': NONE },

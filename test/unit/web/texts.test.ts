@@ -27,11 +27,11 @@ const findEmbeddedKeys = (view: string): string[] => {
 
 describe('translated texts for scripts', () => {
   test('each page or its script has every message key that its scripts use', () => {
-    for (const [folder, view] of [
-      ['web/elements', 'errors/resend'],
+    for (const [folder, ...views] of [
+      ['web/elements', 'items/suggestions', 'errors/resend'],
       ['web/cluster', 'site/cluster']
     ] as const) {
-      const embedded = [...findEmbeddedKeys(view), ...Object.keys(LIST_PAGE_TEXTS.pt ?? {})]
+      const embedded = [...views.flatMap(findEmbeddedKeys), ...Object.keys(LIST_PAGE_TEXTS.pt ?? {})]
       const used = findUsedKeys(folder)
       assert.ok(used.length > 5)
       assert.deepEqual(

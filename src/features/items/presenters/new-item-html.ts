@@ -1,6 +1,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { FormErrors } from '../../../http/response/respond.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
+import { notFoundError } from '../../../shared/errors.ts'
 import { presentItemInputs } from './item-inputs.ts'
 import type { AddItemFormState } from './list-html.ts'
 
@@ -12,6 +13,7 @@ export async function renderNewItemPage(
   formState: AddItemFormState,
   formErrors: FormErrors
 ) {
+  if (!(await itemService.listExists(request.db, request.list))) throw notFoundError()
   return reply.page('items/new-item', {
     base: request.list.base,
     ...(await presentItemInputs(itemService, request, formState.form, formErrors, { isNew: true })),
