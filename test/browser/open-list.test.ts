@@ -70,7 +70,7 @@ describe('an open list page', BROWSER_SUITE_OPTIONS, () => {
     await owner.get('/carrinho/opcoes')
     await owner.post('/carrinho/nome', { name: 'Casa' })
     await page.getByRole('heading', { level: 1, name: 'Casa' }).waitFor()
-    await page.getByRole('navigation').getByRole('link', { name: 'Casa' }).waitFor()
+    await page.getByRole('heading', { level: 1 }).getByRole('link', { name: 'Casa' }).waitFor()
     await setFirstListRoleViaForm(owner, member, 'reader')
     await page.getByText(translateToPortuguese('sharing.readOnly')).waitFor()
     await setFirstListRoleViaForm(owner, member, 'writer')
