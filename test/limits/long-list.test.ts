@@ -81,7 +81,7 @@ forEachEngine('a long list', engine => {
     assert.equal(page.status, 409)
     assert.match(extractVisibleText(page.text), /its limit of 10.?000 items/)
     assert.equal(findHtmlInputByName(page.text, 'product_type')?.['aria-invalid'], 'true')
-    assertFormValuesPreserved(client, { ...form, price_basis: 'auto' })
+    assertFormValuesPreserved(client, { ...form, local: '', shops: 'Mercado', price_basis: 'auto' })
     assertListFull(await client.postRaw('/carrinho/', form, acceptJson))
     const { operation, ...keyless } = form
     assertListFull(await client.postRaw('/carrinho/', keyless, acceptJson))

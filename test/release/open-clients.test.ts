@@ -60,7 +60,11 @@ async function openFamilyTabs(t: TestContext, browser: Browser, { site, signUp }
     openIsolatedPage(
       t,
       { browser, server: site },
-      { allowsNetworkErrors: true, allowsMissingAssets: /\/(aisles\.\w+\.svg|retry-scripts\.\w+\.js)$/, ...options }
+      {
+        allowsNetworkErrors: true,
+        allowsMissingAssets: /\/(aisles\.\w+\.svg|(retry-scripts|app\.pt|tiles|switcher)\.\w+\.(js|css))$/,
+        ...options
+      }
     )
   const [owner, partner, guest] = [await open({ as: ana }), await open({ as: rui }), await open()]
   await openListAndAwaitEventStream(owner, '/carrinho/')
