@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { LabCluster } from '../runner/lab.ts'
 import type { LabHostName } from '../runner/network.ts'
 import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { pollUntil } from '../runner/waiting.ts'
@@ -6,8 +7,8 @@ import { areHostsHealthy, type Fault } from './fault.ts'
 import { createHostKillFault } from './host-kill.ts'
 import { createSlowDiskFault } from './slow-disk.ts'
 
-/** The time for which the healthy node acknowledges writes that the slow one has not applied. */
-const BACKLOG_MS = 3_000
+/** How long the slow node is out first. With a flush at each commit, it would need far longer than that to catch up. */
+const OUT_OF_SERVICE_MS = 120_000
 
 /**
  * Creates a fault that kills the healthy Galera node while the other is out of service with a slow disk. It needs a
@@ -17,20 +18,29 @@ export const createSlowSurvivorFault = (slowNode: LabHostName): Fault => {
   const healthyNode: LabHostName = slowNode === 'mariadb01' ? 'mariadb02' : 'mariadb01'
   const slowDisk = createSlowDiskFault(slowNode)
   const crash = createHostKillFault(healthyNode)
+  const readStatus = (lab: LabCluster): Promise<string> =>
+    lab.exec(healthyNode, ['ask', lab.address(slowNode)]).catch(() => '')
+  const isOut = (status: string): boolean => /^service=out$/m.test(status)
+  let lastStatus = ''
   return {
     name: `kill -9 of ${healthyNode} while ${slowNode} is out with a slow disk`,
     inject: async lab => {
       await slowDisk.inject(lab)
       await pollUntil(`${slowNode} out of service`, CLUSTER_STATE_WAIT_TIMEOUT_MS, async () =>
-        /^service=out$/m.test(await lab.exec(healthyNode, ['ask', lab.address(slowNode)]).catch(() => ''))
+        isOut(await readStatus(lab))
       )
-      await sleep(BACKLOG_MS)
+      await sleep(OUT_OF_SERVICE_MS)
+      lastStatus = await readStatus(lab)
       await crash.inject(lab)
     },
     heal: async lab => {
       await slowDisk.heal(lab)
       await crash.heal(lab)
     },
-    isHealed: lab => areHostsHealthy(lab, [slowNode, healthyNode, 'arbitrator'])
+    isHealed: lab => areHostsHealthy(lab, [slowNode, healthyNode, 'arbitrator']),
+    describeEffect: async () => {
+      const backlog = /^wsrep_local_recv_queue=(\d+)$/m.exec(lastStatus)?.[1]
+      return isOut(lastStatus) ? `out for ${OUT_OF_SERVICE_MS / 1000} s, then ${backlog} write sets behind` : undefined
+    }
   }
 }

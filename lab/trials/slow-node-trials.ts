@@ -3,10 +3,13 @@ import { readSlowNodeRemovals } from '../probes/galera.ts'
 import type { FaultImpactRecord } from '../report/result.ts'
 import type { ScenarioContext } from '../runner/context.ts'
 import type { LabHostName } from '../runner/network.ts'
+import { isWorkloadWriteKind } from '../workload/history.ts'
 import type { FaultTrial } from './trials.ts'
 
 /** The last part of a fault, by which the balancers must have stopped using the node. */
 const FINAL_PERIOD_MS = 2_000
+/** The time within which a slow node must serve after its peer has died. */
+const TAKEOVER_MS = 30_000
 
 /** Checks that exactly the `expected` nodes took themselves out of service after `sinceMs`, once each. */
 export async function checkSlowNodeRemovals(
@@ -32,6 +35,22 @@ function checkNodeUnused(context: ScenarioContext, round: FaultImpactRecord, hos
     `${round.name}: only the other node serves`,
     served.length > 0 && count === 0,
     `${host} served ${count} of ${served.length} requests in the fault's last ${FINAL_PERIOD_MS / 1000} s`
+  )
+}
+
+/** Checks that the slow node failed no request until its peer died, and then took over while its disk was still slow. */
+function checkTakeover(context: ScenarioContext, round: FaultImpactRecord, host: LabHostName): void {
+  const killedAt = context.startedAt + round.struckMs
+  const failedBefore = context.getFailedRequests(round).filter(({ at, ms }) => at + ms < killedAt)
+  context.check(`${round.name}: no request fails before the kill`, failedBefore.length === 0, `${failedBefore.length} failed`)
+  const writes = context.history.filter(
+    ({ at, what, outcome, node }) => at > killedAt && isWorkloadWriteKind(what) && outcome === 'ok' && node === host
+  )
+  const takeoverMs = Math.round(Math.min(...writes.map(({ at, ms }) => at + ms)) - killedAt)
+  context.check(
+    `${round.name}: the slow node acknowledges writes within ${TAKEOVER_MS / 1000} s`,
+    takeoverMs <= TAKEOVER_MS,
+    writes.length > 0 ? `the first after ${takeoverMs} ms` : 'it acknowledged none'
   )
 }
 
@@ -68,6 +87,8 @@ export const createSlowNodeTrials = (selectHost: (context: ScenarioContext) => P
     selectHost,
     fault: createSlowSurvivorFault,
     servingWithinMs: 60_000,
-    times: 1
+    times: 1,
+    holdMs: TAKEOVER_MS,
+    checkRound: checkTakeover
   }
 ]

@@ -32,8 +32,8 @@ function runPerl(script: string, input: unknown): string[] {
 
 const repeatFor = (seconds: number, poll: Poll): Poll[] => Array(seconds * POLLS_PER_SECOND).fill(poll)
 
-/** Returns the periods in which the node is out, in seconds. */
-function findPeriodsOut(...phases: Poll[][]): { from: number; to: number }[] {
+/** Returns the periods, in seconds, in which a Perl condition on `$state` and `$defers_flush` holds. */
+function findPeriods(condition: string, phases: Poll[][]): { from: number; to: number }[] {
   const polls = phases.flat().map(({ local, peer }, index) => [
     index / POLLS_PER_SECOND,
     ...[local, peer].map(node => {
@@ -41,14 +41,23 @@ function findPeriodsOut(...phases: Poll[][]): { from: number; to: number }[] {
       return node === null ? {} : { ...HEALTHY, seqno: 100 + index - lag, wsrep_local_recv_queue: lag, ...node }
     })
   ])
-  const states = runPerl('my $rules = SlowNodeRules->new; say $rules->update(@$_) for @$input', polls)
-  assert.equal(states.length, polls.length)
-  const timeline = states.map(state => (state === 'out' ? 'x' : '.')).join('')
+  const timeline = runPerl(
+    `my $rules = SlowNodeRules->new;
+    for (@$input) {
+      my ($state, $defers_flush) = $rules->update(@$_);
+      say((${condition}) ? 'x' : '.');
+    }`,
+    polls
+  ).join('')
+  assert.equal(timeline.length, polls.length)
   return [...timeline.matchAll(/x+/g)].map(match => ({
     from: match.index / POLLS_PER_SECOND,
     to: (match.index + match[0].length) / POLLS_PER_SECOND
   }))
 }
+
+const findPeriodsOut = (...phases: Poll[][]) => findPeriods("$state eq 'out'", phases)
+const findPeriodsDeferred = (...phases: Poll[][]) => findPeriods('$defers_flush', phases)
 
 test('a slow node goes out after a second, and returns five seconds after it was last slow', () => {
   assert.deepEqual(findPeriodsOut(repeatFor(30, { local: SLOW }), repeatFor(30, {})), [{ from: 1, to: 34.75 }])
@@ -83,6 +92,16 @@ test("a node stays in service if both hosts slow down, and the peer's test shows
   assert.deepEqual(findPeriodsOut(repeatFor(5, { local: { lag: 5 } }), repeatFor(1, { local: SLOW }), bothSlow), [])
 })
 
+const BOTH_SLOW: Poll = { local: SLOW, peer: { speed_test_ms: 900 } }
+
+test('a node stays in service if both hosts were slow, and it recovers seconds after its peer', () => {
+  assert.deepEqual(findPeriodsOut(repeatFor(8, BOTH_SLOW), repeatFor(5, { local: SLOW }), repeatFor(10, {})), [])
+})
+
+test('a node goes out if both hosts were slow, and only its peer recovers', () => {
+  assert.deepEqual(findPeriodsOut(repeatFor(8, BOTH_SLOW), repeatFor(12, { local: SLOW })), [{ from: 13.75, to: 20 }])
+})
+
 const staysOutCases: Record<string, Poll> = {
   'it has caught up, but its host is still slow': { local: { speed_test_ms: 500 } },
   'its host is fast, but it has not caught up': { local: { lag: 5 } },
@@ -107,6 +126,38 @@ test('the time out of service doubles with each relapse up to a limit, and is re
   )
 })
 
+const CAUGHT_UP: AgentStatus = { speed_test_ms: 900 }
+
+test('a node defers flushing from when its connections are closed until it returns', () => {
+  assert.deepEqual(findPeriodsDeferred(repeatFor(30, { local: SLOW }), repeatFor(30, {})), [{ from: 2.5, to: 34.75 }])
+})
+
+const absentPeerCases: Record<string, AgentStatus | null> = {
+  dead: null,
+  stopping: { phase: 'leaving' },
+  desynced: { wsrep_local_state: 2 }
+}
+
+for (const [condition, peer] of Object.entries(absentPeerCases))
+  test(`a node whose peer is ${condition} applies its backlog, and then flushes every commit again`, () => {
+    const periods = findPeriodsDeferred(
+      repeatFor(10, { local: SLOW }),
+      repeatFor(2, { local: SLOW, peer }),
+      repeatFor(1, { local: CAUGHT_UP, peer }),
+      repeatFor(10, { local: SLOW, peer })
+    )
+    assert.deepEqual(periods, [{ from: 2.5, to: 12 }])
+  })
+
+test('a node that served as the last resort defers flushing only after its peer has taken over', () => {
+  const periods = findPeriodsDeferred(
+    repeatFor(2, { local: SLOW }),
+    repeatFor(8, { local: CAUGHT_UP, peer: null }),
+    repeatFor(10, { local: SLOW })
+  )
+  assert.deepEqual(periods, [{ from: 11.5, to: 20 }])
+})
+
 test('two nodes that each consider themselves the slow one are never both out, in any order of their steps', () => {
   // Each bit of $order chooses the node that takes its next step: reading its peer's state, or publishing its own.
   const outcomes = runPerl(
@@ -115,7 +166,7 @@ test('two nodes that each consider themselves the slow one are never both out, i
       for my $step (0 .. 11) {
         my ($node, $peer) = $order >> $step & 1 ? @nodes : reverse @nodes;
         if (my $seen = delete $node->{seen}) {
-          $node->{state} = $node->{rules}->update($step, $input->{local}, { %{ $input->{peer} }, service => $seen });
+          ($node->{state}) = $node->{rules}->update($step, $input->{local}, { %{ $input->{peer} }, service => $seen });
         } else {
           $node->{seen} = $peer->{state};
         }
