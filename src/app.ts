@@ -16,13 +16,13 @@ import { registerForwardedHeaders } from './http/request/forwarded-headers.ts'
 import { registerHistoryReadLimit } from './http/request/history-concurrency.ts'
 import { closeUnusedConnectionsOnShutdown } from './http/request/unused-connections.ts'
 import { registerWriteRateLimit } from './http/request/write-limit.ts'
-import { type AssetManifest, readAssetManifest, registerStaticAssets } from './http/response/assets.ts'
+import { readAssetManifest, registerStaticAssets } from './http/response/assets.ts'
 import { createRequestErrorLogger, registerErrorPages, sendPlainError } from './http/response/error-handler.ts'
 import { registerFlashMessages } from './http/response/flash.ts'
 import { registerInterimResponses } from './http/response/interim-responses.ts'
 import { SECURITY_HEADERS } from './http/response/security-headers.ts'
 import { handleClientSocketError } from './http/response/socket-errors.ts'
-import { registerViews } from './http/response/views.ts'
+import { registerViews, type ViewOptions } from './http/response/views.ts'
 import {
   registerApiRoutes,
   registerAuthenticatedPageRoutes,
@@ -34,6 +34,8 @@ import { badRequestError, databaseUnavailableError } from './shared/errors.ts'
 
 interface AppDeps extends ServiceDeps {
   logger: FastifyServerOptions['logger']
+  /** Otherwise each template is compiled on first use. */
+  compilesViewsAtStart?: boolean
 }
 
 const MAX_HEADER_BYTES = 32 * 1024
@@ -55,7 +57,7 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
   })
 
   await app.register(async pageScope => {
-    await registerPagePlugins(pageScope, services, assetNames)
+    await registerPagePlugins(pageScope, services, { assetNames, compilesAtStart: deps.compilesViewsAtStart ?? false })
     await registerPublicPageRoutes(pageScope, { ...services, getOpenApiDocument })
     await pageScope.register(async authenticatedScope => {
       requireLogin(authenticatedScope)
@@ -126,7 +128,7 @@ function registerRequestPlugins(app: FastifyInstance, { config, serverState, sto
 async function registerPagePlugins(
   pageScope: FastifyInstance,
   { config, serverState, store, logThrottled }: Services,
-  assetNames: AssetManifest
+  viewOptions: ViewOptions
 ): Promise<void> {
   // Request decompression is off: browsers do not need it, and it would allow decompression bombs.
   await pageScope.register(compress, { threshold: 1024, encodings: ['br', 'gzip'], globalDecompression: false })
@@ -135,7 +137,7 @@ async function registerPagePlugins(
   registerBodyParsers(pageScope)
   registerFlashMessages(pageScope, { config })
   registerDeviceCookie(pageScope, { config })
-  await registerViews(pageScope, { config, serverState, assetNames })
+  await registerViews(pageScope, { config, serverState, ...viewOptions })
   registerErrorPages(pageScope, { logThrottled })
   // Runs before the session is loaded: on an incompatible schema even the session row may be misread.
   pageScope.addHook('onRequest', (request, _reply, done) => {

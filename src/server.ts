@@ -18,6 +18,7 @@ import { startExpiredDataPruning } from './pruning.ts'
 import { ConfigError } from './shared/errors.ts'
 import type { StoreEventListener } from './store/events.ts'
 import { migrate } from './store/migrations/migrate.ts'
+import { areOtherServersServing, warmUp } from './warm-up.ts'
 
 /** How long requests in flight may take after the listener has closed. Then the process exits regardless. */
 const SHUTDOWN_TIMEOUT_MS = 30_000
@@ -63,6 +64,7 @@ export async function createWebServer(config: Config, logStream: DestinationStre
   }
   const store = await openStore(config, events)
   if (isEmbedded) await migrate(store.dialect)
+  const shouldWarmUp = await areOtherServersServing(store, config)
   const files = openFileStore(config.files, {
     onStatusChange(problem, code) {
       if (problem === undefined) log?.info('picture storage available again')
@@ -76,6 +78,7 @@ export async function createWebServer(config: Config, logStream: DestinationStre
     store,
     files,
     metrics,
+    compilesViewsAtStart: shouldWarmUp,
     logger: {
       level: config.logLevel,
       serializers: { err: serializeError },
@@ -84,6 +87,10 @@ export async function createWebServer(config: Config, logStream: DestinationStre
     }
   })
   log = app.log
+  if (shouldWarmUp) {
+    warmUp()
+    app.log.info('warmed up, because other servers are serving')
+  }
   if (!config.files) app.log.info('FILES_DIR is not set, pictures are disabled')
   const folderWatch = await monitorSharedPictureFolder({
     store,

@@ -42,7 +42,11 @@ function checkNodeUnused(context: ScenarioContext, round: FaultImpactRecord, hos
 function checkTakeover(context: ScenarioContext, round: FaultImpactRecord, host: LabHostName): void {
   const killedAt = context.startedAt + round.struckMs
   const failedBefore = context.getFailedRequests(round).filter(({ at, ms }) => at + ms < killedAt)
-  context.check(`${round.name}: no request fails before the kill`, failedBefore.length === 0, `${failedBefore.length} failed`)
+  context.check(
+    `${round.name}: no request fails before the kill`,
+    failedBefore.length === 0,
+    `${failedBefore.length} failed`
+  )
   const writes = context.history.filter(
     ({ at, what, outcome, node }) => at > killedAt && isWorkloadWriteKind(what) && outcome === 'ok' && node === host
   )

@@ -86,9 +86,14 @@ export const listViewTemplatePaths = (): string[] =>
     .filter(path => path.endsWith('.njk'))
     .map(path => path.replaceAll('\\', '/'))
 
+export interface ViewOptions {
+  assetNames: AssetManifest
+  compilesAtStart: boolean
+}
+
 export async function registerViews(
   app: FastifyInstance,
-  { config, serverState, assetNames }: { config: Config; serverState: ServerState; assetNames: AssetManifest }
+  { config, serverState, assetNames, compilesAtStart }: ViewOptions & { config: Config; serverState: ServerState }
 ): Promise<void> {
   await app.register(view, {
     engine: { nunjucks },
@@ -104,9 +109,8 @@ export async function registerViews(
         })
         env.addGlobal('aisles', AISLES)
         env.addGlobal('hasPush', config.push)
-        // Load all templates now, because the release directory's storage may hang later. Each is compiled on first
-        // use: compiling all of them would slow start-up, and the tests check that they compile.
-        for (const file of listViewTemplatePaths()) env.getTemplate(file)
+        // Load all templates now, because the release directory's storage may hang later.
+        for (const file of listViewTemplatePaths()) env.getTemplate(file, compilesAtStart)
       }
     }
   })
