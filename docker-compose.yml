@@ -74,11 +74,7 @@ x-web: &web
   volumes: [./lab/workload:/lab/workload:ro, ./lab/next:/lab/next:ro, ./lab/images/shared:/usr/local/sbin:ro]
   # Otherwise each container would leave an unused volume behind.
   tmpfs: [/data]
-  healthcheck:
-    <<: *health
-    test: [CMD, node, /app/dist/cli.js, healthcheck, --ready]
-    # Infrequent, because each check starts a Node process. The balancers' checks are cheap and far more frequent.
-    interval: 10s
+  healthcheck: { <<: *health, test: [CMD, /lab/workload/check-health, "http://127.0.0.1:5000/health/ready"] }
 
 x-app: &app
   DB_HOST: ${DB_SCHEME:-mysql}://carrinho:toor@${LAB_NET:-172.30.1}.${DB_OCTET:-250}:${DB_PORT:-3306}/carrinho
@@ -426,7 +422,7 @@ services:
     command: [sh, -c, node /lab/workload/sample.ts; exec sleep infinity]
     stop_grace_period: 1s
     # Healthy while the site responds.
-    healthcheck: { <<: *health, test: node /lab/workload/get.ts $$SITE/health/live, interval: 10s }
+    healthcheck: { <<: *health, test: /lab/workload/check-health $$SITE/health/live }
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.10" } }
 
   # http://localhost:8080, https://localhost:8443 and http://localhost:9999/stats (user haproxy, password haproxy)

@@ -288,15 +288,7 @@ export class LabCluster {
 export const LAB_HOST_POLL_INTERVAL_MS = 1_000
 
 function getHealthCommand(host: LabHostName): string[] | undefined {
-  if (/^web\d/.test(host)) {
-    // Equivalent to `carrinho healthcheck --ready`, without starting a Node process for each check.
-    return [
-      'perl',
-      '-MIO::Socket::INET',
-      '-e',
-      'my $s = IO::Socket::INET->new(PeerAddr => "127.0.0.1:5000", Timeout => 1) or exit 1; print $s "GET /health/ready HTTP/1.0\\r\\n\\r\\n"; exit(<$s> =~ / 200 / ? 0 : 1)'
-    ]
-  }
+  if (/^web\d/.test(host)) return ['/lab/workload/check-health', 'http://127.0.0.1:5000/health/ready']
   if (host === 'door') return ['service', 'haproxy', 'status']
   if (/^haproxy/.test(host)) {
     return ['sh', '-c', 'service haproxy status && { [ -z "$KEEPALIVED_CONFIG" ] || pgrep -x keepalived; }']
