@@ -62,7 +62,7 @@ interface TrialResult {
   history: RequestRecord[]
 }
 
-/** The number of rounds for a fault with a latency target. A fault without one is only reported, and needs fewer. */
+/** The default number of rounds for a fault with a latency target. A fault without one is only reported, and needs fewer. */
 const DEFAULT_ROUNDS = 5
 const ROUNDS_WITHOUT_TARGET = 1
 const CUSTOMERS = 20
@@ -144,7 +144,8 @@ async function runTrial(
     await context.pause(250)
   context.observe(`waited ${Date.now() - since} ms for each list to be written through all servers`)
   const rounds: Round[] = []
-  const count = Math.min(times, trial.times ?? (hasLatencyTarget(trial) ? times : ROUNDS_WITHOUT_TARGET))
+  const isRepeated = hasLatencyTarget(trial) || context.settings.times !== undefined
+  const count = Math.min(isRepeated ? times : ROUNDS_WITHOUT_TARGET, trial.times ?? times)
   for (let round = 0; round < count; round += 1) {
     const host = (await trial.selectHost?.(context, round)) as LabHostName
     const record = await context.runFault(trial.fault(host), {
