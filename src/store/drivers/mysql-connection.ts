@@ -36,13 +36,17 @@ export async function connectMysql(
       link,
       `${MYSQL_SESSION_SETUP_SQL}, innodb_lock_wait_timeout = ${seconds}, max_statement_time = ${seconds},
        sql_mode = 'STRICT_ALL_TABLES,NO_ENGINE_SUBSTITUTION,SIMULTANEOUS_ASSIGNMENT',
-       idle_transaction_timeout = ${IDLE_TRANSACTION_TIMEOUT_SECONDS}, query_cache_type = off, wsrep_sync_wait = ${causalReads ? 7 : 0}
+       idle_transaction_timeout = ${IDLE_TRANSACTION_TIMEOUT_SECONDS}, query_cache_type = off
        /*M!110100 , optimizer_scan_setup_cost = 100000 */`,
       [],
       limits.connectMs
     )
     const connection = new MysqlConnection(link, database.host, causalReads)
     await connection.fetchNodeInfo(limits.connectMs)
+    // A server that was built without Galera rejects the variable.
+    if (connection.isGaleraNode) {
+      await runUnpreparedMysqlQuery(link, `set session wsrep_sync_wait = ${causalReads ? 7 : 0}`, [], limits.connectMs)
+    }
     await connection.check(limits.connectMs)
     return connection
   } catch (error) {
@@ -65,18 +69,23 @@ interface PreparedStatement {
 }
 
 class MysqlConnection extends BaseDbServerConnection {
-  hasCausalReads = false
+  /** Known after `fetchNodeInfo`. */
+  isGaleraNode = false
   #maxPacketBytes = Number.POSITIVE_INFINITY
   readonly #link: MysqlConnectionWithSocket
   readonly #usesSyncWait: boolean
   readonly #prepared = new Map<string, PreparedStatement>()
   readonly #destroy = () => this.destroy()
 
-  /** @param usesSyncWait the session has wsrep_sync_wait set, which only has an effect on a Galera node */
+  /** @param usesSyncWait on a Galera node, the session has wsrep_sync_wait set */
   constructor(link: MysqlConnectionWithSocket, host: string, usesSyncWait: boolean) {
     super(host, link.connection)
     this.#link = link
     this.#usesSyncWait = usesSyncWait
+  }
+
+  get hasCausalReads(): boolean {
+    return this.isGaleraNode && this.#usesSyncWait
   }
 
   async run(
@@ -85,13 +94,17 @@ class MysqlConnection extends BaseDbServerConnection {
     timeoutMs: number,
     { isCaughtUp = false, inTransaction = false }: StatementConnectionState = {}
   ): Promise<QueryResult> {
-    const statement = isCaughtUp && this.hasCausalReads ? NO_SYNC_WAIT_PREFIX + text : text
+    const statement = isCaughtUp ? this.#withoutSyncWait(text) : text
     // If a Galera node aborts a transaction for another node's write while it prepares a SELECT in it, it reports
     // success and autocommits each statement that follows. For a statement sent as text it returns the error.
     const prepared = inTransaction ? undefined : await this.#prepare(statement, timeoutMs)
     if (prepared) return this.#execute(prepared, params, timeoutMs)
     const values = params.map(value => escapeIfLongText(value, this.#maxPacketBytes))
     return runUnpreparedMysqlQuery(this.#link, statement, values, timeoutMs, this.#destroy)
+  }
+
+  #withoutSyncWait(text: string): string {
+    return this.hasCausalReads ? NO_SYNC_WAIT_PREFIX + text : text
   }
 
   #execute({ info, isSelect }: PreparedStatement, params: unknown[], timeoutMs: number): Promise<QueryResult> {
@@ -123,7 +136,7 @@ class MysqlConnection extends BaseDbServerConnection {
   }
 
   async check(timeoutMs: number): Promise<void> {
-    await runUnpreparedMysqlQuery(this.#link, NO_SYNC_WAIT_PREFIX + DB_PING_SQL, [], timeoutMs, this.#destroy)
+    await runUnpreparedMysqlQuery(this.#link, this.#withoutSyncWait(DB_PING_SQL), [], timeoutMs, this.#destroy)
   }
 
   /** SHOW never waits for causal consistency here, because bit 8 of wsrep_sync_wait is not set. */
@@ -144,12 +157,11 @@ class MysqlConnection extends BaseDbServerConnection {
       throw new NoConnection('connect', `the connection does not use utf8mb4, which would garble text: ${charsets}`)
     }
     this.#maxPacketBytes = Number(variables.get('max_allowed_packet') ?? this.#maxPacketBytes)
-    const inGalera = variables.get('wsrep_on') === 'ON'
-    this.node = (inGalera && variables.get('wsrep_node_name')) || variables.get('hostname') || this.node
+    this.isGaleraNode = variables.get('wsrep_on') === 'ON'
+    this.node = (this.isGaleraNode && variables.get('wsrep_node_name')) || variables.get('hostname') || this.node
     this.role = variables.get('read_only') === 'ON' ? 'standby' : 'primary'
-    this.hasCausalReads = inGalera && this.#usesSyncWait
     let clusterSize = 1
-    if (inGalera) {
+    if (this.isGaleraNode) {
       const status = await runUnpreparedMysqlQuery(
         this.#link,
         `show global status like 'wsrep_cluster_size'`,
