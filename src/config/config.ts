@@ -48,6 +48,7 @@ export interface Config {
   clientLimits: ClientLimits
   /**
    * Set to false only to measure what stale reads would cost: a list may then lack an item just added on another node.
+   * It affects only a request's reads before its first write.
    */
   causalReads: boolean
   dataDir: string

@@ -84,6 +84,21 @@ forEachEngine(
       assert.equal((await client.get('/carrinho/')).status, 200)
       assert.match((await sendTestRequest(`${server.url}/servidor`)).text, /standby/)
     })
+
+    test('gets the reads of a page with CAUSAL_READS=off, but not those that follow a write', async t => {
+      const database = await createTestDatabase(t, engine)
+      assert.ok(database.url)
+      let sent = ''
+      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), chunk => {
+        sent += chunk.toString('latin1')
+        return undefined
+      })
+      const server = await startTestServerProcess(t, { ...database.envWithPort(proxy.port), CAUSAL_READS: 'off' })
+      await createSignedInClient(t, server)
+      const afterInsert = sent.slice(sent.indexOf('insert into "clientes"'))
+      assert.match(afterInsert, /\/\*NO LOAD BALANCE\*\/ select [^\0]* from "clientes" where/)
+      assert.match(afterInsert, /\0select [^\0]* from "sessions" inner join/)
+    })
   },
   { only: ['postgres'] }
 )

@@ -100,6 +100,23 @@ test("only a session's first read on a node is a causal read", async t => {
   assert.equal(pooled.causalReads.total, 2)
 })
 
+test('a session that allows stale reads stops doing so after a write, a transaction, or when a fresh read is required', async t => {
+  const { db, pooled } = createSession(t, async () => emptyResult)
+  for (const action of [
+    () => write(db),
+    () => pooled.transaction(db, run => run('update', [], false)),
+    () => db.requireFreshRead()
+  ]) {
+    db.allowStaleReads = true
+    const before = pooled.causalReads.total
+    await db.runRaw(read, true)
+    assert.equal(pooled.causalReads.total, before)
+    await action()
+    await db.runRaw(read, true)
+    assert.equal(pooled.causalReads.total, before + 1)
+  }
+})
+
 test('a read is causal again after a write, which may have gone to another node, or when a fresh read is required', async t => {
   const lost = new ConnectionLost(new Error('gone'))
   let failure: Error | undefined
