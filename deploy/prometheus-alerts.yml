@@ -71,6 +71,60 @@ groups:
           summary: '{{ $labels.server }} timed out reading from a database node that lags behind'
           manual: docs/running.md#a-slow-node
 
+      # Each value comes from a sample of one second, which may miss a slow node or catch a burst of writes.
+      - alert: CarrinhoDatabaseNodeSlow
+        expr: avg_over_time(carrinho_database_slow_nodes[5m]) >= 0.5
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The writes of {{ $labels.server }} wait for a slow database node; carrinho status names it'
+          manual: docs/running.md#a-slow-node
+
+      - alert: CarrinhoDatabaseNodeOut
+        expr: carrinho_database_nodes_out > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'A database node is out of service, so a commit may be on one disk only; carrinho status names it'
+          manual: docs/running.md#a-slow-node
+
+      - alert: CarrinhoPicturesUnavailable
+        expr: carrinho_pictures_unavailable == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.server }} cannot use its picture folder'
+          manual: docs/running.md#pictures
+
+      - alert: CarrinhoPicturesFull
+        expr: increase(carrinho_pictures_failed_total{reason="full"}[10m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.server }} cannot store pictures, because their folder has no disk space'
+          manual: docs/running.md#pictures
+
+      - alert: CarrinhoPictureCorrupt
+        expr: increase(carrinho_pictures_failed_total{reason="corrupt"}[10m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.server }} read a corrupt picture; the log names the file to restore from a backup'
+          manual: docs/running.md#backup
+
+      # Greylisting delays a mail for some minutes, and a mistyped recipient is no fault of the site.
+      - alert: CarrinhoMailDelayed
+        expr: carrinho_mail_oldest_seconds > 900
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.server }} has a mail that could not be sent for 20 minutes; the log gives the reason'
+          manual: docs/running.md#mail
+
       # Health checks get a 503 during every graceful shutdown, and API clients a 502 or 504 if a recipe's site fails.
       - alert: CarrinhoServerErrors
         expr: |

@@ -2,7 +2,6 @@ import type { Database } from '../store/database.ts'
 
 /** The minimum time between two refreshes of the slow nodes, because each opens connections to all database nodes. */
 const REFRESH_INTERVAL_MS = 5000
-const MAX_AGE_MS = 15_000
 
 export interface SlowDbNodeReport {
   /** The nodes that delay all writes. */
@@ -21,8 +20,11 @@ export async function fetchSlowDbNodeReport({ dialect }: Pick<Database, 'dialect
   }
 }
 
-/** Returns a function that returns a recent report. The report is cached, and a call refreshes it in the background. */
-export function createSlowDbNodeFinder(database: Database): () => SlowDbNodeReport {
+/**
+ * Returns a function that returns the cached report, or an empty one if that is older than `maxAgeMs`. A call refreshes
+ * the report in the background, so it never waits for the database.
+ */
+export function createSlowDbNodeFinder(database: Database, maxAgeMs: number): () => SlowDbNodeReport {
   let report = EMPTY_REPORT
   let refreshedAt = Number.NEGATIVE_INFINITY
   let isRefreshing = false
@@ -35,6 +37,6 @@ export function createSlowDbNodeFinder(database: Database): () => SlowDbNodeRepo
   return () => {
     const ageMs = performance.now() - refreshedAt
     if (ageMs > REFRESH_INTERVAL_MS && !isRefreshing) void refresh()
-    return ageMs < MAX_AGE_MS ? report : EMPTY_REPORT
+    return ageMs < maxAgeMs ? report : EMPTY_REPORT
   }
 }

@@ -11,6 +11,9 @@ const WORKER_IDLE_MS = 30_000
 
 const DISK_FULL_CODES = new Set(['ENOSPC', 'EDQUOT', 'EFBIG'])
 
+/** The name under which each failure is counted. Having no folder is no failure. */
+const FAILURE_NAMES = { away: 'unavailable', foreign: 'unshared', full: 'full', busy: 'busy' } as const
+
 interface FileStoreFolder {
   path: string
   /** Whether the folder is private to this server. A private folder is created if it is missing. */
@@ -43,6 +46,13 @@ export function openFileStore(folder: FileStoreFolder | undefined, { onStatusCha
   const readTimeoutMs = folder?.limitMs ?? 0
   const slowJobTimeoutMs = SLOW_JOB_TIMEOUT_FACTOR * readTimeoutMs
 
+  const failureCounts = { unavailable: 0, unshared: 0, full: 0, busy: 0, corrupt: 0 }
+
+  const countAndRethrow = (error: unknown): never => {
+    if (error instanceof FileStoreError && error.problem !== 'off') failureCounts[FAILURE_NAMES[error.problem]]++
+    throw error
+  }
+
   const markUnavailable = (code: string | undefined) => {
     if (!outage) onStatusChange('away', code)
     outage = { code, retryAt: performance.now() + OUTAGE_RETRY_INTERVAL_MS, isProbing: false }
@@ -53,7 +63,7 @@ export function openFileStore(folder: FileStoreFolder | undefined, { onStatusCha
     outage = undefined
   }
 
-  const runFolderJob = async <J extends Exclude<FileJobName, 'scale'>>(
+  const attemptFolderJob = async <J extends Exclude<FileJobName, 'scale'>>(
     job: J,
     input: FolderJobInput<J>,
     timeoutMs: number
@@ -89,8 +99,14 @@ export function openFileStore(folder: FileStoreFolder | undefined, { onStatusCha
     }
   }
 
+  const runFolderJob: typeof attemptFolderJob = (job, input, timeoutMs) =>
+    attemptFolderJob(job, input, timeoutMs).catch(countAndRethrow)
+
   return {
     folder,
+
+    /** The number of operations that have failed since the start, by reason. */
+    failureCounts: failureCounts as Readonly<typeof failureCounts>,
 
     /** The last known reason why files are unavailable, or undefined if there is none. Does no I/O. */
     get problem(): FileStoreFailureReason | undefined {
@@ -105,7 +121,7 @@ export function openFileStore(folder: FileStoreFolder | undefined, { onStatusCha
       scalePool.run('scale', { upload }, SCALE_TIMEOUT_MS).catch(error => {
         // An upload that crashes the worker counts as broken.
         if (error instanceof FileStoreError && error.code === 'EENDED') return { refused: 'broken' as const }
-        throw error instanceof FileStoreError ? new FileStoreError('busy', error.code) : error
+        return countAndRethrow(error instanceof FileStoreError ? new FileStoreError('busy', error.code) : error)
       }),
 
     /**
@@ -122,6 +138,7 @@ export function openFileStore(folder: FileStoreFolder | undefined, { onStatusCha
     read: (hash: string): Promise<Uint8Array | undefined> =>
       runFolderJob('read', { hash, isShared: folder?.isOwn === false }, readTimeoutMs).catch(error => {
         if ((error as NodeJS.ErrnoException).code !== 'EDAMAGED') throw error
+        failureCounts.corrupt++
         onCorruptFile(hash)
         return undefined
       }),

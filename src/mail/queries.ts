@@ -1,4 +1,4 @@
-import { and, asc, desc, eq, inArray, lte } from 'drizzle-orm'
+import { and, asc, count, desc, eq, gt, inArray, lte, or, sql } from 'drizzle-orm'
 import type { Db } from '../store/db.ts'
 import { loginFailures, mails } from '../store/tables.ts'
 
@@ -12,11 +12,24 @@ interface RateLimitSlot {
   takenAt: number
 }
 
+export interface MailQueueSummary {
+  length: number
+  /** When the oldest mail was queued, ignoring those that the rate limit has postponed; null if there is none. */
+  oldestQueuedAt: number | null
+}
+
 /** Queries on `mails`, the outgoing mail queue that all web servers work on. */
 export const mailQueueQueries = {
   /** Queues a mail. Idempotent. */
   async add(db: Db, mail: QueuedMailRow): Promise<void> {
     await db.insertIfAbsent(mails, mail)
+  },
+
+  async summarize(db: Db, now: number): Promise<MailQueueSummary> {
+    const isDueOrTried = or(lte(mails.dueAt, now), gt(mails.tries, 0))
+    const oldestQueuedAt = sql`min(case when ${isDueOrTried} then ${mails.queuedAt} end)`.mapWith(Number)
+    const [summary] = await db.select({ length: count(), oldestQueuedAt }).from(mails)
+    return summary ?? { length: 0, oldestQueuedAt: null }
   },
 
   /**

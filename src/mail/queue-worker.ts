@@ -6,7 +6,7 @@ import { AppError } from '../shared/errors.ts'
 import { getRetryDelayMs, startPolling } from '../shared/polling.ts'
 import { DAY_MS } from '../shared/time.ts'
 import type { DbSession } from '../store/db-session.ts'
-import type { mailQueueQueries, QueuedMailRow } from './queries.ts'
+import type { MailQueueSummary, mailQueueQueries, QueuedMailRow } from './queries.ts'
 import { mergeDuplicateMails, reserveMailRateLimitSlot } from './rate-limit.ts'
 import { classifySmtpError, createSmtpSender } from './smtp.ts'
 import { renderMail, toSafeRecipientName } from './templates.ts'
@@ -30,10 +30,18 @@ interface ClaimedMail {
   address: string
 }
 
+export interface MailEventListener {
+  sent(): void
+  /** Called for a failed attempt that will be retried, and for a mail that is dropped. */
+  failed(reason: 'retry' | 'undeliverable' | 'expired'): void
+  queueRead(summary: MailQueueSummary): void
+}
+
 interface MailWorkerDeps {
   store: AccountStore & { mails: typeof mailQueueQueries }
   serverState: Pick<ServerState, 'isSchemaCompatible'>
   mail: MailConfig
+  events: MailEventListener
   log: (level: 'debug' | 'info' | 'warn', fields: object, message: string) => void
 }
 
@@ -42,7 +50,13 @@ interface MailWorkerDeps {
  * statement, so if it crashes, another sends the mail once the claim expires. Returns a stop function that finishes or
  * releases the claimed mails.
  */
-export function startMailWorker({ store, serverState, mail: config, log }: MailWorkerDeps): () => Promise<void> {
+export function startMailWorker({
+  store,
+  serverState,
+  mail: config,
+  events,
+  log
+}: MailWorkerDeps): () => Promise<void> {
   const send = createSmtpSender(config)
   const shutdown = new AbortController()
 
@@ -80,6 +94,7 @@ export function startMailWorker({ store, serverState, mail: config, log }: MailW
     const fields = { mail: row.id, kind: row.kind, account: row.accountId }
     if (Date.now() - row.queuedAt >= MAX_MAIL_AGE_MS) {
       await db.withRetry(() => store.mails.remove(db, row.id))
+      events.failed('expired')
       return log('warn', { ...fields, reason: 'rate limit' }, 'mail dropped after the retry period')
     }
     await mergeDuplicateMails(store, db, row)
@@ -106,12 +121,14 @@ export function startMailWorker({ store, serverState, mail: config, log }: MailW
       })
       const signal = AbortSignal.any([shutdown.signal, AbortSignal.timeout(SEND_TIMEOUT_MS)])
       await send(rendered, { id: row.id, to: { name: toSafeRecipientName(name), address } }, signal)
+      events.sent()
       log('info', fields, 'mail sent')
     } catch (error) {
       if (shutdown.signal.aborted) return void (await scheduleRetry(0, row.tries - 1))
       const { isUndeliverable, logFields } = classifySmtpError(error)
       if (!isUndeliverable && Date.now() - row.queuedAt < MAX_MAIL_AGE_MS) {
         const waitMs = getRetryDelayMs(row.tries, BACKOFF)
+        events.failed('retry')
         log(
           'warn',
           { ...fields, ...logFields, waitSeconds: Math.round(waitMs / 1000) },
@@ -119,6 +136,7 @@ export function startMailWorker({ store, serverState, mail: config, log }: MailW
         )
         return void (await scheduleRetry(waitMs, row.tries))
       }
+      events.failed(isUndeliverable ? 'undeliverable' : 'expired')
       log(
         'warn',
         { ...fields, ...logFields },
@@ -137,7 +155,11 @@ export function startMailWorker({ store, serverState, mail: config, log }: MailW
   /** Sends one batch of due mails, and returns whether there may be more. */
   const sendDue = async (): Promise<boolean> => {
     if (!serverState.isSchemaCompatible) return false
-    const due = await store.mails.listDue(store.createJobSession('mail'), Date.now(), BATCH_SIZE)
+    const db = store.createJobSession('mail')
+    const summary = await store.mails.summarize(db, Date.now())
+    events.queueRead(summary)
+    if (summary.oldestQueuedAt === null) return false
+    const due = await store.mails.listDue(db, Date.now(), BATCH_SIZE)
     const sending: Promise<void>[] = []
     // Claim one mail at a time, so that free slots are taken in queue order.
     for (const mail of due) {

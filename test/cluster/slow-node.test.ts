@@ -12,6 +12,7 @@ import {
   eventually,
   forEachEngine,
   killChildOnExit,
+  readTestMetric,
   registerTestCleanup,
   runCliInChildProcess,
   skipUnlessInCi,
@@ -27,7 +28,7 @@ import {
 
 const SLOW_NODE_LINE = /^all writes wait for a slow node: (.*) \(/m
 
-test('status and /cluster name the CPU-starved Galera node, and no node in a healthy cluster', async t => {
+test('status, /cluster and the metrics report the CPU-starved Galera node, and no node in a healthy cluster', async t => {
   const nodes = await startTestGaleraCluster(t)
   const skipReason = skipUnlessInCi(nodes ? undefined : 'this MariaDB has no Galera') ?? skipWithoutHaproxy()
   if (!nodes || skipReason) return t.skip(skipReason)
@@ -43,6 +44,7 @@ test('status and /cluster name the CPU-starved Galera node, and no node in a hea
   const getSlowNodes = async () =>
     new TestClient(t, server).getJson('/cluster').then(reply => (reply.json() as { slowNodes: string[] }).slowNodes)
   await eventually(async () => assert.deepEqual(await getSlowNodes(), []))
+  assert.equal(await readTestMetric(server, 'database_slow_nodes'), 0)
   assert.doesNotMatch((await runCliInChildProcess(['status'], env)).stdout, SLOW_NODE_LINE)
 
   const second = await mysql.createConnection(nodes[1])
@@ -76,6 +78,7 @@ test('status and /cluster name the CPU-starved Galera node, and no node in a hea
     assert.equal(SLOW_NODE_LINE.exec((await runCliInChildProcess(['status'], env)).stdout)?.[1], 'two')
   )
   await eventually(async () => assert.deepEqual(await getSlowNodes(), ['two']))
+  await eventually(async () => assert.equal(await readTestMetric(server, 'database_slow_nodes'), 1))
   // The remedy from docs/running.md: writes no longer wait for a desynced node, although it is still slow.
   await second.query({ sql: 'set global wsrep_desync = on', timeout: TIMEOUTS.recovery })
   await eventually(async () =>
@@ -85,7 +88,7 @@ test('status and /cluster name the CPU-starved Galera node, and no node in a hea
   await Promise.all([throttling, ...writers])
 })
 
-test('status and /cluster name a node while the status table lists it as out of service', async t => {
+test('status, /cluster and the metrics report a node while the status table lists it as out of service', async t => {
   const url = await startPerTestDatabaseServer(t, 'mariadb', await createTempFolder(t))
   const skipReason = skipUnlessInCi(url ? undefined : 'no MariaDB on this machine')
   if (!url) return t.skip(skipReason)
@@ -96,16 +99,19 @@ test('status and /cluster name a node while the status table lists it as out of 
   await database.query('create database carrinho_cluster')
   await database.query(`create table carrinho_cluster.nodes_out select 'two' as name`)
   assert.match(await readStatus(), /^out of service, so a commit may be on one disk only: two /m)
-  const browser = new TestClient(t, await startTestServerProcess(t, database.env))
+  const server = await startTestServerProcess(t, database.env)
+  await eventually(async () => assert.equal(await readTestMetric(server, 'database_nodes_out'), 1))
+  const browser = new TestClient(t, server)
   const getNodesOut = async () => ((await browser.getJson('/cluster')).json() as { nodesOut: string[] }).nodesOut
   await eventually(async () => assert.deepEqual(await getNodesOut(), ['two']))
   assert.match((await browser.get('/cluster')).text, /role="status">[^<]*fora de serviço: two\. [^<]*num só disco/)
 
   await database.query('delete from carrinho_cluster.nodes_out')
   await eventually(async () => assert.deepEqual(await getNodesOut(), []))
+  await eventually(async () => assert.equal(await readTestMetric(server, 'database_nodes_out'), 0))
 })
 
-test('status names the PostgreSQL standby that commits wait for', async t => {
+test('status and the metrics report the PostgreSQL standby that commits wait for', async t => {
   const url = await startPerTestDatabaseServer(t, 'postgres', await createTempFolder(t))
   const skipReason = skipUnlessInCi(url ? undefined : 'no PostgreSQL on this machine')
   if (!url) return t.skip(skipReason)
@@ -121,6 +127,7 @@ test('status names the PostgreSQL standby that commits wait for', async t => {
     assert.equal(row?.sync_state, 'sync')
   })
   assert.doesNotMatch((await runCliInChildProcess(['status'], database.env)).stdout, SLOW_NODE_LINE)
+  const server = await startTestServerProcess(t, database.env)
 
   standby.kill('SIGSTOP')
   const writer = new pg.Client({ connectionString: database.url })
@@ -132,8 +139,10 @@ test('status names the PostgreSQL standby that commits wait for', async t => {
       'pg_receivewal'
     )
   )
+  await eventually(async () => assert.equal(await readTestMetric(server, 'database_slow_nodes'), 1))
   standby.kill('SIGCONT')
   await pendingWrite
+  await eventually(async () => assert.equal(await readTestMetric(server, 'database_slow_nodes'), 0))
   await writer.end()
 })
 

@@ -76,6 +76,7 @@ const ALLOWED_SCANS = [
   // The notification worker: reads one subscription if there is any, and counts the waiting messages.
   /^select .id. from .push_subscriptions. limit /,
   /^select count\(\*\) from .push_messages.$/,
+  /^select count\(\*\), min\(.*\) from .mails.$/,
   // Pruning, every ten minutes: deletes the subscriptions that have ended.
   /^delete from .push_subscriptions. where (?!.*.account_id. = )/,
   // Pruning, every ten minutes: finds accounts whose deletion was interrupted.
@@ -354,6 +355,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await resets.invalidateAll(db, id, now)
   const mail = { id: 'a', accountId: id, kind: 'reset', language: 'pt', address: null, queuedAt: now } as const
   await mails.add(db, { ...mail, dueAt: now, tries: 0 })
+  await mails.summarize(db, now)
   await mails.listDue(db, now, 10)
   await mails.reschedule(db, { ...mail, dueAt: now, tries: 0 }, { dueAt: now + 1, tries: 1 })
   await mails.listUntried(db, mail, 10)

@@ -49,6 +49,30 @@ const CASES: Record<string, AlertCase[]> = {
   CarrinhoStorageFull: buildCounterCases('carrinho_storage_full_total{cause="SQLITE_FULL"}'),
   CarrinhoDatabaseReadOnly: buildCounterCases('carrinho_read_only_total{cause="25006"}'),
   CarrinhoCausalReadsTimedOut: buildCounterCases('carrinho_causal_reads_timed_out_total{node="mariadb02"}'),
+  CarrinhoDatabaseNodeSlow: [
+    { series: { 'carrinho_database_slow_nodes{}': '0x9 1x10 0x10' }, firing: [15, 20], quiet: [9, 12, 25] },
+    // Samples that miss the slow node, and a burst of writes.
+    { series: { 'carrinho_database_slow_nodes{}': '0x9 1 1 1 0 1 1 1 0 1 1' }, firing: [17, 19], quiet: [9] },
+    { series: { 'carrinho_database_slow_nodes{}': '0x9 1 0x10' }, quiet: [10, 12, 14] }
+  ],
+  CarrinhoDatabaseNodeOut: [
+    { series: { 'carrinho_database_nodes_out{}': '0 1 0 1 1 0' }, firing: [4], quiet: [1, 3, 5] }
+  ],
+  CarrinhoPicturesUnavailable: [
+    { series: { 'carrinho_pictures_unavailable{}': '0 1 0 1 1 0' }, firing: [4], quiet: [1, 3, 5] }
+  ],
+  CarrinhoPicturesFull: [
+    { series: { 'carrinho_pictures_failed_total{reason="full"}': '0x19 1x20' }, firing: [20, 28], quiet: [19, 31] },
+    { series: { 'carrinho_pictures_failed_total{reason="busy"}': '0+1x20' }, quiet: [20] }
+  ],
+  CarrinhoPictureCorrupt: [
+    { series: { 'carrinho_pictures_failed_total{reason="corrupt"}': '0x19 1x20' }, firing: [20, 28], quiet: [19, 31] }
+  ],
+  CarrinhoMailDelayed: [
+    { series: { 'carrinho_mail_oldest_seconds{}': '0+60x30 0x5' }, firing: [21, 30], quiet: [15, 20, 31] },
+    // A mail that the rate limit postponed for an hour is being sent.
+    { series: { 'carrinho_mail_oldest_seconds{}': '0 3600 0x10' }, quiet: [1, 6] }
+  ],
   CarrinhoServerErrors: [
     ...buildCounterCases(`${REQUESTS}{route="/login",status="500"}`),
     ...buildCounterCases(`${REQUESTS}{route="/api/v1/recipes/read",status="500"}`),

@@ -102,9 +102,9 @@ describe('documentation', () => {
     assert.deepEqual(documented.sort(), inCode.sort())
   })
 
-  test("docs/running.md lists exactly carrinho's own metrics", () => {
-    const text = read('docs/running.md')
-    const section = text.slice(text.indexOf('## Metrics'), text.indexOf('## Logs'))
+  test("docs/metrics.md lists exactly carrinho's own metrics", () => {
+    const text = read('docs/metrics.md')
+    const section = text.slice(text.indexOf('## Metrics'), text.indexOf('## Alerts'))
     const documented = collectMatches(section, /(?<=^\| .*)`([a-z_]+[a-z])`(?=.* \| )/gm)
     const source = read('src/http/logging/metrics.ts')
     assert.deepEqual([...documented].sort(), [...collectMatches(source, /'carrinho_([a-z_]+)'/g)].sort())

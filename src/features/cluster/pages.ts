@@ -4,6 +4,8 @@ import type { Config } from '../../config/config.ts'
 import { sendRouteOutcome } from '../../http/response/respond.ts'
 import { identifyDatabaseNode, type ServerInfoRouteDeps } from './server-page.ts'
 
+const MAX_SLOW_NODE_REPORT_AGE_MS = 15_000
+
 /**
  * Registers `/cluster`, the demonstration page: which server and database node respond, by which route, and whether any
  * acknowledged write is missing.
@@ -12,7 +14,7 @@ export function registerClusterDemoPage(
   app: FastifyInstance,
   { config, serverState, store }: ServerInfoRouteDeps & { config: Config }
 ): void {
-  const findSlowNodes = createSlowDbNodeFinder(store)
+  const findSlowNodes = createSlowDbNodeFinder(store, MAX_SLOW_NODE_REPORT_AGE_MS)
   const describeSession = ({ session: { signedIn } }: FastifyRequest) =>
     signedIn
       ? { madeOn: signedIn.madeOn, since: new Date(signedIn.createdAt).toISOString(), email: signedIn.account.email }

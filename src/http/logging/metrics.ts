@@ -2,9 +2,15 @@ import { createHash, timingSafeEqual } from 'node:crypto'
 import type { FastifyInstance } from 'fastify'
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client'
 import type { ServerState } from '../../cluster/server-state.ts'
+import { createSlowDbNodeFinder } from '../../cluster/slow-nodes.ts'
 import type { Config } from '../../config/config.ts'
+import type { FileStore } from '../../files/files.ts'
+import type { MailEventListener } from '../../mail/queue-worker.ts'
 import type { Database } from '../../store/database.ts'
 import type { StoreEventListener } from '../../store/events.ts'
+
+/** A scrape reports the slow nodes that the previous one found, so this must exceed any scrape interval. */
+const MAX_SLOW_NODE_REPORT_AGE_MS = 10 * 60_000
 
 export type PrometheusMetrics = ReturnType<typeof createPrometheusMetrics>
 
@@ -109,35 +115,122 @@ export function createPrometheusMetrics(serverName: string) {
     })
   }
 
-  return { registry, durations, pruned, events, countSentHint, countReceivedHint, push }
+  return {
+    registry,
+    durations,
+    pruned,
+    events,
+    countSentHint,
+    countReceivedHint,
+    push,
+    mail: createMailMetrics(registry)
+  }
+}
+
+/** Adds a gauge whose value is read at scrape time. `read` must do no I/O, so that a scrape works during any outage. */
+function addCollectedGauge(registry: Registry, name: string, help: string, read: () => number): void {
+  new Gauge({
+    name,
+    help,
+    registers: [registry],
+    collect() {
+      this.set(read())
+    }
+  })
+}
+
+function createMailMetrics(registry: Registry): MailEventListener {
+  const registers = [registry]
+  const sent = new Counter({ name: 'carrinho_mail_sent_total', help: 'Mails that the mail server accepted', registers })
+  const failed = new Counter({
+    name: 'carrinho_mail_failed_total',
+    help: 'Failed attempts to send a mail, by reason',
+    labelNames: ['reason'] as const,
+    registers
+  })
+  const waiting = new Gauge({
+    name: 'carrinho_mail_waiting',
+    help: 'Mails in the queue that all web servers share',
+    registers
+  })
+  let oldestQueuedAt: number | null = null
+  addCollectedGauge(
+    registry,
+    'carrinho_mail_oldest_seconds',
+    'Age of the oldest queued mail that the rate limit has not postponed; 0 if there is none',
+    () => (oldestQueuedAt === null ? 0 : Math.max(0, Date.now() - oldestQueuedAt) / 1000)
+  )
+  return {
+    sent: () => sent.inc(),
+    failed: reason => failed.inc({ reason }),
+    queueRead(summary) {
+      waiting.set(summary.length)
+      oldestQueuedAt = summary.oldestQueuedAt
+    }
+  }
+}
+
+function addSlowNodeMetrics(registry: Registry, store: Database): void {
+  const findSlowNodes = createSlowDbNodeFinder(store, MAX_SLOW_NODE_REPORT_AGE_MS)
+  addCollectedGauge(
+    registry,
+    'carrinho_database_slow_nodes',
+    'Database nodes that delay all writes, as of the previous scrape',
+    () => findSlowNodes().slowNodes.length
+  )
+  addCollectedGauge(
+    registry,
+    'carrinho_database_nodes_out',
+    'Database nodes that are out of service, so that commits do not wait for them, as of the previous scrape',
+    () => findSlowNodes().nodesOut.length
+  )
+}
+
+function addPictureMetrics(registry: Registry, files: FileStore): void {
+  addCollectedGauge(
+    registry,
+    'carrinho_pictures_unavailable',
+    '1 while the picture folder hangs, fails, or is not the one that the other servers use',
+    () => (files.problem === 'away' || files.problem === 'foreign' ? 1 : 0)
+  )
+  new Counter({
+    name: 'carrinho_pictures_failed_total',
+    help: 'Failed operations on picture files, by reason',
+    labelNames: ['reason'] as const,
+    registers: [registry],
+    collect() {
+      this.reset()
+      for (const [reason, count] of Object.entries(files.failureCounts)) this.inc({ reason }, count)
+    }
+  })
+}
+
+interface MetricsDeps {
+  config: Config
+  metrics: PrometheusMetrics
+  serverState: ServerState
+  store: Database
+  files: FileStore
 }
 
 export function registerMetrics(
   app: FastifyInstance,
-  {
-    config,
-    metrics,
-    serverState,
-    store: { dialect }
-  }: { config: Config; metrics: PrometheusMetrics; serverState: ServerState; store: Database }
+  { config, metrics, serverState, store, files }: MetricsDeps
 ): void {
-  const registers = [metrics.registry]
-  new Gauge({
-    name: 'carrinho_ready',
-    help: '1 while balancers should send requests here',
-    registers,
-    collect() {
-      this.set(serverState.getReadiness().ready ? 1 : 0)
-    }
-  })
-  new Gauge({
-    name: 'carrinho_siblings',
-    help: 'Addresses of peer web servers seen in the last ten minutes, which are queried when the database is unreachable from this server',
-    registers,
-    collect() {
-      this.set(serverState.peerCount)
-    }
-  })
+  const { dialect } = store
+  const { registry } = metrics
+  const registers = [registry]
+  addCollectedGauge(registry, 'carrinho_ready', '1 while balancers should send requests here', () =>
+    serverState.getReadiness().ready ? 1 : 0
+  )
+  addCollectedGauge(
+    registry,
+    'carrinho_siblings',
+    'Addresses of peer web servers seen in the last ten minutes, which are queried when the database is unreachable from this server',
+    () => serverState.peerCount
+  )
+  addSlowNodeMetrics(registry, store)
+  addPictureMetrics(registry, files)
   new Gauge({
     name: 'carrinho_database_connections',
     help: 'The pool: open and idle connections, and callers waiting for one',
@@ -186,8 +279,8 @@ export function registerMetrics(
       reply.status(401).header('www-authenticate', 'Bearer realm="metrics"')
       return { error: 'unauthorized', requestId: request.id }
     }
-    reply.type(metrics.registry.contentType)
-    return metrics.registry.metrics()
+    reply.type(registry.contentType)
+    return registry.metrics()
   })
 }
 
