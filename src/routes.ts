@@ -7,6 +7,7 @@ import { registerSignupRoutes } from './features/accounts/signup-page.ts'
 import { registerApiDocsRoute } from './features/api-docs/pages.ts'
 import { registerHealthRoutes } from './features/cluster/health.ts'
 import { registerClusterDemoPage } from './features/cluster/pages.ts'
+import { registerPeerAddress } from './features/cluster/peer-address.ts'
 import { registerServerInfoPage, registerWhoamiRoute } from './features/cluster/server-page.ts'
 import { registerHistoryApiRoutes } from './features/history/api.ts'
 import { registerHistoryRoutes } from './features/history/pages.ts'
@@ -62,6 +63,7 @@ import type { Services } from './services.ts'
 /** Registers the routes for balancers, peers and monitoring, which need no session. */
 export function registerInfrastructureRoutes(scope: FastifyInstance, services: Services): void {
   registerHealthRoutes(scope, services)
+  registerPeerAddress(scope, services)
   registerWhoamiRoute(scope, services)
   registerHintRoute(scope, services)
 }

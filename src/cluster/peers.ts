@@ -8,6 +8,7 @@ import {
 import type { Database } from '../store/database.ts'
 import type { DbSession } from '../store/db-session.ts'
 import type { WebServerRow, webServerQueries } from './queries.ts'
+import { findSharedAddresses, groupByAddress, selectRunningServers } from './server-addresses.ts'
 import type { ServerState } from './server-state.ts'
 
 const SCHEMA_WAIT_INTERVAL_MS = 500
@@ -32,6 +33,13 @@ export interface PeerRegistry {
   stop(): Promise<void>
 }
 
+interface PeerDiscoveryOptions {
+  isBehindBalancer: boolean
+  /** Called once for each process on another host that registers this server's address, with that server's name. */
+  onSharedAddress: (address: string, peer: string) => void
+  onError: (error: unknown) => void
+}
+
 /**
  * Writes this server's heartbeat to the `servers` table at intervals, and reads the other servers' rows to discover its
  * peers. Only a server behind a balancer queries them about the database, because nothing else would retry its requests.
@@ -39,7 +47,7 @@ export interface PeerRegistry {
 export function startPeerDiscovery(
   store: Database & { servers: typeof webServerQueries },
   serverState: ServerState,
-  { isBehindBalancer, onError }: { isBehindBalancer: boolean; onError: (error: unknown) => void }
+  { isBehindBalancer, onSharedAddress, onError }: PeerDiscoveryOptions
 ): PeerRegistry {
   /** Restarts leave several rows for one address; the peer's response shows which is current. */
   let peersByAddress = new Map<string, WebServerRow[]>()
@@ -64,12 +72,25 @@ export function startPeerDiscovery(
     })
     written = { address, at: performance.now() }
   }
+
+  let previousServers: WebServerRow[] = []
+  const reportedInstances = new Set<string>()
+  const reportSharedAddress = (servers: WebServerRow[]) => {
+    const { address, instance } = serverState
+    const sharing = findSharedAddresses(selectRunningServers(previousServers, servers)).get(address) ?? []
+    previousServers = servers
+    for (const { id, name } of sharing) {
+      if (id === instance || reportedInstances.has(id)) continue
+      reportedInstances.add(id)
+      onSharedAddress(address, name)
+    }
+  }
+
   const readPeers = async (db: DbSession) => {
     const recentServers = await store.servers.findSeenSince(db, Date.now() - PEER_SERVER_EXPIRY_MS)
+    reportSharedAddress(recentServers)
     const grouped = groupByAddress(
-      recentServers.filter(
-        ({ id, address }) => id !== serverState.instance && address !== '' && address !== serverState.address
-      )
+      recentServers.filter(({ id, address }) => id !== serverState.instance && address !== serverState.address)
     )
     serverState.peers = Array.from(grouped, ([address, [latest]]) => ({
       address,
@@ -119,12 +140,6 @@ export function startPeerDiscovery(
         .catch(onError)
     }
   }
-}
-
-function groupByAddress(servers: WebServerRow[]): Map<string, WebServerRow[]> {
-  const grouped = new Map<string, WebServerRow[]>()
-  for (const server of servers) grouped.set(server.address, [...(grouped.get(server.address) ?? []), server])
-  return grouped
 }
 
 /** A peer's response to /health/database. An older release may omit fields. */

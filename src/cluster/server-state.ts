@@ -56,7 +56,7 @@ export class ServerState {
   #reachability: DatabaseReachability = 'reachable'
   #peerWithDatabase: string | undefined
   readonly #peerOnlyListeners: ((server: string) => void)[] = []
-  #address = ''
+  #address: string | undefined
 
   constructor(serverName: string, readyGraceMs: number) {
     this.serverName = serverName
@@ -149,12 +149,16 @@ export class ServerState {
     return this.#peerWithDatabase
   }
 
-  /** The address at which balancers and peers reach this server; empty until `learnAddress` is called. */
+  /** The address at which peers reach this server; empty until it is known, and after the port has closed. */
   get address(): string {
-    return this.#address
+    return this.#address ?? ''
   }
 
-  /** Learns this server's address from an incoming connection. Only the first call counts. */
+  setAddress(address: string): void {
+    this.#address = address
+  }
+
+  /** Learns this server's address from an incoming connection, unless it was set or learned before. */
   learnAddress({
     localAddress,
     localPort
@@ -162,7 +166,7 @@ export class ServerState {
     localAddress?: string | undefined
     localPort?: number | undefined
   }): void {
-    if (this.#address !== '' || localAddress === undefined || localPort === undefined) return
+    if (this.#address !== undefined || localAddress === undefined || localPort === undefined) return
     const address = localAddress.replace(/^::ffff:/, '')
     this.#address = `${address.includes(':') ? `[${address}]` : address}:${localPort}`
   }

@@ -1,5 +1,6 @@
 import { accessSync, constants } from 'node:fs'
 import { dirname, resolve } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { closeAccount, purgeAccountWithRetry } from '../accounts/data/purge.ts'
 import { findAccountByEmail } from '../accounts/find-account.ts'
 import { createLoginThrottle } from '../accounts/login/throttle.ts'
@@ -13,9 +14,11 @@ import {
   TOKEN_SCOPES
 } from '../accounts/tokens/schema.ts'
 import { createTokenService, MAX_TOKENS_PER_ACCOUNT, revokeAccountApiTokens } from '../accounts/tokens/service.ts'
+import type { WebServerRow } from '../cluster/queries.ts'
+import { findSharedAddresses, SHARED_ADDRESS_REMEDY, selectRunningServers } from '../cluster/server-addresses.ts'
 import { fetchSlowDbNodeReport } from '../cluster/slow-nodes.ts'
 import { type Config, readAdminCommandConfig } from '../config/config.ts'
-import { getServerHeartbeatTimeoutMs } from '../config/heartbeat-intervals.ts'
+import { getServerHeartbeatTimeoutMs, HEARTBEAT_INTERVAL_MS } from '../config/heartbeat-intervals.ts'
 import { getTranslatorForLanguage } from '../i18n/index.ts'
 import { findLiveServerPictureFolders } from '../lists/pictures/folder-watch.ts'
 import { openStore, type Store } from '../open-store.ts'
@@ -208,11 +211,13 @@ export const printDeploymentStatus = () =>
     const { found, known, problem, pendingContracts } = await store.readSchemaVersion(store.createSession())
     print(`schema version: ${found} (this release, ${RELEASE_VERSION}, knows ${known})`)
     const now = Date.now()
-    for (const server of await findServers(store, now)) {
+    const servers = await findServers(store, now)
+    for (const server of servers) {
       const seconds = Math.max(0, Math.round((now - server.seenAt) / 1000))
       const address = server.address || 'an unknown address'
       print(`server: ${server.name}, release ${server.release}, at ${address}, seen ${seconds} s ago`)
     }
+    for (const line of await describeSharedAddresses(store, servers)) print(line)
     for (const line of await describePictureFolders(store, config)) print(line)
     if (problem !== undefined) throw new CliError(problem)
     for (const name of pendingContracts)
@@ -240,6 +245,21 @@ const findServers = async (store: Store, now: number) => {
       throw error
     })
   return servers.toSorted((a, b) => a.name.localeCompare(b.name))
+}
+
+/**
+ * Returns a status line for each address that running servers share. If any address is listed twice, it waits for the
+ * next heartbeats, which show whether both servers run.
+ */
+async function describeSharedAddresses(store: Store, servers: WebServerRow[]): Promise<string[]> {
+  // All servers of the embedded database are on one host.
+  if (store.dialect.engine === 'sqlite' || findSharedAddresses(servers).size === 0) return []
+  await sleep(1.5 * HEARTBEAT_INTERVAL_MS)
+  const running = selectRunningServers(servers, await findServers(store, Date.now()))
+  return Array.from(findSharedAddresses(running), ([address, group]) => {
+    const names = group.map(({ name }) => name).join(', ')
+    return `servers on different hosts have the same address, ${address}: ${names} (${SHARED_ADDRESS_REMEDY})`
+  })
 }
 
 /**

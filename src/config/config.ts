@@ -14,6 +14,7 @@ import {
 import { type MailConfig, readMailConfig } from './mail.ts'
 import { type OpenIdConfig, readOpenIdConfig } from './openid.ts'
 import { readOutboundAllow } from './outbound.ts'
+import { readPeerAddress } from './peer-address.ts'
 import { MIN_SESSION_SECRET_LENGTH, readSessionSecrets } from './session-secret.ts'
 import { readSupportContact, type SupportContact } from './support-contact.ts'
 
@@ -62,6 +63,8 @@ export interface Config {
   sessionIdleMs: number
   serverName: string
   serverRoute: string | undefined
+  /** The `host:port` at which peers reach this server; undefined if it is to be learned from a request. */
+  peerAddress: string | undefined
   /** The site's public origin, such as https://lista.example. Used for absolute links. */
   publicUrl: string | undefined
   /** The OpenID Connect provider; undefined if users sign in with a password only. */
@@ -147,6 +150,7 @@ export function readConfig(env: EnvVariables = process.env, { isServing = true }
     sessionIdleMs: reader.integer('SESSION_IDLE_MS', 14 * DAY_MS, 1000, 400 * DAY_MS),
     serverName: readServerName(reader),
     serverRoute: readServerRoute(reader),
+    peerAddress: readPeerAddress(reader),
     publicUrl,
     openId: readOpenIdConfig(reader, publicUrl),
     mail: readMailConfig(reader, publicUrl),

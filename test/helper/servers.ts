@@ -24,6 +24,8 @@ export interface TestServerOptions {
   waitFor?: 'ready' | 'live' | 'none'
   /** The CLI path of another build. */
   cli?: string
+  /** A command that replaces itself with the server's, which is appended to it. */
+  launcher?: string[]
 }
 
 /**
@@ -49,8 +51,9 @@ export async function startTestServerProcess(
   )
   const port = env.PORT ? Number(env.PORT) : await reserveFreePort()
   const name = env.SERVER_NAME ?? `web-${port}`
+  const [command = '', ...args] = [...(options.launcher ?? []), process.execPath, ...QUICK_RUN_NODE_FLAGS]
   const child = killChildOnExit(
-    spawn(process.execPath, [...QUICK_RUN_NODE_FLAGS, options.cli ?? CLI_PATH, 'serve'], {
+    spawn(command, [...args, options.cli ?? CLI_PATH, 'serve'], {
       env: buildChildProcessEnv({ ...DEFAULT_TEST_SERVER_ENV, ...env, PORT: String(port), SERVER_NAME: name }),
       stdio: ['ignore', 'pipe', 'pipe']
     })

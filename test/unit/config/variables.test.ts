@@ -67,6 +67,16 @@ describe('invalid environment variables', () => {
       ['SERVER_NAME', ['web 01', 'a\r\nb', 'x'.repeat(65), 'ção'], ['web01', 'web-01.example']],
       ['SERVER_ROUTE', ['a.b', 'a;b'], ['web01']],
       [
+        'PEER_ADDRESS',
+        ['web01', '5000', ':5000', 'web01:0', 'web01:65536', 'http://web01:5000', 'web01:5000/', 'a/b:80', 'a:1,b:2'],
+        ['web01:5000', 'Web-01.example:80', 'carrinho_web_1:5000']
+      ],
+      [
+        'PEER_ADDRESS',
+        ['5000:5000', '10.0.1:5000', '0.0.0.0:5000', '[::]:5000', 'fd00::21:5000', '[fd00::21]', '[web01]:5000'],
+        ['10.0.0.1:65535', '[fd00::21]:5000']
+      ],
+      [
         'METRICS_TOKEN',
         [
           'short',
