@@ -5,6 +5,7 @@ import pino, { type DestinationStream } from 'pino'
 import { buildApp } from './app.ts'
 import { startDatabaseMonitor } from './cluster/database-monitor.ts'
 import { startPeerDiscovery } from './cluster/peers.ts'
+import { SHARED_ADDRESS_REMEDY } from './cluster/server-addresses.ts'
 import { ServerState } from './cluster/server-state.ts'
 import type { Config } from './config/config.ts'
 import { loadOrCreateSessionSecret } from './config/session-secret.ts'
@@ -13,6 +14,7 @@ import { createBackgroundFailureLogger } from './http/logging/background-log.ts'
 import { withStoreLogging } from './http/logging/database-log.ts'
 import { createPrometheusMetrics } from './http/logging/metrics.ts'
 import { monitorSharedPictureFolder } from './lists/pictures/folder-watch.ts'
+import type { MailEventListener } from './mail/queue-worker.ts'
 import { openStore, type Store } from './open-store.ts'
 import { startExpiredDataPruning } from './pruning.ts'
 import { ConfigError } from './shared/errors.ts'
@@ -105,6 +107,8 @@ export async function createWebServer(config: Config, logStream: DestinationStre
 
   const peers = startPeerDiscovery(store, serverState, {
     isBehindBalancer: config.trustProxy.length > 0,
+    onSharedAddress: (address, peer) =>
+      app.log.warn({ address, peer }, `a server on another host has the same address; ${SHARED_ADDRESS_REMEDY}`),
     onError: createBackgroundFailureLogger(app, 'failed to write heartbeat')
   })
   const stopMonitor = startDatabaseMonitor(
@@ -129,7 +133,7 @@ export async function createWebServer(config: Config, logStream: DestinationStre
     metrics.pruned.inc(pruned)
   })
 
-  const stopMailing = await startMail(config, { store, serverState, log: app.log })
+  const stopMailing = await startMail(config, { store, serverState, events: metrics.mail }, app.log)
 
   const close = async () => {
     stopMonitor()
@@ -196,11 +200,12 @@ export async function runWebServer(config: Config): Promise<void> {
 /** Starts the mail worker. Its module is loaded only if a mail server is configured. */
 async function startMail(
   { mail }: Config,
-  { store, serverState, log }: { store: Store; serverState: ServerState; log: FastifyBaseLogger }
+  deps: { store: Store; serverState: ServerState; events: MailEventListener },
+  log: FastifyBaseLogger
 ) {
   if (!mail) return undefined
   const { startMailWorker } = await import('./mail/queue-worker.ts')
-  return startMailWorker({ store, serverState, mail, log: (level, fields, message) => log[level](fields, message) })
+  return startMailWorker({ ...deps, mail, log: (level, fields, message) => log[level](fields, message) })
 }
 
 interface SerializedError {
