@@ -3,11 +3,14 @@
 FROM debian:trixie-slim AS node
 # Debian's npm would install 360 packages; Corepack installs only npm.
 RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates nodejs node-corepack && rm -rf /var/lib/apt/lists/*
+# Exact versions, so that a commit always builds with the same Node and npm.
+ARG NODE_VERSION=24.24.0
+ARG NPM_VERSION=11.21.3
 RUN --mount=type=secret,id=npm_ca \
     if [ -s /run/secrets/npm_ca ]; then export npm_config_cafile=/run/secrets/npm_ca NODE_EXTRA_CA_CERTS=/run/secrets/npm_ca; fi; \
     export COREPACK_ENABLE_DOWNLOAD_PROMPT=0 PATH="/opt/node/bin:$PATH" \
- && corepack npm@11 install --global --prefix /opt/node npm@11 --no-audit --no-fund \
- && npm install --global --prefix /opt/node node@24 --no-audit --no-fund \
+ && corepack "npm@$NPM_VERSION" install --global --prefix /opt/node "npm@$NPM_VERSION" --no-audit --no-fund \
+ && npm install --global --prefix /opt/node "node@$NODE_VERSION" --no-audit --no-fund \
  && cp "$(readlink -f /opt/node/bin/node)" /usr/local/bin/node && node --version
 
 FROM node AS build
@@ -16,7 +19,7 @@ ENV PATH=/opt/node/bin:/usr/local/bin:/usr/bin:/bin
 COPY package.json package-lock.json ./
 RUN --mount=type=secret,id=npm_ca \
     if [ -s /run/secrets/npm_ca ]; then export npm_config_cafile=/run/secrets/npm_ca; fi; \
-    npm install --no-save --ignore-scripts --no-audit --no-fund
+    npm ci --ignore-scripts --no-audit --no-fund
 COPY . .
 RUN node scripts/build.mjs && node scripts/copy-runtime-files.mjs /runtime && chmod -R a+rX /runtime
 

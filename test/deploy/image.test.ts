@@ -92,6 +92,11 @@ describe('the production image', { skip: skipWithoutDocker() }, () => {
     assert.equal(await docker('run', '--rm', TEST_IMAGE, 'carrinho', '--version'), version)
   })
 
+  test('runs the version of Node that the Dockerfile pins', async () => {
+    const pinned = /^ARG NODE_VERSION=(.+)$/m.exec(await readFile(join(REPO_ROOT, 'Dockerfile'), 'utf8'))?.[1]
+    assert.equal(await docker('run', '--rm', TEST_IMAGE, 'node', '--version'), `v${pinned}`)
+  })
+
   test('has the packages that the server loads only on demand', async () => {
     const script =
       "Promise.all([import('openid-client'), import('/app/dist/workbook.js')]).then(() => console.log('loaded'))"
