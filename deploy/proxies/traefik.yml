@@ -31,9 +31,17 @@ http:
       loadBalancer:
         # More often than DRAIN_MS, so that a stopping server is out before it closes its port.
         healthCheck: { path: /health/ready, interval: 2s, timeout: 5s }
+        serversTransport: carrinho
         servers:
           - url: http://192.168.1.180:5000
           - url: http://192.168.1.181:5000
+
+  serversTransports:
+    carrinho:
+      # carrinho closes idle connections after 72 s. A POST that is sent just then would get a 502.
+      forwardingTimeouts: { idleConnTimeout: 60s }
+      # As in Traefik's default transport. Otherwise this one would keep only two.
+      maxIdleConnsPerHost: 200
 
 tls:
   certificates:
