@@ -6,6 +6,8 @@ x-service: &service
   restart: unless-stopped
   # Rotates the logs, which Docker's default driver does not.
   logging: { driver: local }
+  # CARRINHO_NETWORK=ipv6 in .env selects the network below. It is not the default, because not every host can create it.
+  networks: ["${CARRINHO_NETWORK:-default}"]
 
 services:
   carrinho:
@@ -34,6 +36,13 @@ services:
       DOMAIN: ${DOMAIN:-}
     ports: ["80:80", "443:443", "443:443/udp"]
     volumes: ["./Caddyfile:/etc/caddy/Caddyfile:ro,z", certificates:/data]
+
+networks:
+  # Without IPv6 on the network, Docker relays IPv6 connections, and Caddy sees the same address for all those visitors.
+  ipv6:
+    enable_ipv6: true
+    # Docker before 27 cannot choose a subnet. This one is a random unique local prefix, which TRUST_PROXY covers.
+    ipam: { config: [{ subnet: "fd6b:1c4e:93a7::/64" }] }
 
 volumes:
   data:

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { createHash, X509Certificate } from 'node:crypto'
-import { readdir, readFile, stat, writeFile } from 'node:fs/promises'
+import { appendFile, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { before, describe, type TestContext, test } from 'node:test'
 import { gzipSync } from 'node:zlib'
@@ -25,13 +25,14 @@ import {
   findPictureLinksInHtml,
   generateAccountDetails,
   generateTestJpeg,
+  REPO_ROOT,
   registerTestCleanup,
   sendTestRequest,
   shareFirstListViaForms,
   signUpUserForPictureTest,
   TestClient
 } from '../helper.ts'
-import { type ComposeInstallation, createComposeInstallation, skipWithoutDocker } from './installation.ts'
+import { type ComposeInstallation, createComposeInstallation, docker, skipWithoutDocker } from './installation.ts'
 
 const readItemNames = async (client: TestClient) => (await client.items()).map(({ tipo }) => tipo).sort()
 
@@ -176,5 +177,39 @@ describe('the installation in deploy/', { skip: skipWithoutDocker() || BROWSER_S
     t.after(() => startSite())
     await assert.rejects(site.backUp(join(folder, 'new')), { stderr: /not running/ })
     assert.deepEqual(await readdir(folder), ['taken'])
+  })
+
+  test('the documented upgrade loads a changed Caddyfile', async () => {
+    const file = join(site.folder, 'Caddyfile')
+    const changed = (await readFile(file, 'utf8')).replace('{$DOMAIN} {', '$&\n\theader X-Rules changed')
+    // Like git, replace the file. The running container still sees the old one.
+    await rm(file)
+    await writeFile(file, changed)
+    const manual = await readFile(join(REPO_ROOT, 'docs/docker.md'), 'utf8')
+    const steps = /`git pull && docker compose pull caddy && (.+?)`/.exec(manual)?.[1] ?? assert.fail('no upgrade')
+    for (const step of steps.split(' && ')) await site.compose(...step.replace('docker compose ', '').split(' '))
+    await waitUntilServing()
+    assert.equal((await sendTestRequest(`${site.url}/login`)).headers['x-rules'], 'changed')
+  })
+
+  // Docker before 27 does not forward a published port over IPv6 by default, so this connects to Caddy's own address.
+  test("CARRINHO_NETWORK=ipv6 moves a running site to a network on which it sees a visitor's IPv6 address", async t => {
+    const inspectNetwork = async () => {
+      const [caddy] = JSON.parse(await docker('inspect', await site.compose('ps', '--quiet', 'caddy')))
+      return Object.values(caddy.NetworkSettings.Networks)[0] as { GlobalIPv6Address: string; IPv6Gateway: string }
+    }
+    const client = await createSignedInClient(t, site)
+    assert.equal((await inspectNetwork()).GlobalIPv6Address, '')
+    const defaultNetwork = JSON.parse(await site.compose('config', '--format', 'json')).networks.default.name
+
+    await appendFile(join(site.folder, '.env'), 'CARRINHO_NETWORK=ipv6\n')
+    await startSite()
+    await docker('network', 'rm', defaultNetwork)
+    const { GlobalIPv6Address, IPv6Gateway } = await inspectNetwork()
+    const { host, port } = new URL(site.url)
+    const visitor = new TestClient(t, { url: `https://[${GlobalIPv6Address}]:${port}` })
+    await visitor.get('/login', { host })
+    await visitor.post('/login', { ...client.account }, { host, origin: site.url })
+    assert.ok((await client.get('/conta')).text.includes(IPv6Gateway))
   })
 })

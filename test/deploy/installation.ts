@@ -49,6 +49,7 @@ export async function createComposeInstallation(scope: TestCleanupScope, setting
   return {
     url: `https://localhost:${httpsPort}`,
     plainUrl: `http://localhost:${httpPort}`,
+    folder,
     compose,
     backUp: (file: string) => runProgram(join(folder, 'backup.sh'), [file]),
     restore: (file: string) => runProgram(join(folder, 'restore.sh'), [file])
