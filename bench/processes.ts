@@ -7,22 +7,28 @@ import { reserveFreePort } from '../scripts/ports.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const START_TIMEOUT_MS = 60_000
-const MALLOC_ENV = {
-  MALLOC_ARENA_MAX: '1',
-  MALLOC_MMAP_THRESHOLD_: '8388608',
-  GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1'
-}
 /**
- * Environment variables that lift the write and history limits, because the benchmarks write as fast as they can with
- * one account.
+ * Environment variables that lift the write, page and history limits, because the benchmarks send requests as fast as
+ * they can with one account.
  */
-const NO_WRITE_LIMIT = { WRITE_LIMIT: '1000000', HISTORY_LIMIT_MB: '0' }
-const NODE_FLAGS = [
-  '--max-semi-space-size=8',
-  '--heap-growing-percent=30',
-  '--no-allocation-site-pretenuring',
-  '--single-threaded-gc'
-]
+const NO_LIMITS = { WRITE_LIMIT: '1000000', PAGE_LIMIT: '1000000', HISTORY_LIMIT_MB: '0' }
+
+/** The V8 flags and glibc settings with which Node is started. */
+export interface RuntimeSettings {
+  flags: string[]
+  env: Record<string, string>
+}
+
+/** The settings of the Dockerfile and of deploy/carrinho.service. */
+export const PRODUCTION_RUNTIME: RuntimeSettings = {
+  flags: [
+    '--max-semi-space-size=8',
+    '--heap-growing-percent=30',
+    '--no-allocation-site-pretenuring',
+    '--single-threaded-gc'
+  ],
+  env: { MALLOC_ARENA_MAX: '1', MALLOC_MMAP_THRESHOLD_: '8388608', GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1' }
+}
 
 export interface BenchServerProcess {
   pid: number
@@ -36,13 +42,17 @@ export interface BenchServerProcess {
   stop(): Promise<void>
 }
 
-/** Starts the web server built in `folder` with the Dockerfile's settings, and waits until it is ready. */
-export async function startBenchServer(env: Record<string, string>, folder = root): Promise<BenchServerProcess> {
+/** Starts the web server built in `folder` and waits until it is ready. */
+export async function startBenchServer(
+  env: Record<string, string>,
+  folder = root,
+  runtime = PRODUCTION_RUNTIME
+): Promise<BenchServerProcess> {
   const port = await reserveFreePort()
   return spawnServerUntilReady(port, '/health/ready', () =>
-    spawn(process.execPath, [...NODE_FLAGS, 'dist/cli.js', 'serve'], {
+    spawn(process.execPath, [...runtime.flags, 'dist/cli.js', 'serve'], {
       cwd: folder,
-      env: { ...process.env, ...MALLOC_ENV, ...NO_WRITE_LIMIT, ...env, PORT: String(port), HOST: '127.0.0.1' },
+      env: { ...process.env, ...runtime.env, ...NO_LIMITS, ...env, PORT: String(port), HOST: '127.0.0.1' },
       stdio: ['ignore', 'ignore', 'inherit']
     })
   )

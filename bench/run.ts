@@ -56,6 +56,7 @@ const STANDALONE_BENCHMARKS = new Map<string, (args: string[]) => Promise<unknow
   ['hints', async () => (await import('./live-run.ts')).runLiveBenchmark('hints')],
   ['aisles', async args => (await import('./aisles.ts')).benchmarkAisles(args)],
   ['recipes', async () => (await import('./recipes.ts')).benchmarkRecipeLines()],
+  ['flags', async () => (await import('./flags.ts')).benchmarkRuntimeFlags()],
   ['before', async args => (await import('./compare-builds.ts')).benchmarkAgainstOlderBuild(args)]
 ])
 const args = process.argv.slice(2)
