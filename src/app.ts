@@ -10,12 +10,12 @@ import { registerSessions } from './http/auth/session.ts'
 import { createLogThrottle } from './http/logging/log-throttle.ts'
 import { registerMetrics } from './http/logging/metrics.ts'
 import { registerRequestLog } from './http/logging/request-log.ts'
+import { registerAccountRateLimits } from './http/request/account-limits.ts'
 import { MAX_REQUEST_BODY_BYTES, registerBodyParsers } from './http/request/body-parser.ts'
 import { createRequestIdGenerator, registerRequestContext } from './http/request/context.ts'
 import { registerForwardedHeaders } from './http/request/forwarded-headers.ts'
 import { registerHistoryReadLimit } from './http/request/history-concurrency.ts'
 import { closeUnusedConnectionsOnShutdown } from './http/request/unused-connections.ts'
-import { registerWriteRateLimit } from './http/request/write-limit.ts'
 import { readAssetManifest, registerStaticAssets } from './http/response/assets.ts'
 import { createRequestErrorLogger, registerErrorPages, sendPlainError } from './http/response/error-handler.ts'
 import { registerFlashMessages } from './http/response/flash.ts'
@@ -61,7 +61,7 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
     await registerPublicPageRoutes(pageScope, { ...services, getOpenApiDocument })
     await pageScope.register(async authenticatedScope => {
       requireLogin(authenticatedScope)
-      registerWriteRateLimit(authenticatedScope, services.countWrite)
+      registerAccountRateLimits(authenticatedScope, services.rateLimits)
       await registerAuthenticatedPageRoutes(authenticatedScope, services)
     })
   })

@@ -14,8 +14,8 @@ import { startSendingNotifications } from './features/push/background.ts'
 import type { FileStore } from './files/files.ts'
 import { createBackgroundFailureLogger } from './http/logging/background-log.ts'
 import type { PrometheusMetrics } from './http/logging/metrics.ts'
+import { createAccountRateLimits } from './http/request/account-limits.ts'
 import { createUploadLimiter } from './http/request/uploads.ts'
-import { createWriteRateLimiter } from './http/request/write-limit.ts'
 import { GUEST_ACTOR_ID } from './lists/access.ts'
 import { createHistoryService } from './lists/history/service.ts'
 import { createImportService } from './lists/import-export/service.ts'
@@ -127,7 +127,7 @@ export async function createServices(
     watcher,
     hintCodec,
     legacyListJson: createLegacyListJsonPresenter({ itemService, serverName: serverState.serverName }),
-    countWrite: await createWriteRateLimiter(app, config.writeLimit),
+    rateLimits: await createAccountRateLimits(app, config),
     importUploadLimiter: createUploadLimiter({
       maxFileBytes: MAX_IMPORTED_EXPORT_BYTES,
       // A heap of 256 MB has room for only one of the largest exports.

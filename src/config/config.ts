@@ -95,6 +95,8 @@ export interface Config {
   apiLimit: number
   /** Writes per minute that this server accepts from an account, by pages and tokens together. */
   writeLimit: number
+  /** Pages per minute that this server lets an account read. */
+  pageLimit: number
   /** Whether to serve `/cluster`, the demonstration page. */
   clusterPage: boolean
   /** Whether the footer of each page names the web server and the database node that served it. */
@@ -126,6 +128,8 @@ export function readConfig(env: EnvVariables = process.env, { isServing = true }
   const database = readDatabaseConfig(reader, dataDir)
   const publicUrl = readPublicUrl(reader)
   const apiLimit = reader.integer('API_LIMIT', 600, 1, 1_000_000)
+  // The default fits a browser's full outbox of 1,000 changes, and never undercuts a raised API_LIMIT.
+  const writeLimit = reader.integer('WRITE_LIMIT', Math.max(1200, apiLimit), 1, 1_000_000)
   const config: Config = {
     host: readHost(reader),
     port: reader.integer('PORT', 5000, 0, 65_535),
@@ -166,8 +170,9 @@ export function readConfig(env: EnvVariables = process.env, { isServing = true }
     signupLimit: reader.integer('SIGNUP_LIMIT', 100, 1, 10_000),
     loginLimit: reader.integer('LOGIN_LIMIT', 50, 1, 10_000),
     apiLimit,
-    // The default fits a browser's full outbox of 1,000 changes, and never undercuts a raised API_LIMIT.
-    writeLimit: reader.integer('WRITE_LIMIT', Math.max(1200, apiLimit), 1, 1_000_000),
+    writeLimit,
+    // A page refreshes at most 600 times a minute. Each form is followed by a page, so a raised WRITE_LIMIT raises this.
+    pageLimit: reader.integer('PAGE_LIMIT', Math.max(6000, writeLimit), 1, 1_000_000),
     clusterPage: reader.oneOf('CLUSTER_PAGE', 'on', ['on', 'off']) === 'on',
     serverLine: reader.oneOf('SERVER_LINE', 'off', ['on', 'off']) === 'on',
     drainMs: reader.integer('DRAIN_MS', 3000, 0, 600_000),

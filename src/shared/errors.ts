@@ -8,6 +8,7 @@ type ErrorPage =
   | 'unavailable'
   | 'busy'
   | 'tooManyRequests'
+  | 'tooManyPages'
   | 'tooManyWrites'
   | 'picturesAway'
   | 'full'

@@ -6,7 +6,8 @@ import type { Config } from '../../config/config.ts'
 import { databaseUnavailableError } from '../../shared/errors.ts'
 import { parseListId, requireListAccess } from '../auth/list-access.ts'
 import type { LogThrottle } from '../logging/log-throttle.ts'
-import type { WriteRateLimiter } from '../request/write-limit.ts'
+import type { AccountRateLimits } from '../request/account-limits.ts'
+import { isReadRequest } from '../request/context.ts'
 import { createRequestErrorLogger } from '../response/error-handler.ts'
 import { getApiCaller, requireBearerToken } from './bearer.ts'
 import { registerJsonBodyParser } from './bodies.ts'
@@ -24,7 +25,7 @@ interface ApiDeps {
   serverState: ServerState
   tokenService: TokenService
   logThrottled: LogThrottle
-  countWrite: WriteRateLimiter
+  rateLimits: AccountRateLimits
   /** Registers the routes, relative to `API_PREFIX`. */
   registerRoutes: (api: FastifyInstance) => void
 }
@@ -35,7 +36,7 @@ interface ApiDeps {
  */
 export async function registerApi(
   app: FastifyInstance,
-  { config, serverState, tokenService, logThrottled, countWrite, registerRoutes }: ApiDeps
+  { config, serverState, tokenService, logThrottled, rateLimits, registerRoutes }: ApiDeps
 ): Promise<() => object> {
   let getDocument: () => object = () => ({})
   await app.register(
@@ -70,7 +71,8 @@ export async function registerApi(
         })
         // After the token's own limit, so that one runaway client does not use up the account's.
         authenticated.addHook('preParsing', async request => {
-          const waitSeconds = await countWrite(request)
+          if (isReadRequest(request)) return
+          const waitSeconds = await rateLimits.countWrite(request)
           if (waitSeconds === undefined) return
           throw new ApiProblem('rate_limited', {
             text: 'tooManyWrites.api',

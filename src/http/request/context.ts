@@ -19,7 +19,7 @@ declare module 'fastify' {
   }
 }
 
-const isRead = ({ method }: FastifyRequest) => method === 'GET' || method === 'HEAD'
+export const isReadRequest = ({ method }: FastifyRequest): boolean => method === 'GET' || method === 'HEAD'
 
 /**
  * Creates Fastify's request id generator. It uses a valid `X-Request-Id` from a trusted load balancer, and a new UUID
@@ -73,7 +73,7 @@ export function registerRequestContext(
       inFlight.delete(db)
       // Abort a read whose client has gone: the load balancer tried another server, or the user left. A write may be
       // half done, so it continues.
-      if (!reply.raw.writableFinished && isRead(request)) db.abort(clientDisconnectedError())
+      if (!reply.raw.writableFinished && isReadRequest(request)) db.abort(clientDisconnectedError())
     })
     if (serverState.peerWithDatabase !== undefined) db.abort(retryOnOtherServerError(serverState.peerWithDatabase))
     done()

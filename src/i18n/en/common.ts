@@ -62,6 +62,8 @@ export const commonTexts: Translations<typeof pt> = {
   'busy.text': 'Wait a few seconds and try again. Nothing was lost.',
   'tooManyRequests.title': 'Too many requests from this network',
   'tooManyRequests.text': 'Wait a minute and try again.',
+  'tooManyPages.title': 'Too many pages in a short time',
+  'tooManyPages.text': 'Any change that you have just sent is not affected. Wait a minute to see this page.',
   'tooManyWrites.title': 'Too many changes in a short time',
   'tooManyWrites.text': 'This one is not saved yet. Wait a minute and send it again.',
   'tooManyWrites.api':

@@ -63,6 +63,8 @@ export const commonTexts: Translations<typeof pt> = {
   'busy.text': 'Espera unos segundos e inténtalo otra vez. No se ha perdido nada.',
   'tooManyRequests.title': 'Demasiadas peticiones desde esta red',
   'tooManyRequests.text': 'Espera un minuto e inténtalo otra vez.',
+  'tooManyPages.title': 'Demasiadas páginas en poco tiempo',
+  'tooManyPages.text': 'Si acabas de enviar un cambio, esto no le afecta. Espera un minuto para ver esta página.',
   'tooManyWrites.title': 'Demasiados cambios en poco tiempo',
   'tooManyWrites.text': 'Este todavía no se ha guardado. Espera un minuto y envíalo otra vez.',
   'tooManyWrites.api':

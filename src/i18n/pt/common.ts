@@ -60,6 +60,8 @@ export const commonTexts = {
   'busy.text': 'Espere uns segundos e tente outra vez. Nada se perdeu.',
   'tooManyRequests.title': 'Demasiados pedidos desta rede',
   'tooManyRequests.text': 'Espere um minuto e tente outra vez.',
+  'tooManyPages.title': 'Demasiadas páginas em pouco tempo',
+  'tooManyPages.text': 'Se acabou de enviar uma alteração, ela não foi afetada. Espere um minuto para ver esta página.',
   'tooManyWrites.title': 'Demasiadas alterações em pouco tempo',
   'tooManyWrites.text': 'Esta ainda não foi guardada. Espere um minuto e envie-a outra vez.',
   'tooManyWrites.api':

@@ -43,7 +43,7 @@ describe('the write limit', () => {
     assert.equal(rejected.status, 429)
     assert.equal(rejected.headers['retry-after'], '60')
     assert.equal((rejected.json() as { error: string }).error, 'rate_limited')
-    assert.equal((await ana.items()).length, LIMIT, 'reads are not limited')
+    assert.equal((await ana.items()).length, LIMIT, 'reads have their own limit')
     assert.equal(
       (await (await createSignedInClient(t, site.server)).addItem()).status,
       303,

@@ -1,9 +1,9 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { requireGuestAccess } from '../../../http/auth/list-access.ts'
 import { registerPublicLinkGuards } from '../../../http/auth/public-links.ts'
+import { type AccountRateLimits, registerAccountRateLimits } from '../../../http/request/account-limits.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../../http/request/language.ts'
-import { registerWriteRateLimit, type WriteRateLimiter } from '../../../http/request/write-limit.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../../http/response/form-actions.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
@@ -40,8 +40,8 @@ export async function registerGuestLinkRoutes(
     itemService,
     shopService,
     sharingService,
-    countWrite
-  }: EntryTextDeps & { sharingService: SharingService; countWrite: WriteRateLimiter }
+    rateLimits
+  }: EntryTextDeps & { sharingService: SharingService; rateLimits: AccountRateLimits }
 ): Promise<void> {
   const buildPageUrl = ({ list }: FastifyRequest, page: number) =>
     page === 1 ? list.base : `${list.base}?pagina=${page}`
@@ -111,7 +111,7 @@ export async function registerGuestLinkRoutes(
   await scope.register(async guestScope => {
     await registerPublicLinkGuards(guestScope)
     requireGuestAccess(guestScope, sharingService)
-    registerWriteRateLimit(guestScope, countWrite)
+    registerAccountRateLimits(guestScope, rateLimits)
 
     guestScope.get('/p/:token', (request, reply) => renderPage(request, reply, '', NO_ERRORS))
 
