@@ -14,6 +14,8 @@ export const MAX_JOINED_LISTS = 200
 export const MAX_LIST_NAME_LENGTH = 80
 /** The maximum number of items on a list. A longer list in an adopted database can still be read and shortened. */
 export const MAX_ITEMS_PER_LIST = 10_000
+/** The number of items up to which an undo may fill a list, so that a mistake on a full list can still be undone. */
+export const MAX_ITEMS_AFTER_UNDO = 2 * MAX_ITEMS_PER_LIST
 /** The maximum number of characters in an item's note. */
 export const MAX_NOTE_LENGTH = 500
 

@@ -242,7 +242,7 @@ export function createListService({ lists, changes, history, members }: ListStor
       return toChangeResult(outcome)
     },
 
-    /** Restores a deleted list with its items. This is an undo, so no limits apply. */
+    /** Restores a deleted list with its items. No limits apply: it is no longer than it was, and was still counted. */
     async restore(
       db: DbSession,
       { ownerId: accountId, actorId, id }: ListAccess,

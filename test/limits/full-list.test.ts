@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ListAccess } from '../../src/lists/access.ts'
-import { MAX_ITEMS_PER_LIST } from '../../src/lists/limits.ts'
+import { MAX_ITEMS_AFTER_UNDO, MAX_ITEMS_PER_LIST } from '../../src/lists/limits.ts'
 import { assertAppliedAndGetVersion, buildItem, createListHelpers } from '../helper/list-services.ts'
 import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
@@ -18,14 +18,17 @@ forEachEngine('a full list', engine => {
     return Number(rows[0]?.n)
   }
 
+  async function insertItems({ ownerId }: ListAccess, count: number): Promise<void> {
+    for (let remaining = count; remaining > 0; remaining -= 500) {
+      const rows = Array(Math.min(remaining, 500)).fill(`(${ownerId}, 'x', 1, 'y')`).join()
+      await site.database.query(`insert into compras (id_cliente, tipo, quantidade, local) values ${rows}`)
+    }
+  }
+
   /** Creates a first list with `size` items but few changes, as pasting lists does. */
   async function createListOfSize(size: number): Promise<ListAccess> {
     const { access } = await createAccountWithItems('a')
-    const row = `(${access.ownerId}, 'x', 1, 'y')`
-    for (let remaining = size - 1; remaining > 0; remaining -= 500) {
-      const rows = Array(Math.min(remaining, 500)).fill(row).join()
-      await site.database.query(`insert into compras (id_cliente, tipo, quantidade, local) values ${rows}`)
-    }
+    await insertItems(access, size - 1)
     return access
   }
   const buildItems = (size: number) => Array.from({ length: size }, (_, n) => buildItem(`novo ${n}`))
@@ -87,5 +90,32 @@ forEachEngine('a full list', engine => {
     assert.equal((await deviceA.history.undoSince(deviceA.db, where, last - 1)).status, 'done')
     assert.equal(await countItems(where), MAX_ITEMS_PER_LIST + 2)
     assert.deepEqual(await deviceA.itemService.addItems(deviceA.db, where, [buildItem('f')]), full)
+  })
+
+  test('undo fills a list up to twice the limit, and beyond that only if the list does not grow', async () => {
+    const { history, itemService, db } = deviceA
+    const { access: where, ids } = await createAccountWithItems('a', 'b', 'c', 'd')
+    const [first = 0, second = 0, third = 0, fourth = 0] = ids
+    const other = await createList(where.ownerId, 'Outra')
+    const firstRemoval = assertAppliedAndGetVersion(await itemService.removeItems(db, where, [first]))
+    const secondRemoval = assertAppliedAndGetVersion(await itemService.removeItems(db, where, [second]))
+    const move = assertAppliedAndGetVersion(await itemService.move(db, where, [third], other.id))
+    await insertItems(where, MAX_ITEMS_AFTER_UNDO - 2)
+
+    const undo = assertAppliedAndGetVersion(await history.undo(db, where, firstRemoval))
+    const undoFull = { status: 'undoFull' }
+    assert.deepEqual(await history.undo(db, where, secondRemoval, 'key'), undoFull)
+    assert.deepEqual(await history.undo(db, where, move), undoFull)
+    assert.deepEqual(await history.undo(db, other, 2), undoFull, 'the move, from its other side')
+    const tick = assertAppliedAndGetVersion(await itemService.tick(db, where, { done: [fourth] }))
+    assert.equal((await history.undo(db, where, tick)).status, 'done')
+    assert.equal(await countItems(where), MAX_ITEMS_AFTER_UNDO)
+
+    const redo = assertAppliedAndGetVersion(await history.undo(db, where, undo))
+    assert.equal((await history.undo(db, where, secondRemoval, 'key')).status, 'done')
+    assert.equal((await history.undoSince(db, where, redo - 1)).status, 'done', 'swaps one item for another')
+    const last = assertAppliedAndGetVersion(await itemService.removeItems(db, where, [fourth]))
+    await insertItems(where, 1)
+    assert.deepEqual(await history.undoSince(db, where, last - 1), undoFull)
   })
 })

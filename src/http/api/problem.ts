@@ -53,6 +53,7 @@ export const HTTP_STATUS_BY_PROBLEM_CODE = {
   too_old: 409,
   overtaken: 409,
   moved: 409,
+  undo_limit: 409,
   precondition_failed: 412,
   too_large: 413,
   unsupported_media_type: 415,

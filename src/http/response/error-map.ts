@@ -2,6 +2,7 @@ import { MAX_TOKENS_PER_ACCOUNT } from '../../accounts/tokens/service.ts'
 import type { I18nMessageParams, MessageKey } from '../../i18n/index.ts'
 import { MAX_QUANTITY } from '../../lists/amounts/quantity.ts'
 import {
+  MAX_ITEMS_AFTER_UNDO,
   MAX_ITEMS_PER_LIST,
   MAX_JOINED_LISTS,
   MAX_LISTS_WITH_DELETED,
@@ -142,6 +143,12 @@ export const ERROR_MAP = {
   undone: { problem: 'undone', error: 'undone', key: 'history.refused.undone' },
   tooOld: { problem: 'too_old', error: 'too_old', key: 'history.refused.tooOld' },
   overtaken: { problem: 'overtaken', error: 'overtaken', key: 'history.refused.overtaken' },
+  undoFull: {
+    problem: 'undo_limit',
+    error: 'undo_limit',
+    key: 'history.refused.undoFull',
+    params: { max: MAX_ITEMS_AFTER_UNDO }
+  },
   moved: { problem: 'moved', error: 'moved', key: 'history.refused.moved' }
 } as const satisfies Record<string, ErrorMapEntry>
 

@@ -96,6 +96,8 @@ export const apiTexts: Translations<typeof pt> = {
   'problem.last_owner.text': 'Somebody else has to become the owner first. Nothing was done.',
   'problem.moved.text':
     'Items have since been moved to or from another list. Undo those changes first. Nothing was done.',
+  'problem.undo_limit': 'Too many items to undo',
+  'problem.undo_limit.text': 'An undo may fill a list up to {max} items. Delete some first. Nothing was done.',
   'problem.range_not_satisfiable': 'Range not satisfiable',
   'problem.range_not_satisfiable.text': 'Content-Range says how many there are. Ask again from the beginning.',
   'problem.precondition_required': 'If-Match header missing',

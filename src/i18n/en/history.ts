@@ -78,6 +78,7 @@ export const historyTexts: Translations<typeof pt> = {
   'history.refused.overtaken': 'Nothing was undone: the item has been changed again since.',
   'history.refused.moved':
     'Nothing was undone: items have since been moved from this list to another, or from another to this one. Undo those changes first.',
+  'history.refused.undoFull': 'Nothing was undone: the list would have more than {max} items. Delete some first.',
   'flash.tookBack': 'Change undone.',
   'flash.wentBack': 'The list is restored as it was.',
   'history.undidAdding': 'Undid adding “{names}”.',

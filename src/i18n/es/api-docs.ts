@@ -97,6 +97,9 @@ export const apiTexts: Translations<typeof pt> = {
   'problem.moved': 'Entretanto se movieron artículos',
   'problem.moved.text':
     'Desde entonces se movieron artículos de o a otra lista. Deshaz primero esos cambios. No se ha hecho nada.',
+  'problem.undo_limit': 'Demasiados artículos para deshacer',
+  'problem.undo_limit.text':
+    'Al deshacer, una lista puede llegar a {max} artículos. Borra primero algunos. No se ha hecho nada.',
   'problem.range_not_satisfiable': 'No tiene esos bytes',
   'problem.range_not_satisfiable.text': 'Content-Range dice cuántos hay en total. Pídela de nuevo desde el principio.',
   'problem.precondition_required': 'Falta la cabecera If-Match',

@@ -78,6 +78,7 @@ export const historyTexts: Translations<typeof pt> = {
   'history.refused.overtaken': 'No se ha deshecho nada: el artículo ha vuelto a cambiar entretanto.',
   'history.refused.moved':
     'No se ha deshecho nada: entretanto se movieron artículos de esta lista a otra, o de otra a esta. Deshaz primero esos cambios.',
+  'history.refused.undoFull': 'No se ha deshecho nada: la lista tendría más de {max} artículos. Borra primero algunos.',
   'flash.tookBack': 'Cambio deshecho.',
   'flash.wentBack': 'Lista restaurada como estaba.',
   'history.undidAdding': 'Deshizo la adición de «{names}».',

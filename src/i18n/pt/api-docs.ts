@@ -94,6 +94,9 @@ export const apiTexts = {
   'problem.moved': 'Entretanto foram movidos artigos',
   'problem.moved.text':
     'Desde então foram movidos artigos de ou para outra lista. Anule primeiro essas alterações. Nada foi feito.',
+  'problem.undo_limit': 'Artigos a mais para anular',
+  'problem.undo_limit.text':
+    'Depois de anular, uma lista pode ter até {max} artigos. Apague primeiro alguns. Nada foi feito.',
   'problem.range_not_satisfiable': 'Não tem esses bytes',
   'problem.range_not_satisfiable.text': 'Content-Range diz quantos são ao todo. Peça de novo desde o princípio.',
   'problem.precondition_required': 'Falta o cabeçalho If-Match',

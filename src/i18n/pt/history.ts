@@ -75,6 +75,7 @@ export const historyTexts = {
   'history.refused.overtaken': 'Nada foi anulado: o artigo foi alterado outra vez entretanto.',
   'history.refused.moved':
     'Nada foi anulado: entretanto foram movidos artigos desta lista para outra, ou de outra para esta. Anule primeiro essas alterações.',
+  'history.refused.undoFull': 'Nada foi anulado: a lista ficaria com mais de {max} artigos. Apague primeiro alguns.',
   'flash.tookBack': 'Alteração anulada.',
   'flash.wentBack': 'Lista reposta como estava.',
   'history.undidAdding': 'Anulou a adição de «{names}».',

@@ -3,11 +3,18 @@ import { Rollback } from '../../store/errors.ts'
 import type { ItemChange, ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { dropConflictingUids } from '../items/uids.ts'
+import { MAX_ITEMS_AFTER_UNDO } from '../limits.ts'
 import { collectPictureHashes, copyPicturesToAccount } from '../pictures/quota.ts'
 
 /** Applies an undo to the items of locked lists. Each function returns the detail entries that record it. */
 
 const overtakenError = (): Rollback => new Rollback({ status: 'overtaken' })
+
+/** @throws `Rollback` with status `undoFull` if an undo that adds `growth` items would exceed MAX_ITEMS_AFTER_UNDO */
+async function assertUndoCapacity(tx: Db, list: LockedList, growth: number): Promise<void> {
+  if (growth > 0 && (await listWriter.count(tx, list)) + growth > MAX_ITEMS_AFTER_UNDO)
+    throw new Rollback({ status: 'undoFull' })
+}
 
 /**
  * Returns whether the fields that a change set still have those values. The time of a tick is ignored, because clocks
@@ -24,7 +31,7 @@ const isUnchangedSince = (item: ItemContent, after: Partial<ItemContent>): boole
  * Applies item changes to a locked list.
  * @param wasMovedAway returns whether an item to restore was moved to another list, where it keeps its id. It gets a
  * new id here.
- * @throws `Rollback` if an item no longer matches its change's `before`
+ * @throws `Rollback` if an item no longer matches its change's `before`, or the list would grow too long
  */
 export async function applyItemChanges(
   tx: Db,
@@ -46,8 +53,9 @@ export async function applyItemChanges(
     return 'uid' in change.before ? { ...change, before: { ...change.before, uid: item.uid } } : change
   })
   const removed = changes.flatMap(({ id, after }) => (after === null ? id : []))
-  await listWriter.remove(tx, list, removed)
   const missing = changes.filter(({ before }) => before === null)
+  await assertUndoCapacity(tx, list, missing.length - removed.length)
+  await listWriter.remove(tx, list, removed)
   const copies = missing.filter(({ id }) => wasMovedAway(id)).sort((a, b) => a.id - b.id)
   const contents = copies.map(({ after }) => after as ItemContent)
   const newIds = await listWriter.add(tx, list, contents)
@@ -70,7 +78,7 @@ export interface ItemMoveSide {
 
 /**
  * Moves items back to their source list.
- * @throws `Rollback` if an item has changed since the move
+ * @throws `Rollback` if an item has changed since the move, or the source list would grow too long
  */
 export async function revertItemMove(
   tx: Db,
@@ -84,6 +92,7 @@ export async function revertItemMove(
     if (!item || !isUnchangedSince(item, before as ItemContent)) throw overtakenError()
     return item
   })
+  await assertUndoCapacity(tx, source.list, moved.length)
   const addition = { ownerId: source.list.ownerId, actorId, at, isExempt: true }
   await copyPicturesToAccount(tx, collectPictureHashes(moved), target.list.ownerId, addition)
   const formerUids = new Map(source.items.map(({ id, before }) => [id, before?.uid ?? null]))

@@ -33,10 +33,10 @@ export const UNDO_WINDOW_MS = 30 * DAY_MS
 /**
  * The reasons why an undo is rejected. `notThere`: there is no such change that the caller may undo. `undone`: it was
  * already undone. `tooOld`: it is older than 30 days. `overtaken`: the same items were changed since. `moved`:
- * reverting to a version would undo only one side of a move between two lists. The item limit is not a reason: an undo
- * may exceed MAX_ITEMS_PER_LIST.
+ * reverting to a version would undo only one side of a move between two lists. `undoFull`: a list would exceed
+ * MAX_ITEMS_AFTER_UNDO.
  */
-type UndoRejection = { status: 'notThere' | 'undone' | 'tooOld' | 'overtaken' | 'moved' }
+type UndoRejection = { status: 'notThere' | 'undone' | 'tooOld' | 'overtaken' | 'moved' | 'undoFull' }
 
 /** The result of an undo. `who` names the author of the undone change, unless that is the caller. */
 type UndoOutcome =
