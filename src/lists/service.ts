@@ -262,6 +262,7 @@ export function createListService({ lists, changes, history, members }: ListStor
             .iterateBackwards(tx, list.id, { after: 0, before: version, maxRows: 1 })
             .next()
           if (removal?.detail.list?.after.removedAt !== removedAt) throw new Rollback({ status: 'noList' })
+          await tx.expectRows(removal.detail.items.length)
           const restored = await dropConflictingUids(tx, list, invertItemChanges(removal.detail.items))
           await listWriter.restore(tx, list, restored)
           await listWriter.updateList(tx, list, { removedAt: null })

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { databaseReadOnlyError, databaseUnavailableError, storageFullError } from '../shared/errors.ts'
 import type { QueryResult } from './connection.ts'
 import { Db, Transaction } from './db.ts'
-import type { DbDeadlineAndStats } from './deadline-and-stats.ts'
+import { BULK_TIMEOUT_FACTOR, type DbDeadlineAndStats } from './deadline-and-stats.ts'
 import type { DatabaseDialect, UniqueConstraintKind } from './dialect.ts'
 import { getErrorCodeOrName } from './errors.ts'
 import type { StoreEventListener } from './events.ts'
@@ -35,6 +35,7 @@ export class DbSession extends Db implements DbDeadlineAndStats {
   readonly #timeoutMs: number
   readonly #readOnlyRetryMs: number
   #deadline: number
+  #isDeadlineExtended = false
   /** Set once the session has been aborted. */
   #abortReason: Error | undefined
   /** The `reject` of each call in flight, for `abort`. */
@@ -138,7 +139,13 @@ export class DbSession extends Db implements DbDeadlineAndStats {
    */
   transaction<R>(operation: (tx: Db) => Promise<R>): Promise<R> {
     return this.#abortable(() =>
-      this.#dialect.transaction(this, run => operation(new Transaction(this.#dialect.flavor, run)))
+      this.#dialect.transaction(this, (run, extendTimeouts) => {
+        const tx = new Transaction(this.#dialect.flavor, run, async () => {
+          this.#extendDeadline()
+          await extendTimeouts?.()
+        })
+        return operation(tx)
+      })
     )
   }
 
@@ -169,6 +176,13 @@ export class DbSession extends Db implements DbDeadlineAndStats {
     return (
       this.#dialect.classifyError(error) === 'duplicate' && (key === undefined || this.#dialect.violatesKey(error, key))
     )
+  }
+
+  /** Extends the deadline only once, so that retries still come to an end. */
+  #extendDeadline(): void {
+    if (this.#isDeadlineExtended || this.#abortReason) return
+    this.#isDeadlineExtended = true
+    this.#deadline += (BULK_TIMEOUT_FACTOR - 1) * this.#timeoutMs
   }
 
   #abortable<R>(operation: () => Promise<R>): Promise<R> {

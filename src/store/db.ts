@@ -49,6 +49,9 @@ interface Builder {
   delete(table: PgTable): { where(condition: SQL | undefined): WriteStatement }
 }
 
+/** The number of rows from which a transaction gets the longer timeouts. */
+const MIN_BULK_ROWS = 1000
+
 /** The base class for building and running queries on any engine: a request's session, or a transaction within it. */
 export abstract class Db {
   readonly flavor: EngineSpecificSql
@@ -59,6 +62,18 @@ export abstract class Db {
   }
 
   protected abstract run(sql: string, params: unknown[], isSelect: boolean): Promise<QueryResult>
+
+  /** Only a transaction has timeouts to extend. */
+  protected async extendTimeouts(): Promise<void> {}
+
+  /**
+   * Announces that the transaction is about to process this many rows. If they are many, it gets BULK_TIMEOUT_FACTOR
+   * times as long for its request, for each statement and between two statements. The usual timeouts detect a failed
+   * server quickly, but on a busy machine they would end every attempt at such work.
+   */
+  async expectRows(count: number): Promise<void> {
+    if (count >= MIN_BULK_ROWS) await this.extendTimeouts()
+  }
 
   /** Created lazily: it takes 12 µs, and prebuilt statements need none. */
   get #builder(): Builder {
@@ -133,10 +148,16 @@ export const getInsertedId = ({ insertId, rows }: QueryResult): number => insert
 
 export class Transaction extends Db {
   protected readonly run: SqlRunnerFn
+  readonly #extendTimeouts: () => Promise<void>
 
-  constructor(flavor: EngineSpecificSql, run: SqlRunnerFn) {
+  constructor(flavor: EngineSpecificSql, run: SqlRunnerFn, extendTimeouts: () => Promise<void>) {
     super(flavor)
     this.run = run
+    this.#extendTimeouts = extendTimeouts
+  }
+
+  protected override extendTimeouts(): Promise<void> {
+    return this.#extendTimeouts()
   }
 }
 

@@ -1,5 +1,8 @@
 import type { DbEventOrigin } from './events.ts'
 
+/** How many times longer all timeouts are in a bulk transaction. See `Db.expectRows`. */
+export const BULK_TIMEOUT_FACTOR = 4
+
 /** The drivers' view of a database session: they obey its deadline and add to its counters. */
 export interface DbDeadlineAndStats extends DbEventOrigin {
   /** The value of `performance.now()` at which the session times out. */

@@ -13,6 +13,9 @@ export interface CausalReadStats {
   ms: number
 }
 
+/** The work of a transaction. `extendTimeouts` is missing if the engine has none; see `Db.expectRows`. */
+export type TransactionOperation<R> = (run: SqlRunnerFn, extendTimeouts?: () => Promise<void>) => Promise<R>
+
 /**
  * The interface to one database engine. It covers everything that differs between MariaDB, PostgreSQL and SQLite, and
  * nothing else.
@@ -26,7 +29,7 @@ export interface DatabaseDialect {
    * than reused; a Rollback keeps it.
    * @throws the error of `operation`, BEGIN or COMMIT
    */
-  transaction<R>(context: DbDeadlineAndStats, operation: (run: SqlRunnerFn) => Promise<R>): Promise<R>
+  transaction<R>(context: DbDeadlineAndStats, operation: TransactionOperation<R>): Promise<R>
   readonly flavor: EngineSpecificSql
   /**
    * Waits until another request's commit is as durable as one's own would be: on disk, and on the synchronous standbys.

@@ -41,6 +41,7 @@ function createSession(
     onClose() {}
   }
   const pooled = new PooledDbDriver({
+    bulkTimeoutsSql: { extend: '' },
     connect: async () => connection,
     isConnectionReusableAfter: error => error === causalTimeout,
     isCausalTimeout: error => error === causalTimeout,

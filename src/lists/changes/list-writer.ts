@@ -261,9 +261,13 @@ export const listWriter = {
     await tx.insert(lists).values({ ...first, version: list.version + 1, createdAt: at })
   },
 
-  findAll: async (tx: Db, list: LockedList): Promise<Item[]> => toItems(await selectAllItems(tx, { list })),
+  async findAll(tx: Db, list: LockedList): Promise<Item[]> {
+    await tx.expectRows(await listWriter.count(tx, list))
+    return toItems(await selectAllItems(tx, { list }))
+  },
 
   async findByIds(tx: Db, list: LockedList, ids: readonly number[]): Promise<Map<number, Item>> {
+    await tx.expectRows(ids.length)
     const found = new Map<number, Item>()
     for (const chunk of chunkSqlParams(ids).map(padSqlParamsToPowerOfTwo)) {
       for (const item of toItems(await selectItemsByIds(tx, { list, ids: chunk }, chunk.length)))
@@ -280,6 +284,7 @@ export const listWriter = {
   /** Finds items by id or uid. The keys of the result are the refs that were found. */
   async find(tx: Db, list: LockedList, refs: readonly ItemRef[]): Promise<Map<ItemRef, Item>> {
     const found = new Map<ItemRef, Item>(await listWriter.findByIds(tx, list, refs.filter(isItemId)))
+    await tx.expectRows(refs.length)
     const uids = padSqlParamsToPowerOfTwo(refs.filter(isItemUid))
     if (uids.length === 0) return found
     for (const item of toItems(await selectItemsByUids(tx, { list, uids }, uids.length)))

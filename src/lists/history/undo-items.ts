@@ -39,6 +39,7 @@ export async function applyItemChanges(
   requested: readonly ItemChange[],
   wasMovedAway: (id: number) => boolean = () => false
 ): Promise<ItemChange[]> {
+  await tx.expectRows(requested.length)
   const found = await listWriter.findByIds(
     tx,
     list,

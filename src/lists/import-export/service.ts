@@ -58,6 +58,9 @@ function toDigestInput(lists: readonly ListData[]): string {
     .join()
 }
 
+/** The statements that create a list take about as long as inserting this many items. */
+const ROWS_PER_LIST = 50
+
 /** Other requests are served after this many guesses. */
 const GUESSES_PER_TURN = 200
 
@@ -106,7 +109,11 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
       const changeRequest = createChangeRequest(accountId, key, 'import', toDigestInput(importedLists))
       if (textDigest) changeRequest.textDigest = textDigest
       const completedLists = await withGuessedAisles(importedLists, language)
+      const itemCount = completedLists.reduce((sum, { items }) => sum + items.length, 0)
+      // The preparation takes seconds on a busy machine, and is no time spent on the database.
+      db.resetDeadline()
       const outcome = await changes.applyToLists<ListLimitExceeded>(db, changeRequest, async (tx, recordChange) => {
+        await tx.expectRows(itemCount + ROWS_PER_LIST * completedLists.length)
         await assertCanOwnMoreLists(tx, accountId, importedLists.length, changeRequest.at)
         const listIds: number[] = []
         const allContents: ItemContent[] = []

@@ -4,6 +4,7 @@ import { drizzle, type MySqlRemoteDatabase } from 'drizzle-orm/mysql-proxy'
 import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
 import { disableDrizzleErrorWrapping, type EngineSpecificSql } from '../db.ts'
+import { BULK_TIMEOUT_FACTOR } from '../deadline-and-stats.ts'
 import type { DatabaseDialect } from '../dialect.ts'
 import type { StoreEventListener } from '../events.ts'
 import { findSlowGaleraNodes } from './galera-flow-control.ts'
@@ -26,12 +27,17 @@ interface MysqlOptions {
   events: StoreEventListener
 }
 
+const buildScaleTimeoutsSql = (operator: '*' | 'div'): string =>
+  `set session idle_transaction_timeout = @@idle_transaction_timeout ${operator} ${BULK_TIMEOUT_FACTOR},
+   max_statement_time = @@max_statement_time ${operator} ${BULK_TIMEOUT_FACTOR}`
+
 export function createMysqlDialect(options: MysqlOptions): DatabaseDialect {
   const { database, limits } = options
   const driver = new PooledDbDriver({
     connect: () => connectMysql(database, limits, options.causalReads),
     isCausalTimeout: isMysqlLockWaitTimeout,
     isConnectionReusableAfter: keepsMysqlConnectionUsable,
+    bulkTimeoutsSql: { extend: buildScaleTimeoutsSql('*'), reset: buildScaleTimeoutsSql('div') },
     limits,
     events: options.events
   })

@@ -1,8 +1,8 @@
 import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { DbConnection, DbNodeInfo, QueryResult, StatementConnectionState } from '../connection.ts'
 import type { SqlRunnerFn } from '../db.ts'
-import type { DbDeadlineAndStats } from '../deadline-and-stats.ts'
-import type { CausalReadStats, DatabaseDialect } from '../dialect.ts'
+import { BULK_TIMEOUT_FACTOR, type DbDeadlineAndStats } from '../deadline-and-stats.ts'
+import type { CausalReadStats, DatabaseDialect, TransactionOperation } from '../dialect.ts'
 import { getErrorCodeOrName, Rollback } from '../errors.ts'
 import type { DbEventOrigin, StoreEventListener } from '../events.ts'
 import { NoConnection } from '../pool/errors.ts'
@@ -19,12 +19,17 @@ interface PooledDriverOptions {
   isCausalTimeout(error: unknown): boolean
   /** Whether the server rejected only the statement, so that the connection is still usable. */
   isConnectionReusableAfter(error: unknown): boolean
+  /**
+   * `extend` multiplies the server's own timeouts by BULK_TIMEOUT_FACTOR. `reset` reverts that, unless the end of the
+   * transaction does.
+   */
+  bulkTimeoutsSql: { extend: string; reset?: string }
   limits: DatabasePoolAndTimeouts
   events: StoreEventListener
 }
 
-const tryRollback = (run: SqlRunnerFn): Promise<boolean> =>
-  run('rollback', [], false).then(
+const tryStatement = (run: SqlRunnerFn, sql: string): Promise<boolean> =>
+  run(sql, [], false).then(
     () => true,
     () => false
   )
@@ -97,19 +102,34 @@ export class PooledDbDriver {
    * Runs `operation` in a transaction. After an error that may concern the connection, it is destroyed, which also
    * rolls back.
    */
-  async transaction<R>(context: DbDeadlineAndStats, operation: (run: SqlRunnerFn) => Promise<R>): Promise<R> {
+  async transaction<R>(context: DbDeadlineAndStats, operation: TransactionOperation<R>): Promise<R> {
     const start = performance.now()
+    const { limits, bulkTimeoutsSql } = this.#options
     const connection = await this.pool.acquire(context.deadline, context)
-    const run: SqlRunnerFn = (sql, params) => this.#runOn(connection, context, sql, params, { inTransaction: true })
+    let isBulk = false
+    const run: SqlRunnerFn = (sql, params) => {
+      const timeoutMs = limits.statementMs * (isBulk ? BULK_TIMEOUT_FACTOR : 1)
+      return this.#runOn(connection, context, sql, params, { inTransaction: true }, timeoutMs)
+    }
+    const extendTimeouts = async () => {
+      if (isBulk) return
+      await run(bulkTimeoutsSql.extend, [], false)
+      isBulk = true
+    }
+    const release = async () => {
+      const resetSql = isBulk ? bulkTimeoutsSql.reset : undefined
+      if (resetSql === undefined || (await tryStatement(run, resetSql))) this.pool.release(connection)
+      else this.pool.discard(connection, 'timeouts not reset', context)
+    }
     try {
       await run('begin', [], false)
-      const result = await operation(run)
+      const result = await operation(run, extendTimeouts)
       await run('commit', [], false)
-      this.pool.release(connection)
+      await release()
       return result
     } catch (error) {
       const isReusable = error instanceof Rollback || this.#options.isConnectionReusableAfter(error)
-      if (isReusable && (await tryRollback(run))) this.pool.release(connection)
+      if (isReusable && (await tryStatement(run, 'rollback'))) await release()
       else this.pool.discard(connection, getErrorCodeOrName(error), context)
       throw error
     } finally {
@@ -178,13 +198,14 @@ export class PooledDbDriver {
     context: DbDeadlineAndStats,
     sql: string,
     params: unknown[],
-    options: StatementConnectionState
+    options: StatementConnectionState,
+    timeoutMs = this.#options.limits.statementMs
   ): Promise<QueryResult> {
     const remainingMs = context.deadline - performance.now()
     // Nothing was sent, so the connection stays usable; and the deadline has passed, so there is no retry.
     if (remainingMs <= 0) return Promise.reject(new NoConnection('queue', 'no time left for the statement'))
     context.roundTrips++
     context.node = connection.node
-    return connection.run(sql, params, Math.min(remainingMs, this.#options.limits.statementMs), options)
+    return connection.run(sql, params, Math.min(remainingMs, timeoutMs), options)
   }
 }

@@ -4,10 +4,12 @@ import { drizzle, type PgRemoteDatabase } from 'drizzle-orm/pg-proxy'
 import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
 import { disableDrizzleErrorWrapping, type EngineSpecificSql } from '../db.ts'
+import { BULK_TIMEOUT_FACTOR } from '../deadline-and-stats.ts'
 import type { DatabaseDialect } from '../dialect.ts'
 import type { StoreEventListener } from '../events.ts'
+import { IDLE_TRANSACTION_TIMEOUT_SECONDS } from './base-connection.ts'
 import { PooledDbDriver, SLOW_NODE_CHECK_CONNECT_TIMEOUT_MS } from './pooled-driver.ts'
-import { connectPostgres } from './postgres-connection.ts'
+import { buildIdleTransactionTimeoutSql, connectPostgres } from './postgres-connection.ts'
 import { classifyPostgresError, keepsPostgresConnectionUsable, violatesPostgresUniqueKey } from './postgres-errors.ts'
 import { createPostgresMigrator } from './postgres-migrator.ts'
 import { findSlowPostgresStandbys } from './postgres-standbys.ts'
@@ -22,10 +24,15 @@ interface PostgresOptions {
 
 export function createPostgresDialect(options: PostgresOptions): DatabaseDialect {
   const { database, limits } = options
+  const bulkIdleMs = BULK_TIMEOUT_FACTOR * IDLE_TRANSACTION_TIMEOUT_SECONDS * 1000
+  const bulkStatementMs = BULK_TIMEOUT_FACTOR * limits.statementMs
   const driver = new PooledDbDriver({
     connect: () => connectPostgres(database, limits, options.causalReads),
     isCausalTimeout: () => false, // reads on the primary never wait to catch up
     isConnectionReusableAfter: keepsPostgresConnectionUsable,
+    bulkTimeoutsSql: {
+      extend: `${buildIdleTransactionTimeoutSql(bulkIdleMs, 'transaction')}, set_config('statement_timeout', '${bulkStatementMs}', true)`
+    },
     limits,
     events: options.events
   })

@@ -46,6 +46,7 @@ export async function addToLockedList(
   addition: Addition,
   context: AdditionContext
 ): Promise<ChangeDraft<AdditionReport>> {
+  await tx.expectRows(addition.items.length)
   const state = await readListState(store, tx, list, addition, context)
   const plan = planAddition(addition, state, context)
   return writeAddition(tx, list, plan)
