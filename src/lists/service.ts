@@ -258,9 +258,8 @@ export function createListService({ lists, changes, history, members }: ListStor
           const { removedAt, version } = list
           if (removedAt < changeRequest.at - UNDO_WINDOW_MS) throw new Rollback({ status: 'tooOld' })
           // A deleted list cannot be changed, so its latest change is the deletion.
-          const { value: removal } = await history
-            .iterateBackwards(tx, list.id, { after: 0, before: version, maxRows: 1 })
-            .next()
+          const latest = await history.findEarlierVersion(tx, list.id, version, 0)
+          const removal = await history.findWhole(tx, list.id, latest)
           if (removal?.detail.list?.after.removedAt !== removedAt) throw new Rollback({ status: 'noList' })
           await tx.expectRows(removal.detail.items.length)
           const restored = await dropConflictingUids(tx, list, invertItemChanges(removal.detail.items))

@@ -36,6 +36,8 @@ export interface EngineSpecificSql<Builder = object> {
    * characters as equal.
    */
   castToBinary?(column: SQLWrapper): SQL
+  /** A query for the size of the largest statement that the server accepts. Only needed where that is configurable. */
+  maxStatementBytesSql?: string
   toQuery(query: SQL): Query
 }
 
@@ -129,6 +131,12 @@ export abstract class Db {
   /** Adds FOR UPDATE to a SELECT, which locks its rows against other writers until the transaction ends. */
   forUpdate<Q extends PromiseLike<unknown>>(query: Q): Q {
     return this.flavor.forUpdate(query as never) as Q
+  }
+
+  async fetchMaxStatementBytes(): Promise<number> {
+    const sql = this.flavor.maxStatementBytesSql
+    if (sql === undefined) return Number.POSITIVE_INFINITY
+    return Number((await this.run(sql, [], true)).rows[0]?.[0])
   }
 
   toQuery(query: SQLWrapper): Query {

@@ -13,6 +13,7 @@ import {
   buildMultipartForm,
   createTestUser,
   forEachEngine,
+  getChangeVersionFromResponse,
   IF_MATCH_ANY_OPTIONS,
   scaledTimeout,
   setUpSuiteSite,
@@ -53,6 +54,7 @@ const buildList = ({ text, note }: (typeof CONTENTS)[keyof typeof CONTENTS]): Li
   }))
 })
 
+const COPIED_COLUMNS = 'id_cliente, list_id, tipo, quantidade, local, note, unit'
 const IMPORT_PATH = '/listas/importar'
 
 const hash = (file: Uint8Array) => createHash('sha256').update(file).digest('hex')
@@ -67,8 +69,11 @@ forEachEngine('the export of a full list, on a server with a heap of 256 MB', en
     }
   })
 
-  const exportList = async ({ api }: TestUser, id: string, format: string) =>
-    (await api.get(`/lists/${id}/export?format=${format}`, { headers: { 'accept-language': 'en' } })).body
+  const exportList = async ({ api }: TestUser, id: string, format: string) => {
+    const response = await api.get(`/lists/${id}/export?format=${format}`, { headers: { 'accept-language': 'en' } })
+    assert.equal(response.status, 200, format)
+    return response.body
+  }
 
   for (const [description, content] of Object.entries(CONTENTS)) {
     // Once a file is parsed, its format makes no difference to the database.
@@ -86,26 +91,25 @@ forEachEngine('the export of a full list, on a server with a heap of 256 MB', en
     }
   }
 
-  for (const [description, count, isRejected] of [
-    ['four-byte letters', MAX_ITEMS_PER_LIST, true],
-    ['quotes and line breaks', MAX_ITEMS_PER_LIST, true],
-    ['quotes and line breaks', MAX_ITEMS_PER_LIST / 2, false]
-  ] as const) {
-    if (engine !== 'mariadb') continue
-    test(`deleting a list with ${count} items of ${description} ${isRejected ? 'returns 413' : 'can be undone'}`, async t => {
-      const list = buildList(CONTENTS[description])
-      const file = Buffer.from(serializeListsForExport([{ ...list, items: list.items.slice(0, count) }], 'json', 'en'))
+  for (const [description, content] of Object.entries(CONTENTS)) {
+    test(`a list of ${description} with twice the item limit is exported, deleted and restored`, async t => {
+      const file = Buffer.from(serializeListsForExport([buildList(content)], 'json', 'en'))
       const user = await createTestUser(t, site)
       const imported = await user.api.post('/import', undefined, toUpload(file))
       assert.equal(imported.status, 201, imported.text.slice(0, 500))
       const [{ id }] = (imported.json() as { lists: [{ id: string }] }).lists
-      const deleted = await user.api.delete(`/lists/${id}`, IF_MATCH_ANY_OPTIONS)
-      if (isRejected) assertProblemResponse(deleted, 413, 'too_large')
-      else {
-        assert.equal(deleted.status, 200, deleted.text)
-        assert.equal((await user.api.post(`/lists/${id}/restore`)).status, 200)
+      await site.database.query(
+        `insert into compras (${COPIED_COLUMNS}) select ${COPIED_COLUMNS} from compras where list_id = ${id}`
+      )
+      const exportAll = async () => {
+        const hashes: string[] = []
+        for (const format of EXPORT_FORMATS) hashes.push(hash(await exportList(user, id, format)))
+        return hashes
       }
-      assert.equal(hash(await exportList(user, id, 'json')), hash(file))
+      const exported = await exportAll()
+      getChangeVersionFromResponse(await user.api.delete(`/lists/${id}`, IF_MATCH_ANY_OPTIONS))
+      getChangeVersionFromResponse(await user.api.post(`/lists/${id}/restore`))
+      assert.deepEqual(await exportAll(), exported)
     })
   }
 

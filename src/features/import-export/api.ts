@@ -21,12 +21,7 @@ import { decodeImportFileToText } from '../../lists/import-export/parsers/decode
 import { TOO_LARGE_FAILURE } from '../../lists/import-export/parsers/own-exports.ts'
 import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.ts'
 import { computeImportTextDigest } from '../../lists/import-export/replay.ts'
-import {
-  getImportedListVersion,
-  type ImportService,
-  toItemsForExistingList,
-  withGuessedAisles
-} from '../../lists/import-export/service.ts'
+import { type ImportService, toItemsForExistingList, withGuessedAisles } from '../../lists/import-export/service.ts'
 import type { DecimalSeparator, ImportParseOptions, ListData, ParsedFile } from '../../lists/import-export/types.ts'
 import { type ExportFormat, toListExportJson } from '../../lists/import-export/writers/write.ts'
 import type { ItemService } from '../../lists/items/service.ts'
@@ -192,19 +187,16 @@ export function registerImportExportApiRoutes(
     }
     const { id: accountId } = getApiCaller(request).account
     const replay = await importService.findReplay(db, accountId, { key, textDigest })
-    const getVersion = (index: number) => importService.findImportedListVersion(db, accountId, key, index)
-    return replay && loadCreatedLists(request, replay.lists, getVersion)
+    return replay && loadCreatedLists(request, replay.lists)
   }
 
-  async function loadCreatedLists(
-    request: FastifyRequest,
-    listIds: readonly number[],
-    getVersion: (index: number) => number | Promise<number>
-  ) {
+  async function loadCreatedLists(request: FastifyRequest, listIds: readonly number[]) {
+    const { db } = request
+    const { id: accountId } = getApiCaller(request).account
     const created = []
     for (const [index, listId] of listIds.entries()) {
-      const access = createOwnerListAccess(getApiCaller(request).account.id, listId)
-      created.push(await listService.findAtVersion(request.db, access, { listId, version: await getVersion(index) }))
+      const version = await importService.findImportedListVersion(db, accountId, getIdempotencyKey(request), index)
+      created.push(await listService.findAtVersion(db, createOwnerListAccess(accountId, listId), { listId, version }))
     }
     return created
   }
@@ -248,8 +240,7 @@ export function registerImportExportApiRoutes(
       textDigest
     )
     if (!('lists' in outcome)) throw problemForReason(outcome.status)
-    const getVersion = (index: number) => getImportedListVersion(namedLists[index] as ListData)
-    return { status: outcome.status, lists: await loadCreatedLists(request, outcome.lists, getVersion) }
+    return { status: outcome.status, lists: await loadCreatedLists(request, outcome.lists) }
   }
 }
 

@@ -10,6 +10,7 @@ import { parseChangeDetail, serializeChangeDetail } from '../frozen-formats.ts'
 import type { ChangeDetail, ItemContent } from './diff.ts'
 import { createHistoryQuotaEnforcer, HistoryQuotaExceededError } from './history-limit.ts'
 import { type LockedList, listWriter } from './list-writer.ts'
+import { joinChangeDetail, splitChangeDetail } from './parts.ts'
 import { type SideEffects, toSideEffectColumns } from './side-effects.ts'
 
 export interface ChangeRequest {
@@ -151,10 +152,13 @@ const CHANGE_COLUMNS = {
   detail: changes.detail
 }
 
-const toRecordedChange = (row: Pick<typeof changes.$inferSelect, keyof typeof CHANGE_COLUMNS>): RecordedChange => ({
+const toRecordedChange = async (
+  db: Db,
+  row: Pick<typeof changes.$inferSelect, keyof typeof CHANGE_COLUMNS>
+): Promise<RecordedChange> => ({
   listId: row.listId,
   version: row.version,
-  detail: parseChangeDetail(row)
+  detail: await joinChangeDetail(db, row.listId, parseChangeDetail(row))
 })
 
 const insertChange = definePrebuiltSqlWrite(db =>
@@ -228,7 +232,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
         }
         if (existing.digest !== digest) return REUSED
         // If an earlier attempt of this request lost its response, then this request applied the change.
-        return { status: maybeDone ? 'done' : 'already', ...toRecordedChange(existing) }
+        return { status: maybeDone ? 'done' : 'already', ...(await toRecordedChange(db, existing)) }
       }
     })
     // This outcome depends on another request's commit, which must be as durable as our own before we report it.
@@ -249,41 +253,51 @@ export function createChangeLogQueries(historyLimitBytes: number) {
     if (existing === undefined) return undefined
     if (existing.digest !== getDigest()) return REUSED
     await db.awaitDurability()
-    return { status: 'already', ...toRecordedChange(existing) }
+    return { status: 'already', ...(await toRecordedChange(db, existing)) }
   }
 
-  /** Writes a change to the change log, in the transaction that applied it. */
+  /**
+   * Writes a change to the change log, in the transaction that applied it. If it needs several rows, the last has the
+   * idempotency key and the returned version.
+   */
   const recordChange = async (
     db: DbSession,
     tx: Db,
     { actorId, key, digest, textDigest, at }: ChangeRequest,
-    { id: listId, version, ownerId }: LockedList,
+    list: LockedList,
     { kind, detail, sideEffects, isExempt }: ChangeDraft<unknown>
   ): Promise<RecordedChange> => {
-    const isEmpty = detail.items.length === 0 && Object.keys(detail).length === 1
-    const itemId = detail.items.length === 1 ? (detail.items[0]?.id ?? null) : null
-    const text = isEmpty ? null : serializeChangeDetail(detail)
+    const { id: listId, ownerId } = list
     const effectColumns = toSideEffectColumns(sideEffects)
-    const bytes = Buffer.byteLength(text ?? '') + Buffer.byteLength(effectColumns.sideEffects ?? '')
-    if (!isExempt) await countUsage(tx, { actorId, ownerId, kind, at, bytes })
-    try {
-      await insertChange(tx, {
-        listId,
-        version,
-        accountId: actorId,
-        key,
-        digest,
-        textDigest: textDigest ?? null,
-        kind,
-        at,
-        itemId,
-        detail: text,
-        ...effectColumns
-      })
-    } catch (error) {
-      throw db.isDuplicate(error, 'change') ? new KeyAlreadyUsed(undefined) : error
+    const parts = await splitChangeDetail(tx, detail, list.version, effectColumns.sideEffects)
+    const lastIndex = parts.length - 1
+    let bytes = Buffer.byteLength(effectColumns.sideEffects ?? '')
+    for (const [index, part] of parts.entries()) {
+      const isEmpty = part.items.length === 0 && Object.keys(part).length === 1
+      const text = isEmpty ? null : serializeChangeDetail(part)
+      bytes += Buffer.byteLength(text ?? '')
+      // All parts count together, so that the first cannot use up the quota of the others.
+      if (index === lastIndex && !isExempt) await countUsage(tx, { actorId, ownerId, kind, at, bytes })
+      try {
+        await insertChange(tx, {
+          listId,
+          version: list.version + index,
+          accountId: actorId,
+          key: index === lastIndex ? key : toPartKey(key, `row ${index}`),
+          digest,
+          textDigest: textDigest ?? null,
+          kind,
+          at,
+          itemId: part.items.length === 1 ? (part.items[0]?.id ?? null) : null,
+          detail: text,
+          ...(index === 0 ? effectColumns : toSideEffectColumns())
+        })
+      } catch (error) {
+        throw db.isDuplicate(error, 'change') ? new KeyAlreadyUsed(undefined) : error
+      }
     }
-    return { listId, version, detail }
+    if (lastIndex > 0) await listWriter.advanceVersion(tx, list, lastIndex)
+    return { listId, version: list.version + lastIndex, detail }
   }
 
   const listeners: { listener: ChangeListener; onError: (error: unknown) => void }[] = []
@@ -348,13 +362,14 @@ export function createChangeLogQueries(historyLimitBytes: number) {
       key: string
     ): Promise<(RecordedChange & { kind: ListChangeKind; textDigest: string | null }) | undefined> {
       const found = await findByKey(db, accountId, toStoredKey(key))
-      return found && { ...toRecordedChange(found), kind: found.kind, textDigest: found.textDigest }
+      return found && { ...(await toRecordedChange(db, found)), kind: found.kind, textDigest: found.textDigest }
     },
 
-    /** Returns whether the request with this idempotency key recorded a change for this `part`. See `applyToLists`. */
-    async hasPart(db: Db, accountId: number, key: string, part: string): Promise<boolean> {
+    /** Finds the version of the change that a request recorded for this `part`. See `applyToLists`. */
+    async findPartVersion(db: Db, accountId: number, key: string, part: string): Promise<number | undefined> {
       const matchesKey = and(eq(changes.accountId, accountId), eq(changes.key, toPartKey(toStoredKey(key), part)))
-      return (await db.select({ version: changes.version }).from(changes).where(matchesKey)).length > 0
+      const [found] = await db.select({ version: changes.version }).from(changes).where(matchesKey)
+      return found?.version
     },
 
     /** Runs `applyToLists` for a single list, which is locked before `work` runs. */

@@ -45,6 +45,8 @@ export interface ChangeDetail {
   again?: true
   /** For a move, the matching change on the other list. */
   pair?: { listId: number; version: number }
+  /** The versions of all parts of a change that is stored in several rows. See `splitChangeDetail`. */
+  parts?: { first: number; last: number }
   /** For each addition, the index in `items` of the item that it became. Absent if each became a separate item. */
   each?: number[]
   /** The additions whose item was already on the list and kept its quantity. A retry reports them again. */

@@ -224,6 +224,18 @@ export const listWriter = {
     return locked
   },
 
+  /** Takes further versions of a locked list for a change in parts. The items that it wrote get the last one. */
+  async advanceVersion(tx: Db, list: LockedList, count: number): Promise<void> {
+    await tx
+      .update(lists)
+      .set({ version: sql`${lists.version} + ${count}` })
+      .where(eq(lists.id, list.id))
+    await tx
+      .update(items)
+      .set({ version: list.version + count })
+      .where(and(isOnList(list), eq(items.version, list.version)))
+  },
+
   /**
    * Locks a list without changing it, and returns its id. Creates the row of a first list that has none yet.
    * @throws `Rollback` if the list does not exist

@@ -10,6 +10,7 @@ import {
   isNull,
   lt,
   lte,
+  max,
   ne,
   notInArray,
   or,
@@ -21,10 +22,13 @@ import { accounts, changes, DELETED_ACCOUNT_PASSWORD_MARKER, type ListChangeKind
 import { type ListRef, matchesListSql } from '../access.ts'
 import type { ChangeDetail } from '../changes/diff.ts'
 import type { LockedList } from '../changes/list-writer.ts'
+import { joinChangeDetail } from '../changes/parts.ts'
 import { parseChangeDetail } from '../frozen-formats.ts'
 
 /** The maximum number of changes in a batch, however small they are. */
 const BATCH_ROWS = 500
+/** About how many characters of a change describe a short item. */
+const MIN_STORED_ITEM_LENGTH = 150
 
 const CHANGE_COLUMNS = {
   listId: changes.listId,
@@ -78,6 +82,12 @@ interface HistorySearch extends VersionRange, HistoryScanLimits {
   maxChangeSize?: number
 }
 
+async function findRow(db: Db, listId: number, version: number) {
+  const matchesVersion = and(eq(changes.listId, listId), eq(changes.version, version))
+  const [row] = await db.select(CHANGE_COLUMNS).from(changes).where(matchesVersion)
+  return row
+}
+
 /** Reads the latest changes that match, as many as fit into a batch. The condition must select one list. */
 async function readBatch(db: Db, condition: SQL | undefined, maxRows: number): Promise<DbRowBatch<ChangeWithAuthor>> {
   const sizes = { version: changes.version, bytes: byteLengthSql(changes.detail) }
@@ -115,9 +125,28 @@ export const historyQueries = {
   },
 
   async find(db: Db, listId: number, version: number): Promise<HistoryChange | undefined> {
-    const matchesVersion = and(eq(changes.listId, listId), eq(changes.version, version))
-    const [row] = await db.select(CHANGE_COLUMNS).from(changes).where(matchesVersion)
+    const row = await findRow(db, listId, version)
     return row && toChange(row)
+  },
+
+  /**
+   * Finds a change with the items of all its parts, given the version of any part. The result has the first part's
+   * version, and counts as undone if any part is.
+   */
+  async findWhole(tx: Db, listId: number, version: number): Promise<HistoryChange | undefined> {
+    const row = await findRow(tx, listId, version)
+    if (!row) return undefined
+    await tx.expectRows((row.detail?.length ?? 0) / MIN_STORED_ITEM_LENGTH)
+    const change = toChange(row)
+    const { parts } = change.detail
+    if (!parts) return change
+    await tx.expectRows(Number.POSITIVE_INFINITY)
+    const [marks] = await tx
+      .select({ undoneBy: max(changes.undoneBy) })
+      .from(changes)
+      .where(and(eq(changes.listId, listId), between(changes.version, parts.first, parts.last)))
+    const detail = await joinChangeDetail(tx, listId, change.detail)
+    return { ...change, version: parts.first, undoneBy: marks?.undoneBy ?? null, detail }
   },
 
   /** Returns whether a change is still stored. The oldest are pruned first, so all later ones are then stored too. */

@@ -67,7 +67,7 @@ const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop',
  * the owner may undo that.
  */
 const isUndoable = ({ detail, kind }: HistoryChange, role: ListRole): boolean =>
-  detail.list
+  detail.list || kind === 'drop' || kind === 'restore'
     ? role === 'owner' && (LIST_SETTING_KINDS.includes(kind) || detail.items.some(isEffectiveChange))
     : detail.items.some(isEffectiveChange)
 
@@ -91,6 +91,12 @@ async function finishUndo(
     isExempt: kind !== 'undo'
   }
 }
+
+/** Returns the range of versions that a change takes: its own, or those of all its parts. */
+const toVersionRange = ({ version, detail: { parts } }: HistoryChange) => ({
+  after: (parts?.first ?? version) - 1,
+  before: (parts?.last ?? version) + 1
+})
 
 const toPair = ({ id, version }: LockedList): { pair: MovePair } => ({ pair: { listId: id, version } })
 
@@ -140,11 +146,11 @@ export function createUndoOperations({ accounts, changes, history, items, member
    * Marks a change as undone. If it was itself an undo, the changes that it undid are in effect again and lose their
    * mark.
    */
-  const markUndone = async (tx: Db, list: LockedList, { version, detail }: HistoryChange) => {
-    await history.markUndone(tx, list, { after: version - 1, before: version + 1 })
-    if (detail.undoes !== undefined) {
-      await history.markRedone(tx, list, version, { after: detail.undoes - 1, before: detail.undoes + 1 })
-    }
+  const markUndone = async (tx: Db, list: LockedList, change: HistoryChange) => {
+    const { version, detail } = change
+    await history.markUndone(tx, list, toVersionRange(change))
+    const undone = detail.undoes !== undefined && (await history.find(tx, list.id, detail.undoes))
+    if (undone) await history.markRedone(tx, list, version, toVersionRange(undone))
     if (detail.since !== undefined)
       await history.markRedone(tx, list, version, { after: detail.since, before: version })
   }
@@ -187,12 +193,12 @@ export function createUndoOperations({ accounts, changes, history, items, member
           LockedList,
           LockedList | undefined
         ]
-        const change = await history.find(tx, list.id, version)
+        const change = await history.findWhole(tx, list.id, version)
         if (!change || version >= list.version || !isUndoable(change, listAccess.role)) throw undoError('notThere')
         await checkAndMarkUndone(tx, list, change, changeRequest.at)
         const { pair } = change.detail
         if (pair && otherList) {
-          const pairedChange = await history.find(tx, otherList.id, pair.version)
+          const pairedChange = await history.findWhole(tx, otherList.id, pair.version)
           if (!pairedChange) throw undoError('notThere')
           await checkAndMarkUndone(tx, otherList, pairedChange, changeRequest.at)
           const [thisSide, otherSide] = [
@@ -282,6 +288,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
           after: version,
           before: list.version
         })) {
+          await tx.expectRows(detail.items.length)
           oldest = change
           isExempt &&= kind !== 'undo'
           revertChanges(snapshot, detail.items)

@@ -66,9 +66,12 @@ export function createImportReplayOperations({ changes, items }: ListStore) {
 
     /** Returns the version that the nth list had at the end of the import with this idempotency key. */
     async findImportedListVersion(db: DbSession, accountId: number, key: string, listIndex: number): Promise<number> {
-      let additions = 0
-      while (await changes.hasPart(db, accountId, key, formatAdditionPart(listIndex, additions))) additions += 1
-      return 1 + additions
+      let version = 1
+      for (let index = 0; ; index++) {
+        const next = await changes.findPartVersion(db, accountId, key, formatAdditionPart(listIndex, index))
+        if (next === undefined) return version
+        version = next
+      }
     }
   }
 }

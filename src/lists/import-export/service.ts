@@ -31,9 +31,6 @@ export type ImportService = ReturnType<typeof createImportService>
 /** Lists show the highest id first, so a file's first item is added last. */
 const toAdditions = ({ items }: ListData) => splitIntoChanges(items.toReversed())
 
-/** Returns the version of a newly imported list. One change creates it, and others, which can be undone, add its items. */
-export const getImportedListVersion = (list: ListData): number => 1 + toAdditions(list).length
-
 /**
  * Returns the items of a file's lists for adding them to an existing list as one change. Returns undefined if they are
  * too large for that.
@@ -130,13 +127,16 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
             version: 1 + additions.length
           })
           listIds.push(list.id)
+          // Version 1 creates the list. The following changes, which can be undone, add its items.
+          let version = 1
           for (const [index, addition] of additions.entries()) {
             const contents = addition.map(item => toImportedContent(item, changeRequest.at))
-            const listAtAddition = { ...list, version: 2 + index }
+            const listAtAddition = { ...list, version: version + 1 }
             const ids = await listWriter.add(tx, listAtAddition, contents)
             const added = contents.map((after, at) => ({ id: ids[at] as number, before: null, after })).reverse()
             const part = formatAdditionPart(listIds.length - 1, index)
-            await recordChange(listAtAddition, { kind: 'add', detail: { items: added } }, part)
+            const recorded = await recordChange(listAtAddition, { kind: 'add', detail: { items: added } }, part)
+            version = recorded.version
             allContents.push(...contents.toReversed())
           }
           const detail = { items: [], list: { before: {}, after: { name, isTemplate } } }

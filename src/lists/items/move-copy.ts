@@ -83,14 +83,10 @@ export function createItemMoveCopyOperations(store: ListStore) {
           const departed = found.map(item => ({ id: item.id, before: toItemContent(item), after: null }))
           const movedIds = found.map(({ id }) => id)
           const pair = { listId: from.id, version: from.version }
-          const targetChange = await recordChange(
-            target,
-            { kind: 'move', detail: { items: arrived, pair }, sideEffects },
-            'pair'
-          )
+          await recordChange(target, { kind: 'move', detail: { items: arrived, pair }, sideEffects }, 'pair')
           return recordChange(from, {
             kind: 'move',
-            detail: { items: departed, pair: { listId: targetChange.listId, version: targetChange.version } },
+            detail: { items: departed, pair: { listId: target.id, version: target.version } },
             sideEffects: { lastPrices },
             report: { mergeableIds: await findMergeableIds(tx, target, movedIds) }
           })

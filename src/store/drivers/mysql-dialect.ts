@@ -80,5 +80,6 @@ const flavor: EngineSpecificSql<MySqlRemoteDatabase> = {
   deleteWithLimit: (db, table, condition, limit) => db.delete(table).where(condition).limit(limit),
   forUpdate: (select: MySqlSelect) => select.for('update'),
   castToBinary: column => sql`cast(${column} as binary)`,
+  maxStatementBytesSql: 'select @@max_allowed_packet',
   toQuery: query => dialect.sqlToQuery(query)
 }
