@@ -66,7 +66,7 @@ export async function sendListsAsFile(
   lists: readonly ListData[],
   format: ExportFormat
 ): Promise<FastifyReply> {
-  const text = await serializeListsWithoutBlocking(lists, format, getRequestLanguage(reply.request))
+  const file = await serializeListsWithoutBlocking(lists, format, getRequestLanguage(reply.request))
   // Every browser reads `filename*`, which is in UTF-8.
   const encodedName = encodeURIComponent(name).replace(
     /['()*]/g,
@@ -79,5 +79,5 @@ export async function sendListsAsFile(
       `attachment; filename="carrinho.${format}"; filename*=UTF-8''${encodedName}.${format}`
     )
     .type(EXPORT_CONTENT_TYPES[format])
-    .send(text)
+    .send(file)
 }

@@ -206,6 +206,15 @@ test('a long Markdown export lets other work run before it ends', async () => {
   setImmediate(() => {
     hasRun = true
   })
-  const text = await serializeListsWithoutBlocking(lists, 'md', 'pt')
+  const text = String(await serializeListsWithoutBlocking(lists, 'md', 'pt'))
   assert.deepEqual([hasRun, text], [true, serializeListsForExport(lists, 'md', 'pt')])
+})
+
+test('a JSON export is laid out as JSON.stringify does, although it is written item by item', () => {
+  const item = { name: 'a ]\n"b"', thousandths: 1000, unit: '', shop: '', note: '', done: false }
+  const empty = { name: '[]', isTemplate: true, items: [] }
+  for (const lists of [[], [empty], [{ ...empty, items: [item, item] }, empty]]) {
+    const text = serializeListsForExport(lists, 'json', 'en')
+    assert.equal(text, `${JSON.stringify(JSON.parse(text), null, 2)}\n`)
+  }
 })

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
 import type { ImportExportItem, ImportParseOptions, ListData } from '../../../src/lists/import-export/types.ts'
-import { formatListsAsCsv } from '../../../src/lists/import-export/writers/csv.ts'
 import { withItemFieldDefaults } from '../../../src/lists/items/fields.ts'
+import { serializeListsForExport } from '../../helper/export-text.ts'
 import { formatImportRemarksForTest, parseImportFileOrFail } from './parse-helpers.ts'
 
 /** Formats the prices as `cents/per (note)`, followed by the currency and the remarks. */
@@ -98,12 +98,15 @@ describe('our CSV export', () => {
 
   test('has the price, its quantity and the currency last, and empty without a price', () => {
     const items = [item('ham', { price: 450, pricePer: 500_000, unit: 'g' }), item('salt')]
-    assert.deepEqual(formatListsAsCsv([{ name: 'A', isTemplate: false, items, currency: 'GBP' }], 'en').split('\r\n'), [
-      '\ufeffItem,Quantity,Unit,Shop,Note,Bought,List,Aisle,Price,Price per,Currency',
-      'ham,1,g,,,,A,,4.50,500,GBP',
-      'salt,1,,,,,A,,,,',
-      ''
-    ])
+    assert.deepEqual(
+      serializeListsForExport([{ name: 'A', isTemplate: false, items, currency: 'GBP' }], 'csv', 'en').split('\r\n'),
+      [
+        '\ufeffItem,Quantity,Unit,Shop,Note,Bought,List,Aisle,Price,Price per,Currency',
+        'ham,1,g,,,,A,,4.50,500,GBP',
+        'salt,1,,,,,A,,,,',
+        ''
+      ]
+    )
   })
 
   test('is read literally, with prices, aisles and currencies', () => {
@@ -141,7 +144,7 @@ describe('our CSV export', () => {
       }
     ]
     for (const language of SUPPORTED_LANGUAGES) {
-      const file = parseImportFileOrFail(formatListsAsCsv(lists, language))
+      const file = parseImportFileOrFail(serializeListsForExport(lists, 'csv', language))
       const completed = file.lists.map(list => ({
         ...list,
         items: list.items.map(({ name, ...rest }) => item(name, rest))

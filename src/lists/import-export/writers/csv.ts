@@ -57,7 +57,8 @@ const COLUMN_TITLES = {
   currency: 'export.column.currency'
 } satisfies Record<CsvColumn, MessageKey>
 
-export function formatListsAsCsv(lists: readonly ListData[], language: Language): string {
+/** Yields the file row by row. */
+export function* iterateCsvChunks(lists: readonly ListData[], language: Language): Generator<string> {
   const t = getTranslatorForLanguage(language)
   const keys = lists.map(({ name, isTemplate }) => `${name} ${isTemplate}`)
   // List numbers distinguish lists with the same name, and keep an unnamed, empty list from becoming an empty row.
@@ -82,10 +83,8 @@ export function formatListsAsCsv(lists: readonly ListData[], language: Language)
       ...listCells
     }))
   })
-  const table = [
-    usedColumns.map(column => t(COLUMN_TITLES[column])),
-    ...rows.map(row => usedColumns.map(column => row[column] ?? ''))
-  ]
+  const formatRow = (cells: string[]) => `${Papa.unparse([cells], { delimiter: DELIMITERS[language] })}\r\n`
   // Without the byte order mark, Excel assumes Windows-1252.
-  return `\ufeff${Papa.unparse(table, { delimiter: DELIMITERS[language], newline: '\r\n' })}\r\n`
+  yield `\ufeff${formatRow(usedColumns.map(column => t(COLUMN_TITLES[column])))}`
+  for (const row of rows) yield formatRow(usedColumns.map(column => row[column] ?? ''))
 }

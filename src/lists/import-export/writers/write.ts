@@ -1,8 +1,8 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { Language } from '../../../i18n/index.ts'
 import { itemFieldsToApiJson, withItemFieldDefaults } from '../../items/fields.ts'
-import type { ListData } from '../types.ts'
-import { formatListsAsCsv } from './csv.ts'
+import type { ImportExportItem, ListData } from '../types.ts'
+import { iterateCsvChunks } from './csv.ts'
 import { iterateMarkdownChunks } from './markdown.ts'
 
 export const EXPORT_FORMATS = ['csv', 'json', 'md'] as const
@@ -17,23 +17,48 @@ const CHUNKS_PER_TURN = 100
  */
 export function* iterateExportChunks(lists: readonly ListData[], format: ExportFormat, language: Language) {
   if (format === 'md') yield* iterateMarkdownChunks(lists, language)
-  else if (format === 'csv') yield formatListsAsCsv(lists, language)
-  else yield `${JSON.stringify({ lists: lists.map(toListExportJson) }, null, 2)}\n`
+  else if (format === 'csv') yield* iterateCsvChunks(lists, language)
+  else yield* iterateJsonChunks(lists)
 }
 
-/** Joins the chunks of a file, and serves other requests meanwhile: a full list takes seconds. */
-export async function serializeListsWithoutBlocking(...file: Parameters<typeof iterateExportChunks>): Promise<string> {
-  const chunks: string[] = []
-  for (const chunk of iterateExportChunks(...file)) {
-    if (chunks.push(chunk) % CHUNKS_PER_TURN === 0) await yieldToEventLoop()
+const formatIndentedJson = (value: object, indent: string): string =>
+  indent + JSON.stringify(value, null, 2).replaceAll('\n', `\n${indent}`)
+
+/** Yields the text of `JSON.stringify({ lists }, null, 2)`, item by item. */
+function* iterateJsonChunks(lists: readonly ListData[]): Generator<string> {
+  yield '{\n  "lists": ['
+  for (const [listIndex, list] of lists.entries()) {
+    const withoutItems = formatIndentedJson(toListExportJson({ ...list, items: [] }), '    ')
+    // `items` is the last member.
+    yield `${listIndex > 0 ? ',' : ''}\n${withoutItems.slice(0, withoutItems.lastIndexOf(']'))}`
+    for (const [index, item] of list.items.entries())
+      yield `${index > 0 ? ',' : ''}\n${formatIndentedJson(toItemExportJson(item), '        ')}`
+    yield `${list.items.length > 0 ? '\n      ' : ''}]\n    }`
   }
-  return chunks.join('')
+  yield `${lists.length > 0 ? '\n  ' : ''}]\n}\n`
 }
+
+/**
+ * Joins the chunks of a file, and serves other requests meanwhile: a full list takes seconds. They are collected as
+ * bytes, because the heap has no room for the longest list's text beside its items.
+ */
+export async function serializeListsWithoutBlocking(...file: Parameters<typeof iterateExportChunks>): Promise<Buffer> {
+  const chunks: Buffer[] = []
+  for (const chunk of iterateExportChunks(...file)) {
+    if (chunks.push(Buffer.from(chunk)) % CHUNKS_PER_TURN === 0) await yieldToEventLoop()
+  }
+  return Buffer.concat(chunks)
+}
+
+const toItemExportJson = (item: ImportExportItem) => ({
+  ...itemFieldsToApiJson(withItemFieldDefaults(item)),
+  done: item.done
+})
 
 /** Converts a list to the JSON of exports and import previews, which has the API's field names. */
 export const toListExportJson = ({ name, isTemplate, currency, items }: ListData) => ({
   name,
   isTemplate,
   ...(currency && { currency }),
-  items: items.map(item => ({ ...itemFieldsToApiJson(withItemFieldDefaults(item)), done: item.done }))
+  items: items.map(toItemExportJson)
 })
