@@ -21,6 +21,8 @@ export interface DbConnection extends Pooled {
 export interface StatementConnectionState {
   /** The node has already applied all acknowledged writes, so a read need not wait for them. */
   isCaughtUp?: boolean
+  /** A read must not go to a standby, even on a connection whose other reads may. */
+  needsPrimary?: boolean
   /** A transaction is open on the connection, or begins with this statement. */
   inTransaction?: boolean
 }

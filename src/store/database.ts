@@ -18,7 +18,7 @@ export async function openDialect(config: Config, events: StoreEventListener): P
     }
     case 'mysql': {
       const { createMysqlDialect } = await import('./drivers/mysql-dialect.ts')
-      return createMysqlDialect({ database, limits, causalReads, events })
+      return createMysqlDialect({ database, limits, events })
     }
     case 'postgres': {
       const { createPostgresDialect } = await import('./drivers/postgres-dialect.ts')

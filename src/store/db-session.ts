@@ -90,6 +90,7 @@ export class DbSession extends Db implements DbDeadlineAndStats {
   /** Makes the next read wait until it sees what others have committed since this session's first read. */
   requireFreshRead(): void {
     this.caughtUpNode = undefined
+    this.allowStaleReads = false
   }
 
   /**

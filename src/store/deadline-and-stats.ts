@@ -17,6 +17,9 @@ export interface DbDeadlineAndStats extends DbEventOrigin {
    * reads there need not wait. Cleared after each of the session's own writes, which may have gone to another node.
    */
   caughtUpNode: string | undefined
-  /** Whether reads may return slightly stale data instead of waiting for a node to catch up. */
+  /**
+   * Whether reads may return slightly stale data instead of waiting for a node to catch up. Cleared by the session's
+   * first write, so that it always reads what it wrote.
+   */
   allowStaleReads?: boolean
 }

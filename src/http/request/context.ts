@@ -67,6 +67,7 @@ export function registerRequestContext(
       request.id,
       serverState.getWritableNodeTimeoutMs(requestMs)
     )
+    db.allowStaleReads = !config.causalReads
     request.db = db
     inFlight.set(db, reply.raw)
     reply.raw.once('close', () => {

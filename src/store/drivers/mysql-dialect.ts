@@ -22,8 +22,6 @@ import { PooledDbDriver, SLOW_NODE_CHECK_CONNECT_TIMEOUT_MS } from './pooled-dri
 interface MysqlOptions {
   database: ServerDatabaseConfig
   limits: DatabasePoolAndTimeouts
-  /** Makes reads on any Galera node wait for writes that were already acknowledged (wsrep_sync_wait). */
-  causalReads: boolean
   events: StoreEventListener
 }
 
@@ -34,7 +32,7 @@ const buildScaleTimeoutsSql = (operator: '*' | 'div'): string =>
 export function createMysqlDialect(options: MysqlOptions): DatabaseDialect {
   const { database, limits } = options
   const driver = new PooledDbDriver({
-    connect: () => connectMysql(database, limits, options.causalReads),
+    connect: () => connectMysql(database, limits, true),
     isCausalTimeout: isMysqlLockWaitTimeout,
     isConnectionReusableAfter: keepsMysqlConnectionUsable,
     bulkTimeoutsSql: { extend: buildScaleTimeoutsSql('*'), reset: buildScaleTimeoutsSql('div') },

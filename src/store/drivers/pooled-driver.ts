@@ -34,6 +34,12 @@ const tryStatement = (run: SqlRunnerFn, sql: string): Promise<boolean> =>
     () => false
   )
 
+/** Makes the session's further reads see its write, which may have gone to any node. */
+function recordWrite(context: DbDeadlineAndStats): void {
+  context.caughtUpNode = undefined
+  context.allowStaleReads = false
+}
+
 /**
  * The driver logic that MariaDB and PostgreSQL share: runs statements on a connection pool, with timeouts, and records
  * their cost.
@@ -71,10 +77,11 @@ export class PooledDbDriver {
     try {
       const preferredNode = isSelect ? context.caughtUpNode : undefined
       const connection = this.pool.tryAcquire(preferredNode) ?? (await this.pool.acquire(context.deadline, context))
-      const isCaughtUp = connection.node === preferredNode || context.allowStaleReads === true
+      const mayBeStale = isSelect && context.allowStaleReads === true
+      const isCaughtUp = connection.node === preferredNode || mayBeStale
       if (isSelect && connection.hasCausalReads && !isCaughtUp) causalSince = performance.now()
       try {
-        const result = await this.#runOn(connection, context, sql, params, { isCaughtUp })
+        const result = await this.#runOn(connection, context, sql, params, { isCaughtUp, needsPrimary: !mayBeStale })
         if (causalSince !== undefined) context.caughtUpNode = connection.node
         this.pool.release(connection)
         return result
@@ -88,7 +95,7 @@ export class PooledDbDriver {
         throw error
       }
     } finally {
-      if (!isSelect) context.caughtUpNode = undefined
+      if (!isSelect) recordWrite(context)
       const now = performance.now()
       context.databaseMs += now - start
       if (causalSince !== undefined) {
@@ -109,7 +116,7 @@ export class PooledDbDriver {
     let isBulk = false
     const run: SqlRunnerFn = (sql, params) => {
       const timeoutMs = limits.statementMs * (isBulk ? BULK_TIMEOUT_FACTOR : 1)
-      return this.#runOn(connection, context, sql, params, { inTransaction: true }, timeoutMs)
+      return this.#runOn(connection, context, sql, params, { inTransaction: true, needsPrimary: true }, timeoutMs)
     }
     const extendTimeouts = async () => {
       if (isBulk) return
@@ -133,7 +140,7 @@ export class PooledDbDriver {
       else this.pool.discard(connection, getErrorCodeOrName(error), context)
       throw error
     } finally {
-      context.caughtUpNode = undefined
+      recordWrite(context)
       context.databaseMs += performance.now() - start
     }
   }

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import pg from 'pg'
 import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
-import type { DbConnection, DbNodeInfo, QueryResult } from '../connection.ts'
+import type { DbConnection, DbNodeInfo, QueryResult, StatementConnectionState } from '../connection.ts'
 import { ConnectionLost, NoConnection } from '../pool/errors.ts'
 import { BaseDbServerConnection, DB_PING_SQL, IDLE_TRANSACTION_TIMEOUT_SECONDS } from './base-connection.ts'
 import { isSqlStateCode, toUnsupportedPostgresAuthError } from './postgres-errors.ts'
@@ -34,7 +34,7 @@ export function buildIdleTransactionTimeoutSql(ms: number, scope: 'session' | 't
 const SELECT_PATTERN = /^\s*select\b/i
 
 /**
- * Opens a PostgreSQL connection. With `onPrimary`, pgpool sends its reads to the primary.
+ * Opens a PostgreSQL connection. With `onPrimary`, pgpool sends all its reads to the primary.
  * @throws NoConnection
  */
 export const connectPostgres = (
@@ -116,11 +116,6 @@ let areSessionsShared = false
 const DUPLICATE_PREPARED_STATEMENT = '42P05'
 const NO_SUCH_STATEMENT = '26000'
 
-interface NamedStatement {
-  name: string
-  text: string
-}
-
 function getStatementName(text: string): string {
   const name =
     statementNames.get(text) ?? `carrinho_${createHash('sha256').update(text).digest('base64url').slice(0, 22)}`
@@ -131,8 +126,6 @@ function getStatementName(text: string): string {
 class PostgresConnection extends BaseDbServerConnection {
   readonly hasCausalReads: boolean
   readonly #client: pg.Client
-  readonly #prefix: string
-  readonly #namedStatements = new Map<string, NamedStatement>()
   readonly #destroy = () => this.destroy()
   /** The statement to run after every `begin`. Undefined unless the connection goes through a pooler. */
   #transactionSetup: string | undefined
@@ -140,7 +133,6 @@ class PostgresConnection extends BaseDbServerConnection {
   constructor(client: pg.Client, host: string, onPrimary: boolean) {
     super(host, client)
     this.#client = client
-    this.#prefix = onPrimary ? PGPOOL_PRIMARY_HINT : ''
     this.hasCausalReads = onPrimary
   }
 
@@ -161,9 +153,14 @@ class PostgresConnection extends BaseDbServerConnection {
     this.#transactionSetup = `${buildIdleTransactionTimeoutSql(idleMs, 'transaction')}, set_config('statement_timeout', '${statementMs}', true)`
   }
 
-  run(text: string, params: unknown[], timeoutMs: number): Promise<QueryResult> {
+  run(
+    text: string,
+    params: unknown[],
+    timeoutMs: number,
+    { needsPrimary = false }: StatementConnectionState = {}
+  ): Promise<QueryResult> {
     const setup = text === 'begin' ? this.#transactionSetup : undefined
-    if (setup === undefined) return this.#query(text, params, timeoutMs)
+    if (setup === undefined) return this.#query(text, params, timeoutMs, needsPrimary)
     // Two queries, as pgpool would send one with two statements to the primary alone.
     const deadline = performance.now() + timeoutMs
     return this.#query(text, [], timeoutMs).then(() =>
@@ -171,11 +168,15 @@ class PostgresConnection extends BaseDbServerConnection {
     )
   }
 
-  #query(text: string, params: unknown[], timeoutMs: number): Promise<QueryResult> {
+  #query(text: string, params: unknown[], timeoutMs: number, needsPrimary = false): Promise<QueryResult> {
+    const isSelect = SELECT_PATTERN.test(text)
+    const routedText = isSelect && (needsPrimary || this.hasCausalReads) ? PGPOOL_PRIMARY_HINT + text : text
     // The server parses and plans a named statement once per connection. Statements without parameters are sent
     // unnamed.
     const statement =
-      params.length > 0 && !areSessionsShared ? this.#toNamedStatement(text) : { text: this.#addRoutingHint(text) }
+      params.length > 0 && !areSessionsShared
+        ? { name: getStatementName(routedText), text: routedText }
+        : { text: routedText }
     return withStatementTimeout(timeoutMs, this.#destroy, (resolve, reject) =>
       this.#client.query(
         { ...statement, values: params, rowMode: 'array' },
@@ -187,26 +188,13 @@ class PostgresConnection extends BaseDbServerConnection {
             if (code === DUPLICATE_PREPARED_STATEMENT || (code === NO_SUCH_STATEMENT && isBehindPooler))
               areSessionsShared = true
             reject(isSqlStateCode(code) ? error : new ConnectionLost(error))
-          } else if (result.rows.length === 0 && result.command !== 'SELECT' && SELECT_PATTERN.test(text)) {
+          } else if (result.rows.length === 0 && result.command !== 'SELECT' && isSelect) {
             // This is the result of some other statement. Taking it for an empty result would sign users out.
             reject(new ConnectionLost(new Error('a SELECT returned no result set')))
           } else resolve({ rows: result.rows, affectedRows: result.rowCount ?? 0 })
         }
       )
     )
-  }
-
-  #addRoutingHint(text: string): string {
-    return SELECT_PATTERN.test(text) ? this.#prefix + text : text
-  }
-
-  #toNamedStatement(text: string): NamedStatement {
-    const cached = this.#namedStatements.get(text)
-    if (cached) return cached
-    const routedText = this.#addRoutingHint(text)
-    const named = { name: getStatementName(routedText), text: routedText }
-    this.#namedStatements.set(text, named)
-    return named
   }
 
   async check(timeoutMs: number): Promise<void> {
