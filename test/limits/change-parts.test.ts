@@ -92,6 +92,12 @@ forEachEngine(
       assert.deepEqual(await readRows(list), rows)
     })
 
+    test('is reverted as a whole from a version between its parts', async t => {
+      const { list } = await importList(t)
+      await list.post('/undo', { since: 2 })
+      assert.equal(await countRows(list), 0)
+    })
+
     test('copies a list, with items whose versions match the response, also on a retry', async t => {
       const { user, list } = await importList(t)
       const copy = await createTestList(user)

@@ -270,14 +270,17 @@ export function createUndoOperations({ accounts, changes, history, items, member
     },
 
     /**
-     * Undoes all changes after `version` as one change. Rejected if an item has since been moved to or from another
+     * Undoes all changes after version `since` as one change. Rejected if an item has since been moved to or from another
      * list that the actor may write to: it would end up on both lists or on neither, and that move can be undone first.
      */
-    async undoSince(db: DbSession, listAccess: ListAccess, version: number, key?: string): Promise<UndoOutcome> {
-      const changeRequest = createChangeRequest(listAccess.actorId, key, 'undo since', listAccess.id, version)
+    async undoSince(db: DbSession, listAccess: ListAccess, since: number, key?: string): Promise<UndoOutcome> {
+      const changeRequest = createChangeRequest(listAccess.actorId, key, 'undo since', listAccess.id, since)
       const outcome = await changes.applyToList<UndoRejection>(db, changeRequest, listAccess, async (tx, list) => {
-        if (version >= list.version - 1) throw undoError('notThere')
+        if (since >= list.version - 1) throw undoError('notThere')
         const current = indexItemContentsById(await listWriter.findAll(tx, list))
+        // The list never had the state between two parts of a change, so all parts are undone.
+        const parts = (await history.find(tx, list.id, since))?.detail.parts
+        const version = parts && since < parts.last ? parts.first - 1 : since
         const snapshot = new Map(current)
         /** For each moved item, the other list of its latest move; undefined if that move was undone. */
         const moved = new Map<number, number | undefined>()
