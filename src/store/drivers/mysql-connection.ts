@@ -15,6 +15,10 @@ import {
   runUnpreparedMysqlQuery
 } from './mysql-socket.ts'
 
+/** Returns the statement timeout in the whole seconds that the server's variables take. */
+export const toStatementSeconds = ({ statementMs }: DatabasePoolAndTimeouts): number =>
+  Math.max(1, Math.ceil(statementMs / 1000))
+
 /**
  * Opens a MariaDB connection and configures its session.
  * @param causalReads makes reads on any Galera node wait for writes that were already acknowledged (wsrep_sync_wait)
@@ -26,7 +30,7 @@ export async function connectMysql(
   causalReads: boolean
 ): Promise<DbConnection> {
   const link = await openMysqlConnectionWithSocket(database, limits)
-  const seconds = Math.max(1, Math.ceil(limits.statementMs / 1000))
+  const seconds = toStatementSeconds(limits)
   try {
     // SIMULTANEOUS_ASSIGNMENT: every assignment of an UPDATE sees the old row, as in the other databases.
     // max_statement_time: the server, too, ends a statement at its deadline.

@@ -7,9 +7,10 @@ import { disableDrizzleErrorWrapping, type EngineSpecificSql } from '../db.ts'
 import { BULK_TIMEOUT_FACTOR } from '../deadline-and-stats.ts'
 import type { DatabaseDialect } from '../dialect.ts'
 import type { StoreEventListener } from '../events.ts'
+import { IDLE_TRANSACTION_TIMEOUT_SECONDS } from './base-connection.ts'
 import { findSlowGaleraNodes } from './galera-flow-control.ts'
 import { findGaleraNodesOut } from './galera-nodes-out.ts'
-import { connectMysql } from './mysql-connection.ts'
+import { connectMysql, toStatementSeconds } from './mysql-connection.ts'
 import {
   classifyMysqlError,
   isMysqlLockWaitTimeout,
@@ -25,9 +26,9 @@ interface MysqlOptions {
   events: StoreEventListener
 }
 
-const buildScaleTimeoutsSql = (operator: '*' | 'div'): string =>
-  `set session idle_transaction_timeout = @@idle_transaction_timeout ${operator} ${BULK_TIMEOUT_FACTOR},
-   max_statement_time = @@max_statement_time ${operator} ${BULK_TIMEOUT_FACTOR}`
+const buildTimeoutsSql = (limits: DatabasePoolAndTimeouts, factor: number): string =>
+  `set session idle_transaction_timeout = ${factor * IDLE_TRANSACTION_TIMEOUT_SECONDS},
+   max_statement_time = ${factor * toStatementSeconds(limits)}`
 
 export function createMysqlDialect(options: MysqlOptions): DatabaseDialect {
   const { database, limits } = options
@@ -35,7 +36,7 @@ export function createMysqlDialect(options: MysqlOptions): DatabaseDialect {
     connect: () => connectMysql(database, limits, true),
     isCausalTimeout: isMysqlLockWaitTimeout,
     isConnectionReusableAfter: keepsMysqlConnectionUsable,
-    bulkTimeoutsSql: { extend: buildScaleTimeoutsSql('*'), reset: buildScaleTimeoutsSql('div') },
+    bulkTimeoutsSql: { extend: buildTimeoutsSql(limits, BULK_TIMEOUT_FACTOR), reset: buildTimeoutsSql(limits, 1) },
     limits,
     events: options.events
   })

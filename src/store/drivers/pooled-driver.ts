@@ -120,8 +120,9 @@ export class PooledDbDriver {
     }
     const extendTimeouts = async () => {
       if (isBulk) return
-      await run(bulkTimeoutsSql.extend, [], false)
+      // Set first: the statement may take effect although it reports that Galera aborted the transaction.
       isBulk = true
+      await run(bulkTimeoutsSql.extend, [], false)
     }
     const release = async () => {
       const resetSql = isBulk ? bulkTimeoutsSql.reset : undefined
