@@ -17,7 +17,8 @@ const HEALTHY: AgentStatus = {
   wsrep_cluster_status: 'Primary',
   wsrep_local_state: 4,
   service: 'in',
-  speed_test_ms: 30
+  speed_test_ms: 30,
+  connections: 10
 }
 const SLOW: AgentStatus = { lag: 5, speed_test_ms: 900 }
 
@@ -126,36 +127,46 @@ test('the time out of service doubles with each relapse up to a limit, and is re
   )
 })
 
-const CAUGHT_UP: AgentStatus = { speed_test_ms: 900 }
+/** A slow node whose connections the balancers have closed. */
+const UNUSED: AgentStatus = { ...SLOW, connections: 0 }
 
 test('a node defers flushing from when its connections are closed until it returns', () => {
-  assert.deepEqual(findPeriodsDeferred(repeatFor(30, { local: SLOW }), repeatFor(30, {})), [{ from: 2.5, to: 34.75 }])
+  const periods = findPeriodsDeferred(
+    repeatFor(3, { local: SLOW }),
+    repeatFor(27, { local: UNUSED }),
+    repeatFor(30, { local: { connections: 0 } })
+  )
+  assert.deepEqual(periods, [{ from: 3, to: 34.75 }])
 })
 
 const absentPeerCases: Record<string, AgentStatus | null> = {
   dead: null,
   stopping: { phase: 'leaving' },
-  desynced: { wsrep_local_state: 2 }
+  desynced: { wsrep_local_state: 2 },
+  'not reached by the balancers': { connections: 0 }
 }
 
 for (const [condition, peer] of Object.entries(absentPeerCases))
   test(`a node whose peer is ${condition} applies its backlog, and then flushes every commit again`, () => {
     const periods = findPeriodsDeferred(
-      repeatFor(10, { local: SLOW }),
-      repeatFor(2, { local: SLOW, peer }),
-      repeatFor(1, { local: CAUGHT_UP, peer }),
-      repeatFor(10, { local: SLOW, peer })
+      repeatFor(10, { local: UNUSED }),
+      repeatFor(2, { local: UNUSED, peer }),
+      repeatFor(1, { local: { ...UNUSED, lag: 0 }, peer }),
+      repeatFor(10, { local: UNUSED, peer })
     )
-    assert.deepEqual(periods, [{ from: 2.5, to: 12 }])
+    assert.deepEqual(periods, [{ from: 1, to: 12 }])
   })
 
-test('a node that served as the last resort defers flushing only after its peer has taken over', () => {
+test('a node that is out flushes every commit while it has a connection, although its peer serves too', () => {
   const periods = findPeriodsDeferred(
-    repeatFor(2, { local: SLOW }),
-    repeatFor(8, { local: CAUGHT_UP, peer: null }),
-    repeatFor(10, { local: SLOW })
+    repeatFor(5, { local: UNUSED }),
+    repeatFor(5, { local: SLOW }),
+    repeatFor(5, { local: UNUSED })
   )
-  assert.deepEqual(periods, [{ from: 11.5, to: 20 }])
+  assert.deepEqual(periods, [
+    { from: 1, to: 5 },
+    { from: 10, to: 15 }
+  ])
 })
 
 test('two nodes that each consider themselves the slow one are never both out, in any order of their steps', () => {

@@ -9,7 +9,7 @@
 package SlowNodeRules;
 use strict;
 use warnings;
-use List::Util qw(max min);
+use List::Util qw(min);
 
 # Longer than a burst of writes delays a healthy node, and than the peer needs to notice that it is slow too.
 my $MIN_SLOW_SECONDS = 1;
@@ -20,8 +20,6 @@ my $SLOW_TEST_MS = 250;
 my $MIN_SLOWDOWN_FACTOR = 4;
 # A host that was slow has recovered after this long.
 my $MIN_HEALTHY_SECONDS = 5;
-# Longer than the balancers need to close a node's connections once its peer serves in its place.
-my $HANDOVER_SECONDS = 1.5;
 # The minimum time out of service doubles with each relapse, so that an intermittent fault rarely causes a pause.
 my ($FIRST_HOLD_SECONDS, $MAX_HOLD_SECONDS, $RELAPSE_SECONDS) = (10, 40, 300);
 
@@ -54,7 +52,7 @@ sub is_much_slower {
 sub update {
     my ($self, $now, $local, $peer) = @_;
     $self->update_state($now, $local, $peer);
-    $self->update_deferral($now, $local, $peer);
+    $self->update_deferral($local, $peer);
     return @$self{qw(state defers_flush)};
 }
 
@@ -87,17 +85,14 @@ sub update_state {
     }
 }
 
+# Only open connections show which node serves: the balancers may have lost a peer that this node still reaches.
 sub update_deferral {
-    my ($self, $now, $local, $peer) = @_;
-    $self->{peer_serving_since} = is_synced($peer) ? $self->{peer_serving_since} // $now : undef;
-    if ($self->{state} ne 'out') {
-        $self->{defers_flush} = 0;
-    } elsif (defined $self->{peer_serving_since}) {
-        $self->{defers_flush} ||= $now - max(@$self{qw(left_at peer_serving_since)}) >= $HANDOVER_SECONDS;
-    } else {
-        # The node has to serve in its peer's place, which it can only do after applying its backlog.
-        $self->{defers_flush} &&= ($local->{wsrep_local_recv_queue} // 0) > 0;
-    }
+    my ($self, $local, $peer) = @_;
+    my $is_unused = $self->{state} eq 'out' && ($local->{connections} // 1) == 0;
+    my $is_peer_serving = is_synced($peer) && ($peer->{connections} // 0) > 0;
+    # Before it can serve in its peer's place, a node has to apply its backlog.
+    my $is_catching_up = $self->{defers_flush} && ($local->{wsrep_local_recv_queue} // 0) > 0;
+    $self->{defers_flush} = $is_unused && ($is_peer_serving || $is_catching_up);
 }
 
 1;
