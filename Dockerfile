@@ -48,11 +48,10 @@ VOLUME /data
 #  - hugetlb: hashing is slower with small memory pages.
 #  - --max-semi-space-size, --heap-growing-percent: V8 would let the heap grow to several times the memory in use.
 #  - --no-allocation-site-pretenuring: V8 would come to allocate a page's objects in the old generation, which only a
-#    major collection frees. A page would cost two thirds more.
-#  - --single-threaded-gc: for a heap this small, parallel collection costs more than it saves.
+#    major collection frees. On Node 20, a page would cost an eighth more.
 ENV NODE_ENV=production MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=8388608 GLIBC_TUNABLES=glibc.malloc.hugetlb=1
 # The user nobody, as a number so that Kubernetes can verify runAsNonRoot.
 USER 65534:65534
 EXPOSE 5000
 HEALTHCHECK --interval=15s --timeout=10s --start-period=60s CMD ["carrinho", "healthcheck", "--ready"]
-CMD ["node", "--max-semi-space-size=8", "--heap-growing-percent=30", "--no-allocation-site-pretenuring", "--single-threaded-gc", "dist/cli.js", "serve"]
+CMD ["node", "--max-semi-space-size=8", "--heap-growing-percent=30", "--no-allocation-site-pretenuring", "dist/cli.js", "serve"]

@@ -21,12 +21,7 @@ export interface RuntimeSettings {
 
 /** The settings of the Dockerfile and of deploy/carrinho.service. */
 export const PRODUCTION_RUNTIME: RuntimeSettings = {
-  flags: [
-    '--max-semi-space-size=8',
-    '--heap-growing-percent=30',
-    '--no-allocation-site-pretenuring',
-    '--single-threaded-gc'
-  ],
+  flags: ['--max-semi-space-size=8', '--heap-growing-percent=30', '--no-allocation-site-pretenuring'],
   env: { MALLOC_ARENA_MAX: '1', MALLOC_MMAP_THRESHOLD_: '8388608', GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1' }
 }
 
