@@ -28,7 +28,7 @@ export class AvailabilityProbe {
     const name = `${this.#options.prefix}probe`
     const session = new RecordingBrowserSession(name, this.#options, () => undefined, this.#browser)
     await session.signUp()
-    // Without causal reads, a sign-up can fail after creating the account. This read then logs in.
+    // Without causal reads, a lagging node may not have the session yet. This read then logs in.
     const { outcome, status, error } = await session.sendWithRetry('probe', {}, () => this.#readList())
     if (outcome !== 'ok') throw new Error(`the probe cannot read its list: ${status ?? error}`)
   }

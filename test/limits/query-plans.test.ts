@@ -240,6 +240,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   for await (const _ of history.iterateBackwards(db, id, { after: 0, before: 10, ...filters })) break
   await history.findEarlierVersion(db, id, 20_000, 10_000)
   await history.find(db, id, 1)
+  await history.findWhole(db, id, 1)
   await history.fillMemberNames(db, [buildMemberChangeDetail(id, null, 'writer')])
   await history.exists(db, id, 1)
 
@@ -432,6 +433,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
     await rows.findAll(tx, list)
     await rows.findByIds(tx, list, [item.id])
     await rows.count(tx, list)
+    await rows.advanceVersion(tx, list, 1)
     await rows.find(tx, list, [item.id, 'u1'])
     await findItemIdsByUid(tx, list, ['u1'])
     await rows.add(tx, list, [buildTestItemContent()])
