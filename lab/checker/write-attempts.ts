@@ -63,11 +63,19 @@ function addAttempt(writes: Map<string, WriteWithRetries>, attempt: RequestRecor
       outcome,
       request: attempt
     })
-  } else if (outcome === 'ok' && (at + ms < existing.endMs || (existing.request.missing && !attempt.missing))) {
-    // Keep the earliest acknowledgement: the second click of a double click may complete first, and a resubmitted old
-    // form completes later. If one attempt changed nothing, the idempotency key was still free for the other.
+  } else if (outcome === 'ok' && isBetterAcknowledgement(attempt, existing)) {
     Object.assign(existing, { endMs: at + ms, outcome, request: attempt })
   } else if (outcome === 'unknown' && existing.outcome === 'fail') existing.outcome = outcome
+}
+
+/**
+ * Prefers an attempt that changed something, because one that changed nothing left the idempotency key free. Otherwise
+ * prefers the earliest acknowledgement: the second click of a double click may complete first, and a resubmitted old
+ * form completes later.
+ */
+function isBetterAcknowledgement(attempt: RequestRecord, write: WriteWithRetries): boolean {
+  if (write.outcome === 'ok' && attempt.missing !== write.request.missing) return !attempt.missing
+  return attempt.at + attempt.ms < write.endMs
 }
 
 /** Returns whether a write succeeded, or was rejected because its item had been removed. */

@@ -101,6 +101,16 @@ test('checkReadConsistency expects a duplicate addition to leave an unticked ite
   assertNoAnomaly(add(0, 'a'), ...clicks, record(15, 'tick', { item: 'a', done: true }), read(40, { a: [3] }))
 })
 
+test('checkReadConsistency counts the click that changed an item, also if the one that changed nothing began later', () => {
+  const tick = record(10, 'tick', { item: 'a', done: true, ms: 20 })
+  const clicks = [
+    add(11, 'a', 3, { operation: 'k', ms: 30 }),
+    add(12, 'a', 3, { operation: 'k', ms: 10, missing: true })
+  ]
+  assertNoAnomaly(add(0, 'a'), tick, ...clicks, read(50, { a: [3] }))
+  assertAnomaly('stale', /ticked/, add(0, 'a'), tick, ...clicks, read(50, { a: [2, true] }))
+})
+
 test('checkReadConsistency counts a double click or resubmitted form with the same idempotency key as one write', () => {
   const key = { operation: 'k' }
   const clicks = [add(0, 'a', 2, { ...key, ms: 50 }), add(1, 'a', 2, key)]
