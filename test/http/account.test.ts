@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { pbkdf2Sync } from 'node:crypto'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
+import argon2 from 'argon2'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import {
   createSignedInClient,
@@ -11,7 +12,6 @@ import {
   forEachEngine,
   generateAccountDetails,
   needsOwnProcess,
-  sendTestRequest,
   setUpSuiteSite,
   startTestServerProcess,
   TestClient
@@ -137,30 +137,6 @@ forEachEngine('accounts', engine => {
     }
     assert.deepEqual(results[0], results[1])
     assert.notEqual(results[0]?.status, 303)
-  })
-
-  test('a wrong password and an unknown account take about the same CPU time', async t => {
-    const { account } = await createSignedInClient(t, site.server)
-    const client = new TestClient(t, site.server)
-    await client.get('/login')
-    // Measure CPU time, which other processes do not inflate.
-    const readCpuSeconds = async () => {
-      const { text } = await sendTestRequest(`${site.server.url}/metrics`)
-      return Number(/^process_cpu_user_seconds_total\S* (\S+)$/m.exec(text)?.[1])
-    }
-    const measureLoginCpu = async (email: string) => {
-      const before = await readCpuSeconds()
-      await client.post('/login', { email, password: 'wrong' })
-      return (await readCpuSeconds()) - before
-    }
-    let [wrongPasswordCpu, unknownAccountCpu] = [0, 0]
-    // Stay below the login throttle's limit for one account.
-    for (let round = 0; round < 4; round++) {
-      wrongPasswordCpu += await measureLoginCpu(account.email)
-      unknownAccountCpu += await measureLoginCpu(generateAccountDetails().email)
-    }
-    const ratio = unknownAccountCpu / wrongPasswordCpu
-    assert.ok(ratio > 0.5 && ratio < 2, `unknown takes ${ratio.toFixed(2)} times the CPU time of a wrong password`)
   })
 
   test('e-mail addresses are case-insensitive at login and sign-up', async t => {
@@ -359,3 +335,21 @@ forEachEngine(
   },
   { only: ['sqlite'] }
 )
+
+describe('the work of a failed login', () => {
+  // The server runs in this process, where its calls of argon2 can be counted.
+  const site = setUpSuiteSite('sqlite', { server: 'in-process' })
+
+  test('a wrong password and an unknown account each cost one argon2 check with the same parameters', async t => {
+    const { account } = await createSignedInClient(t, site.server)
+    const verify = t.mock.method(argon2, 'verify')
+    const listCheckedParameters = async (email: string) => {
+      verify.mock.resetCalls()
+      await new TestClient(t, site.server).tryLogin({ email, password: 'not the password' })
+      return verify.mock.calls.map(({ arguments: [hash] }) => hash.split('$').slice(1, 4).join())
+    }
+    const forWrongPassword = await listCheckedParameters(account.email)
+    assert.equal(forWrongPassword.length, 1)
+    assert.deepEqual(await listCheckedParameters(generateAccountDetails().email), forWrongPassword)
+  })
+})
