@@ -106,8 +106,6 @@ export class ScenarioContext {
   readonly settings: ScenarioCliOptions
   #workloadCount = 0
   readonly #activeFaults = new Set<Fault>()
-  /** The Unix time in milliseconds at which each fault's hosts had been restarted. */
-  readonly #restoredAt = new Map<FaultImpactRecord, number>()
   readonly #reconfiguredHosts = new Set<LabHostName>()
   readonly #cleanups: { description: string; undo: () => Promise<void> | void }[] = []
   #endWorkload: (() => Promise<void>) | undefined
@@ -284,10 +282,8 @@ export class ScenarioContext {
     if (span) span.toMs = Date.now()
     await this.#endWorkload?.()
     // Measure again: requests that outlasted their fault's window have ended now, and may have been the slowest.
-    // Service may also have resumed only after the window.
     for (const record of this.faults) {
       Object.assign(record, this.#measureCustomers(this.startedAt + record.atMs, this.startedAt + record.untilMs))
-      record.servedAgainMs ??= this.#measureRecoveryMs(this.#restoredAt.get(record) as number)
     }
     for (const runChecks of this.#deferredChecks.splice(0)) runChecks()
   }
@@ -328,8 +324,8 @@ export class ScenarioContext {
   }
 
   /**
-   * Injects a fault, holds it, heals it, waits until the hosts are healthy, and records its effect on the probe and the
-   * customers.
+   * Injects a fault, holds it, heals it, waits until the site serves again, and records the fault's effect on the probe
+   * and the customers.
    */
   async runFault(fault: Fault, options: FaultInjectionOptions = {}): Promise<FaultImpactRecord> {
     const { holdMs = 5_000, settleMs = 2_000 } = options
@@ -346,6 +342,7 @@ export class ScenarioContext {
     const restoredAt = await this.heal(fault)
     const healedAt = Date.now()
     await options.afterHeal?.()
+    await this.#waitUntilRecovered(restoredAt)
     await this.pause(settleMs)
     const observedUntil = Date.now()
     if (fault.describeEffect) {
@@ -370,7 +367,6 @@ export class ScenarioContext {
       ...this.#measureCustomers(startedAt, observedUntil)
     }
     this.faults.push(record)
-    this.#restoredAt.set(record, restoredAt)
     this.observe(
       `longest gap ${record.longestGapMs ?? '?'} ms, ${record.longestDatabaseGapMs ?? '?'} ms without a database, a customer waited ${record.longestPauseMs ?? '?'} ms at most; ` +
         `${record.failedProbes} probes and ${record.failedRequests} of the customers' requests failed, of ${record.requests}`
@@ -389,6 +385,15 @@ export class ScenarioContext {
       )
     }
     await orUndefined(this.waitFor('a customer is served', CLUSTER_STATE_WAIT_TIMEOUT_MS, isServed))
+  }
+
+  /**
+   * Waits until a probe has reached a database node. Healthy hosts are not enough: pgpool reattaches a restarted primary
+   * seconds later. A timeout does not throw, because the checks report a missing `servedAgainMs`.
+   */
+  async #waitUntilRecovered(sinceMs: number): Promise<void> {
+    const hasRecovered = async () => this.#measureRecoveryMs(sinceMs) !== null
+    await orUndefined(this.waitFor('a probe reaches a database', HOST_RECOVERY_TIMEOUT_MS, hasRecovered))
   }
 
   /** Measures the requests that overlap the interval. The result is final only after the last of them has ended. */
