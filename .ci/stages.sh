@@ -74,4 +74,5 @@ run_tests() { npm run test:all -- "--test-timeout=$TEST_FILE_TIMEOUT_MS" "$@"; }
 
 run_quick_tests() { npm test -- "--test-timeout=$TEST_FILE_TIMEOUT_MS" "$@"; }
 
-run_fixed_simulation_seeds() { npm run simulate -- --seed 50025 --runs 15; }
+# run_fixed_simulation_seeds COUNT
+run_fixed_simulation_seeds() { npm run simulate -- --seed 50025 --runs "$1"; }
