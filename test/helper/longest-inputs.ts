@@ -134,12 +134,13 @@ export async function forEachWorstCaseInput(
   let targetCount = 0
   const measureTarget = async (
     target: string,
-    prepare: (input: InputPattern) => Promise<() => Promise<TestResponse>>
+    prepare: (input: InputPattern) => Promise<() => Promise<TestResponse>>,
+    randomInputCount = reduceCaseCountInQuickRun(8)
   ) => {
     targetCount += 1
     for (const input of [
       ...knownWorstCases,
-      ...fc.sample(inputs, { seed: TEST_RANDOM_SEED + targetCount, numRuns: reduceCaseCountInQuickRun(8) })
+      ...fc.sample(inputs, { seed: TEST_RANDOM_SEED + targetCount, numRuns: randomInputCount })
     ]) {
       const label = `${target}: ${JSON.stringify(input.runs)}`
       await measure(label, async () => {
@@ -195,25 +196,29 @@ export async function forEachWorstCaseInput(
       ...repeated,
       ...fieldsReadBy(`POST ${url}`)
     ])
+    const prepareField = (name: string, otherNames: string[]) => async (input: InputPattern) => {
+      if (!isPublic && !member.cookies.has(SESSION_COOKIE_NAME)) member = await createSignedInClient(t, site)
+      const sender = isPublic ? anonymous : member
+      // The text of an import counts as a file and has its own limits: see test/unit/formats/limits.test.ts.
+      if (config.hasFileUpload && name !== 'text') {
+        const { type, body } = buildMultipartForm(
+          { csrf_token: sender.csrf() ?? '', text: 'sal', [name]: expandPattern(input, BODY_BYTES, String) },
+          []
+        )
+        return () => sender.send('POST', path, { headers: { 'content-type': type }, body })
+      }
+      const pairs = otherNames.map(other => `${other}=${encodeURIComponent(defaultFieldValue(other))}`)
+      if (name !== 'csrf_token') pairs.push(`csrf_token=${encodeURIComponent(sender.csrf() ?? '')}`)
+      const body = [...pairs, `${name}=${expandPattern(input, BODY_BYTES, escapeForm)}`].join('&')
+      const headers = { 'content-type': 'application/x-www-form-urlencoded' }
+      return () => sender.send('POST', path, { headers, body })
+    }
     for (const name of names) {
-      await measureTarget(`POST ${url} ${name}`, async input => {
-        if (!isPublic && !member.cookies.has(SESSION_COOKIE_NAME)) member = await createSignedInClient(t, site)
-        const sender = isPublic ? anonymous : member
-        // The text of an import counts as a file and has its own limits: see test/unit/formats/limits.test.ts.
-        if (config.hasFileUpload && name !== 'text') {
-          const { type, body } = buildMultipartForm(
-            { csrf_token: sender.csrf() ?? '', text: 'sal', [name]: expandPattern(input, BODY_BYTES, String) },
-            []
-          )
-          return () => sender.send('POST', path, { headers: { 'content-type': type }, body })
-        }
-        const others = [...names].filter(other => other !== name && other !== 'csrf_token')
-        const pairs = others.map(other => `${other}=${encodeURIComponent(defaultFieldValue(other))}`)
-        if (name !== 'csrf_token') pairs.push(`csrf_token=${encodeURIComponent(sender.csrf() ?? '')}`)
-        const body = [...pairs, `${name}=${expandPattern(input, BODY_BYTES, escapeForm)}`].join('&')
-        const headers = { 'content-type': 'application/x-www-form-urlencoded' }
-        return () => sender.send('POST', path, { headers, body })
-      })
+      const otherNames = [...names].filter(other => other !== name && other !== 'csrf_token')
+      await measureTarget(`POST ${url} ${name}`, prepareField(name, otherNames))
+      // Another field can make a route ignore this one.
+      if (otherNames.length > 0 && !config.hasFileUpload)
+        await measureTarget(`POST ${url} ${name} alone`, prepareField(name, []), 1)
     }
   }
 

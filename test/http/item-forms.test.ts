@@ -93,6 +93,14 @@ forEachEngine('the pages with an item’s fields', engine => {
     assert.deepEqual([readShopButtons(text), readTypedShop(text)], [['[Aldi]', 'Lidl'], local])
   })
 
+  test('reject a shop field that is far too long, and keep it whole with the chosen shops', async () => {
+    const { save } = await openItemPage({})
+    const local = 'Mercado, '.repeat(200).trim()
+    const { status, text } = await save(['Aldi'], { local })
+    assert.deepEqual([status, readShopButtons(text), readTypedShop(text)], [400, ['Aldi', 'Lidl'], `Aldi, ${local}`])
+    assert.match(text, /demasiado comprido/)
+  })
+
   test('add an item with the checked shops', async () => {
     const { list } = await openItemPage({})
     const html = await list.getPage(`/novo?${new URLSearchParams({ entry: 'mel @lidl @Feira' })}`)

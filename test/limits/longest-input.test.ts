@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { GCProfiler, getHeapStatistics } from 'node:v8'
 import { forEachWorstCaseInput } from '../helper/longest-inputs.ts'
+import { MAX_NORMALIZED_MARKS, watchNormalizedMarks } from '../helper/normalization.ts'
 
 const MAX_MB = 50
 /** The text of an import is a file: 62 KB of short lines are up to 10,000 items, each of which is parsed and validated. */
@@ -23,9 +24,10 @@ async function measureAllocatedMb(send: () => Promise<void>): Promise<number> {
 }
 
 // `npm run bench -- inputs` measures the CPU time of the same requests.
-test('the longest worst-case input causes no server error and allocates at most 50 MB in any field, parameter or header, and 200 MB as an import', async t => {
+test('the longest worst-case input causes no server error, is not normalised, and allocates at most 50 MB in any field, parameter or header, and 200 MB as an import', async t => {
   const costly: string[] = []
   let largest = { mb: 0, label: '' }
+  const takeMarkCount = watchNormalizedMarks(t)
   const inputCount = await forEachWorstCaseInput(t, async (label, prepare) => {
     const maxMb = label.startsWith('POST /listas/importar text:') ? MAX_IMPORT_MB : MAX_MB
     let mb = Number.POSITIVE_INFINITY
@@ -33,6 +35,8 @@ test('the longest worst-case input causes no server error and allocates at most 
       mb = Math.min(mb, await measureAllocatedMb(await prepare()))
     }
     if (mb > maxMb) costly.push(`${Math.round(mb)} MB for ${label}`)
+    const markCount = takeMarkCount()
+    if (markCount > MAX_NORMALIZED_MARKS) costly.push(`${markCount} marks normalised for ${label}`)
     if (mb > largest.mb) largest = { mb, label }
   })
   t.diagnostic(`${inputCount} inputs; largest allocation: ${Math.round(largest.mb)} MB for ${largest.label}`)

@@ -1,10 +1,13 @@
 /** Editors show an item's shops as buttons, and one input for another shop. This module also runs in browsers. */
 
-import { foldCaseAndAccents } from '../../shared/text.ts'
+import { foldCaseAndAccents, isTextTooLongToClean, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { joinShopNames, splitShopNames } from './shop-names.ts'
 
 /** The most buttons that an editor shows, unless the item itself has more shops. */
 export const MAX_SHOP_BUTTONS = 8
+
+/** Whether an unvalidated shop field is far too long to be split and compared. The form's validation rejects it. */
+export const isShopFieldTooLong = (field: string): boolean => isTextTooLongToClean(field, MAX_TEXT_FIELD_LENGTH)
 
 /** Returns the item's own shops and the first of the known ones, in the order of `known` and in the item's spelling. */
 export function listShopChoices(ownField: string, known: readonly string[]): string[] {
@@ -20,7 +23,10 @@ export function listShopChoices(ownField: string, known: readonly string[]): str
  * @param seenField is returned as it is if it names the same shops, so that their order alone is not an edit
  */
 export function combineShopChoices(chosen: readonly string[], typed: string, seenField: string): string {
-  const field = chosen.length > 0 ? joinShopNames([...chosen, typed]) : typed
+  const entered = [...chosen, typed].filter(Boolean).join(', ')
+  if (isShopFieldTooLong(entered)) return entered
+  const field = chosen.length > 0 ? joinShopNames([entered]) : typed
+  if (isShopFieldTooLong(seenField)) return field
   const sortNames = (text: string) => splitShopNames(text).sort().join()
   return sortNames(field) === sortNames(seenField) ? seenField : field
 }

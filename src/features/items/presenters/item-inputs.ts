@@ -17,7 +17,7 @@ import {
 } from '../../../lists/prices/entered-price.ts'
 import { PRICE_CHOICE_FIELD } from '../../../lists/prices/form-fields.ts'
 import { isFirstPriceForAll, parsePriceInput } from '../../../lists/quick-entry/price-input.ts'
-import { listShopChoices } from '../../../lists/shops/shop-choices.ts'
+import { isShopFieldTooLong, listShopChoices } from '../../../lists/shops/shop-choices.ts'
 import { splitShopNames } from '../../../lists/shops/shop-names.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
@@ -66,9 +66,10 @@ function presentPrice(
 
 /** Returns a checkbox for each known shop, and as `typed` the form's shops that have none. */
 function presentShops(fields: RawFormValues, known: readonly string[]) {
-  const entered = rawValue(fields, 'local')
-  const names = listShopChoices(rawValue(fields, 'seen_local'), known)
-  const remaining = new Map(splitShopNames(entered).map(name => [foldCaseAndAccents(name), name]))
+  const [entered, seen] = [rawValue(fields, 'local'), rawValue(fields, 'seen_local')]
+  const names = listShopChoices(isShopFieldTooLong(seen) ? '' : seen, known)
+  const enteredNames = isShopFieldTooLong(entered) ? [] : splitShopNames(entered)
+  const remaining = new Map(enteredNames.map(name => [foldCaseAndAccents(name), name]))
   const buttons = names.map(name => ({ name, isChecked: remaining.delete(foldCaseAndAccents(name)) }))
   const typed = buttons.some(({ isChecked }) => isChecked) ? [...remaining.values()].join(', ') : entered
   return { name: SHOP_CHOICE_FIELD, seenName: SEEN_SHOPS_FIELD, buttons, typed }
