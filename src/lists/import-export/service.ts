@@ -49,16 +49,19 @@ export function toItemsForExistingList(lists: readonly ListData[]): NewItem[] | 
  */
 function toDigestInput(lists: readonly ListData[]): string {
   const serialize = (some: readonly ListData[]) => JSON.stringify(toFrozenImportFormat(some))
-  if (lists.every(list => toAdditions(list).length <= 1)) return serialize(lists)
-  return lists
-    .flatMap(list => [[], ...toAdditions(list)].map(items => computeSha256Digest(serialize([{ ...list, items }]))))
+  const divided = lists.map(list => ({ list, additions: toAdditions(list) }))
+  if (divided.every(({ additions }) => additions.length <= 1)) return serialize(lists)
+  return divided
+    .flatMap(({ list, additions }) =>
+      [[], ...additions].map(items => computeSha256Digest(serialize([{ ...list, items }])))
+    )
     .join()
 }
 
 /** The statements that create a list take about as long as inserting this many items. */
 const ROWS_PER_LIST = 50
 
-/** Other requests are served after this many guesses. */
+/** Other requests are served before each group of this many guesses. The first guess may have to build the lexicon. */
 const GUESSES_PER_TURN = 200
 
 /** Returns the lists with an aisle for each item. A new list has no corrections yet. */
@@ -68,9 +71,9 @@ export async function withGuessedAisles(lists: readonly ListData[], language?: L
   for (const list of lists) {
     const items: ListData['items'] = []
     for (const item of list.items) {
+      if (count % GUESSES_PER_TURN === 0) await yieldToEventLoop()
       items.push(withGuessedAisle({ aisle: '', ...item }, language))
       count += 1
-      if (count % GUESSES_PER_TURN === 0) await yieldToEventLoop()
     }
     completed.push({ ...list, items })
   }
@@ -103,9 +106,9 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
       localeCurrency = FALLBACK_CURRENCY,
       textDigest?: string
     ): Promise<ChangeApplied<{ lists: number[] }> | ChangeRejected | ListLimitExceeded> {
+      const completedLists = await withGuessedAisles(importedLists, language)
       const changeRequest = createChangeRequest(accountId, key, 'import', toDigestInput(importedLists))
       if (textDigest) changeRequest.textDigest = textDigest
-      const completedLists = await withGuessedAisles(importedLists, language)
       const itemCount = completedLists.reduce((sum, { items }) => sum + items.length, 0)
       // The preparation takes seconds on a busy machine, and is no time spent on the database.
       db.resetDeadline()
