@@ -41,15 +41,19 @@ async function findCostliestValue(): Promise<CostliestInput> {
   return costliest
 }
 
-async function findCostliestRequest(scope: TestCleanupScope): Promise<CostliestInput> {
-  let costliest = { ms: 0, label: '' }
+/** A request whose input is an import's file. It starts a worker thread, whose cost would hide all other requests. */
+const IMPORT_LABEL = /^(?:POST \/listas\/importar text|post \/api\/v1\/import \/):/
+
+async function findCostliestRequests(scope: TestCleanupScope): Promise<Record<'import' | 'other', CostliestInput>> {
+  const costliest = { import: { ms: 0, label: '' }, other: { ms: 0, label: '' } }
   await forEachWorstCaseInput(scope, async (label, prepare) => {
+    const kind = IMPORT_LABEL.test(label) ? 'import' : 'other'
     // Only a candidate for the maximum is worth measuring again.
     let ms = Number.POSITIVE_INFINITY
-    for (let run = 0; run < MAX_RUNS && ms > costliest.ms; run++) {
+    for (let run = 0; run < MAX_RUNS && ms > costliest[kind].ms; run++) {
       ms = Math.min(ms, await measureOwnCpuMs(await prepare()))
     }
-    if (ms > costliest.ms) costliest = { ms, label }
+    if (ms > costliest[kind].ms) costliest[kind] = { ms, label }
   })
   return costliest
 }
@@ -69,9 +73,11 @@ export async function benchmarkWorstCaseInputs(scope: TestCleanupScope): Promise
 
   const bytes = Buffer.alloc(10_000_000, 'a')
   const hashMs = await measureMinCpuMs(() => hash('sha256', bytes))
+  const requests = await findCostliestRequests(scope)
   for (const [inputKind, { ms, label }, maxHashes] of [
     ['field value', await findCostliestValue(), MAX_VALUE_HASHES],
-    ['request', await findCostliestRequest(scope), MAX_REQUEST_HASHES]
+    ['import', requests.import, MAX_REQUEST_HASHES],
+    ['other request', requests.other, MAX_REQUEST_HASHES]
   ] as const) {
     recordBenchResult(
       `the costliest ${inputKind}, relative to a SHA-256 hash of 10 MB`,
