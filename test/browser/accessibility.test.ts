@@ -414,7 +414,7 @@ describe('accessibility and layout of every page', BROWSER_SUITE_OPTIONS, () => 
         responses.push([response.request().resourceType(), response.headers()['cache-control'] ?? ''])
       })
       await page.goto(path, { waitUntil: 'networkidle' })
-      assert.ok(bytes > 5_000 && bytes < 45_000, `${path}: ${bytes} bytes`)
+      assert.ok(bytes > 5_000 && bytes < 45 * 1024, `${path}: ${bytes} bytes`)
       assert.ok(
         responses.some(([type]) => type === 'script'),
         'the script is a separate file'

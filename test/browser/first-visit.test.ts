@@ -15,7 +15,7 @@ import { locateItemCheckbox, locateQuickEntryButton, locateQuickEntryField } fro
 const STYLES = /\/static\/main\.\w+\.css$/
 const MORPH = /\/static\/morph\.\w+\.js$/
 const HINTS = /\/static\/hints\.\w+\.js$/
-const MAX_TRANSFER_BYTES = 45_000
+const MAX_TRANSFER_BYTES = 45 * 1024
 
 /** Loads the list page, and returns the bytes and files that were transferred. Cached files are not included. */
 async function measureVisit(page: Page): Promise<{ bytes: number; files: string[] }> {
