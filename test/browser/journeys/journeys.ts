@@ -58,12 +58,13 @@ export function defineJourneys(engine: BrowserEngine, scheme: 'HTTP' | 'HTTPS'):
       await expectList(['✓ 1 leite', '1 sal'])
     })
 
-    test('the list’s name is shown whole, and a tile adds a product and takes it back', async t => {
+    test('the list’s name is shown whole on a phone, and a tile adds a product and takes it back', async t => {
       const { ana, expectList } = await startShopping(t, ['sal'])
-      const isNameWhole = `document.body.style.width = '360px'
-        const name = document.querySelector('.bar h1 bdi')
-        return name.scrollWidth <= name.clientWidth`
-      assert.ok(await ana.driver.executeScript(isNameWhole))
+      for (const language of ['en', 'es', 'pt']) {
+        await ana.chooseLanguage(language)
+        const { needed, shown } = await ana.measureListNameOnPhone()
+        assert.ok(needed > 0 && needed <= shown, `${language}: ${shown} of ${needed} pixels`)
+      }
       await ana.click('.quick .open-tiles')
       await ana.click('.tile[value="bananas"]')
       await expectList(['1 sal', '1 bananas'])

@@ -15,6 +15,19 @@ const READ_CACHED_PATHS_SCRIPT = `return caches.keys().then(async names => {
   return requests.flat().map(({ url }) => new URL(url).pathname)
 })`
 
+/** Desktop windows cannot be as narrow as a phone. In a frame, media queries and `vw` follow the frame's width. */
+const MEASURE_NAME_SCRIPT = `return new Promise(resolve => {
+  const frame = document.createElement('iframe')
+  Object.assign(frame, { width: 360, height: 740, scrolling: 'no', sandbox: 'allow-same-origin' })
+  frame.srcdoc = document.documentElement.outerHTML
+  frame.onload = () => {
+    const name = frame.contentDocument.querySelector('.bar h1 bdi')
+    resolve({ needed: name.scrollWidth, shown: name.clientWidth })
+    frame.remove()
+  }
+  document.body.append(frame)
+})`
+
 /** Uses the site in one tab, with real clicks and keys. It finds controls by selector, as browsers differ in language. */
 export class WebDriverShopper {
   readonly driver: WebDriver
@@ -33,6 +46,13 @@ export class WebDriverShopper {
   async reload(): Promise<void> {
     await this.driver.executeScript('document.body.id = "before-reload"; location.reload()')
     await this.find('body:not(#before-reload)')
+  }
+
+  /** Waits for the new page, also if the language stays the same. */
+  async chooseLanguage(code: string): Promise<void> {
+    await this.driver.executeScript('document.body.id = "before-reload"')
+    await this.click(`.foot button[value="${code}"]`)
+    await this.find(`html[lang^="${code}"] body:not(#before-reload)`)
   }
 
   /** Fills in and submits the sign-up form on the current page. */
@@ -54,6 +74,11 @@ export class WebDriverShopper {
       assert.equal(await this.driver.executeScript('return document.readyState'), 'complete')
       return element
     })
+  }
+
+  /** Returns the width that the list's name needs and the width that it gets, on a screen of 360 pixels. */
+  measureListNameOnPhone(): Promise<{ needed: number; shown: number }> {
+    return this.driver.executeScript(MEASURE_NAME_SCRIPT)
   }
 
   async add(text: string): Promise<void> {
