@@ -46,6 +46,9 @@ function nextClientAddress(): string {
   return `10.${octets.join('.')}`
 }
 
+/** The server closes idle connections after 72 s, which would reset a request that is sent at that moment. */
+const IDLE_TIMEOUT_MS = 60_000
+
 /**
  * The HTTP client of the tests. It acts like a browser without JavaScript: it stores cookies, submits forms with the
  * page's hidden fields, and has its own IP address. `api` sends requests to the API instead.
@@ -63,7 +66,10 @@ export class TestClient {
 
   constructor(t: TestCleanupScope, server: { url: string }, apiToken?: string) {
     this.url = server.url
-    this.#agent = new (server.url.startsWith('https:') ? https : http).Agent({ keepAlive: true })
+    this.#agent = new (server.url.startsWith('https:') ? https : http).Agent({
+      keepAlive: true,
+      timeout: IDLE_TIMEOUT_MS
+    })
     registerTestCleanup(t, () => this.#agent.destroy())
     this.api = createApiMethods(this, this.#agent, apiToken)
   }
