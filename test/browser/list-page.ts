@@ -16,6 +16,12 @@ export const locateQuickEntryField = (page: Page) =>
   page.getByLabel(translateToPortuguese('quick.label'), { exact: true })
 export const locateQuickEntryButton = (page: Page) => page.locator('#quick .send')
 
+/** Loads the script with the parser and the editor. Until then, the row of an unsent addition shows its text as typed. */
+export async function loadEntryParser(page: Page): Promise<void> {
+  await locateQuickEntryField(page).focus()
+  await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
+}
+
 const nameField = (page: Page) => page.getByLabel(translateToPortuguese('label.type'), { exact: true })
 export const locateQuantityField = (page: Page) =>
   page.getByLabel(translateToPortuguese('label.quantity'), { exact: true })

@@ -16,6 +16,7 @@ import {
   clickRemoveItem,
   expectItemsOnServer,
   expectListRows,
+  loadEntryParser,
   locateItemCheckbox,
   locateQuickEntryField,
   openRowEditor
@@ -57,6 +58,7 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     await locateItemCheckbox(phone, 'Leite').click()
     await clickItemAction(phone, 'Ovos', 'list.more')
     await clickRemoveItem(phone, 'Sal')
+    await loadEntryParser(phone)
     await submitQuickEntry(phone, '2 kg arroz\npilhas')
     await expectUnsentChangeCount(phone, 4)
     await locateItemCheckbox(phone, 'pilhas').click()
@@ -101,8 +103,7 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
       allowsNetworkErrors: true,
       viewport: { width: 360, height: 740 }
     })
-    await locateQuickEntryField(page).focus()
-    await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
+    await loadEntryParser(page)
     await page.context().setOffline(true)
     for (const input of await (await openRowEditor(page, 'Leite')).locator('input[name]').all())
       assert.ok(await input.evaluate(field => field.scrollWidth <= field.clientWidth))

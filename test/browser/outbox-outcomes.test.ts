@@ -18,8 +18,8 @@ import {
   clickRemoveItem,
   expectItemsOnServer,
   expectListRows,
+  loadEntryParser,
   locateItemCheckbox,
-  locateQuickEntryField,
   openRowEditor
 } from './list-page.ts'
 import {
@@ -166,8 +166,7 @@ describe('the outcome of a pending change', BROWSER_SUITE_OPTIONS, () => {
 
   test('an edit of an item that another user removed is reported as not saved', async t => {
     const { page, client } = await signUpAndOpenListPage(t, site, { items: SAMPLE_ITEMS, allowsNetworkErrors: true })
-    await locateQuickEntryField(page).focus()
-    await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
+    await loadEntryParser(page)
     await page.context().setOffline(true)
     await (await openRowEditor(page, 'Sal')).locator('[name="product_type"]').fill('Sal grosso')
     await page.keyboard.press('Enter')

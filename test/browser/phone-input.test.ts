@@ -6,7 +6,7 @@ import type { Page, Route } from 'playwright-core'
 import { eventually, generateTestJpeg, setUpSuiteSite } from '../helper.ts'
 import { expectFocus } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage } from './browser.ts'
-import { expectItemsOnServer, locateQuickEntryField, openRowEditor } from './list-page.ts'
+import { expectItemsOnServer, loadEntryParser, locateQuickEntryField, openRowEditor } from './list-page.ts'
 
 /** Types a line and presses Enter. Returns its request, which waits until the test continues it. */
 async function submitAndHold(page: Page, text: string): Promise<Route> {
@@ -59,8 +59,7 @@ describe('input on a phone', BROWSER_SUITE_OPTIONS, () => {
 
   test('the offline picture field does not ask for HEIC, and converts one that the browser can read', async t => {
     const { page } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'Leite' }], allowsNetworkErrors: true })
-    await locateQuickEntryField(page).focus()
-    await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
+    await loadEntryParser(page)
     // Chromium reads no HEIC, so this is a JPEG with that type. The padding makes any conversion the larger file.
     await page.evaluate(`HTMLCanvasElement.prototype.toBlob = (toBlob => function (callback, type) {
       toBlob.call(this, blob => callback(new Blob([blob, new Uint8Array(100000)], { type })), type)

@@ -6,6 +6,7 @@ import { BROWSER_SUITE_OPTIONS, hasNoReloadMarker, setNoReloadMarker, translateT
 import {
   clickItemAction,
   expectItemsOnServer,
+  loadEntryParser,
   locateItemCheckbox,
   locateQuantityButton,
   refreshListInPage
@@ -122,8 +123,7 @@ describe('responses that come from a proxy instead of the application', BROWSER_
   for (const choice of ['list.js.retry', 'list.js.discard'] as const) {
     test(`a picture over the proxy’s size limit blocks no other item, and offers "${translateToPortuguese(choice)}"`, async t => {
       const { page, client, proxy } = await openListBehindTestProxy(t, site)
-      await page.locator('#quick textarea').focus()
-      await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
+      await loadEntryParser(page)
       await page.context().setOffline(true)
       await locateQuantityButton(page, 'Pão').click()
       await page.locator('.panel a').click()

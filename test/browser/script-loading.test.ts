@@ -38,6 +38,19 @@ describe("a page's scripts", BROWSER_SUITE_OPTIONS, () => {
     await locateRow(page, 'Chá').waitFor()
   })
 
+  test('show an unsent addition as typed while the parser is loading, and the server reads its amount', async t => {
+    const { page, client, proxy } = await openListBehindTestProxy(t, site, { items: [] })
+    await page.route('**/static/hints.*', () => {})
+    await page.goto('/carrinho/')
+    dropAllRequests(proxy)
+    await submitQuickEntry(page, '3 peras')
+    await locateRow(page, '3 peras').waitFor()
+    proxy.intercept()
+    await expectItemsOnServer(client, ['3 peras'])
+    await locateRow(page, 'peras').waitFor()
+    await locateRow(page, '3 peras').waitFor({ state: 'detached' })
+  })
+
   for (const isAvailable of [true, false]) {
     test(`work offline after a refresh has fetched a new release's page, whose script is ${isAvailable ? 'available' : 'unavailable'}`, async t => {
       const { page, client, proxy } = await openListBehindTestProxy(t, site, { serviceWorkers: 'allow' })

@@ -123,6 +123,7 @@ export function defineJourneys(engine: BrowserEngine, scheme: 'HTTP' | 'HTTPS'):
       dropAllRequests(proxy)
       await ana.open('/listas/ultima')
       await ana.tick('leite')
+      await ana.loadEntryParser()
       await ana.add('3 peras')
       await ana.expectText('outbox-state', /2/)
       await ana.reload()

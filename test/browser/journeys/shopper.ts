@@ -85,6 +85,12 @@ export class WebDriverShopper {
     await this.type('#f-entry', text + Key.ENTER)
   }
 
+  /** Until the parser has loaded, the row of an unsent addition shows its text as typed. */
+  async loadEntryParser(): Promise<void> {
+    await this.click('#f-entry')
+    await this.find('quick-hints:defined')
+  }
+
   tick(name: string): Promise<void> {
     return this.tapInRow(name, 'label')
   }
