@@ -398,33 +398,6 @@ describe('accessibility and layout of every page', BROWSER_SUITE_OPTIONS, () => 
       assert.ok((lighter + 0.05) / (darker + 0.05) >= 4.5, `${colorScheme}: ${colors.join(' on ')}`)
     }
   })
-
-  test('a first visit transfers less than 45 KB, and hashed assets are cached for a year', async t => {
-    const client = await signUpClient(t, site.server)
-    for (const path of ['/', '/carrinho/']) {
-      const page = await openIsolatedPage(t, site, { as: client })
-      const devtools = await page.context().newCDPSession(page)
-      let bytes = 0
-      devtools.on('Network.loadingFinished', ({ encodedDataLength }) => {
-        bytes += encodedDataLength
-      })
-      await devtools.send('Network.enable')
-      const responses: [string, string][] = []
-      page.on('response', response => {
-        responses.push([response.request().resourceType(), response.headers()['cache-control'] ?? ''])
-      })
-      await page.goto(path, { waitUntil: 'networkidle' })
-      assert.ok(bytes > 5_000 && bytes < 45 * 1024, `${path}: ${bytes} bytes`)
-      assert.ok(
-        responses.some(([type]) => type === 'script'),
-        'the script is a separate file'
-      )
-      for (const [type, caching] of responses) {
-        if (['document', 'eventsource'].includes(type)) assert.equal(caching, 'no-store')
-        else assert.match(caching, /max-age=31536000, immutable/)
-      }
-    }
-  })
 })
 
 /** Returns the relative luminance of an opaque colour, as WCAG defines it. */

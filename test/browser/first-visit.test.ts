@@ -17,8 +17,8 @@ const MORPH = /\/static\/morph\.\w+\.js$/
 const HINTS = /\/static\/hints\.\w+\.js$/
 const MAX_TRANSFER_BYTES = 45 * 1024
 
-/** Loads the list page, and returns the bytes and files that were transferred. Cached files are not included. */
-async function measureVisit(page: Page): Promise<{ bytes: number; files: string[] }> {
+/** Loads a page, and returns the bytes and files that were transferred. Cached files are not included. */
+async function measureVisit(page: Page, path = '/carrinho/'): Promise<{ bytes: number; files: string[] }> {
   const devtools = await page.context().newCDPSession(page)
   const urls = new Map<string, string>()
   const files: string[] = []
@@ -31,7 +31,7 @@ async function measureVisit(page: Page): Promise<{ bytes: number; files: string[
     if (url !== undefined && encodedDataLength > 0) files.push(url)
   })
   await devtools.send('Network.enable')
-  await page.goto('/carrinho/', { waitUntil: 'networkidle' })
+  await page.goto(path, { waitUntil: 'networkidle' })
   await devtools.detach()
   return { bytes, files }
 }
@@ -56,6 +56,27 @@ describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(!first.some(file => STYLES.test(file)), 'the embedded stylesheet was also fetched')
     assert.ok(!first.some(file => MORPH.test(file)), 'the morph script was fetched before any interaction')
     assert.deepEqual(second, [])
+  })
+
+  test('lets the browser cache assets for a year and never the page, also from the home page', async t => {
+    const client = await createSignedInClient(t, site.server)
+    for (const path of ['/', '/carrinho/']) {
+      const page = await openIsolatedPage(t, site, { as: client })
+      const responses: [string, string][] = []
+      page.on('response', response => {
+        responses.push([response.request().resourceType(), response.headers()['cache-control'] ?? ''])
+      })
+      const { bytes } = await measureVisit(page, path)
+      assert.ok(bytes > 5_000 && bytes < MAX_TRANSFER_BYTES, `${path}: ${bytes} bytes`)
+      assert.ok(
+        responses.some(([type]) => type === 'script'),
+        'the script is a separate file'
+      )
+      for (const [type, caching] of responses) {
+        if (['document', 'eventsource'].includes(type)) assert.equal(caching, 'no-store')
+        else assert.match(caching, /max-age=31536000, immutable/)
+      }
+    }
   })
 
   test('is styled without a second request and without scripts, and the next page links the stylesheet', async t => {
