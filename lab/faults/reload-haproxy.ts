@@ -3,12 +3,18 @@ import { areHostsHealthy, type Fault } from './fault.ts'
 
 const RELOAD_COUNT = 10
 
-/** A shell script that reloads HAProxy repeatedly, and prints a line each time a new process has taken over. */
+/**
+ * A shell script that reloads HAProxy repeatedly, and prints a line each time a new process has taken over the same
+ * listening sockets. Replacing a socket resets the connections in its queue, but too rarely for ten reloads to show it.
+ */
 const RELOAD_SCRIPT = `
+  list_sockets() { ss --listening --tcp --numeric --extended | grep -o 'ino:[0-9]*' | sort; }
+  sockets=$(list_sockets)
+  [ -n "$sockets" ] || exit 1
   for time in $(seq ${RELOAD_COUNT}); do
     old=$(cat /run/haproxy.pid)
     service haproxy reload >/dev/null || exit 1
-    [ "$(cat /run/haproxy.pid)" = "$old" ] || echo $time
+    [ "$(cat /run/haproxy.pid)" != "$old" ] && [ "$(list_sockets)" = "$sockets" ] && echo $time
     sleep 0.3
   done`
 
@@ -28,7 +34,7 @@ export const createHaproxyReloadFault = (...hosts: [LabHostName, ...LabHostName[
     isHealed: lab => areHostsHealthy(lab, hosts),
     describeEffect: async () =>
       counts.length > 0 && counts.every(count => count === RELOAD_COUNT)
-        ? `${RELOAD_COUNT} times another process took over`
+        ? `${RELOAD_COUNT} times another process took over the listening sockets`
         : undefined
   }
 }
