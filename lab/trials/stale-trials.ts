@@ -26,6 +26,11 @@ const MEASURE_MS = 10_000
 const MIN_CROSS_SERVER_READS = 100
 /** A short think time, because stale reads happen immediately after a write is acknowledged. */
 const THINK_MS = 30
+/**
+ * Without causal reads, a final read can be stale too, and the last write would count as lost. So it waits far longer
+ * than any condition makes a node lag.
+ */
+const CATCH_UP_MS = 2_000
 const PAGE_COUNT_DURATION_MS = 8_000
 const WEB_SERVERS: readonly LabHostName[] = ['web01', 'web02']
 const CUSTOMERS = 6
@@ -170,7 +175,12 @@ async function checkCausalReadsPerPage(context: ScenarioContext): Promise<void> 
 async function runWorkloadTurn(context: ScenarioContext, result: SettingResult): Promise<void> {
   await context.lab.reconfigure({ CAUSAL_READS: result.setting }, ['web01', 'web02'])
   await context.pause(2_000)
-  const prefix = await context.startWorkload({ customers: CUSTOMERS, thinkMs: THINK_MS, probeEveryMs: 200 })
+  const prefix = await context.startWorkload({
+    customers: CUSTOMERS,
+    thinkMs: THINK_MS,
+    probeEveryMs: 200,
+    finalReadDelayMs: result.setting === 'off' ? CATCH_UP_MS : 0
+  })
   const warmAt = Date.now() + WARM_UP_MS
   const getRequests = () => context.history.filter(request => request.who.startsWith(prefix))
   await context.pause(WARM_UP_MS + MEASURE_MS)

@@ -133,4 +133,6 @@ export interface ShopperWorkloadOptions {
    * online.
    */
   lostSignal?: { everyMs: number; maxMs: number }
+  /** The wait between the customers' last requests and their final reads, in which lagging nodes can catch up. */
+  finalReadDelayMs?: number
 }

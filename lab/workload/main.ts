@@ -1,6 +1,7 @@
 // The workload process, which runs the customers and the probe inside the lab's network. It prints one JSON line per
 // request, prints {"ready":true} when every customer has signed in, and stops when standard input closes.
 
+import { setTimeout as sleep } from 'node:timers/promises'
 import { SimulatedCustomer } from './customer.ts'
 import type { LiveUpdateRecord, RequestRecord, ShopperWorkloadOptions } from './history.ts'
 import { AvailabilityProbe } from './probe.ts'
@@ -33,5 +34,6 @@ await Promise.all([
   probe.run(controller.signal),
   ...households.flat().map(customer => customer.shop(controller.signal))
 ])
+await sleep(options.finalReadDelayMs ?? 0)
 for (const customer of households.flat()) await customer.readFinalList()
 for (const customer of households.flat()) customer.close()
