@@ -1,6 +1,5 @@
 // Merges rows that became the same product through an edit or a move. Those keep each item's id, so the user decides.
 
-import { groupBy } from '../../shared/group-by.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
@@ -17,10 +16,11 @@ import { type Item, type LockedList, listWriter, toItemContent } from '../change
 import { findPriceForTotal } from '../prices/conversion.ts'
 import { computeRowTotal } from '../prices/price.ts'
 import type { ListStore } from '../store.ts'
-import { type MergedRow, mergeContents, rankMergeCandidates, toMergeKey } from './merge.ts'
+import { type MergedRow, mergeContents } from './merge.ts'
+import { createMergeCandidates } from './merge-candidates.ts'
 import { readNamesakes } from './namesakes.ts'
 
-/** The most rows that one tap merges. Each is compared with every other row of its product. */
+/** The most rows that one tap merges. Their ids must fit into the flash message's cookie. */
 export const MAX_MERGED_ROWS = 100
 
 /** Merges two rows that are both ticked or both to buy. Neither price is the newer, so their totals are added. */
@@ -46,14 +46,14 @@ async function planRowMerges(
   const sources = await listWriter.findByIds(tx, list, ids)
   const names = [...sources.values()].map(({ name }) => name)
   const others = (await readNamesakes(tx, list, names)).items.filter(({ id }) => !sources.has(id))
-  const rows = others.map(item => ({ item, content: toItemContent(item) }))
-  const rowsByKey = groupBy(rows, ({ item }) => toMergeKey(item))
+  const candidates = createMergeCandidates(others.map(item => ({ item, content: toItemContent(item) })))
   const targets = new Map<Item, Required<MergedRow>>()
   for (const source of sources.values()) {
-    for (const row of rankMergeCandidates(rowsByKey.get(toMergeKey(source)) ?? [], source)) {
+    for (const row of candidates.find(source)) {
       const merged = mergeRows(row.content, source)
       if (!merged) continue
       row.content = merged
+      candidates.put(row)
       targets.set(source, row)
       break
     }

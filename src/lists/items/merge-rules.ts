@@ -16,6 +16,7 @@ export const keepExistingOnMerge = <V>(existing: V): V => existing
 
 /** Merges items that have the same shops, or of which one has none. */
 export const mergeShops: ItemFieldMergeRule<string> = (existing, added) => {
+  if (existing === added || existing === '' || added === '') return existing || added
   const [existingKey, addedKey] = [toShopsComparisonKey(existing), toShopsComparisonKey(added)]
   return existingKey === '' || addedKey === '' || existingKey === addedKey ? existing || added : undefined
 }
@@ -26,8 +27,8 @@ export const mergeAisles: ItemFieldMergeRule<string> = (existing, added) => adde
 /** Appends the lines of the added note that the existing one lacks. Notes that do not fit together conflict. */
 export const mergeNotes: ItemFieldMergeRule<string> = (existing, added) => {
   if (existing === '') return added
-  const lines = existing.split('\n')
-  const newLines = added.split('\n').filter(line => line === '' || !lines.includes(line))
+  const lines = new Set(existing.split('\n'))
+  const newLines = added.split('\n').filter(line => line === '' || !lines.has(line))
   const newText = newLines.join('\n').trim()
   if (newText === '') return existing
   const merged = `${existing}\n${newText}`

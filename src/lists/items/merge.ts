@@ -1,17 +1,13 @@
 // Decides which items become one row, and what that row holds.
 
-import { groupBy } from '../../shared/group-by.ts'
-import { foldCaseAndAccents } from '../../shared/text.ts'
-import { toProductKey } from '../aisles/product-key.ts'
-import { type Amount, toCanonicalUnit, toUnitGroupKey } from '../amounts/units.ts'
+import type { Amount } from '../amounts/units.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { type Item, toItemContent } from '../changes/list-writer.ts'
 import { MAX_PICTURES_PER_ITEM } from '../limits.ts'
 import { joinPictureHashes, parsePictureHashes } from '../pictures/hashes.ts'
-import { SHELF_UNITS } from '../prices/price.ts'
-import { toShopsComparisonKey } from '../shops/shop-names.ts'
 import { buildRecordFromItemFields } from './fields.ts'
-import { awaitsAmount, canMergeAmounts, mergeAmounts, mergePrices, mergeShops } from './merge-rules.ts'
+import { createMergeCandidates } from './merge-candidates.ts'
+import { awaitsAmount, canMergeAmounts, mergeAmounts, mergePrices } from './merge-rules.ts'
 
 /** A row of the list as it will be. */
 export interface MergedRow {
@@ -24,15 +20,6 @@ export interface MergedRow {
 export interface MergeTarget {
   row: MergedRow
   isDuplicate: boolean
-}
-
-/** Between these groups of units, a shelf price may allow a merge. */
-const SHELF_UNIT_GROUPS = new Set(['', ...SHELF_UNITS].map(toUnitGroupKey))
-
-/** Returns a key that is equal for all items that may be merged. */
-export function toMergeKey({ name, unit }: Pick<ItemContent, 'name' | 'unit'>): string {
-  const group = toUnitGroupKey(unit)
-  return `${toProductKey(name)}\n${SHELF_UNIT_GROUPS.has(group) ? '' : group}`
 }
 
 /** Joins the pictures of two items. Returns undefined if they are too many for one item. */
@@ -67,25 +54,6 @@ export function mergeContents(existing: ItemContent, added: ItemContent, keptAmo
   }
 }
 
-/** What the best row for an addition shares with it, the most important first. */
-const MATCH_CRITERIA: readonly ((item: ItemContent) => unknown)[] = [
-  ({ shop }) => toShopsComparisonKey(shop),
-  ({ doneAt }) => doneAt === null,
-  ({ unit }) => toCanonicalUnit(unit),
-  ({ name }) => foldCaseAndAccents(name)
-]
-
-/** Returns the rows whose shops allow a merge with an item, best first. Equal matches keep their order. */
-export function rankMergeCandidates<R extends MergedRow>(rows: readonly R[], added: ItemContent): R[] {
-  const getScore = ({ content }: R) =>
-    MATCH_CRITERIA.reduce((score, getValue) => 2 * score + Number(getValue(content) === getValue(added)), 0)
-  return rows
-    .filter(({ content }) => mergeShops(content.shop, added.shop) !== undefined)
-    .map(row => ({ row, score: getScore(row) }))
-    .sort((a, b) => b.score - a.score)
-    .map(({ row }) => row)
-}
-
 /**
  * Returns the row of each addition: the best match among the listed items and the earlier additions, or a new one. A
  * row's sum may exceed the maximum quantity.
@@ -96,15 +64,12 @@ export function mergeAdditions(
   added: readonly ItemContent[],
   sumsDuplicates: boolean
 ): MergeTarget[] {
-  const listedRows = listed.map((item): MergedRow => ({ item, content: toItemContent(item) }))
-  const rowsByKey = groupBy(listedRows, ({ content }) => toMergeKey(content))
+  const candidates = createMergeCandidates(listed.map((item): MergedRow => ({ item, content: toItemContent(item) })))
   // Pasted text may contain an item twice, ticked and unticked. The second line must not untick the first.
   const tickedRows = new Set<MergedRow>()
 
   function place(content: ItemContent): MergeTarget {
-    const key = toMergeKey(content)
-    const rows = rowsByKey.get(key) ?? []
-    for (const row of rankMergeCandidates(rows, content)) {
+    for (const row of candidates.find(content)) {
       if (content.doneAt === null && tickedRows.has(row)) continue
       const isDuplicate = !sumsDuplicates && row.item?.doneAt === null && !awaitsAmount(row.item, content)
       const merged = mergeContents(row.content, content, isDuplicate ? row.content : undefined)
@@ -112,13 +77,12 @@ export function mergeAdditions(
       row.content = merged
       return { row, isDuplicate }
     }
-    const row = { content }
-    rowsByKey.set(key, [row, ...rows])
-    return { row, isDuplicate: false }
+    return { row: { content }, isDuplicate: false }
   }
 
   return added.map(content => {
     const target = place(content)
+    candidates.put(target.row)
     if (content.doneAt !== null) tickedRows.add(target.row)
     return target
   })

@@ -44,8 +44,9 @@ export function groupTicksIntoTrips(ticks: readonly Tick[]): ShoppingTrip[] {
   const sorted = [...ticks].sort((a, b) => a.at - b.at)
   const currentTrips = new Map<string, { shop: string; at: number; stops: string[][] }>()
   const allTrips: ShoppingTrip[] = []
+  const shops = inferShops(sorted)
   for (const [index, { name, at }] of sorted.entries()) {
-    const shop = inferShop(sorted, index)
+    const shop = shops[index]
     if (shop === undefined) continue
     const current = currentTrips.get(shop)
     if (current && at - current.at <= TRIP_GAP_MS) {
@@ -62,20 +63,24 @@ export function groupTicksIntoTrips(ticks: readonly Tick[]): ShoppingTrip[] {
   return allTrips.filter(({ stops }) => stops.length > 1)
 }
 
-function inferShop(ticks: readonly Tick[], index: number): string | undefined {
-  const { shops = [], at = 0 } = ticks[index] ?? {}
-  if (shops.length < 2) return shops[0]
-  let nearest: string | undefined
-  let distance = NEARBY_TICK_MS
-  for (const other of ticks) {
-    const [shop = ''] = other.shops
-    const gap = Math.abs(other.at - at)
-    if (other.shops.length === 1 && shops.includes(shop) && gap < distance) {
-      nearest = shop
-      distance = gap
-    }
-  }
-  return nearest
+/** Returns, for each tick, the latest one up to it whose only shop is among its own. */
+function findPrecedingTicks(ticks: readonly Tick[]): (Tick | undefined)[] {
+  const latestIndexes = new Map<string | undefined, number>()
+  return ticks.map(({ shops }, index) => {
+    if (shops.length === 1) latestIndexes.set(shops[0], index)
+    return ticks[Math.max(...shops.map(shop => latestIndexes.get(shop) ?? -1))]
+  })
+}
+
+/** Returns the shop of each tick; undefined if its item has several, and no nearby tick tells which. */
+function inferShops(sorted: readonly Tick[]): (string | undefined)[] {
+  const preceding = findPrecedingTicks(sorted)
+  const following = findPrecedingTicks(sorted.toReversed()).reverse()
+  return sorted.map(({ at }, index) => {
+    const getGap = (other: Tick | undefined) => (other ? Math.abs(other.at - at) : Number.POSITIVE_INFINITY)
+    const nearest = getGap(preceding[index]) <= getGap(following[index]) ? preceding[index] : following[index]
+    return getGap(nearest) < NEARBY_TICK_MS ? nearest?.shops[0] : undefined
+  })
 }
 
 /** The evidence from all trips on which name of each pair comes first. */

@@ -55,6 +55,9 @@ function toProductTrip(trip: ShoppingTrip): ShoppingTrip {
   return { ...trip, stops: trip.stops.map(stop => stop.filter(name => firstForms.has(name)).map(toProductKey)) }
 }
 
+const indexSpellings = (names: readonly string[]): Map<string, string> =>
+  new Map(names.map(name => [toProductKey(name), name]))
+
 /**
  * Creates a background learner that derives each shop's item order from the order in which items are ticked.
  * @param onError receives errors from learning, which no request waits for
@@ -65,7 +68,7 @@ export function createShopOrderLearner(store: ListStore, onError: (error: unknow
   let queue = Promise.resolve()
 
   const learn = async (accountId: number, ticked: readonly TickedItem[]) => {
-    const tickedNames = ticked.map(({ name = '' }) => name)
+    const tickedSpellings = indexSpellings(ticked.map(({ name = '' }) => name))
     const shopNames = new Map(
       ticked.flatMap(({ shop = '' }) => splitShopNames(shop)).map(shop => [foldCaseAndAccents(shop), shop])
     )
@@ -92,11 +95,11 @@ export function createShopOrderLearner(store: ListStore, onError: (error: unknow
           .sort((a, b) => b.at - a.at)
           .slice(0, MAX_TRIPS)
         const names = dedupeProductNames(parseShopSortOrderNames(row.ordered))
-        const tripNames = latestTrips.flatMap(trip => trip.stops.flat())
-        const spellings = new Map([...tripNames, ...tickedNames, ...names].map(name => [toProductKey(name), name]))
+        const spellings = indexSpellings(names)
+        const tripSpellings = indexSpellings(latestTrips.flatMap(trip => trip.stops.flat()))
         const threshold = row.byHand ? ITEM_SWAP_EVIDENCE_THRESHOLDS.byHand : ITEM_SWAP_EVIDENCE_THRESHOLDS.learned
         const keys = learnItemOrderFromTrips(names.map(toProductKey), latestTrips.map(toProductTrip), at, threshold)
-        const next = keys.map(key => spellings.get(key) ?? key)
+        const next = keys.map(key => spellings.get(key) ?? tickedSpellings.get(key) ?? tripSpellings.get(key) ?? key)
         return {
           ...row,
           name: shopNames.get(shop) ?? row.name,

@@ -41,7 +41,8 @@ export async function saveSubmittedTicks(
       message: { key: count === 1 ? 'flash.gone' : 'flash.goneMany', params: { count } }
     }
   }
-  const exists = (id: number) => !missing.includes(id)
+  const missingIds = new Set(missing)
+  const exists = (id: number) => !missingIds.has(id)
   const message = await describeTicks(itemService, request, done.filter(exists), open.filter(exists))
   return {
     ...result,

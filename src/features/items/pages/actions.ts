@@ -249,9 +249,10 @@ async function buildUndoMessage(
   language: Language,
   findItem: (id: number) => Promise<Item | undefined>
 ): Promise<MessageDescriptor> {
-  const restored = items.filter(({ before, after }) => before === null && after?.doneAt === null)
+  const isRestored = ({ before, after }: ItemChange) => before === null && after?.doneAt === null
+  const restored = items.filter(isRestored)
   const removed = items.filter(({ after }) => after === null)
-  const others = items.filter(item => !restored.includes(item) && !removed.includes(item))
+  const others = items.filter(item => !isRestored(item) && item.after !== null)
   const also: MessageDescriptor[] = []
   for (const [key, [first, ...rest]] of [
     ['undo.asBefore', others],

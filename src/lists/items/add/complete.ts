@@ -7,7 +7,7 @@ import type { ItemContent } from '../../changes/diff.ts'
 import { normalizePrice } from '../../prices/conversion.ts'
 import { findKnownNameWithNumber, findParsesWithNumberInName } from '../../quick-entry/numbered-names.ts'
 import { withItemFieldDefaults } from '../fields.ts'
-import { toMergeKey } from '../merge.ts'
+import { createMergeCandidates } from '../merge-candidates.ts'
 import { canMergeAmounts } from '../merge-rules.ts'
 import type { Addition, ListState, NewItem } from './types.ts'
 
@@ -45,8 +45,9 @@ export function applyKnownNames(items: readonly NewItem[], known: readonly { nam
 /** Creates a check whether an item is to get its usual shop. One that is already on the list keeps its own. */
 function createShopCheck({ ifListed, shop }: Addition, { listed, replaced }: KnownItems): (item: NewItem) => boolean {
   if (ifListed !== 'report' || shop !== undefined) return () => false
-  const known = groupBy([...listed, ...replaced], toMergeKey)
-  return item => item.shop === '' && !known.get(toMergeKey(item))?.some(row => canMergeAmounts(row, toContent(item)))
+  const candidates = createMergeCandidates([...listed, ...replaced].map(content => ({ content })))
+  const isListed = (item: ItemContent) => candidates.find(item).some(({ content }) => canMergeAmounts(content, item))
+  return item => item.shop === '' && !isListed(toContent(item))
 }
 
 /** Returns the names that must be looked up among those that the user has bought. */

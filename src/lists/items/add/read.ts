@@ -1,9 +1,7 @@
 // The first step of an addition: reads what its plan needs, under the list's lock.
 
-import { groupBy } from '../../../shared/group-by.ts'
 import type { Db } from '../../../store/db.ts'
 import { readAisleCorrections } from '../../aisles/corrections.ts'
-import { toProductKey } from '../../aisles/product-key.ts'
 import { type LockedList, listWriter } from '../../changes/list-writer.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../../prices/basis-choices.ts'
 import { readLastPrices } from '../../prices/last-price-queries.ts'
@@ -12,7 +10,7 @@ import type { ListStore } from '../../store.ts'
 import { findRememberedNames } from '../../suggestions/remembered-names.ts'
 import { type Namesakes, readNamesakes } from '../namesakes.ts'
 import { completeItems, listNamesToLookUp, listNumberedNames } from './complete.ts'
-import { mayBeSamePack } from './row-prices.ts'
+import { createSamePackCheck } from './row-prices.ts'
 import type { Addition, AdditionContext, ListState, NewItem } from './types.ts'
 
 /** A list without a currency has no prices. */
@@ -51,10 +49,8 @@ export async function readListState(
     item => mayGetLastPrice(list, addition, item) && findListedPrices(item)[0]?.unit !== item.unit
   )
   const storedPrices = await readLastPrices(tx, list, unpriced)
-  const prices = groupBy([...listedPrices, ...storedPrices], ({ name }) => toProductKey(name))
-  const needsBasis = (item: NewItem) =>
-    item.isBasisAssumed || prices.get(toProductKey(item.name))?.some(price => mayBeSamePack(price, item))
-  const basisKeys = items.filter(needsBasis).map(toPriceBasisKey)
+  const mayBeSamePack = createSamePackCheck([...listedPrices, ...storedPrices])
+  const basisKeys = items.filter(item => item.isBasisAssumed || mayBeSamePack(item)).map(toPriceBasisKey)
   const priceBases = await priceBasisQueries.findByStems(tx, list.id, basisKeys)
   return { currency: list.currency, itemCount, listed, replaced, corrections, remembered, storedPrices, priceBases }
 }

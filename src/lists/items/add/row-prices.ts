@@ -1,12 +1,20 @@
 // The part of an addition's plan that completes each row's price from what the list knows.
 
+import { groupBy } from '../../../shared/group-by.ts'
+import { toProductKey } from '../../aisles/product-key.ts'
 import { QUANTITY_SCALE } from '../../amounts/quantity.ts'
 import type { Amount } from '../../amounts/units.ts'
 import type { ItemContent } from '../../changes/diff.ts'
 import { toPricePer } from '../../prices/basis.ts'
 import { toPriceBasisKey } from '../../prices/basis-choices.ts'
 import type { PriceInUnit } from '../../prices/conversion.ts'
-import { applyLastPrice, createLastPriceFinder, listItemPrices, toPriceInUnit } from '../../prices/last-prices.ts'
+import {
+  applyLastPrice,
+  createLastPriceFinder,
+  type LastPrice,
+  listItemPrices,
+  toPriceInUnit
+} from '../../prices/last-prices.ts'
 import { hasAnyPrice } from '../../prices/price.ts'
 import { isOnePack } from '../../quick-entry/packs.ts'
 import type { MergedRow } from '../merge.ts'
@@ -17,12 +25,26 @@ import type { Addition, ListState, NewItem } from './types.ts'
 /** Two are more likely two packs. */
 const MIN_COUNT = 3 * QUANTITY_SCALE
 
+/** Returns whether a quantity is a count of pieces; undefined if it is neither that nor a single piece. */
+function hasCount(thousandths: number | null, unit: string): boolean | undefined {
+  if (unit !== '' || thousandths === null) return undefined
+  return thousandths === QUANTITY_SCALE ? false : thousandths >= MIN_COUNT || undefined
+}
+
 /** Returns whether one of a price and an amount has a count, and the other has none. See `toPriceInUnit`. */
-export function mayBeSamePack({ unit, pricePer }: PriceInUnit, amount: Amount): boolean {
-  if (unit !== '' || amount.unit !== '' || pricePer === null) return false
-  return (
-    Math.min(pricePer, amount.thousandths) === QUANTITY_SCALE && Math.max(pricePer, amount.thousandths) >= MIN_COUNT
+function mayBeSamePack({ unit, pricePer }: PriceInUnit, amount: Amount): boolean {
+  const isCounted = hasCount(amount.thousandths, amount.unit)
+  return isCounted !== undefined && hasCount(pricePer, unit) === !isCounted
+}
+
+/** Creates a check whether any price of an item's product may be for the same pack. */
+export function createSamePackCheck(prices: readonly LastPrice[]): (item: NewItem) => boolean {
+  // One price of each kind is enough, however many shops a product has.
+  const samples = new Map(
+    prices.map(last => [`${toProductKey(last.name)}\n${hasCount(last.pricePer, last.unit)}`, last])
   )
+  const byProduct = groupBy([...samples.values()], ({ name }) => toProductKey(name))
+  return item => byProduct.get(toProductKey(item.name))?.some(price => mayBeSamePack(price, item)) ?? false
 }
 
 /**
