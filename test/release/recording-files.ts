@@ -38,6 +38,22 @@ export interface RecordedOutbox {
   stored: StoredData
 }
 
+/** A confirmation's button. Each is on a list of its own, and `items` is that list after the press. */
+export interface RecordedButton extends Required<Omit<RecordedExchange, 'stored'>> {
+  client: string
+  /** The message key of the button's text. */
+  key: string
+  listId: string
+  itemId: string
+  items: object[]
+}
+
+export interface RecordedButtons {
+  /** An API token of the lists' other member. */
+  partnerToken: string
+  buttons: RecordedButton[]
+}
+
 export const getRecordingPath = (version: string, file = ''): string =>
   join(import.meta.dirname, 'recordings', version, file)
 
