@@ -3,7 +3,7 @@
 export const MAX_TEXT_FIELD_LENGTH = 140
 
 /** Returns a text's length in code points, which is how the databases count and close to what users see. */
-export const countCodePoints = (text: string): number => [...text].length
+export const countCodePoints = (text: string): number => (/[\ud800-\udbff]/.test(text) ? [...text] : text).length
 /**
  * Whether a text has more than `max` code points. They are counted only if the cheaper UTF-16 length is over the limit.
  */

@@ -5,7 +5,7 @@ import type { ItemContent } from '../changes/diff.ts'
 import { type Item, toItemContent } from '../changes/list-writer.ts'
 import { MAX_PICTURES_PER_ITEM } from '../limits.ts'
 import { joinPictureHashes, parsePictureHashes } from '../pictures/hashes.ts'
-import { buildRecordFromItemFields } from './fields.ts'
+import { getItemFieldSpec, ITEM_FIELD_KEYS } from './fields.ts'
 import { createMergeCandidates } from './merge-candidates.ts'
 import { awaitsAmount, canMergeAmounts, mergeAmounts, mergePrices } from './merge-rules.ts'
 
@@ -29,6 +29,18 @@ function mergePictures(existing: string | null, added: string | null): string | 
   return merged.length > MAX_PICTURES_PER_ITEM ? undefined : joinPictureHashes(merged)
 }
 
+/** Combines the fields that have a rule of their own. Returns undefined at the first conflict. */
+function mergeFields(existing: ItemContent, added: ItemContent): Partial<ItemContent> | undefined {
+  const fields: Record<string, unknown> = {}
+  for (const key of ITEM_FIELD_KEYS) {
+    const { merge } = getItemFieldSpec(key)
+    if (!merge) continue
+    fields[key] = merge(existing[key], added[key])
+    if (fields[key] === undefined) return undefined
+  }
+  return fields
+}
+
 /**
  * Merges `added` into an item of the same product. Returns undefined if they must stay separate: their units are
  * unrelated, a field's rule finds a conflict, their pictures are too many, or a ticked addition meets an unticked item.
@@ -36,11 +48,10 @@ function mergePictures(existing: string | null, added: string | null): string | 
  */
 export function mergeContents(existing: ItemContent, added: ItemContent, keptAmount?: Amount): ItemContent | undefined {
   if ((added.doneAt !== null && existing.doneAt === null) || !canMergeAmounts(existing, added)) return undefined
-  const fields = buildRecordFromItemFields((key, { merge }) =>
-    merge ? [key, merge(existing[key], added[key])] : undefined
-  )
+  const fields = mergeFields(existing, added)
+  if (!fields) return undefined
   const pictures = mergePictures(existing.pictures, added.pictures)
-  if (pictures === undefined || Object.values(fields).includes(undefined)) return undefined
+  if (pictures === undefined) return undefined
   const amount = keptAmount ?? mergeAmounts(existing, added)
   if (!amount) return undefined
   return {
