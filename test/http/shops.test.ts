@@ -305,4 +305,16 @@ forEachEngine('the shops page', engine => {
     await client.logout()
     assert.equal((await client.getJson('/lojas')).status, 401)
   })
+
+  test('shows the first 1,000 of more shops, and says so', async t => {
+    const client = await createSignedInClient(t, site.server)
+    for (let item = 0; item < 51; item++) {
+      const local = Array.from({ length: 20 }, (_, index) => `s${20 * item + index}`).join()
+      await client.postJson('/carrinho/', { product_type: 'Leite', quantity: '1', local })
+    }
+    const { text } = await client.get('/lojas')
+    assert.equal(text.match(/<li id="p-/g)?.length, 1000)
+    assert.match(text, /Só são mostrados os primeiros/)
+    assert.equal((await getShopOrder(client)).length, 1020)
+  })
 })

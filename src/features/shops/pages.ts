@@ -19,6 +19,8 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 
 const SHOPS_PATH = '/lojas'
 const buildShopUrl = (shop: string) => (shop === '' ? SHOPS_PATH : `${SHOPS_PATH}?loja=${encodeURIComponent(shop)}`)
+/** An account's items can name more shops than a page can render in time. Only the first few hundred can be ordered. */
+const MAX_ROWS = 1000
 const UNCOMPRESSED = { compress: false } as const
 
 /**
@@ -26,7 +28,7 @@ const UNCOMPRESSED = { compress: false } as const
  * the end.
  */
 const toRows = (names: readonly string[]) =>
-  names.map((name, index) => ({
+  names.slice(0, MAX_ROWS).map((name, index) => ({
     name,
     above: names[index - 1] ?? '',
     below: names[index + 2] ?? '',
@@ -41,7 +43,14 @@ export function registerShopSortOrderRoutes(app: FastifyInstance, { shopService 
       const { shops: names, learns } = await shopService.getOverview(request.db, id)
       return sendRouteOutcome(request, reply, {
         json: () => ({ shops: names, learns }),
-        page: () => reply.page('items/shops', { shop: '', anyShop: ANY_SHOP_ROW_KEY, rows: toRows(names), learns })
+        page: () =>
+          reply.page('items/shops', {
+            shop: '',
+            anyShop: ANY_SHOP_ROW_KEY,
+            rows: toRows(names),
+            total: names.length,
+            learns
+          })
       })
     }
     const requestedShop = parseShopName(request.query.loja)
@@ -51,7 +60,12 @@ export function registerShopSortOrderRoutes(app: FastifyInstance, { shopService 
     return sendRouteOutcome(request, reply, {
       json: () => ({ shop, names }),
       page: () =>
-        reply.page('items/shops', { shop: shop || ANY_SHOP_ROW_KEY, anyShop: ANY_SHOP_ROW_KEY, rows: toRows(names) })
+        reply.page('items/shops', {
+          shop: shop || ANY_SHOP_ROW_KEY,
+          anyShop: ANY_SHOP_ROW_KEY,
+          rows: toRows(names),
+          total: names.length
+        })
     })
   })
 

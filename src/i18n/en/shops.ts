@@ -11,6 +11,7 @@ export const shopTexts: Translations<typeof pt> = {
   'shops.see': 'See this shop alone',
   'shops.empty': 'There are no shops yet. When an item of the list has a shop, it appears here.',
   'shops.orderFull': 'Only the first {max} places can be put in order. Nothing was moved.',
+  'shops.firstOnly': 'Only the first {max} names are shown.',
   'shops.tooMany': 'You’ve reached the limit of {max} shops with an order. Forget the order of one first.',
   'shop.title': 'Order in {shop}',
   'shop.titleAnywhere': 'Order of items without a shop',

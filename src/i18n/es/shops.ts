@@ -11,6 +11,7 @@ export const shopTexts: Translations<typeof pt> = {
   'shops.see': 'Ver solo esta tienda',
   'shops.empty': 'Todavía no hay tiendas. Cuando un artículo de la lista tenga tienda, aparecerá aquí.',
   'shops.orderFull': 'Solo se pueden ordenar los primeros {max} puestos. No se ha movido nada.',
+  'shops.firstOnly': 'Solo se muestran los primeros {max} nombres.',
   'shops.tooMany': 'Ya hay {max} tiendas con orden, que es el máximo. Olvida primero el orden de una.',
   'shop.title': 'Orden en {shop}',
   'shop.titleAnywhere': 'Orden de los artículos sin tienda',

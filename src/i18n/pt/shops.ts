@@ -8,6 +8,7 @@ export const shopTexts = {
   'shops.see': 'Ver só esta loja',
   'shops.empty': 'Ainda não há lojas. Quando um artigo da lista tiver loja, ela aparece aqui.',
   'shops.orderFull': 'Só é possível ordenar os primeiros {max} lugares. Nada mudou de sítio.',
+  'shops.firstOnly': 'Só são mostrados os primeiros {max} nomes.',
   'shops.tooMany': 'Já há {max} lojas com ordem, que é o máximo. Esqueça primeiro a ordem de uma.',
   'shop.title': 'Ordem em {shop}',
   'shop.titleAnywhere': 'Ordem dos artigos sem loja',
