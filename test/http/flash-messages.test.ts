@@ -17,7 +17,7 @@ test('a flash message can have an action button next to undo, and both work with
   const ana = await createSignedInClient(t, site.server)
   await ana.addItem({ tipo: 'leite', quantidade: 2 })
   const [item] = await ana.items()
-  const action = { key: 'list.more', path: '/carrinho/quantidade', name: 'step', value: `${item?.id}:1000` } as const
+  const action = { key: 'offer.one', path: '/carrinho/quantidade', name: 'step', value: `${item?.id}:1000` } as const
   const undo = { path: '/carrinho/anular', version: 1 }
   ana.cookies.set('carrinho_flash', sign({ kind: 'info', key: 'flash.notThere', action, undo }))
   const { text } = await ana.get('/carrinho/')

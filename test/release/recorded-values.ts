@@ -62,7 +62,7 @@ export function summarizeResponse({ status, headers, text }: TestResponse) {
 /** The recordings choose these aisles, for items that no guess would put there. Any other aisle is a guess. */
 const CHOSEN_AISLES = ['baby', 'pets']
 /** Members that hold wording, guesses or random values. */
-const TYPE_ONLY_KEYS = ['title', 'detail', 'message', 'why', 'completions', 'requestId']
+const TYPE_ONLY_KEYS = ['title', 'detail', 'message', 'why', 'completions', 'requestId', 'server']
 const DAY_MS = 86_400_000
 
 function maskValue(key: string, value: unknown): unknown {

@@ -1,6 +1,12 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Config } from '../../config/config.ts'
-import { isMessageKey, type MessageDescriptor, type TranslateFunction, translateMessage } from '../../i18n/index.ts'
+import {
+  isMessageKey,
+  type MessageDescriptor,
+  type MessageKey,
+  type TranslateFunction,
+  translateMessage
+} from '../../i18n/index.ts'
 import { createHmacSigner, deriveSigningKeys, type HmacSigner } from '../../shared/signing.ts'
 import { clearCookie, setCookie, trustedCookieValues } from '../request/cookies.ts'
 
@@ -15,15 +21,21 @@ declare module 'fastify' {
   }
 }
 
+/** A new button's key starts with `offer.`, by which test/http/extended/stale-buttons.test.ts finds it. */
+type FlashButtonKey = Extract<MessageKey, `offer.${string}` | 'list.anywhere' | 'recipe.get'>
+
 /**
  * A button beside a flash message. It posts one field, such as `step=7:1000` to `/carrinho/quantidade`, with a CSRF
  * token and an idempotency key.
  */
 export interface FlashActionButton extends MessageDescriptor {
+  key: FlashButtonKey
   path: string
   name: string
   value: string
 }
+
+export type FlashButtonLabel = Pick<FlashActionButton, 'key' | 'params'>
 
 export interface FlashMessage extends MessageDescriptor {
   kind: 'success' | 'info' | 'error'

@@ -53,9 +53,9 @@ export function rejectAction(
   request: FastifyRequest,
   reply: FastifyReply,
   reason: ServiceRejectionReason,
-  { redirectTo, key: overrideKey }: { redirectTo: string; key?: MessageKey }
+  { redirectTo, ...override }: { redirectTo: string; key?: MessageKey; params?: I18nMessageParams }
 ): unknown {
-  const { error, key, params } = describeRejection(reason, overrideKey)
+  const { error, key, params = override.params } = describeRejection(reason, override.key)
   if (wantsJson(request)) {
     const message = getRequestTranslator(request)(key, params)
     return sendRouteOutcome(request, reply, { status: 409, error, message, page: async () => message })

@@ -90,6 +90,17 @@ export const isEffectiveChange = ({ before, after }: ItemChange): boolean =>
   Object.keys(after).some(field => after[field as keyof ItemContent] !== before[field as keyof ItemContent])
 
 /**
+ * Returns whether the fields that a change set still have those values. The time of a tick is ignored, because clocks
+ * differ. So is the uid, which an item loses if another item has it, and the aisle if the change stored none.
+ */
+export const isUnchangedSince = (item: ItemContent, after: Partial<ItemContent>): boolean =>
+  Object.entries(after).every(([field, value]) =>
+    field === 'doneAt'
+      ? (item.doneAt === null) === (value === null)
+      : field === 'uid' || (field === 'aisle' && value === '') || item[field as keyof ItemContent] === value
+  )
+
+/**
  * Swaps `before` and `after`, so that applying the result undoes the given changes. Drops entries that changed nothing.
  */
 export const invertItemChanges = (items: readonly ItemChange[]): ItemChange[] =>

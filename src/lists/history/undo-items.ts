@@ -1,6 +1,6 @@
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
-import type { ItemChange, ItemContent } from '../changes/diff.ts'
+import { type ItemChange, type ItemContent, isUnchangedSince } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { dropConflictingUids } from '../items/uids.ts'
 import { MAX_ITEMS_AFTER_UNDO } from '../limits.ts'
@@ -15,17 +15,6 @@ async function assertUndoCapacity(tx: Db, list: LockedList, growth: number): Pro
   if (growth > 0 && (await listWriter.count(tx, list)) + growth > MAX_ITEMS_AFTER_UNDO)
     throw new Rollback({ status: 'undoFull' })
 }
-
-/**
- * Returns whether the fields that a change set still have those values. The time of a tick is ignored, because clocks
- * differ. So is the uid, which an item loses if another item has it, and the aisle if the change stored none.
- */
-const isUnchangedSince = (item: ItemContent, after: Partial<ItemContent>): boolean =>
-  Object.entries(after).every(([field, value]) =>
-    field === 'doneAt'
-      ? (item.doneAt === null) === (value === null)
-      : field === 'uid' || (field === 'aisle' && value === '') || item[field as keyof ItemContent] === value
-  )
 
 /**
  * Applies item changes to a locked list.

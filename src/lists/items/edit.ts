@@ -25,7 +25,7 @@ import { diffItemContent, type FieldEditConflict, getChangedItemId, type ItemCon
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { toItemEditDigestInput } from '../frozen-formats.ts'
 import type { ItemRef } from '../ids.ts'
-import { findPriceBasis, hasBasisChoice, type PriceBasis, toPricePer } from '../prices/basis.ts'
+import { findPriceBasis, hasBasisChoice, type PriceBasis } from '../prices/basis.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
 import { updatePriceAfterEdit } from '../prices/conversion.ts'
 import { chooseListCurrency, type OtherCurrencyRejection, writeListCurrency } from '../prices/list-currency.ts'
@@ -46,6 +46,13 @@ interface FieldEdit<V> {
 
 /** The fields of an item to set, and its ticked state. */
 export type ItemEdits = { [K in ItemFieldKey]?: FieldEdit<EditableItem[K]> } & { done?: FieldEdit<boolean> }
+
+interface EditOptions extends Precondition {
+  /** The sign or code of a typed price. */
+  currency?: string | undefined
+  /** Runs first under the list's lock, and may reject the edit by throwing `Rollback`. */
+  check?(tx: Db, list: LockedList, item: Item): Promise<void>
+}
 
 /** What an edit did, for its confirmation. */
 export interface EditReport {
@@ -117,15 +124,15 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
 
     /**
      * Sets fields of an item. A field with `seen` is set only if it still has that value, which prevents lost updates.
-     * Two users may concurrently edit different fields of one item. `currency` is the sign or code of a typed price.
+     * Two users may concurrently edit different fields of one item.
      */
-    async edit(
+    async edit<CheckRejection = never>(
       db: DbSession,
       list: ListAccess,
       ref: ItemRef,
       fields: ItemEdits,
       key?: string,
-      { currency: typedCurrency, ...precondition }: Precondition & { currency?: string | undefined } = {}
+      { currency: typedCurrency, check, ...precondition }: EditOptions = {}
     ): Promise<
       | ChangeApplied<{ id: number; item: ItemWithSharedFlag | undefined; report?: EditReport }>
       | {
@@ -135,6 +142,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
           conflicts: FieldEditConflict[]
         }
       | ItemEditRejection
+      | CheckRejection
       | ChangeRejected
     > {
       const changeRequest = createChangeRequest(
@@ -154,6 +162,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
         ref,
         precondition,
         async (tx, list, item) => {
+          await check?.(tx, list, item)
           const before = toItemContent(item)
           const { after, conflicts } = applyEdits(before, fields, changeRequest.at)
           const aisles = await updateAisle(tx, list, { before, after }, fields.aisle !== undefined, language)
@@ -191,26 +200,6 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
         id: getChangedItemId(change),
         ...(change.report && { report: change.report })
       }))
-    },
-
-    /** Makes an item's price one for each or for all of its amount. An item without a price stays as it is. */
-    async setPriceBasis(
-      db: DbSession,
-      list: ListAccess,
-      id: number,
-      basis: PriceBasis,
-      key?: string
-    ): Promise<ChangeApplied | ChangeRejected | ItemNotFound> {
-      const changeRequest = createChangeRequest(list.actorId, key, 'price basis', list.id, id, basis)
-      const outcome = await changeItem(db, changeRequest, list, id, {}, async (tx, list, item) => {
-        const before = toItemContent(item)
-        const after = item.price === null ? before : { ...before, pricePer: toPricePer(basis, item) }
-        const diff = diffItemContent(before, after)
-        if (diff) await listWriter.update(tx, list, id, after)
-        const sideEffects = { priceBases: await rememberPriceBasis(tx, list, before, after) }
-        return { kind: 'edit', detail: { items: [{ id, before: {}, after: {}, ...diff }] }, sideEffects }
-      })
-      return toChangeResult(outcome as ChangeOutcome<ItemNotFound>)
     }
   }
 }
@@ -219,7 +208,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
 export type ItemEditRejection = ItemNotFound | OutOfBounds | StaleItemRejection | OtherCurrencyRejection
 
 /** Stores an edit's switch between each and for all as the list's choice for the product, and returns that change. */
-async function rememberPriceBasis(
+export async function rememberPriceBasis(
   tx: Db,
   list: LockedList,
   before: ItemContent,

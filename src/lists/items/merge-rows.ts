@@ -16,6 +16,15 @@ import { type Item, type LockedList, listWriter, toItemContent } from '../change
 import { findPriceForTotal } from '../prices/conversion.ts'
 import { computeRowTotal } from '../prices/price.ts'
 import type { ListStore } from '../store.ts'
+import {
+  type ButtonPress,
+  type EarlierValues,
+  type OutdatedButton,
+  outdatedError,
+  readEarlierValues,
+  setsAny,
+  toOfferedItem
+} from './buttons/offer.ts'
 import { type MergedRow, mergeContents } from './merge.ts'
 import { createMergeCandidates } from './merge-candidates.ts'
 import { readNamesakes } from './namesakes.ts'
@@ -65,6 +74,19 @@ async function planRowMerges(
 export const findMergeableIds = async (tx: Db, list: LockedList, ids: readonly number[]): Promise<number[]> =>
   ids.length > MAX_MERGED_ROWS ? [] : [...(await planRowMerges(tx, list, ids)).keys()].map(({ id }) => id)
 
+/** The fields of which a merge keeps only one row's value. */
+const UNCOMBINED_FIELDS = ['name', 'shop', 'aisle', 'shelfPrice'] as const
+
+/** @throws `Rollback` if the source was renamed since the offer, or the merge would drop a value that was set since */
+function assertKeepsEdits(source: Item, target: Required<MergedRow>, earlier: EarlierValues): void {
+  if (source.name !== toOfferedItem(source, earlier).name) throw outdatedError('item', source.name)
+  for (const item of [source, target.item]) {
+    const offered = toOfferedItem(item, earlier)
+    if (UNCOMBINED_FIELDS.some(field => item[field] !== offered[field] && item[field] !== target.content[field]))
+      throw outdatedError('item', item.name)
+  }
+}
+
 export function createRowMergeOperations({ changes }: ListStore) {
   return {
     /** Merges each of these items into another row of its product, as one change. `ids` are the rows that remain. */
@@ -72,20 +94,34 @@ export function createRowMergeOperations({ changes }: ListStore) {
       db: DbSession,
       list: ListAccess,
       ids: readonly number[],
-      key?: string
-    ): Promise<ChangeApplied<{ ids: number[] }> | ChangeRejected | NothingToDoResult> {
-      const changeRequest = createChangeRequest(list.actorId, key, 'merge rows', list.id, ids.join())
-      const outcome = await changes.applyToList<NothingToDoResult>(db, changeRequest, list, async (tx, list) => {
-        const targets = await planRowMerges(tx, list, ids)
-        if (targets.size === 0) throw new Rollback<NothingToDoResult>({ status: 'nothing' })
-        const items: ItemChange[] = await listWriter.removeAll(tx, list, [...targets.keys()])
-        for (const { item, content } of new Set(targets.values())) {
-          const diff = diffItemContent(item, content)
-          if (diff) await listWriter.update(tx, list, item.id, content)
-          items.push({ id: item.id, before: {}, after: {}, ...diff })
+      press: ButtonPress = {}
+    ): Promise<ChangeApplied<{ ids: number[] }> | ChangeRejected | NothingToDoResult | OutdatedButton> {
+      const changeRequest = createChangeRequest(list.actorId, press.key, 'merge rows', list.id, ids.join())
+      const outcome = await changes.applyToList<NothingToDoResult | OutdatedButton>(
+        db,
+        changeRequest,
+        list,
+        async (tx, list) => {
+          const targets = await planRowMerges(tx, list, ids)
+          if (targets.size === 0) throw new Rollback<NothingToDoResult>({ status: 'nothing' })
+          const earlier = await readEarlierValues(tx, list, {
+            ...press,
+            actorId: changeRequest.actorId,
+            ids,
+            fields: UNCOMBINED_FIELDS,
+            isOffer: ({ kind }, entries) =>
+              (kind === 'edit' || kind === 'move') && entries.some(entry => setsAny(entry, ['name', 'unit', 'shop']))
+          })
+          for (const [source, target] of targets) assertKeepsEdits(source, target, earlier)
+          const items: ItemChange[] = await listWriter.removeAll(tx, list, [...targets.keys()])
+          for (const { item, content } of new Set(targets.values())) {
+            const diff = diffItemContent(item, content)
+            if (diff) await listWriter.update(tx, list, item.id, content)
+            items.push({ id: item.id, before: {}, after: {}, ...diff })
+          }
+          return { kind: 'edit', detail: { items } }
         }
-        return { kind: 'edit', detail: { items } }
-      })
+      )
       return toChangeResult(outcome, ({ detail }) => ({
         ids: detail.items.flatMap(({ id, after }) => (after ? id : []))
       }))

@@ -1,8 +1,10 @@
 import type { ListStore } from '../store.ts'
 import { createAddItemOperations } from './add/service.ts'
 import { createBulkItemOperations } from './bulk.ts'
+import { createAdditionButtonOperations } from './buttons/additions.ts'
+import { createAmountAndPriceButtonOperations } from './buttons/amount-and-price.ts'
+import { createLabelOperations } from './buttons/labels.ts'
 import { createSingleItemOperations } from './edit.ts'
-import { createLabelOperations } from './labels.ts'
 import { createRowMergeOperations } from './merge-rows.ts'
 import { createItemMoveCopyOperations } from './move-copy.ts'
 import { createItemReadOperations } from './read.ts'
@@ -13,6 +15,7 @@ export type { AddedItem, AddItemsResult, DuplicateItem } from './add/result.ts'
 export type { TypedRequest } from './add/retries.ts'
 export { toNewItem } from './add/service.ts'
 export type { NewItem } from './add/types.ts'
+export type { ButtonPress, OutdatedButton } from './buttons/offer.ts'
 export type { EditReport, ItemEditRejection, ItemEdits } from './edit.ts'
 export type { ItemWithSharedFlag } from './queries.ts'
 export { type ItemBatchWithCursor, type ListInfo, toListInfo } from './read.ts'
@@ -25,6 +28,8 @@ export const createItemService = (store: ListStore) => ({
   ...createSingleItemOperations(store),
   ...createAddItemOperations(store),
   ...createBulkItemOperations(store),
+  ...createAdditionButtonOperations(store),
+  ...createAmountAndPriceButtonOperations(store),
   ...createLabelOperations(store),
   ...createRowMergeOperations(store),
   ...createItemMoveCopyOperations(store)

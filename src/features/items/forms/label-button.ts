@@ -2,7 +2,7 @@
 // written as its distance from the one before, so that 200 fit into the flash message's cookie.
 
 import { parseNumericIds } from '../../../lists/ids.ts'
-import type { LabelledItems } from '../../../lists/items/labels.ts'
+import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import { MAX_QUICK_ENTRY_LINES } from '../../../lists/quick-entry/entries.ts'
 
 export const LABEL_BUTTON_TARGET = { page: 'tornar-loja', field: 'titulos' }

@@ -12,6 +12,7 @@ import type { HistoryService } from '../../../lists/history/service.ts'
 import { parseListVersion, parseNumericId } from '../../../lists/ids.ts'
 import type { Item, ItemService } from '../../../lists/items/service.ts'
 import { badRequestError, nothingToUndoError } from '../../../shared/errors.ts'
+import { readButtonPress } from '../forms/button-press.ts'
 import { saveSubmittedTicks, saveTicksSentWithOtherAction } from '../forms/checkboxes.ts'
 import { buildListUrlWithDraft } from '../forms/filter.ts'
 import {
@@ -23,6 +24,7 @@ import {
   parseItemIdVersionPairs
 } from '../forms/row-forms.ts'
 import { describeNewTotal } from '../presenters/edit-response.ts'
+import { rejectOutdatedButton } from '../presenters/outdated-button.ts'
 import { buildKeepRestOffer } from '../presenters/raised-quantities.ts'
 import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
 
@@ -130,13 +132,14 @@ export function registerItemButtonRoutes(
             getRowButtonIdempotencyKey(fields, 'adjust', id, step.delta),
             { unit: fields.step_unit === undefined ? undefined : parseUnitField(fields.step_unit).value }
           )
-        : await itemService.edit(
+        : await itemService.setAmount(
             db,
             list,
             id,
-            { thousandths: { value: step.value }, ...(step.unit !== undefined && { unit: { value: step.unit } }) },
-            getRowButtonIdempotencyKey(fields, 'edit', id, step.value)
+            { thousandths: step.value, unit: step.unit },
+            readButtonPress(request, 'edit', id, step.value)
           )
+    if (result.status === 'outdated') return rejectOutdatedButton(request, reply, result)
     if (result.status === 'notThere') {
       return respondItemsAlreadyRemoved(historyService, request, reply, [id], { status: 'done', found: false })
     }

@@ -22,7 +22,7 @@ import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts
 import { parseNewItemForm } from '../forms/new-item.ts'
 import { readItemFormValues } from '../forms/price-input.ts'
 import { encodePreLoginTicks } from '../forms/row-forms.ts'
-import { type AddItemsInput, buildAddItemsResponse, MAX_BUTTONS } from '../presenters/add-response.ts'
+import { type AddItemsInput, buildAddItemsResponse, hasStatedAmount, MAX_BUTTONS } from '../presenters/add-response.ts'
 import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
 import { type AddItemFormState, getAddItemFormState, type ListPageRenderer } from '../presenters/list-html.ts'
 
@@ -146,7 +146,9 @@ export function registerAddItemRoute(
     const { shop } = parsePageAndShopFilter(fields)
     // A form post gets a notice that the item is already on the list; a JSON request increases its quantity.
     const ifListed = !merge ? 'separate' : hasJsonBody(request) ? 'sum' : 'report'
-    const identity = { key: getRawFormIdempotencyKey(request), typed, alwaysUsesKey: isFromBrowserOutbox(request) }
+    // The button that sets a duplicate's amount must know when it was offered, and only a rendered page can tell it.
+    const alwaysUsesKey = isFromBrowserOutbox(request) || (wantsJson(request) && input.items.some(hasStatedAmount))
+    const identity = { key: getRawFormIdempotencyKey(request), typed, alwaysUsesKey }
     const result = await itemService.add(db, list, { items: input.items, ifListed, shop }, identity)
     if (!('items' in result || 'again' in result)) {
       const submitted = getAddItemFormState(fields, input.isQuick)

@@ -10,27 +10,35 @@ import { getPriceFormat } from '../../../http/response/price-format.ts'
 import { sendRouteOutcome } from '../../../http/response/respond.ts'
 import { type MessageDescriptor, type MessageKey, translateMessage } from '../../../i18n/index.ts'
 import { formatQuantityWithUnit } from '../../../lists/amounts/quantity.ts'
-import type { ChangeApplied, ChangeRejected, ItemService } from '../../../lists/items/service.ts'
+import type {
+  ButtonPress,
+  ChangeApplied,
+  ChangeRejected,
+  ItemService,
+  OutdatedButton
+} from '../../../lists/items/service.ts'
 import { formatItemPriceLabel } from '../../../lists/prices/labels.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
 import { BASIS_BUTTON_TARGET, buildPriceBasisButton, parseBasisButtonValue } from '../forms/basis-button.ts'
+import { readButtonPress } from '../forms/button-press.ts'
 import { saveTicksSentWithOtherAction } from '../forms/checkboxes.ts'
 import { buildListUrlWithDraft } from '../forms/filter.ts'
 import { LABEL_BUTTON_TARGET, parseLabelButtonValue } from '../forms/label-button.ts'
-import { getRowButtonIdempotencyKey, itemRowButtonsForm } from '../forms/row-forms.ts'
+import { itemRowButtonsForm } from '../forms/row-forms.ts'
 import { joinFirstFew } from '../presenters/add-message.ts'
+import { rejectOutdatedButton } from '../presenters/outdated-button.ts'
 
 type Confirmation = { message: MessageDescriptor; action?: FlashActionButton | undefined }
 
 interface MessageButton<Value> {
   target: { page: string; field: string }
   parse(value: string): Value | undefined
-  press(
+  apply(
     request: FastifyRequest,
     value: Value,
-    key: string | undefined
-  ): Promise<ChangeApplied<Confirmation> | ChangeRejected | { status: 'nothing' }>
+    press: ButtonPress
+  ): Promise<ChangeApplied<Confirmation> | ChangeRejected | OutdatedButton | { status: 'nothing' }>
   /** The message if the items have changed since, so that there is nothing to do. */
   nothingToDo: MessageKey
 }
@@ -38,7 +46,7 @@ interface MessageButton<Value> {
 function registerButton<Value>(
   scope: FastifyInstance,
   itemService: ItemService,
-  { target, parse, press, nothingToDo }: MessageButton<Value>
+  { target, parse, apply, nothingToDo }: MessageButton<Value>
 ): void {
   const form = { ...itemRowButtonsForm, hidden: [...itemRowButtonsForm.hidden, target.field] }
   const config = { form, page: `${scope.prefix}/`, idempotencyKey: getRawFormIdempotencyKey }
@@ -49,7 +57,8 @@ function registerButton<Value>(
     const value = parse(text)
     if (!value) throw badRequestError()
     const also = (await saveTicksSentWithOtherAction(itemService, request)) ?? []
-    const result = await press(request, value, getRowButtonIdempotencyKey(fields, target.page, text))
+    const result = await apply(request, value, readButtonPress(request, target.page, text))
+    if (result.status === 'outdated') return rejectOutdatedButton(request, reply, result)
     const redirectTo = buildListUrlWithDraft(list, fields)
     const t = getRequestTranslator(request)
     if (result.status === 'nothing') {
@@ -78,8 +87,8 @@ export function registerMessageButtonRoutes(
     target: LABEL_BUTTON_TARGET,
     parse: parseLabelButtonValue,
     nothingToDo: 'flash.noLabels',
-    async press({ db, list }, groups, key) {
-      const result = await itemService.convertLabelsToShops(db, list, groups, key)
+    async apply({ db, list }, groups, press) {
+      const result = await itemService.convertLabelsToShops(db, list, groups, press)
       if (!('count' in result)) return result
       const shops = joinFirstFew(groups.map(({ label }) => label))
       return { ...result, message: { key: 'flash.madeShop', params: { count: result.count, shops } } }
@@ -90,9 +99,9 @@ export function registerMessageButtonRoutes(
     target: MERGE_BUTTON_TARGET,
     parse: parseMergeButtonValue,
     nothingToDo: 'flash.nothingToMerge',
-    async press(request, ids, key) {
+    async apply(request, ids, press) {
       const { db, list } = request
-      const result = await itemService.mergeRows(db, list, ids, key)
+      const result = await itemService.mergeRows(db, list, ids, press)
       if (!('ids' in result)) return result
       const [id, another] = result.ids
       const item = id && !another ? await itemService.find(db, list, id) : undefined
@@ -106,9 +115,9 @@ export function registerMessageButtonRoutes(
     target: BASIS_BUTTON_TARGET,
     parse: parseBasisButtonValue,
     nothingToDo: 'flash.noPriceToSwitch',
-    async press(request, { id, basis }, key) {
+    async apply(request, { id, basis }, press) {
       const { db, list } = request
-      const result = await itemService.setPriceBasis(db, list, id, basis, key)
+      const result = await itemService.setPriceBasis(db, list, id, basis, press)
       if (result.status === 'notThere') return { status: 'nothing' }
       if (!('version' in result)) return result
       const item = await itemService.find(db, list, id)

@@ -4,8 +4,8 @@ import type { FlashActionButton, FlashMessage } from '../../../http/response/fla
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import { type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
 import { QUANTITY_SCALE } from '../../../lists/amounts/quantity.ts'
-import { convertQuantity } from '../../../lists/amounts/units.ts'
-import type { LabelledItems } from '../../../lists/items/labels.ts'
+import { type Amount, convertQuantity } from '../../../lists/amounts/units.ts'
+import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import type { AddItemsResult, ChangeApplied, DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import type { TextEntry } from '../../../lists/quick-entry/text-reader.ts'
 import { buildItemsAddedMessage, describeDoubts, type QuickEntryParseInfo } from './add-message.ts'
@@ -70,15 +70,16 @@ const describeRows = ({ items, each, again: duplicates = [] }: AddItemsResult, r
       thousandths: row.thousandths,
       unit: row.unit,
       ...(typeof price === 'number' && { price, pricePer }),
-      isTicked: done,
+      isTicked: added?.row ? added.row.doneAt !== null : done,
       outcome
     }
   })
 
+export const hasStatedAmount = ({ thousandths, unit }: Amount): boolean => thousandths !== QUANTITY_SCALE || unit !== ''
+
 /** Whether the user wrote a quantity that the item on the list does not have. */
 const isQuantityDropped = ({ requested, item }: DuplicateItem): boolean =>
-  convertQuantity(requested.thousandths, requested.unit, item.unit) !== item.thousandths &&
-  (requested.thousandths !== QUANTITY_SCALE || requested.unit !== '')
+  convertQuantity(requested.thousandths, requested.unit, item.unit) !== item.thousandths && hasStatedAmount(requested)
 
 /**
  * Builds the message that reports what happened to each requested item, or that a retried request was already applied.
@@ -93,6 +94,7 @@ export function describeAddItemsResult(
   if (isPlainReplay(result))
     return { key: 'flash.alreadyAdded', params: { type: input.items[0]?.name ?? '' }, also: doubts }
   const { added, resolved } = resolveAdditions(result, input)
+  if (added.isShopCleared) return { key: 'flash.shopCleared', params: { type: resolved[0]?.name ?? '' } }
   const format = getPriceFormat(request, { currency: result.currency ?? '' })
   const message = buildItemsAddedMessage(resolved, added, format.language, input)
   return { ...message, also: [...(message.also ?? []), ...describeAddedPrices(resolved, added, format), ...doubts] }

@@ -1,8 +1,8 @@
-import type { FlashActionButton } from '../../../http/response/flash.ts'
-import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
+import type { FlashActionButton, FlashButtonLabel } from '../../../http/response/flash.ts'
+import type { Language } from '../../../i18n/index.ts'
 import { formatItemQuantityLabel, formatQuantityWithUnit, isValidQuantity } from '../../../lists/amounts/quantity.ts'
 import { type Amount, addAmounts, areUnitsRelated } from '../../../lists/amounts/units.ts'
-import type { LabelledItems } from '../../../lists/items/labels.ts'
+import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import type { ItemPrice } from '../../../lists/prices/price.ts'
 import { formatListAsText, type ItemToFormatAsText } from '../../../lists/quick-entry/format.ts'
@@ -24,7 +24,7 @@ export interface FollowUpButtonContext {
 /** Builds a button that adds items, replacing those in `replacedIds`. */
 export function buildAddItemsButton(
   { base, language }: FollowUpButtonContext,
-  label: MessageDescriptor,
+  label: FlashButtonLabel,
   items: readonly FollowUpItem[],
   replacedIds: readonly number[] = []
 ): FlashActionButton {
@@ -78,7 +78,7 @@ export function buildDuplicateButtons(
     unit,
     shop
   }))
-  const addUp = (label: MessageDescriptor) => buildAddItemsButton(context, label, items)
+  const addUp = (label: FlashButtonLabel) => buildAddItemsButton(context, label, items)
   const format = ({ thousandths, unit }: Amount) => formatItemQuantityLabel(thousandths, unit, context.language)
   if (items.every(item => format(item) === '')) return [addUp({ key: second ? 'offer.each' : 'offer.one' })]
   if (second) return [addUp({ key: 'offer.sums' })]

@@ -5,7 +5,7 @@ import type { FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { runWithHistoryReadLimit } from '../../../http/request/history-concurrency.ts'
 import { getRequestLanguage } from '../../../http/request/language.ts'
-import type { FlashActionButton } from '../../../http/response/flash.ts'
+import type { FlashActionButton, FlashButtonLabel } from '../../../http/response/flash.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
 import { formatQuantityWithUnit, inflectUnit } from '../../../lists/amounts/quantity.ts'
 import { convertQuantity } from '../../../lists/amounts/units.ts'
@@ -61,7 +61,7 @@ export async function buildKeepRestOffer(
   const language = getRequestLanguage(request)
   const format = ({ thousandths, unit }: Amount) => formatQuantityWithUnit(thousandths, unit, language)
   const { item, seen, rest } = only
-  const [message, label]: [MessageDescriptor, MessageDescriptor] = second
+  const [message, label]: [MessageDescriptor, FlashButtonLabel] = second
     ? [{ key: 'flash.raisedMany', params: { count: raised.length } }, { key: 'offer.keepRests' }]
     : [
         { key: 'flash.raised', params: { type: item.name, seen: format(seen), amount: format(item) } },

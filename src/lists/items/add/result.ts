@@ -16,7 +16,7 @@ export interface DuplicateItem extends AlreadyListedItem {
   requested: ItemContent
 }
 
-export interface AddItemsResult {
+export interface AddItemsResult extends Pick<AdditionReport, 'isShopCleared'> {
   /** Each created or changed row, once. */
   items: AddedItem[]
   /** For each requested item, the index of its row in `items`, or −1 if it changed nothing. */
@@ -63,6 +63,7 @@ export function toAddItemsResult(
     completed,
     ...(detail.items.length === 0 && { isEmpty: true }),
     ...(again && { again }),
-    ...(report && { currency: report.currency })
+    ...(report && { currency: report.currency }),
+    ...(report?.isShopCleared && { isShopCleared: true })
   }
 }

@@ -27,7 +27,7 @@ interface EnteredRequest extends AdditionRequest {
   alwaysUsesKey?: boolean
 }
 
-type AddRejection = { status: 'full' | 'uidTaken' | 'uidTwice' | 'outOfBounds' } | OtherCurrencyRejection
+export type AddRejection = { status: 'full' | 'uidTaken' | 'uidTwice' | 'outOfBounds' } | OtherCurrencyRejection
 type AddOutcome = ChangeApplied<AddItemsResult> | ChangeRejected | AddRejection
 /** Every requested item is already on the list and unticked. `change` is the empty change of `alwaysUsesKey`. */
 type AllDuplicates = { status: 'again'; again: readonly DuplicateItem[]; change?: ChangeApplied<AddItemsResult> }

@@ -67,4 +67,6 @@ export interface AdditionReport {
   /** The created and changed rows as they are afterwards, in the order of the change's items. */
   rows: readonly ItemContent[]
   currency: string
+  /** Set if the addition stood for an item without its shop, which only lost that shop. */
+  isShopCleared?: true
 }

@@ -1,0 +1,17 @@
+import type { FastifyRequest } from 'fastify'
+import { getFormBody } from '../../../http/request/body-parser.ts'
+import { isFromBrowserOutbox } from '../../../http/response/form-actions.ts'
+import { parseListVersion } from '../../../lists/ids.ts'
+import type { ButtonPress } from '../../../lists/items/service.ts'
+import { getRowButtonIdempotencyKey } from './row-forms.ts'
+
+/** Reads what identifies the press of a confirmation's button. `actionParts` go into its idempotency key. */
+export function readButtonPress(request: FastifyRequest, ...actionParts: (string | number)[]): ButtonPress {
+  const fields = getFormBody(request)
+  const shownVersion = parseListVersion(fields.shown)
+  return {
+    key: getRowButtonIdempotencyKey(fields, ...actionParts),
+    shownVersion,
+    isFromPage: shownVersion !== undefined || isFromBrowserOutbox(request)
+  }
+}

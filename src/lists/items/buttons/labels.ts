@@ -1,0 +1,86 @@
+// A label is an unknown heading of typed text, which became a line in the notes of the items below it.
+
+import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
+import type { DbSession } from '../../../store/db-session.ts'
+import { Rollback } from '../../../store/errors.ts'
+import type { ListAccess } from '../../access.ts'
+import {
+  type ChangeApplied,
+  type ChangeRejected,
+  createChangeRequest,
+  type NothingToDoResult,
+  toChangeResult
+} from '../../changes/change-log.ts'
+import { diffItemContent, type ItemChange, type ItemContent } from '../../changes/diff.ts'
+import { listWriter, toItemContent } from '../../changes/list-writer.ts'
+import { joinShopNames } from '../../shops/shop-names.ts'
+import type { ListStore } from '../../store.ts'
+import { type ButtonPress, type OutdatedButton, outdatedError, readEarlierValues, toOfferedItem } from './offer.ts'
+
+export interface LabelledItems {
+  label: string
+  ids: number[]
+}
+
+/** Moves those of the labels that are still in an item's note to its shop. */
+function moveLabelsToShop(content: ItemContent, labels: readonly string[]): ItemContent {
+  const lines = content.note.split('\n')
+  const shop = joinShopNames(labels.filter(label => lines.includes(label)))
+  if (shop === '' || hasMoreCodePointsThan(shop, MAX_TEXT_FIELD_LENGTH)) return content
+  const note = lines.filter(line => !labels.includes(line)).join('\n')
+  return { ...content, shop, note: note.trim() }
+}
+
+/** Whether an addition wrote a label into an item's note, or took the item out of the basket, where it may have kept one. */
+function mayHaveLabelled({ before, after }: ItemChange, groups: readonly LabelledItems[]): boolean {
+  const [oldLines, newLines] = [before, after].map(content => new Set(content?.note?.split('\n')))
+  return after?.doneAt === null || groups.some(({ label }) => newLines?.has(label) && !oldLines?.has(label))
+}
+
+export function createLabelOperations({ changes }: ListStore) {
+  return {
+    /**
+     * Makes each label the shop of its items, as one change, unless a shop has changed since the offer. `count` is the
+     * number of items that changed.
+     */
+    async convertLabelsToShops(
+      db: DbSession,
+      list: ListAccess,
+      groups: readonly LabelledItems[],
+      press: ButtonPress
+    ): Promise<ChangeApplied<{ count: number }> | ChangeRejected | NothingToDoResult | OutdatedButton> {
+      const digestInput = groups.flatMap(({ label, ids }) => [label, ids.join()])
+      const changeRequest = createChangeRequest(list.actorId, press.key, 'labels to shops', list.id, ...digestInput)
+      const outcome = await changes.applyToList<NothingToDoResult | OutdatedButton>(
+        db,
+        changeRequest,
+        list,
+        async (tx, list) => {
+          const ids = [...new Set(groups.flatMap(group => group.ids))]
+          const found = await listWriter.findByIds(tx, list, ids)
+          const earlier = await readEarlierValues(tx, list, {
+            ...press,
+            actorId: changeRequest.actorId,
+            ids,
+            isOffer: ({ kind }, entries) => kind === 'add' && entries.some(entry => mayHaveLabelled(entry, groups))
+          })
+          const items: ItemChange[] = []
+          for (const item of found.values()) {
+            const labels = groups.filter(group => group.ids.includes(item.id)).map(({ label }) => label)
+            const before = toItemContent(item)
+            const after = moveLabelsToShop(before, labels)
+            const diff = diffItemContent(before, after)
+            if (!diff) continue
+            if (item.shop !== after.shop && item.shop !== toOfferedItem(item, earlier).shop)
+              throw outdatedError('shop', item.name)
+            await listWriter.update(tx, list, item.id, after)
+            items.push({ id: item.id, ...diff })
+          }
+          if (items.length === 0) throw new Rollback<NothingToDoResult>({ status: 'nothing' })
+          return { kind: 'edit', detail: { items } }
+        }
+      )
+      return toChangeResult(outcome, ({ detail }) => ({ count: detail.items.length }))
+    }
+  }
+}
