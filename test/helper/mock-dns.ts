@@ -28,3 +28,14 @@ export async function startMockNameServer(t: TestCleanupScope, records: Record<s
   registerTestCleanup(t, () => void socket.close())
   return `127.0.0.1:${socket.address().port}`
 }
+
+/** Returns the `host:port` of a socket on loopback that refuses every query, because it is connected to itself. */
+export async function startRefusingNameServer(t: TestCleanupScope): Promise<string> {
+  const socket = createSocket('udp4').bind(0, '127.0.0.1')
+  await once(socket, 'listening')
+  registerTestCleanup(t, () => void socket.close())
+  const { port } = socket.address()
+  socket.connect(port, '127.0.0.1')
+  await once(socket, 'connect')
+  return `127.0.0.1:${port}`
+}

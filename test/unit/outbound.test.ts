@@ -11,9 +11,9 @@ import { createOutboundClient } from '../../src/outbound/client.ts'
 import { checkDestination, createGuardedLookup } from '../../src/outbound/destinations.ts'
 import { isPublicAddress } from '../../src/outbound/public-address.ts'
 import { createDnsResolver } from '../../src/outbound/resolver.ts'
-import { startMockNameServer } from '../helper/mock-dns.ts'
+import { startMockNameServer, startRefusingNameServer } from '../helper/mock-dns.ts'
 import { startMockHttpServer } from '../helper/mock-http.ts'
-import { TIMEOUTS } from '../helper/timeouts.ts'
+import { eventually, TIMEOUTS } from '../helper/timeouts.ts'
 
 const words = (text: string) => text.trim().split(/\s+/)
 const toAddresses = (...addresses: string[]): LookupAddress[] =>
@@ -101,7 +101,7 @@ describe('name resolution', () => {
   test('returns the addresses of both families, also while other lookups hang', async t => {
     const v6 = [0x26, 0x06, ...Array(13).fill(0), 1]
     const records = { both: [[8, 8, 8, 8], v6], v6only: [v6], empty: [] }
-    const resolveHost = createDnsResolver([await startMockNameServer(t, records)])
+    const resolveHost = createDnsResolver([await startMockNameServer(t, records)], () => assert.fail('fell back'))
     const hanging = [1, 2, 3].map(() => new AbortController())
     const results = Promise.allSettled(hanging.map(controller => resolveHost('silent.example', controller.signal)))
 
@@ -110,6 +110,38 @@ describe('name resolution', () => {
     await assert.rejects(resolveHost('empty.example', signal), { code: 'ENODATA' })
     for (const controller of hanging) controller.abort()
     for (const result of await results) assert.equal(result.status, 'rejected')
+  })
+
+  test('falls back on the system’s resolver if no name server is reachable, and checks its addresses', async t => {
+    const servers = [await startRefusingNameServer(t)]
+    for (const [address, expected] of [
+      ['8.8.8.8', '8.8.8.8'],
+      ['10.0.0.1', 'forbidden']
+    ] as const) {
+      const lookup = createGuardedLookup(
+        createDnsResolver(servers, async () => toAddresses(address)),
+        signal
+      )
+      const result = await new Promise(resolve =>
+        lookup('a.example', {}, (error, found) => resolve(error?.message ?? found))
+      )
+      assert.equal(result, expected)
+    }
+  })
+
+  test('gives the system’s resolver one name at a time', async t => {
+    const pending: ((addresses: LookupAddress[]) => void)[] = []
+    const resolveHost = createDnsResolver(
+      [await startRefusingNameServer(t)],
+      () => new Promise(resolve => pending.push(resolve))
+    )
+    const names = ['a.example', 'b.example', 'c.example']
+    const results = Promise.all(names.map(name => resolveHost(name, new AbortController().signal)))
+    for (const _ of names) {
+      await eventually(() => assert.equal(pending.length, 1))
+      pending.pop()?.([])
+    }
+    await results
   })
 })
 
