@@ -19,6 +19,8 @@ export const pushTexts: Translations<typeof pt> = {
   'push.device.failed':
     'The browser couldn’t reach its notification service. Check that it is turned on in the settings, and try again.',
   'push.device.unusable': 'This site can’t use this browser’s notification service.',
+  'push.device.gone':
+    'The browser’s notification service has dropped this device. Turn notifications on again, or try another browser.',
   'push.unreachable': 'The site didn’t respond. Try again when you have a connection.',
   'push.list.unmuted': 'You get this list’s notifications on every device where they are on.',
   'push.list.muted': 'This list is muted on all your devices.',
@@ -31,12 +33,14 @@ export const pushTexts: Translations<typeof pt> = {
     one: 'Telling 1 person that you’re going shopping.',
     other: 'Telling {count} people that you’re going shopping.'
   },
-  'push.toldNobody': 'Nobody was told: no one else has notifications on for this list.',
+  'push.toldNobody':
+    'Nobody else has notifications on for this list. Ask them to turn them on in the list’s menu, under “Notifications”.',
   'push.tooSoon': 'You announced this a moment ago. You can do so again in {wait}.',
   'push.added': { one: '{who} added {names}', other: '{who} added {names}' },
   'push.more': '{count} more',
   'push.shopping': '{who} is going shopping. Need anything?',
   'push.invalidEndpoint': 'It must be a public HTTPS address, on the usual port and without credentials.',
+  'push.goneEndpoint': 'This subscription has ended at its push service. Unsubscribe, and create a new one.',
   'push.invalidKey': 'This isn’t a valid subscription key.',
   'problem.subscriptions_full': 'Too many devices',
   'problem.subscriptions_full.text':

@@ -22,6 +22,8 @@ export const pushTexts: Translations<typeof pt> = {
   'push.device.failed':
     'El navegador no ha podido contactar con su servicio de notificaciones. Comprueba que está activado en los ajustes y vuelve a intentarlo.',
   'push.device.unusable': 'Este sitio no puede usar el servicio de notificaciones de este navegador.',
+  'push.device.gone':
+    'El servicio de notificaciones del navegador ya no reconoce este dispositivo. Vuelve a activar las notificaciones o prueba con otro navegador.',
   'push.unreachable': 'El sitio no responde. Vuelve a intentarlo cuando tengas conexión.',
   'push.list.unmuted': 'Recibes las notificaciones de esta lista en los dispositivos donde las has activado.',
   'push.list.muted': 'Esta lista está silenciada en todos tus dispositivos.',
@@ -34,12 +36,14 @@ export const pushTexts: Translations<typeof pt> = {
     one: 'Avisando a 1 persona de que vas a hacer la compra.',
     other: 'Avisando a {count} personas de que vas a hacer la compra.'
   },
-  'push.toldNobody': 'No se ha avisado a nadie: nadie más tiene activadas las notificaciones de esta lista.',
+  'push.toldNobody':
+    'Nadie más tiene activadas las notificaciones de esta lista. Pide a los demás que las activen en el menú de la lista, en «Notificaciones».',
   'push.tooSoon': 'Has avisado hace poco. Puedes volver a avisar dentro de {wait}.',
   'push.added': { one: '{who} ha añadido {names}', other: '{who} han añadido {names}' },
   'push.more': '{count} más',
   'push.shopping': '{who} va a hacer la compra. ¿Falta algo?',
   'push.invalidEndpoint': 'Tiene que ser una dirección HTTPS pública, en el puerto habitual y sin credenciales.',
+  'push.goneEndpoint': 'Esta suscripción ya no existe en el servicio de notificaciones. Cancélala y crea una nueva.',
   'push.invalidKey': 'No es una clave de suscripción válida.',
   'problem.subscriptions_full': 'Demasiados dispositivos',
   'problem.subscriptions_full.text':

@@ -18,6 +18,8 @@ export const pushTexts = {
   'push.device.failed':
     'O navegador não conseguiu contactar o seu serviço de notificações. Verifique se está ativado nas definições e tente de novo.',
   'push.device.unusable': 'Este site não pode usar o serviço de notificações deste navegador.',
+  'push.device.gone':
+    'O serviço de notificações do navegador já não reconhece este aparelho. Volte a ativar as notificações ou experimente outro navegador.',
   'push.unreachable': 'Sem resposta do site. Tente de novo quando tiver ligação.',
   'push.list.unmuted': 'Recebe as notificações desta lista nos aparelhos em que as ativou.',
   'push.list.muted': 'Esta lista está silenciada em todos os seus aparelhos.',
@@ -30,12 +32,14 @@ export const pushTexts = {
     one: 'A avisar 1 pessoa de que vai às compras.',
     other: 'A avisar {count} pessoas de que vai às compras.'
   },
-  'push.toldNobody': 'Ninguém foi avisado: mais ninguém tem as notificações desta lista ativadas.',
+  'push.toldNobody':
+    'Mais ninguém tem as notificações desta lista ativadas. Peça aos outros que as ativem no menu da lista, em «Notificações».',
   'push.tooSoon': 'Avisou há pouco. Pode voltar a avisar daqui a {wait}.',
   'push.added': { one: '{who} adicionou {names}', other: '{who} adicionaram {names}' },
   'push.more': 'mais {count}',
   'push.shopping': '{who} vai às compras. Falta alguma coisa?',
   'push.invalidEndpoint': 'Tem de ser um endereço HTTPS público, na porta habitual e sem credenciais.',
+  'push.goneEndpoint': 'Esta subscrição já não existe no serviço de notificações. Cancele-a e crie uma nova.',
   'push.invalidKey': 'Não é uma chave de subscrição válida.',
   'problem.subscriptions_full': 'Demasiados aparelhos',
   'problem.subscriptions_full.text':
