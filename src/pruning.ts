@@ -26,6 +26,8 @@ const SERVER_RETENTION_MS = 60 * 60_000
 const RESET_LINK_RETENTION_MS = 30 * DAY_MS
 /** How long an overdue mail or notification is kept. It is overdue for this long only if the site has stopped sending them. */
 const QUEUE_RETENTION_MS = 2 * DAY_MS
+/** A browser that returns later with a dead subscription misses one more notification, which records it again. */
+const GONE_SUBSCRIPTION_RETENTION_MS = 90 * DAY_MS
 
 /** Returns, for each table, the time before which its rows are deleted, in milliseconds since 1970. */
 export const getPruneCutoffs = (now: number): Record<PrunableTableName, number> => ({
@@ -42,7 +44,8 @@ export const getPruneCutoffs = (now: number): Record<PrunableTableName, number> 
   tokens: now,
   passwordResets: now - RESET_LINK_RETENTION_MS,
   mails: now - QUEUE_RETENTION_MS,
-  pushMessages: now - QUEUE_RETENTION_MS
+  pushMessages: now - QUEUE_RETENTION_MS,
+  gonePushSubscriptions: now - GONE_SUBSCRIPTION_RETENTION_MS
 })
 
 /**

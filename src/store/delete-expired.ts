@@ -7,6 +7,7 @@ import {
   changes,
   directInvitations,
   fileFolders,
+  gonePushSubscriptions,
   hiddenSuggestions,
   historyUsage,
   invitations,
@@ -40,7 +41,8 @@ const PRUNABLE_TABLES = {
   tokens: { table: tokens, column: tokens.forgetAt },
   passwordResets: { table: passwordResets, column: passwordResets.expiresAt },
   mails: { table: mails, column: mails.dueAt },
-  pushMessages: { table: pushMessages, column: pushMessages.dueAt }
+  pushMessages: { table: pushMessages, column: pushMessages.dueAt },
+  gonePushSubscriptions: { table: gonePushSubscriptions, column: gonePushSubscriptions.goneAt }
 } satisfies Record<string, { table: PgTable; column: PgColumn }>
 
 export type PrunableTableName = keyof typeof PRUNABLE_TABLES

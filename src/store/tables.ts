@@ -445,6 +445,13 @@ export const pushSubscriptions = table('push_subscriptions', {
   createdAt: number('created_at').notNull()
 })
 
+/** The subscriptions that their push service reported as gone. A browser may go on offering one. */
+export const gonePushSubscriptions = table('gone_push_subscriptions', {
+  /** A digest of the endpoint and the keys. */
+  digest: text('digest').notNull(),
+  goneAt: number('gone_at').notNull()
+})
+
 /** The lists about which an account wants no notifications. */
 export const mutedLists = table('muted_lists', {
   accountId: number('account_id').notNull(),
@@ -517,6 +524,7 @@ export const NON_LEGACY_TABLES: readonly PgTable[] = [
   mails,
   pushKeys,
   pushSubscriptions,
+  gonePushSubscriptions,
   mutedLists,
   pushCursors,
   pushMessages,

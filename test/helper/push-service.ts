@@ -89,3 +89,10 @@ export async function startTestPushService(t: TestCleanupScope) {
     }
   }
 }
+
+/** Subscribes with the user's session, as the page's script does. */
+export async function subscribeSession(user: TestUser, device: TestPushDevice, headers = {}) {
+  await user.get('/conta')
+  const { endpoint, keys } = device.toJSON()
+  return user.post('/notificacoes/ligar', { endpoint, ...keys }, { accept: 'application/json', ...headers })
+}

@@ -64,6 +64,7 @@ const GROWING_TABLES = [
   'password_resets',
   'mails',
   'push_subscriptions',
+  'gone_push_subscriptions',
   'muted_lists',
   'push_cursors',
   'push_messages'
@@ -374,6 +375,9 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await pushSubscriptions.add(db, { ...device, ...browser, credential: hash, createdAt: now })
   await pushSubscriptions.findLive(db, device, now)
   await pushSubscriptions.listByAccount(db, id)
+  await pushSubscriptions.listByDevice(db, browser)
+  await pushSubscriptions.recordGone(db, browser, now)
+  await pushSubscriptions.isGone(db, browser)
   await pushSubscriptions.listRecipients(db, id, [id, id + 1], now)
   await pushSubscriptions.setCredential(db, device, '-')
   await pushSubscriptions.remove(db, device)
@@ -519,7 +523,8 @@ async function seedDatabase(database: TestDatabase, now: number): Promise<void> 
     `insert into mails (id, account_id, kind, language, queued_at, due_at, tries)
       select ${concatSql('m')}, ${owner}, 'reset', 'pt', ${now}, ${now} + n, 0 from ${allRows}`,
     `insert into push_subscriptions (account_id, id, credential, endpoint, p256dh, auth, language, origin, created_at)
-      select ${owner}, ${concatSql('s')}, ${concatSql('t')}, '-', '-', '-', 'pt', '-', ${now} from ${allRows}`,
+      select ${owner}, ${concatSql('s')}, ${concatSql('t')}, '-', '-', ${concatSql('a')}, 'pt', '-', ${now} from ${allRows}`,
+    `insert into gone_push_subscriptions (digest, gone_at) select ${concatSql('d')}, ${now} + n from ${allRows}`,
     `insert into muted_lists (account_id, list_id) select ${owner}, n from ${allRows}`,
     `insert into push_cursors (list_id, version) select n, 1 from ${allRows}`,
     `insert into push_messages (id, account_id, subscription_id, list_id, kind, sender_id, after_version, last_version, at, due_at, tries)

@@ -64,7 +64,7 @@ export function registerPushApiRoutes(
         operationId: 'subscribeToPush',
         summary: 'Turn notifications on for a device',
         description:
-          'Messages are in the language of `Accept-Language`. The subscription ends with the token. The endpoint identifies it, not the idempotency key: posting it again updates it.',
+          'Messages are in the language of `Accept-Language`. The subscription ends with the token. The endpoint identifies it, not the idempotency key: posting it again updates it. It ends another account’s subscription with the same endpoint and keys. One that its push service has reported as gone gets 400.',
         headers: apiWriteHeadersSchema,
         body: createSchemaRef('NewPushSubscription'),
         response: responseSchemas(
@@ -91,6 +91,9 @@ export function registerPushApiRoutes(
         language: getApiLanguage(request),
         origin: getSubscriberOrigin(config, request)
       })
+      if (result.status === 'subscriptionGone') {
+        throw createInvalidFieldsProblem({ field: 'endpoint', in: 'body', error: { key: 'push.goneEndpoint' } })
+      }
       if (!('id' in result)) throw problemForReason(result.status)
       return setHeaderIfReplayed(reply, result.status).status(201).send({ id: result.id })
     }

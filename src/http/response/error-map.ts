@@ -138,6 +138,7 @@ export const ERROR_MAP = {
     params: { max: MAX_SUBSCRIPTIONS_PER_ACCOUNT }
   },
   sharedComputer: { error: 'shared_computer', key: 'push.device.sharedComputer' },
+  subscriptionGone: { error: 'subscription_gone', key: 'push.device.gone' },
   unusableSubscription: { error: 'unusable_subscription', key: 'push.device.unusable' },
   lastOwner: { problem: 'last_owner', error: 'last_owner', key: 'sharing.lastOwner' },
   undone: { problem: 'undone', error: 'undone', key: 'history.refused.undone' },

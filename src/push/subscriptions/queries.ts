@@ -1,6 +1,32 @@
-import { and, count, eq, exists, gt, inArray, isNull, lt, not, notExists, or, type SQL, sql } from 'drizzle-orm'
+import {
+  aliasedTable,
+  and,
+  count,
+  eq,
+  exists,
+  gt,
+  inArray,
+  isNull,
+  lt,
+  not,
+  notExists,
+  or,
+  type SQL,
+  sql
+} from 'drizzle-orm'
+import { computeSha256Digest } from '../../shared/crypto.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
-import { mutedLists, pushKeys, pushMessages, pushSubscriptions, sessions, tokens } from '../../store/tables.ts'
+import {
+  gonePushSubscriptions,
+  mutedLists,
+  pushKeys,
+  pushMessages,
+  pushSubscriptions,
+  sessions,
+  tokens
+} from '../../store/tables.ts'
+import { hasInvalidHost } from './invalid-endpoints.ts'
+import type { BrowserSubscription } from './schema.ts'
 
 export type SubscriptionRow = typeof pushSubscriptions.$inferSelect
 export type SubscriptionRef = Pick<SubscriptionRow, 'accountId' | 'id'>
@@ -15,10 +41,34 @@ const { accountId: subscriber, credential } = pushSubscriptions
 const matchesRef = ({ accountId, id }: SubscriptionRef) => and(eq(subscriber, accountId), eq(pushSubscriptions.id, id))
 const matchesMute = ({ accountId, listId }: MutedList) =>
   and(eq(mutedLists.accountId, accountId), eq(mutedLists.listId, listId))
+/** The keys are part of a device's identity, because its endpoint is known to others, such as the push service. */
+const matchesDevice = ({ endpoint, p256dh, auth }: BrowserSubscription | typeof pushSubscriptions) =>
+  and(eq(pushSubscriptions.auth, auth), eq(pushSubscriptions.p256dh, p256dh), eq(pushSubscriptions.endpoint, endpoint))
+const computeDeviceDigest = ({ endpoint, p256dh, auth }: BrowserSubscription) =>
+  computeSha256Digest(endpoint, p256dh, auth)
 
 /**
- * Builds the condition that a subscription's session or token is still valid. So every way of ending one, also on an
- * older release, ends its subscriptions.
+ * Builds the condition that no other account has subscribed the same device since. Subscribing deletes the earlier rows,
+ * but not on a server of release 1.2, and not those of a concurrent request.
+ */
+function isLatestSql(db: Db): SQL {
+  const { createdAt } = pushSubscriptions
+  const other = aliasedTable(pushSubscriptions, 'other')
+  const isNewer = or(
+    gt(other.createdAt, createdAt),
+    and(eq(other.createdAt, createdAt), gt(other.accountId, subscriber))
+  )
+  return notExists(
+    db
+      .select({ id: other.id })
+      .from(other)
+      .where(and(matchesDevice(other), isNewer))
+  )
+}
+
+/**
+ * Builds the condition that a subscription is its device's latest, and that its session or token is still valid. So every
+ * way of ending one, also on an older release, ends its subscriptions.
  */
 function isLiveSql(db: Db, now: number): SQL {
   const session = db
@@ -30,10 +80,10 @@ function isLiveSql(db: Db, now: number): SQL {
     .select({ id: tokens.id })
     .from(tokens)
     .where(and(eq(tokens.id, credential), isValidToken))
-  return sql`(${exists(session)} or ${exists(token)})`
+  return sql`((${exists(session)} or ${exists(token)}) and ${isLatestSql(db)})`
 }
 
-/** Queries on `push_keys`, `push_subscriptions` and `muted_lists`. */
+/** Queries on `push_keys`, `push_subscriptions`, `gone_push_subscriptions` and `muted_lists`. */
 export const pushSubscriptionQueries = {
   async findKeys(db: Db): Promise<VapidKeys | undefined> {
     const { id, publicKey, privateKey } = pushKeys
@@ -61,7 +111,14 @@ export const pushSubscriptionQueries = {
   listByAccount: async (db: Db, accountId: number): Promise<SubscriptionRow[]> =>
     db.select().from(pushSubscriptions).where(eq(subscriber, accountId)),
 
-  /** Lists the live subscriptions of those accounts that have not muted the list, except those with a full queue. */
+  /** Lists all accounts' subscriptions with this endpoint and these keys, including those that have ended. */
+  listByDevice: async (db: Db, device: BrowserSubscription): Promise<SubscriptionRef[]> =>
+    db.select({ accountId: subscriber, id: pushSubscriptions.id }).from(pushSubscriptions).where(matchesDevice(device)),
+
+  /**
+   * Lists the live subscriptions of those accounts that have not muted the list, except those with a full queue or a host
+   * at `.invalid`.
+   */
   async listRecipients(db: Db, listId: number, accountIds: readonly number[], now: number): Promise<SubscriptionRef[]> {
     if (accountIds.length === 0) return []
     const mute = db
@@ -73,12 +130,13 @@ export const pushSubscriptionQueries = {
       .from(pushMessages)
       .where(eq(pushMessages.subscriptionId, pushSubscriptions.id))
     const hasRoom = lt(sql`${waiting}`, MAX_WAITING_MESSAGES)
-    return db
-      .select({ accountId: subscriber, id: pushSubscriptions.id })
+    const found = await db
+      .select({ accountId: subscriber, id: pushSubscriptions.id, endpoint: pushSubscriptions.endpoint })
       .from(pushSubscriptions)
       .where(
         and(inArray(subscriber, padSqlParamsToPowerOfTwo(accountIds)), isLiveSql(db, now), notExists(mute), hasRoom)
       )
+    return found.filter(({ endpoint }) => !hasInvalidHost(endpoint))
   },
 
   async add(tx: Db, subscription: SubscriptionRow): Promise<void> {
@@ -102,6 +160,15 @@ export const pushSubscriptionQueries = {
     const isEnded = not(isLiveSql(db, now))
     const condition = accountId === undefined ? isEnded : sql`${eq(subscriber, accountId)} and ${isEnded}`
     return (await db.deleteWithLimit(pushSubscriptions, condition, limit)).affectedRows
+  },
+
+  async recordGone(db: Db, device: BrowserSubscription, goneAt: number): Promise<void> {
+    await db.insertIfAbsent(gonePushSubscriptions, { digest: computeDeviceDigest(device), goneAt })
+  },
+
+  async isGone(db: Db, device: BrowserSubscription): Promise<boolean> {
+    const matchesDigest = eq(gonePushSubscriptions.digest, computeDeviceDigest(device))
+    return (await db.select().from(gonePushSubscriptions).where(matchesDigest)).length > 0
   },
 
   isMuted: async (db: Db, mute: MutedList): Promise<boolean> =>

@@ -9,7 +9,7 @@ const PUBLIC_KEY_BYTES = 65
 const AUTH_SECRET_BYTES = 16
 
 /** What a browser's `PushSubscription` holds. */
-interface BrowserSubscription {
+export interface BrowserSubscription {
   endpoint: string
   p256dh: string
   auth: string

@@ -5,6 +5,7 @@ import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import { lockAccountRow } from '../../store/lock-account.ts'
 import type { PushStore } from '../store.ts'
+import { isRemovedEndpoint } from './invalid-endpoints.ts'
 import { findOrCreateVapidKeys } from './keys.ts'
 import type { SubscriptionRef, SubscriptionRow } from './queries.ts'
 
@@ -12,7 +13,9 @@ export const MAX_SUBSCRIPTIONS_PER_ACCOUNT = 20
 const ID_LENGTH = 22
 
 type NewSubscription = Omit<SubscriptionRow, 'id' | 'createdAt'>
-type SubscribeResult = { status: 'done' | 'already'; id: string } | { status: 'tooManySubscriptions' }
+type SubscribeResult =
+  | { status: 'done' | 'already'; id: string }
+  | { status: 'tooManySubscriptions' | 'subscriptionGone' }
 
 export type PushSubscriptionService = ReturnType<typeof createPushSubscriptionService>
 
@@ -24,18 +27,20 @@ export function createPushSubscriptionService(store: PushStore) {
     getPublicKey: async (db: DbSession): Promise<string> => (await findOrCreateVapidKeys(store, db)).publicKey,
 
     /**
-     * Stores a subscription, or updates the account's one with this endpoint. Browsers repeat this with each visit, so
-     * it writes only if something has changed.
+     * Stores a subscription, or updates the account's one with this endpoint, and ends those of other accounts with the
+     * same endpoint and keys. Browsers repeat this with each visit, so it writes only if something has changed.
      * @param isSession set if the credential is a session's, which is one browser and so has one subscription
      */
     async subscribe(db: DbSession, input: NewSubscription, { isSession = false } = {}): Promise<SubscribeResult> {
       const { accountId, endpoint, credential } = input
       const ref = { accountId, id: computeSha256Digest(accountId, endpoint).slice(0, ID_LENGTH) }
       const now = Date.now()
+      if (isRemovedEndpoint(endpoint) || (await subscriptions.isGone(db, input))) return { status: 'subscriptionGone' }
       const stored = await subscriptions.findLive(db, ref, now)
-      if (stored && Object.entries(input).every(([key, value]) => stored[key as keyof NewSubscription] === value)) {
+      const isUnchanged =
+        stored && Object.entries(input).every(([key, value]) => stored[key as keyof NewSubscription] === value)
+      if (isUnchanged && (await subscriptions.listByDevice(db, input)).length === 1)
         return { status: 'already', id: ref.id }
-      }
       return db.withRetry(() =>
         db.transaction(async (tx): Promise<SubscribeResult> => {
           await lockAccountRow(tx, accountId)
@@ -44,6 +49,7 @@ export function createPushSubscriptionService(store: PushStore) {
           if (isSession) await subscriptions.removeByCredential(tx, accountId, credential)
           const others = await subscriptions.listByAccount(tx, accountId)
           if (!stored && others.length >= MAX_SUBSCRIPTIONS_PER_ACCOUNT) return { status: 'tooManySubscriptions' }
+          for (const previous of await subscriptions.listByDevice(tx, input)) await subscriptions.remove(tx, previous)
           await subscriptions.add(tx, { ...input, ...ref, createdAt: stored?.createdAt ?? now })
           return { status: 'done', id: ref.id }
         })

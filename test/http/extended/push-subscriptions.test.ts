@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { pruneExpiredData } from '../../../src/pruning.ts'
-import type { TestPushDevice } from '../../helper/push-service.ts'
+import { subscribeSession } from '../../helper/push-service.ts'
 import { setUpPushSite } from '../../helper/push-site.ts'
 import {
   assertProblemResponse,
@@ -15,13 +15,6 @@ import {
   type TestUser,
   testResponseCoverage
 } from '../../helper.ts'
-
-/** Subscribes with the user's session, as the page's script does. */
-async function subscribeSession(user: TestUser, device: TestPushDevice, headers = {}) {
-  await user.get('/conta')
-  const { endpoint, keys } = device.toJSON()
-  return user.post('/notificacoes/ligar', { endpoint, ...keys }, { accept: 'application/json', ...headers })
-}
 
 forEachEngine('push subscriptions', engine => {
   const { site, parts, createHousehold, sendAll } = setUpPushSite(engine)
