@@ -15,6 +15,7 @@ import { type MailConfig, readMailConfig } from './mail.ts'
 import { type OpenIdConfig, readOpenIdConfig } from './openid.ts'
 import { readOutboundAllow } from './outbound.ts'
 import { readPeerAddress } from './peer-address.ts'
+import { readPushContact } from './push-contact.ts'
 import { MIN_SESSION_SECRET_LENGTH, readSessionSecrets } from './session-secret.ts'
 import { readSupportContact, type SupportContact } from './support-contact.ts'
 
@@ -81,6 +82,8 @@ export interface Config {
   push: boolean
   /** How long additions are collected before one notification is sent. */
   pushDelayMs: number
+  /** The `mailto:` or `https:` URL at which push services reach the operator; undefined for the site's origin. */
+  pushContact: string | undefined
   /** Shown to users who forgot their password on a site without mail. */
   supportContact: SupportContact | undefined
   trustProxy: string[]
@@ -163,6 +166,7 @@ export function readConfig(env: EnvVariables = process.env, { isServing = true }
     recipeLimit: reader.integer('RECIPE_LIMIT', 60, 1, 1_000_000),
     push: reader.oneOf('PUSH', 'on', ['on', 'off']) === 'on',
     pushDelayMs: reader.integer('PUSH_DELAY_MS', 60_000, 0, 3_600_000),
+    pushContact: readPushContact(reader),
     supportContact: readSupportContact(reader),
     trustProxy: readTrustProxy(reader),
     hsts: reader.oneOf('HSTS', 'on', ['on', 'off', 'subdomains']),

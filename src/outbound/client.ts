@@ -16,6 +16,9 @@ const MAX_HEADER_BYTES = 64 * 1024
 /** How long each of a host's addresses is tried. Node's 250 ms are too few for a site on another continent. */
 const CONNECT_ATTEMPT_MS = 2000
 
+const MAX_ERROR_BODY_BYTES = 4096
+const ERROR_BODY_TIMEOUT_MS = 2000
+
 const DECOMPRESSORS = new Map<string, () => Transform>([
   ['gzip', createUnzip],
   ['x-gzip', createUnzip],
@@ -34,6 +37,7 @@ interface RequestOptions {
 export interface OutboundResponse {
   status: number
   headers: IncomingHttpHeaders
+  body: Buffer
 }
 
 export type OutboundClient = ReturnType<typeof createOutboundClient>
@@ -73,7 +77,7 @@ export function createOutboundClient(allowed: readonly string[], resolveHost: Ho
      * Fetches a URL, following redirects. The body is decompressed, and is empty unless the status is 2xx.
      * @throws OutboundError
      */
-    get: (url: string, options: RequestOptions & { maxBytes: number }): Promise<OutboundResponse & { body: Buffer }> =>
+    get: (url: string, options: RequestOptions & { maxBytes: number }): Promise<OutboundResponse> =>
       withDeadline(options, async signal => {
         let destination = checkDestination(url, { allowed })
         for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
@@ -92,14 +96,17 @@ export function createOutboundClient(allowed: readonly string[], resolveHost: Ho
       }),
 
     /**
-     * Posts a body over HTTPS, or to an allowed host. Follows no redirect, and does not read the response's body.
+     * Posts a body over HTTPS, or to an allowed host. Follows no redirect. Of the response's body, it reads only the
+     * start of an error's.
      * @throws OutboundError
      */
     post: (url: string, body: Buffer, options: RequestOptions): Promise<OutboundResponse> =>
       withDeadline(options, async signal => {
         const response = await send(checkPostUrl(url), options.headers, signal, body)
+        const { statusCode: status = 0, headers } = response
+        const errorBody = status >= 400 ? await readErrorBody(response) : Buffer.of()
         response.destroy()
-        return { status: response.statusCode ?? 0, headers: response.headers }
+        return { status, headers, body: errorBody }
       }),
 
     /**
@@ -144,4 +151,18 @@ async function readBody(response: IncomingMessage, maxBytes: number, signal: Abo
     chunks.push(chunk)
   }
   return Buffer.concat(chunks)
+}
+
+/** Returns as much of the start of a body as arrives in time. */
+async function readErrorBody(response: IncomingMessage): Promise<Buffer> {
+  let body: Buffer = Buffer.of()
+  try {
+    for await (const chunk of addAbortSignal(AbortSignal.timeout(ERROR_BODY_TIMEOUT_MS), response)) {
+      body = Buffer.concat([body, chunk])
+      if (body.length >= MAX_ERROR_BODY_BYTES) break
+    }
+  } catch {
+    // The status is valid without the body.
+  }
+  return body.subarray(0, MAX_ERROR_BODY_BYTES)
 }

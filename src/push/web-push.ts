@@ -11,8 +11,8 @@ const MAX_CACHED_TOKENS = 100
 interface PushRequestOptions {
   subscription: { endpoint: string; p256dh: string; auth: string }
   keys: { publicKey: string; privateKey: string }
-  /** The site's origin, which the push service gets as the sender's contact. */
-  origin: string
+  /** PUSH_CONTACT, or else the site's origin. */
+  contact: string
   topic: string
   ttlSeconds: number
 }
@@ -24,16 +24,16 @@ const signToken = memoize(json => {
   return getVapidHeaders(audience, subject, publicKey, privateKey, ENCODING).Authorization
 }, MAX_CACHED_TOKENS)
 
-/** RFC 8292 wants an HTTPS URL as the contact. For `localhost`, the library would print a warning into the log. */
-const toContactUrl = (origin: string): string =>
-  origin.replace(/^http:/, 'https:').replace(/(?<=\/\/)localhost(?=:|$)/, '127.0.0.1')
+/** RFC 8292 allows no HTTP URL as the contact. For `localhost`, the library would print a warning into the log. */
+const toContactUrl = (contact: string): string =>
+  contact.replace(/^http:/, 'https:').replace(/(?<=\/\/)localhost(?=[:/]|$)/, '127.0.0.1')
 
 /** Builds the body and headers of the request to a push service (RFC 8030, 8291 and 8292). */
 export function buildPushRequest(
   payload: object,
-  { subscription, keys, origin, topic, ttlSeconds }: PushRequestOptions
+  { subscription, keys, contact, topic, ttlSeconds }: PushRequestOptions
 ): { body: Buffer; headers: Record<string, string | number> } {
-  const claims = { audience: new URL(subscription.endpoint).origin, subject: toContactUrl(origin) }
+  const claims = { audience: new URL(subscription.endpoint).origin, subject: toContactUrl(contact) }
   return {
     body: encrypt(subscription.p256dh, subscription.auth, JSON.stringify(payload), ENCODING).cipherText,
     headers: {
@@ -41,7 +41,8 @@ export function buildPushRequest(
       'content-type': 'application/octet-stream',
       'content-encoding': ENCODING,
       ttl: ttlSeconds,
-      urgency: 'normal',
+      // A sleeping phone gets less urgent messages minutes later. Additions matter most to somebody who is in the shop.
+      urgency: 'high',
       topic
     }
   }

@@ -25,9 +25,10 @@ export function startTestPushWorker(
 ): PushWorker {
   const worker = startPushWorker({
     store,
-    config: { pushDelayMs: PUSH_DELAY_MS, publicUrl: undefined },
+    config: { pushDelayMs: PUSH_DELAY_MS, pushContact: undefined, publicUrl: undefined },
     serverState: { isSchemaCompatible: true },
     outboundClient: createOutboundClient([service.env.OUTBOUND_ALLOW]),
+    onSending() {},
     onSent() {},
     onFailure() {},
     onQueueLength() {},

@@ -1,5 +1,7 @@
 import type { OutboundClient, OutboundResponse } from '../../outbound/client.ts'
 import { OutboundError } from '../../outbound/errors.ts'
+import { hasInvalidHost } from '../subscriptions/invalid-endpoints.ts'
+import { readServiceReason } from './service-reason.ts'
 
 export const SEND_TIMEOUT_MS = 10_000
 
@@ -8,6 +10,8 @@ export interface DeliveryFailure {
   reason: 'gone' | 'rejected' | 'forbidden' | 'throttled' | 'unavailable'
   /** The HTTP status, or what prevented a response. */
   detail: number | string
+  /** The push service's own explanation, without secrets. */
+  serviceReason?: string
   /** Set if the message should be retried: the least wait that the push service asked for, or 0. */
   retryAfterMs?: number
 }
@@ -18,12 +22,13 @@ function parseRetryAfterMs(header = ''): number {
   return waitMs > 0 ? waitMs : 0
 }
 
-function classifyResponse({ status, headers }: OutboundResponse): DeliveryFailure | undefined {
-  if (status >= 200 && status < 300) return undefined
+function classifyError({ status, headers }: OutboundResponse): DeliveryFailure {
   if (status === 404 || status === 410) return { reason: 'gone', detail: status }
-  if (status !== 429 && status < 500) return { reason: 'rejected', detail: status }
-  const reason = status === 429 ? 'throttled' : 'unavailable'
-  return { reason, detail: status, retryAfterMs: parseRetryAfterMs(headers['retry-after']) }
+  const retryAfterMs = parseRetryAfterMs(headers['retry-after'])
+  // Microsoft's service throttles with 406.
+  if (status === 406 || status === 429) return { reason: 'throttled', detail: status, retryAfterMs }
+  if (status === 408 || status >= 500) return { reason: 'unavailable', detail: status, retryAfterMs }
+  return { reason: 'rejected', detail: status }
 }
 
 /**
@@ -36,8 +41,12 @@ export async function deliver(
   { body, headers }: { body: Buffer; headers: Record<string, string | number> },
   signal: AbortSignal
 ): Promise<DeliveryFailure | undefined> {
+  if (hasInvalidHost(endpoint)) return { reason: 'gone', detail: 'invalid' }
   try {
-    return classifyResponse(await client.post(endpoint, body, { headers, timeoutMs: SEND_TIMEOUT_MS, signal }))
+    const response = await client.post(endpoint, body, { headers, timeoutMs: SEND_TIMEOUT_MS, signal })
+    if (response.status >= 200 && response.status < 300) return undefined
+    const serviceReason = readServiceReason(response, endpoint)
+    return { ...classifyError(response), ...(serviceReason && { serviceReason }) }
   } catch (error) {
     if (!(error instanceof OutboundError)) throw error
     const { failure, code = failure } = error

@@ -10,6 +10,7 @@ import { DAY_MS } from '../../shared/time.ts'
 import type { PushMessageKind } from '../../store/tables.ts'
 import type { PushStore } from '../store.ts'
 import { findOrCreateVapidKeys } from '../subscriptions/keys.ts'
+import type { SubscriptionRow } from '../subscriptions/queries.ts'
 import { createBurstCollector } from './bursts.ts'
 import { composePayload } from './compose.ts'
 import { type DeliveryFailure, deliver, SEND_TIMEOUT_MS } from './delivery.ts'
@@ -39,12 +40,14 @@ type SendFunction = () => Promise<Failure | undefined>
 
 interface PushWorkerDeps {
   store: PushStore
-  config: Pick<Config, 'pushDelayMs' | 'publicUrl'>
+  config: Pick<Config, 'pushDelayMs' | 'pushContact' | 'publicUrl'>
   serverState: Pick<ServerState, 'isSchemaCompatible'>
   outboundClient: OutboundClient
+  /** Called before each attempt, with the contact that the push service gets. */
+  onSending(contact: string): void
   onSent(): void
   /** Called for each failed attempt. `fields` names neither the endpoint nor the message's text. */
-  onFailure(fields: Pick<Failure, 'reason' | 'detail'> & { account: number; tries: number; willRetry: boolean }): void
+  onFailure(fields: Omit<Failure, 'retryAfterMs'> & { account: number; tries: number; willRetry: boolean }): void
   onQueueLength(count: number): void
   onError(error: unknown): void
 }
@@ -76,6 +79,12 @@ export function startPushWorker(deps: PushWorkerDeps): PushWorker {
   const getExpiry = ({ kind, at }: PushMessageRow) =>
     at + (kind === 'additions' ? config.pushDelayMs : 0) + LIFETIME_MS[kind]
 
+  const removeGoneSubscription = async (subscription: SubscriptionRow): Promise<void> => {
+    const db = store.createJobSession('push')
+    await db.withRetry(() => subscriptions.recordGone(db, subscription, Date.now()))
+    await db.withRetry(() => subscriptions.remove(db, subscription))
+  }
+
   /** Does the database work for a claimed message. Returns undefined if there is nothing to send. */
   const prepare = async (message: PushMessageRow): Promise<SendFunction | undefined> => {
     const { id, accountId, subscriptionId } = message
@@ -93,8 +102,14 @@ export function startPushWorker(deps: PushWorkerDeps): PushWorker {
     if (status === 'rateLimited') return async () => ({ reason: 'rate_limit', detail: limit.max })
     const keys = await findOrCreateVapidKeys(store, db)
     const { buildPushRequest } = await import('../web-push.ts')
-    const request = buildPushRequest(payload, { subscription, keys, origin, topic: id, ttlSeconds })
-    return () => deliver(outboundClient, subscription.endpoint, request, shutdown.signal)
+    const contact = config.pushContact ?? origin
+    const request = buildPushRequest(payload, { subscription, keys, contact, topic: id, ttlSeconds })
+    return async () => {
+      deps.onSending(contact)
+      const failure = await deliver(outboundClient, subscription.endpoint, request, shutdown.signal)
+      if (failure?.reason === 'gone') await removeGoneSubscription(subscription)
+      return failure
+    }
   }
 
   const reschedule = (message: PushMessageRow, dueAt: number, tries: number): Promise<boolean> => {
@@ -109,16 +124,12 @@ export function startPushWorker(deps: PushWorkerDeps): PushWorker {
   }
 
   const handleFailure = async (message: PushMessageRow, { retryAfterMs, ...failure }: Failure): Promise<unknown> => {
-    const { accountId, subscriptionId, tries } = message
+    const { accountId, tries } = message
     const retryAt = Date.now() + Math.max(retryAfterMs ?? 0, getRetryDelayMs(tries, BACKOFF))
     const willRetry = retryAfterMs !== undefined
     deps.onFailure({ ...failure, account: accountId, tries, willRetry })
     // Even a message that will have expired stays, so that the device's later ones wait too.
     if (willRetry) return reschedule(message, Math.min(retryAt, getExpiry(message)), tries)
-    if (failure.reason === 'gone') {
-      const db = store.createJobSession('push')
-      await db.withRetry(() => subscriptions.remove(db, { accountId, id: subscriptionId }))
-    }
     return remove(message)
   }
 

@@ -44,6 +44,7 @@ forEachEngine('notifications', engine => {
     const [first = assert.fail()] = device.messages
     assert.deepEqual([first.title, first.navigate], ['Casa', `${site.server.url}${ana.base}/`])
     assert.equal(first.tag, first.headers.topic)
+    assert.equal(first.headers.urgency, 'high')
     assert.deepEqual((await ana.user.api.get('/push')).json(), { publicKey: first.publicKey })
 
     await rui.add('jam')
@@ -154,6 +155,7 @@ forEachEngine('notifications', engine => {
     await sendAll()
     assert.deepEqual([device.bodies, ownDevice.bodies], [[SHOPPING], []])
     assert.ok(Number(device.messages[0]?.headers.ttl) <= 3600)
+    assert.equal(device.messages[0]?.headers.urgency, 'high')
 
     assert.equal((await announce(ana)).status, 202, 'each user has a limit of their own')
     await site.database.query('update login_failures set failed_at = failed_at - 600000')
@@ -168,7 +170,7 @@ forEachEngine('notifications', engine => {
       assert.equal((await ana.submit('/', '/avisar')).status, 303)
       return extractVisibleText(await ana.getPage('/', { 'accept-language': 'en' }))
     }
-    for (const _ of [1, 2]) assert.match(await press(), /Nobody was told/)
+    for (const _ of [1, 2]) assert.match(await press(), /Nobody else has notifications on.*menu.*“Notifications”/)
     const device = await parts.service.subscribe(rui.user)
     assert.match(await press(), /Telling 1 person/)
     assert.match(await press(), /You can do so again in/)

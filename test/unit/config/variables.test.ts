@@ -58,6 +58,21 @@ describe('invalid environment variables', () => {
       ['LOGIN_LIMIT', ['0', '-1', '10001', 'many'], ['1', '50', '10000']],
       ['CLUSTER_PAGE', ['yes', '0', 'open'], ['on', 'off', 'OFF']],
       ['SERVER_LINE', ['yes', '1'], ['on', 'off']],
+      [
+        'PUSH_CONTACT',
+        [
+          'ana@example.org',
+          'mailto:',
+          'mailto:ana',
+          'mailto: ana@example.org',
+          'mailto:<ana@example.org>',
+          'http://example.org',
+          'https:example.org',
+          'https://ana:pw@example.org',
+          `https://example.org/${'a'.repeat(200)}`
+        ],
+        ['mailto:ana+push@example.org', 'https://example.org/@ana', 'https://shop.lan']
+      ],
       ['SUPPORT_CONTACT', ['a\nb', 'a'.repeat(201)], ['ana@example.org', 'Ana, 912 345 678']],
       ['LOG_LEVEL', ['verbose'], ['trace', 'silent', 'info']],
       [
