@@ -1,4 +1,5 @@
 import { querySelectorOrThrow } from '../shared/dom.ts'
+import { isSubscriptionFailure } from './registration.ts'
 import { SiteError } from './requests.ts'
 import { findPushObstacle, isTurnedOn, renewSubscription, turnOff, turnOn } from './subscription.ts'
 
@@ -24,7 +25,11 @@ export function enhanceDevicePanel(form: HTMLFormElement): void {
     for (const button of form.querySelectorAll('button')) button.setAttribute('aria-disabled', String(value))
   }
 
-  const renewal = renewSubscription().catch(showError)
+  const renewal = renewSubscription().catch(async error => {
+    showError(error)
+    if (isSubscriptionFailure(error)) await turnOff().catch(showError)
+    showState()
+  })
   form.addEventListener('submit', async event => {
     event.preventDefault()
     if (isBusy) return

@@ -1,5 +1,7 @@
 import { isSharedComputer, PUSH_STORAGE_KEY, readAccountIdFromPage } from '../shared/account.ts'
+import { registerSubscription } from './registration.ts'
 import { requestJson } from './requests.ts'
+import { disableWorkerRenewal, enableWorkerRenewal } from './worker-renewal.ts'
 
 /** Why notifications cannot be turned on here. */
 type PushObstacle = 'insecure' | 'homeScreen' | 'unsupported' | 'denied'
@@ -14,29 +16,28 @@ export function findPushObstacle(): PushObstacle | undefined {
   return isAppleTab ? 'homeScreen' : 'unsupported'
 }
 
-export function isTurnedOn(): boolean {
+/** Returns the id of the account that has notifications on in this browser, or null. */
+function findSubscriber(): string | null {
   try {
-    return Notification.permission === 'granted' && localStorage.getItem(PUSH_STORAGE_KEY) === readAccountIdFromPage()
+    return Notification.permission === 'granted' ? localStorage.getItem(PUSH_STORAGE_KEY) : null
   } catch {
     // Storage is disabled, or there are no notifications.
-    return false
+    return null
   }
 }
 
-const decodeBase64Url = (text: string): Uint8Array<ArrayBuffer> =>
-  Uint8Array.from(atob(text.replace(/-/g, '+').replace(/_/g, '/')), character => character.charCodeAt(0))
+export const isTurnedOn = (): boolean => findSubscriber() === readAccountIdFromPage()
 
-/** Subscribes at the browser's push service, unless that was done before, and gives the subscription to the site. */
 async function subscribe(): Promise<void> {
-  const applicationServerKey = decodeBase64Url(String((await requestJson('/notificacoes/chave')).publicKey))
   await navigator.serviceWorker.register('/worker.js')
-  const { pushManager } = await navigator.serviceWorker.ready
-  const existing = await pushManager.getSubscription()
-  // The site has another key if its database was replaced.
-  const existingKey = existing?.options.applicationServerKey
-  if (existingKey && new Uint8Array(existingKey).join() !== applicationServerKey.join()) await existing.unsubscribe()
-  const subscription = await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey })
-  await requestJson('/notificacoes/ligar', { endpoint: subscription.endpoint, ...subscription.toJSON().keys })
+  await registerSubscription((await navigator.serviceWorker.ready).pushManager)
+  await enableWorkerRenewal(readAccountIdFromPage())
+}
+
+async function unsubscribeBrowser(): Promise<void> {
+  await disableWorkerRenewal()
+  const registration = await navigator.serviceWorker.getRegistration()
+  await (await registration?.pushManager.getSubscription())?.unsubscribe()
 }
 
 /** Must be called directly from a tap, or Safari and Firefox do not ask for permission. */
@@ -49,14 +50,18 @@ export async function turnOn(): Promise<void> {
 export async function turnOff(): Promise<void> {
   await requestJson('/notificacoes/desligar', {})
   localStorage.removeItem(PUSH_STORAGE_KEY)
-  const registration = await navigator.serviceWorker.getRegistration()
-  await (await registration?.pushManager.getSubscription())?.unsubscribe()
+  await unsubscribeBrowser()
 }
 
 /**
  * Subscribes again if notifications are turned on. The site's subscription ends with the session, as at a change of the
- * password, and the user's language or the browser's endpoint may have changed.
+ * password, and the user's language or the browser's endpoint may have changed. If another account turned them on, they
+ * pause until it returns.
  */
 export async function renewSubscription(): Promise<void> {
-  if (isTurnedOn() && !isSharedComputer()) await subscribe()
+  if (findSubscriber() === null || isSharedComputer()) return
+  if (isTurnedOn()) return subscribe()
+  // This fails on a page that is left over from an earlier session, which must not unsubscribe the current account.
+  await requestJson('/notificacoes/desligar', {})
+  await unsubscribeBrowser()
 }
