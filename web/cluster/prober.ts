@@ -1,6 +1,6 @@
 // Requests `/whoami` four times a second, without waiting for earlier responses.
 
-import { fetchOwnAppResponse, parseOwnAppJsonResponse } from '../shared/request.ts'
+import { fetchBufferedWithTimeout, isOutageResponse, parseOwnAppJsonResponse } from '../shared/request.ts'
 
 const PROBE_INTERVAL_MS = 250
 /**
@@ -33,20 +33,30 @@ export interface ClusterProbeRecord {
   identity: RespondingClusterHosts | undefined
 }
 
+/**
+ * Browsers use separate connections for requests without cookies, so the ledger's requests do not delay the probes. They
+ * get cookies only once a proxy has asked for a login.
+ */
+let credentials: RequestCredentials = 'omit'
+
 async function fetchIdentity(): Promise<RespondingClusterHosts | undefined> {
-  const response = await fetchOwnAppResponse('/whoami', {
+  const response = await fetchBufferedWithTimeout('/whoami', {
     cache: 'no-store',
-    // Browsers use separate connections for requests without cookies, so the ledger's requests do not delay the probes.
-    credentials: 'omit',
+    credentials,
+    redirect: 'manual',
     headers: { accept: 'application/json' },
     timeoutMs: PROBE_TIMEOUT_MS
   })
-  if (!response?.ok) return undefined
+  if (!response || isOutageResponse(response)) return undefined
   const { server, database } = parseOwnAppJsonResponse(response) as {
     server?: string
     database?: { node?: string | null }
   }
-  if (!server) return undefined
+  if (!server && response.status <= 403 && credentials === 'omit') {
+    credentials = 'same-origin'
+    return fetchIdentity()
+  }
+  if (!response.ok || !server) return undefined
   return {
     server,
     node: database?.node ?? undefined,

@@ -9,6 +9,6 @@ export function registerHomeRoutes(
   app.get('/', async (request, reply) =>
     request.account ? redirectToLastList(reply, lastListService, request.account.id) : reply.page('site/index')
   )
-  // The service worker caches this page, and shows it offline in place of pages that it has not cached.
-  app.get('/sem-ligacao', (_request, reply) => reply.page('errors/offline'))
+  // The service worker caches this page for all accounts, and shows it offline in place of pages that it has not cached.
+  app.get('/sem-ligacao', { config: { ignoresSession: true } }, (_request, reply) => reply.page('errors/offline'))
 }

@@ -20,6 +20,8 @@ declare module 'fastify' {
   interface FastifyContextConfig {
     /** The page is served even if the session cannot be read, as it would be to an anonymous visitor. */
     worksInOutage?: boolean
+    /** The page is always served as it would be to an anonymous visitor. */
+    ignoresSession?: boolean
   }
   interface Session {
     /** Undefined for an anonymous visitor. */
@@ -86,7 +88,7 @@ export async function registerSessions(
   // another carrinho on this host, as cookies ignore ports. So it is given only the first verified id, and the others
   // are loaded below.
   app.addHook('onRequest', (request, _reply, done) => {
-    request.verifiedSessionIds = cookies.readVerifiedIds(request)
+    request.verifiedSessionIds = request.routeOptions.config.ignoresSession ? [] : cookies.readVerifiedIds(request)
     request.isSharedComputer = request.verifiedSessionIds.some(({ id }) => isSharedId(id))
     const [first] = request.verifiedSessionIds
     const shouldLoad = first !== undefined && !request.outage

@@ -124,7 +124,7 @@ export async function registerViews(
     const { request } = this
     const lang = getRequestLanguage(request)
     const t = getTranslatorForLanguage(lang)
-    const flash = consumeFlashMessage(request, this)
+    const flash = request.routeOptions.config.ignoresSession ? undefined : consumeFlashMessage(request, this)
     const account = request.account
     const { inlineCss, headers } = chooseStylesheet(request)
     this.header('cache-control', 'no-store').headers(headers)
