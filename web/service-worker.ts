@@ -1,15 +1,17 @@
 // The service worker. It caches lists with their styles and scripts, and serves them when the site is unavailable. It also
 // sends the outbox when the connection returns, even if no page is open, and shows notifications.
 
-import { cacheAsset, fetchAssetCacheFirst, findCachedAsset, tryCacheOperation } from './offline/asset-cache.ts'
+import { fetchAssetCacheFirst, tryCacheOperation } from './offline/asset-cache.ts'
+import { cacheOfflinePage, cacheOfflinePageIfMissing, findCachedOfflinePage } from './offline/offline-page.ts'
 import { clearPageCaches, findCachedPage, updateOfflinePageCache } from './offline/page-cache.ts'
 import { isPendingOutboxEntry } from './outbox/entry.ts'
 import { OfflineOutbox } from './outbox/outbox.ts'
 import { isStuckOutboxEntry } from './outbox/send-order-and-retries.ts'
 import { OutboxStore } from './outbox/storage.ts'
 import { openNotifiedList, showPushedMessage, type WindowClients } from './push/notifications.ts'
+import { disableWorkerRenewal, renewSubscriptionInWorker } from './push/worker-renewal.ts'
 import { isSessionEndingPath } from './shared/account.ts'
-import { bufferHttpResponse, isOutageResponse, isOwnAppHtmlResponse, sleep } from './shared/request.ts'
+import { bufferHttpResponse, isOutageResponse, sleep } from './shared/request.ts'
 
 interface ExtendableEvent extends Event {
   waitUntil(done: Promise<unknown>): void
@@ -26,7 +28,6 @@ const worker = globalThis as unknown as {
   registration: ServiceWorkerRegistration
 }
 
-const OFFLINE_PAGE = '/sem-ligacao'
 const CACHE_FALLBACK_AFTER_MS = 3_000
 /** An update of the page cache includes downloading the page, its assets and the list's further pages. */
 const CACHE_UPDATE_TIMEOUT_MS = 120_000
@@ -59,10 +60,11 @@ async function navigate(event: FetchEvent): Promise<Response> {
   // A late response still updates the cache.
   event.waitUntil(fetching)
   const isFresh = await Promise.race([fetching.then(isUsable), sleep(CACHE_FALLBACK_AFTER_MS)])
+  if (isFresh && (await fetching)?.ok) event.waitUntil(tryCacheOperation(cacheOfflinePageIfMissing()))
   return (
     (!isFresh && (await tryCacheOperation(findCachedPage(event.request.url)))) ||
     (await fetching) ||
-    (await findCachedAsset(OFFLINE_PAGE)) ||
+    (await findCachedOfflinePage()) ||
     fetch(event.request)
   )
 }
@@ -71,10 +73,7 @@ async function navigate(event: FetchEvent): Promise<Response> {
 async function cacheFirstPage(event: ExtendableEvent, page: string, assets: readonly string[]): Promise<void> {
   for (const url of assets) await fetchAssetCacheFirst(new Request(url))
   for (const url of [page, '/listas/']) await fetchPage(event, new Request(url))
-  // Without cookies, as all accounts on this device share this page.
-  const response = await fetch(OFFLINE_PAGE, { credentials: 'omit' })
-  if (response.ok && isOwnAppHtmlResponse(await bufferHttpResponse(response.clone())))
-    await tryCacheOperation(cacheAsset(OFFLINE_PAGE, response))
+  await tryCacheOperation(cacheOfflinePage(), CACHE_UPDATE_TIMEOUT_MS)
 }
 
 const outboxes = new Map<string, OfflineOutbox>()
@@ -125,11 +124,16 @@ worker.addEventListener<ExtendableEvent & { data: { text(): string } | null }>('
 worker.addEventListener<ExtendableEvent & { notification: Notification }>('notificationclick', event =>
   event.waitUntil(openNotifiedList(worker.clients, event.notification))
 )
+// After a failure, the next visit to a shared list renews it.
+worker.addEventListener<ExtendableEvent>('pushsubscriptionchange', event =>
+  event.waitUntil(ignoreFailure(renewSubscriptionInWorker(worker.registration.pushManager)))
+)
 worker.addEventListener<FetchEvent>('fetch', event => {
   const { request } = event
   const { origin, pathname } = new URL(request.url)
   if (origin !== location.origin) return
-  if (request.method === 'POST' && isSessionEndingPath(pathname)) event.waitUntil(tryCacheOperation(clearPageCaches()))
+  if (request.method === 'POST' && isSessionEndingPath(pathname))
+    event.waitUntil(Promise.all([tryCacheOperation(clearPageCaches()), disableWorkerRenewal()]))
   if (request.method !== 'GET') return
   if (pathname.startsWith('/static/')) event.respondWith(fetchAssetCacheFirst(request))
   else if (request.mode === 'navigate') event.respondWith(navigate(event))

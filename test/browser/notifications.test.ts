@@ -12,7 +12,8 @@ import {
   createTestHousehold,
   eventually,
   registerTestCleanup,
-  skipUnlessInCi
+  skipUnlessInCi,
+  type TestUser
 } from '../helper.ts'
 import { expectFocus, findAxeViolations, findOverflowingElements, findSmallTapTargets } from './accessibility.ts'
 import { hasNoReloadMarker, openIsolatedPage, setNoReloadMarker } from './browser.ts'
@@ -21,20 +22,42 @@ const FULL_CHROMIUM = process.env.CARRINHO_TEST_FULL_CHROMIUM
 const skip = skipUnlessInCi(FULL_CHROMIUM ? undefined : 'the full Chromium is not installed') ?? false
 const INSECURE_HOST = 'carrinho.test'
 
-/** Builds a page script. It keeps the subscription in a cookie, so that it outlasts a navigation. */
-const replacePushService = (device: TestPushDevice) => `{
-  const json = ${JSON.stringify(device)}
+/**
+ * Builds a script for a page or the worker. Each new subscription is the next of `devices`, and fails if none is left.
+ * The state is in cookies, so that it outlasts a navigation.
+ */
+const replacePushService = (devices: object[]) => `{
+  const devices = ${JSON.stringify(devices)}
   const unsubscribe = () => cookieStore.delete('subscribed')
-  const subscription = { endpoint: json.endpoint, options: {}, toJSON: () => json, unsubscribe }
-  Object.assign(window.PushManager?.prototype ?? {}, {
-    getSubscription: async () => ((await cookieStore.get('subscribed')) ? subscription : null),
+  const getSubscription = async () => {
+    const json = devices[(await cookieStore.get('subscribed'))?.value]
+    return json ? { endpoint: json.endpoint, options: {}, toJSON: () => json, unsubscribe } : null
+  }
+  Object.assign(self.PushManager?.prototype ?? {}, {
+    getSubscription,
     async subscribe({ userVisibleOnly, applicationServerKey }) {
       if (!userVisibleOnly || applicationServerKey.length !== 65) throw new Error('invalid options')
-      await cookieStore.set('subscribed', '1')
-      return subscription
+      if (await getSubscription()) return getSubscription()
+      const next = Number((await cookieStore.get('next'))?.value ?? 0)
+      if (!devices[next]) throw new DOMException('push service error', 'AbortError')
+      await cookieStore.set('subscribed', next)
+      await cookieStore.set('next', next + 1)
+      return getSubscription()
     }
   })
+  undefined
 }`
+
+/** Ends the browser's subscription, and waits until the worker has handled the event. */
+async function expireSubscription(page: Page, devices: TestPushDevice[]): Promise<void> {
+  const [worker = assert.fail('no worker')] = page.context().serviceWorkers()
+  await worker.evaluate(replacePushService(devices))
+  await worker.evaluate(`cookieStore.delete('subscribed').then(() => {
+    let handled
+    dispatchEvent(Object.assign(new Event('pushsubscriptionchange'), { waitUntil: done => (handled = done) }))
+    return handled
+  })`)
+}
 
 async function pushToServiceWorker(page: Page, data: string): Promise<void> {
   const devtools = await page.context().newCDPSession(page)
@@ -72,7 +95,7 @@ describe('notifications in Chromium', { skip }, () => {
       { as: ana.user, locale: 'en-GB', viewport: { width: 320, height: 568 }, ...options }
     )
     const device = parts.service.createDevice()
-    await page.addInitScript(replacePushService(device))
+    await page.addInitScript(replacePushService([device]))
     return { ana, rui, page, device }
   }
 
@@ -86,6 +109,29 @@ describe('notifications in Chromium', { skip }, () => {
     await expectFocus(page.getByRole('button', { name: 'Turn off notifications' }))
     return opened
   }
+
+  const useSessionOf = (page: Page, { cookies }: TestUser) =>
+    page.context().addCookies([...cookies].map(([name, value]) => ({ name, value, url: site.server.url })))
+
+  /** Turns notifications on, and has the push service report that the subscription is gone. */
+  async function loseSubscription(t: TestContext) {
+    const opened = await turnOn(t)
+    opened.device.respond = response => response.writeHead(410).end()
+    await opened.rui.add('milk')
+    await sendAll()
+    return opened
+  }
+
+  /** Opens a further tab, in which the push service hands out these subscriptions. */
+  async function openTab(page: Page, path: string, devices: object[]): Promise<Page> {
+    const tab = await page.context().newPage()
+    await tab.addInitScript(replacePushService(devices))
+    await tab.goto(path)
+    return tab
+  }
+
+  const countStored = async ({ endpoint }: TestPushDevice) =>
+    (await site.database.query(`select id from push_subscriptions where endpoint = '${endpoint}'`)).length
 
   test('one tap turns them on, the worker shows a repeated message once, and it opens the list', async t => {
     const { ana, rui, page, device } = await turnOn(t)
@@ -119,9 +165,7 @@ describe('notifications in Chromium', { skip }, () => {
     const { ana, rui, page, device } = await turnOn(t)
     await ana.user.logout()
     await ana.user.login(ana.user.account)
-    await page
-      .context()
-      .addCookies([...ana.user.cookies].map(([name, value]) => ({ name, value, url: site.server.url })))
+    await useSessionOf(page, ana.user)
     await Promise.all([page.waitForResponse('**/notificacoes/ligar'), page.goto(`${ana.base}/`)])
     await rui.add('milk')
     await sendAll()
@@ -145,6 +189,64 @@ describe('notifications in Chromium', { skip }, () => {
       page.locator('form[action="/logout"] button').click({ noWaitAfter: true })
     ])
     assert.equal(await page.evaluate(`localStorage.getItem('carrinho-push')`), null)
+    await eventually(async () => assert.equal(await page.evaluate(`caches.has('push')`), false))
+  })
+
+  test('a dead subscription is replaced at the next visit to a shared list', async t => {
+    const { ana, rui, page, device } = await loseSubscription(t)
+    const fresh = parts.service.createDevice()
+    await openTab(page, `${ana.base}/`, [device, fresh])
+    await eventually(async () => assert.equal(await countStored(fresh), 1))
+    await rui.add('eggs')
+    await sendAll()
+    assert.deepEqual(fresh.bodies, ['Rui added eggs'])
+  })
+
+  test('a dead subscription shows as off if the browser offers the same one, a placeholder or none', async t => {
+    for (const changes of [[{}], [{ endpoint: 'https://removed.invalid/a' }], []]) {
+      const { ana, page, device } = await loseSubscription(t)
+      const offered = changes.map(change => ({ ...device.toJSON(), ...change }))
+      const tab = await openTab(page, `${ana.base}/notificacoes`, [device, ...offered])
+      await tab.getByText('Notifications are off').waitFor()
+      assert.match(await tab.locator('#push-device .wrong').innerText(), /notification service/)
+    }
+  })
+
+  test('they stay on if the site is unavailable during a renewal', async t => {
+    const { page } = await turnOn(t)
+    await page.context().route('**/notificacoes/ligar', route => route.fulfill({ status: 503 }))
+    await page.reload()
+    await page.getByText('The site didn’t respond').waitFor()
+    assert.ok(await page.getByText('Notifications are on').isVisible())
+  })
+
+  test('the worker replaces a subscription that the browser has ended, without a page', async t => {
+    const { rui, page, device } = await loseSubscription(t)
+    const fresh = parts.service.createDevice()
+    await page.goto('about:blank')
+    await expireSubscription(page, [device, fresh])
+    await rui.add('eggs')
+    await sendAll()
+    assert.match(fresh.bodies.join(), /^Rui .* eggs$/)
+  })
+
+  test('the worker does not subscribe for another account, or after they were turned off', async t => {
+    const { ana, rui, page, device } = await turnOn(t)
+    const fresh = parts.service.createDevice()
+    await useSessionOf(page, rui.user)
+    await expireSubscription(page, [device, fresh])
+    await useSessionOf(page, ana.user)
+    await page.getByRole('button', { name: 'Turn off notifications' }).click()
+    await page.getByText('Notifications are off').waitFor()
+    await expireSubscription(page, [device, fresh])
+    assert.equal(await countStored(fresh), 0)
+  })
+
+  test('another account’s visit ends the browser’s subscription, although the first session is valid', async t => {
+    const { rui, page } = await turnOn(t)
+    await useSessionOf(page, rui.user)
+    await page.goto(`${rui.base}/`)
+    await eventually(async () => assert.equal(await page.evaluate(`cookieStore.get('subscribed')`), null))
   })
 
   test('the page says why they cannot work', async t => {
