@@ -12,10 +12,14 @@ const RELEASE_ROOT = new URL(import.meta.url.endsWith('.ts') ? '../../' : '../',
  */
 export const resolveFromPackageRoot = (path: string): string => fileURLToPath(new URL(path, RELEASE_ROOT))
 
+/** Reads a text file shipped with this release. Its lines end in `\n`, even if it was saved on Windows. */
+export const readPackageText = (path: string): string =>
+  readFileSync(resolveFromPackageRoot(path), 'utf8')
+    .replace(/^\ufeff/, '')
+    .replaceAll('\r\n', '\n')
+
 /** The version of this release from package.json, such as `0.2.0`. */
-export const { version: RELEASE_VERSION } = JSON.parse(
-  readFileSync(resolveFromPackageRoot('package.json'), 'utf8')
-) as {
+export const { version: RELEASE_VERSION } = JSON.parse(readPackageText('package.json')) as {
   version: string
 }
 

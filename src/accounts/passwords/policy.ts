@@ -1,14 +1,11 @@
-import { readFileSync } from 'node:fs'
 import type { MessageKey } from '../../i18n/index.ts'
-import { resolveFromPackageRoot } from '../../shared/release.ts'
+import { readPackageText } from '../../shared/release.ts'
 
 export const MIN_PASSWORD_LENGTH = 8
 export const MAX_PASSWORD_LENGTH = 256
 
-const COMMON_PASSWORDS_FILE = resolveFromPackageRoot('resources/common-passwords.txt')
-
 /** Read at start-up: a ready server must not depend on the release directory, whose storage may fail. */
-let commonPasswordsText = readFileSync(COMMON_PASSWORDS_FILE, 'utf8')
+let commonPasswordsText = readPackageText('resources/common-passwords.txt')
 /** Built on first use, because most processes never need it. */
 let commonPasswords: Set<string> | undefined
 

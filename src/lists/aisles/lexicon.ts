@@ -1,8 +1,7 @@
 // Loads and indexes the word lists in resources/aisles/. docs/aisles.md describes their format.
 
-import { readFileSync } from 'node:fs'
 import type { Language } from '../../i18n/index.ts'
-import { resolveFromPackageRoot } from '../../shared/release.ts'
+import { readPackageText } from '../../shared/release.ts'
 import { stemWord } from '../names/stems.ts'
 import { AISLES, type Aisle } from './aisle.ts'
 import { normalizeForLexicon, splitIntoTokens, toPhraseKey, toWords } from './words.ts'
@@ -38,10 +37,7 @@ type LexiconFiles = Record<(typeof FILE_NAMES)[number], string>
 
 export const readLexiconFiles = (language: Language): LexiconFiles =>
   Object.fromEntries(
-    FILE_NAMES.map(name => [
-      name,
-      readFileSync(resolveFromPackageRoot(`resources/aisles/${language}/${name}.txt`), 'utf8')
-    ])
+    FILE_NAMES.map(name => [name, readPackageText(`resources/aisles/${language}/${name}.txt`)])
   ) as LexiconFiles
 
 /** Read at start-up: a ready server must not depend on the release directory, whose storage may fail. */
@@ -51,7 +47,7 @@ const FILES: Record<Language, LexiconFiles> = {
   es: readLexiconFiles('es')
 }
 
-const toLines = (text: string): string[] => text.split(/\r?\n/).filter(line => line !== '' && !line.startsWith('#'))
+const toLines = (text: string): string[] => text.split('\n').filter(line => line !== '' && !line.startsWith('#'))
 
 /** Returns the lines of a file that has `[section]` headers, each with its section. */
 export function toSectionLines<Section extends string>(text: string): [Section, string][] {

@@ -1,8 +1,7 @@
 // The products in resources/common-products/, and an estimate of how commonly any product is bought.
 
-import { readFileSync } from 'node:fs'
 import { type Language, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
-import { resolveFromPackageRoot } from '../../shared/release.ts'
+import { readPackageText } from '../../shared/release.ts'
 import { AISLES, type Aisle } from '../aisles/aisle.ts'
 import { guessAisle } from '../aisles/guess.ts'
 import { listProductNames } from '../aisles/lexicon.ts'
@@ -20,10 +19,10 @@ const VARIETY_DISTANCE = 1.5
 const HALF_RANK = 6
 
 function readSections(language: Language): Map<string, string[]> {
-  const text = readFileSync(resolveFromPackageRoot(`resources/common-products/${language}.txt`), 'utf8')
+  const text = readPackageText(`resources/common-products/${language}.txt`)
   const sections = new Map<string, string[]>()
   for (const section of text.split('[').slice(1)) {
-    const [heading = '', ...names] = section.trim().split(/\r?\n/)
+    const [heading = '', ...names] = section.trim().split('\n')
     sections.set(heading.replace(']', ''), names)
   }
   return sections

@@ -1,8 +1,5 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { isValidReleaseVersion, resolveFromPackageRoot } from '../../shared/release.ts'
-
-const MIGRATIONS_DIR = resolveFromPackageRoot('migrations')
+import { readdirSync } from 'node:fs'
+import { isValidReleaseVersion, readPackageText, resolveFromPackageRoot } from '../../shared/release.ts'
 
 export interface Migration {
   version: number
@@ -23,10 +20,10 @@ export interface Migration {
  * @throws Error for a file with an invalid header
  */
 export function loadMigrationFiles(folder: string): Migration[] {
-  return readdirSync(join(MIGRATIONS_DIR, folder))
+  return readdirSync(resolveFromPackageRoot(`migrations/${folder}`))
     .filter(file => file.endsWith('.sql'))
     .sort()
-    .map(file => parseMigrationFile(file, readFileSync(join(MIGRATIONS_DIR, folder, file), 'utf8')))
+    .map(file => parseMigrationFile(file, readPackageText(`migrations/${folder}/${file}`)))
 }
 
 export function parseMigrationFile(file: string, text: string): Migration {
