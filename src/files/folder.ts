@@ -13,7 +13,7 @@ import {
   writeSync
 } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { fsyncPath } from './fsync.ts'
+import { fsyncFolder } from './fsync.ts'
 
 /**
  * Stores files under the hash of their content, in 256 subfolders named after its first two digits. All calls are
@@ -55,7 +55,7 @@ function ensureFolder(path: string): void {
     if (getErrorCode(error) === 'EEXIST') return
     throw error
   }
-  fsyncPath(dirname(path))
+  fsyncFolder(dirname(path))
 }
 
 const createTempPath = (path: string): string => `${path}.${randomBytes(6).toString('hex')}${TEMP_SUFFIX}`
@@ -79,7 +79,7 @@ function writeAtomically(path: string, content: Uint8Array): void {
     rmSync(tempPath, { force: true })
     throw error
   }
-  fsyncPath(dirname(path))
+  fsyncFolder(dirname(path))
 }
 
 /**

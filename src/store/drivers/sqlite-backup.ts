@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { closeSync, existsSync, linkSync, openSync, renameSync, rmSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { DatabaseSync } from '@photostructure/sqlite'
-import { fsyncPath } from '../../files/fsync.ts'
+import { fsyncFile, fsyncFolder } from '../../files/fsync.ts'
 import { CliError, ConfigError } from '../../shared/errors.ts'
 import { ensurePrivateDatabaseFile, PRIVATE_FILE_MODE } from './sqlite-file.ts'
 
@@ -25,10 +25,10 @@ export function backUpSqliteDatabase(file: string, target: string): BackupSummar
     // Created first to give it a private mode; VACUUM INTO accepts an existing empty file.
     closeSync(openSync(tempFile, 'wx', PRIVATE_FILE_MODE))
     copyDatabase(file, tempFile)
-    fsyncPath(tempFile)
+    fsyncFile(tempFile)
     const counts = verifyBackup(tempFile)
     moveIntoPlace(tempFile, target)
-    fsyncPath(dirname(target))
+    fsyncFolder(dirname(target))
     return { bytes: statSync(target).size, ...counts }
   } catch (error) {
     if (error instanceof CliError) throw error
