@@ -163,7 +163,8 @@ class MysqlConnection extends BaseDbServerConnection {
     this.#maxPacketBytes = Number(variables.get('max_allowed_packet') ?? this.#maxPacketBytes)
     this.isGaleraNode = variables.get('wsrep_on') === 'ON'
     this.node = (this.isGaleraNode && variables.get('wsrep_node_name')) || variables.get('hostname') || this.node
-    this.role = variables.get('read_only') === 'ON' ? 'standby' : 'primary'
+    // Besides ON, MariaDB 12 has NO_LOCK and NO_LOCK_NO_ADMIN.
+    this.role = (variables.get('read_only') ?? 'OFF') === 'OFF' ? 'primary' : 'standby'
     let clusterSize = 1
     if (this.isGaleraNode) {
       const status = await runUnpreparedMysqlQuery(
