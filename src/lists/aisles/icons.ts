@@ -28,8 +28,8 @@ const VARIETY_AISLES: ReadonlyMap<string, readonly Aisle[]> = new Map([
   ...pairWith(['produce', 'bakery', 'dairy', 'snacks'], '🍰'),
   ...pairWith(['produce', 'dairy', 'meat'], '🧀'),
   ...pairWith(FLAVOURS, '🎂 🧁 🍩 🍪 🍬 🍭 🍨 🍿 🧇 🥞 🥣 🍯 🍵 ☕ 🧃 🥤 🍺 🍷 🥂 🍾 🥃 🍸'),
-  ...pairWith(FOOD, '🍞 🥖 🥐 🥯 🫓 🫒 🍕 🥪 🍔 🥧 🥟 🥗 🍲 🍜 🍣'),
-  ...pairWith(AISLES, '🧴 🧼 🧻 🪥 💊 🕯️ 🔋 💡')
+  ...pairWith(FOOD, '🍞 🥖 🥐 🥯 🍕 🥪 🍔 🥧 🥟 🥗 🍲 🍜 🍣'),
+  ...pairWith(AISLES, '🧴 🧼 🧻 💊 🕯️ 🔋 💡')
 ])
 
 const TIN_WORD = /^(tins?|tinned|cans?|canned|(lata|latinha|latita|enlatad[ao])s?)$/

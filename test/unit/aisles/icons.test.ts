@@ -26,7 +26,7 @@ const RULES: Record<string, Examples> = {
     es: { 'una docena de huevos camperos': '🥚', 'aguacates maduros': '🥑' }
   },
   'depicts the head noun, and not its flavour': {
-    pt: { 'sumo de maçã': '🧃', 'pasta de dentes': '🪥', 'leite de limpeza': '🧴', 'iogurte de morango': NONE },
+    pt: { 'sumo de maçã': '🧃', 'pasta de dentes': NONE, 'leite de limpeza': '🧴', 'iogurte de morango': NONE },
     en: { 'apple juice': '🧃', 'egg noodles': '🍜', 'lemon washing-up liquid': '🧴', 'tomato ketchup': NONE },
     es: { 'helado de fresa': '🍨', 'champú de huevo': '🧴', 'caldo de pollo': NONE }
   },
@@ -55,7 +55,7 @@ const RULES: Record<string, Examples> = {
     es: { calabacín: NONE, coliflor: NONE }
   },
   'tells a singular from a plural that is another product': {
-    en: { peppers: '🫑', pepper: NONE, 'green pepper': '🫑', 'black pepper': NONE, mint: '🌿', mints: NONE }
+    en: { mint: '🌿', mints: NONE }
   },
   'survives a brand, unless that makes the product a flavour': {
     pt: { 'leite Mimosa': '🥛', 'Coca-Cola zero': '🥤', 'Fairy limão': NONE, 'Filipinos chocolate': NONE },
@@ -114,16 +114,16 @@ describe("a product's icon", () => {
 
 /** Matches one emoji that is shown as a picture: by default, or because of U+FE0F. */
 const EMOJI = /^(\p{Emoji_Presentation}|(?!\p{Emoji_Presentation})\p{Emoji}\ufe0f)$/u
-/** Matches the emoji that were added after Unicode 13, which older phones lack. */
+/** Matches the emoji that were added after Unicode 12, which Windows 10 and older phones lack. */
 const NEWER_EMOJI =
-  /[\u{1f6d8}-\u{1f6df}\u{1f7f0}\u{1f979}\u{1f9cc}\u{1fa75}-\u{1fa77}\u{1fa7b}-\u{1fa7f}\u{1fa87}-\u{1fa8f}\u{1faa9}-\u{1faaf}\u{1fab7}-\u{1fabf}\u{1fac3}-\u{1facf}\u{1fad7}-\u{1faff}]/u
+  /[\u{1f6d6}-\u{1f6df}\u{1f6fb}\u{1f6fc}\u{1f7f0}\u{1f90c}\u{1f972}\u{1f977}-\u{1f979}\u{1f9a3}\u{1f9a4}\u{1f9ab}-\u{1f9ad}\u{1f9cb}\u{1f9cc}\u{1fa74}-\u{1fa77}\u{1fa7b}-\u{1fa7f}\u{1fa83}-\u{1fa8f}\u{1fa96}-\u{1faff}]/u
 
 for (const language of SUPPORTED_LANGUAGES) {
   describe(`the icons (${language})`, () => {
     const files = readLexiconFiles(language)
     const lines = toSectionLines(files.icons)
 
-    test('are single emoji of Unicode 13 or older', () => {
+    test('are single emoji of Unicode 12 or older', () => {
       assert.deepEqual(
         lines.filter(([icon]) => !EMOJI.test(icon) || NEWER_EMOJI.test(icon)),
         []
