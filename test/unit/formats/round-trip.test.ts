@@ -147,7 +147,7 @@ test('Markdown names an aisle only where an import would guess another', () => {
 
 test('export and import round-trip arbitrary lists', () => {
   const piece = fc.constantFrom(
-    ...'2|1,5|1.500|½|3x|kg|de|@Lidl|Lidl:|:|;|,|"|\'|=|+|-|@|\\|*|**|#|##|(|)|[x]|[ ]|leite|Lista|Artigo|*Modelo*|1.|>|✓|~|true|{|}|<|&|sep=;|\u200f|ક'.split(
+    ...'2|1,5|1.500|½|3x|kg|de|@Lidl|Lidl:|:|;|,|"|\'|=|+|-|@|\\|*|**|#|##|(|)|[x]|[ ]|leite|Lista|Artigo|*Modelo*|1.|>|✓|~|true|{|}|<|<b>|</b>|](|]:|&lt;|&|sep=;|\u200f|ક'.split(
       '|'
     )
   )

@@ -14,6 +14,15 @@ export const unescapeMarkdownHeading = (text: string): string =>
 
 export const escapeMarkdownHeading = (text: string): string => text.replace(/\\(?=[!-/:-@[-`{-~])|[*]|#$/g, '\\$&')
 
+const WORD_JOINER = '\u2060'
+const MARKUP_OPENER = /<(?=[A-Za-z/!?])|\](?=[(:])/g
+
+/**
+ * Breaks up HTML tags, links and images with an invisible character, so that a viewer shows them as text. A backslash or
+ * an entity would be ambiguous, because both are literal in existing exports. Every import drops this character.
+ */
+export const escapeMarkup = (text: string): string => text.replace(MARKUP_OPENER, `$&${WORD_JOINER}`)
+
 type ListMarks = Partial<Pick<ListData, 'isTemplate' | 'currency'>>
 
 /** Returns the lines below a list's name that mark it as a template, and name its currency. */

@@ -3,7 +3,7 @@ import { guessAisle } from '../../aisles/guess.ts'
 import { FALLBACK_CURRENCY } from '../../prices/currency.ts'
 import { hasAnyPrice } from '../../prices/price.ts'
 import { formatItemAsBulletLine } from '../../quick-entry/format.ts'
-import { escapeMarkdownHeading, formatItemMarks, formatListMarks } from '../parsers/markdown-marks.ts'
+import { escapeMarkdownHeading, escapeMarkup, formatItemMarks, formatListMarks } from '../parsers/markdown-marks.ts'
 import type { ImportExportItem, ListData } from '../types.ts'
 
 /**
@@ -19,7 +19,7 @@ export function* iterateMarkdownChunks(lists: readonly ListData[], language: Lan
   const omitsGuesses = lists.reduce((sum, { items }) => sum + items.length, 0) <= MAX_GUESSED_ITEMS
   for (const [index, list] of lists.entries()) {
     if (index > 0) yield '\n'
-    for (const line of iterateListLines(list, language, omitsGuesses)) yield `${line}\n`
+    for (const line of iterateListLines(list, language, omitsGuesses)) yield `${escapeMarkup(line)}\n`
   }
 }
 
