@@ -97,7 +97,10 @@ export function canWriteListSql(
   return exists(tx.select({ role: members.role }).from(members).where(isWriter))
 }
 
-/** Builds the SQL condition that the current row of `lists` has a member or a guest link. */
+/**
+ * Builds the SQL condition that the current row of `lists` has a member or a guest link, even an expired one, so that its
+ * changes may have several authors. Never use it for privacy, which `memberQueries.findVisibleToOthers` decides.
+ */
 export const isListSharedSql = (db: Db): SQL => {
   const isGuestLink = and(eq(invitations.listId, lists.id), eq(invitations.isGuest, 1))
   const hasMember = exists(db.select({ id: members.listId }).from(members).where(eq(members.listId, lists.id)))

@@ -68,7 +68,7 @@ export async function renderTileSheet(
     listName: listDisplayName(request, view.list),
     listId: view.list.id,
     version: view.list.version,
-    isShared: view.isShared,
+    isVisibleToOthers: sheet.isVisibleToOthers,
     sections: sheet.sections.map(section => ({
       key: section.key,
       heading: getHeadingKey(section),

@@ -52,18 +52,18 @@ const selectRole = definePrebuiltSqlQuery(db =>
     .where(eq(lists.id, sql.placeholder('listId')))
 )
 
-/** Selects a row for each of a list's members, valid links and open invitations. */
-function selectGrants(db: Db, listId: number, now: number) {
+/** Selects a row for each member, valid link and open invitation of these lists. */
+function selectGrants(db: Db, listIds: number[], now: number) {
   const isPending = and(eq(directInvitations.status, 'open'), gt(directInvitations.expiresAt, now))
-  const joined = db.select({ listId: members.listId }).from(members).where(eq(members.listId, listId))
+  const joined = db.select({ listId: members.listId }).from(members).where(inArray(members.listId, listIds))
   const linked = db
     .select({ listId: invitations.listId })
     .from(invitations)
-    .where(and(eq(invitations.listId, listId), isInvitationValidSql(now)))
+    .where(and(inArray(invitations.listId, listIds), isInvitationValidSql(now)))
   const invited = db
     .select({ listId: directInvitations.listId })
     .from(directInvitations)
-    .where(and(eq(directInvitations.listId, listId), isPending))
+    .where(and(inArray(directInvitations.listId, listIds), isPending))
   return joined.unionAll(linked).unionAll(invited)
 }
 
@@ -130,9 +130,19 @@ export const memberQueries = {
       .orderBy(asc(members.joinedAt), asc(members.accountId))
   },
 
-  /** Returns whether a user other than the actor can see a list, or has a valid link or invitation to it. */
+  /**
+   * Returns the ids of those lists that someone besides the owner can see, or has a valid link or invitation to. Every
+   * decision about privacy rests on this definition.
+   */
+  async findVisibleToOthers(db: Db, listIds: readonly number[]): Promise<Set<number>> {
+    if (listIds.length === 0) return new Set()
+    const grants = await selectGrants(db, padSqlParamsToPowerOfTwo(listIds), Date.now())
+    return new Set(grants.map(({ listId }) => listId))
+  },
+
+  /** Applies `findVisibleToOthers` to one list. An actor other than the owner needs no query. */
   async isVisibleToOthers(db: Db, list: { id: number; ownerId: number }, actorId: number): Promise<boolean> {
-    return actorId !== list.ownerId || (await selectGrants(db, list.id, Date.now())).length > 0
+    return actorId !== list.ownerId || (await memberQueries.findVisibleToOthers(db, [list.id])).has(list.id)
   },
 
   async count(tx: Db, listId: number): Promise<number> {

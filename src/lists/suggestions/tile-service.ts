@@ -30,7 +30,6 @@ const SCAN_LIMITS = { maxRows: 300, maxSize: 400_000 }
 /** A list as `findListView` returns it. */
 interface ListView {
   list: { id: number; version: number; isFirst: boolean }
-  isShared: boolean
   items: readonly Item[]
 }
 
@@ -43,6 +42,8 @@ interface TileSheetRequest {
 }
 
 export interface TileSheet {
+  /** If set, the regulars are the list's own, and nothing comes from the account's other lists. */
+  isVisibleToOthers: boolean
   sections: TileSection[]
   regulars: ItemSuggestion[]
   lastTripCount: number
@@ -124,9 +125,11 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
     async buildSheet(
       db: DbSession,
       access: ListAccess,
-      { list, isShared, items }: ListView,
+      { list, items }: ListView,
       { language, query, addedVersions }: TileSheetRequest
     ): Promise<TileSheet> {
+      const { ownerId, actorId } = access
+      const isVisibleToOthers = await store.members.isVisibleToOthers(db, { id: list.id, ownerId }, actorId)
       const additions = await findAdditions(db, access, list.id, addedVersions)
       const inEffect = additions.filter(({ undoneBy }) => undoneBy === null)
       const snapshot = indexItemContentsById(items)
@@ -134,11 +137,11 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
       const itemsBefore = [...snapshot.values()]
       const past = await findPastPurchases(store, db, list)
       const findRegulars = () =>
-        isShared
+        isVisibleToOthers
           ? findListRegulars(db, list.id, [...itemsBefore.filter(isPurchase), ...past])
           : findAccountRegulars(
               db,
-              { accountId: access.actorId, listId: list.id },
+              { accountId: actorId, listId: list.id },
               toOpenKeys(itemsBefore),
               new Set(additions.map(({ at }) => at))
             )
@@ -149,9 +152,9 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
         return { regulars, sections: arrangeTiles(regulars, list.isFirst || isMostlyFood(usedHere), language) }
       }
       const search = async () => {
-        const found: ItemSuggestion[] = isShared
+        const found: ItemSuggestion[] = isVisibleToOthers
           ? filterByNamePrefix(await findRegulars(), query).slice(0, MAX_SHOWN_REGULARS)
-          : await accountSuggestions.suggest(db, access.actorId, query, MAX_SHOWN_REGULARS)
+          : await accountSuggestions.suggest(db, actorId, query, MAX_SHOWN_REGULARS)
         const byName = found.toSorted((a, b) => a.name.localeCompare(b.name, language))
         const regulars = await withAisles(db, list.id, byName, language)
         return { regulars, sections: regulars.length > 0 ? [{ key: 'found' as const, products: regulars }] : [] }
@@ -161,6 +164,7 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
       const added = items.filter(({ version, doneAt }) => doneAt === null && versions.has(version))
       return {
         ...(await (query === '' ? browse() : search())),
+        isVisibleToOthers,
         lastTripCount: selectLastTrip(past).length,
         listedKeys: toOpenKeys(items),
         undoableVersions: new Map(added.map(({ name, version }) => [toProductKey(name), version]))
