@@ -167,6 +167,8 @@ export function createListService({ lists, changes, history, members }: ListStor
       ]
     },
 
+    findVisibleToOthers: members.findVisibleToOthers,
+
     /** Creates an empty list, which sorts after the account's existing ones. */
     async create(
       db: DbSession,

@@ -44,6 +44,10 @@ export function registerMoveItemsRoutes(
     const all = await listService.findAll(db, list.actorId)
     if (!view) throw notFoundError()
     const source = findListById(all, list.id)
+    const visibleIds = await listService.findVisibleToOthers(
+      db,
+      all.map(({ id }) => id)
+    )
     const { pagina } = request.method === 'POST' ? getFormBody(request) : (request.query as RawFormValues)
     const pageCount = Math.ceil(view.items.length / PAGE_SIZE)
     const firstSelectedIndex = Math.max(
@@ -68,7 +72,11 @@ export function registerMoveItemsRoutes(
       })),
       targets: omitUnusedFirstList(all)
         .filter(target => target !== source && hasRole(target.role, 'writer'))
-        .map(target => ({ ref: String(toListIdOrFirst(target)), name: listDisplayName(request, target) })),
+        .map(target => ({
+          ref: String(toListIdOrFirst(target)),
+          name: listDisplayName(request, target),
+          isVisibleToOthers: visibleIds.has(target.id)
+        })),
       to: selection.to,
       operation: generateRandomId(),
       ...formErrors

@@ -85,10 +85,18 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
     const others = omitUnusedFirstList(all).filter(list => list !== info)
     // The first list has a numeric id too, but its own pages are under /carrinho.
     const ref = toListIdOrFirst(info)
-    const toOption = (list: ListSummary) => ({ ref: toListIdOrFirst(list), name: listDisplayName(request, list) })
+    const visibleIds = await listService.findVisibleToOthers(
+      request.db,
+      all.map(({ id }) => id)
+    )
+    const toOption = (list: ListSummary) => ({
+      ref: toListIdOrFirst(list),
+      name: listDisplayName(request, list),
+      isVisibleToOthers: visibleIds.has(list.id)
+    })
     const shownName = listDisplayName(request, info)
     return reply.page('lists/list-options', {
-      list: { ...info, base: listBasePath(ref), ref, shownName },
+      list: { ...info, base: listBasePath(ref), ref, shownName, isVisibleToOthers: visibleIds.has(info.id) },
       targets: others
         .filter(list => !list.isTemplate && list.putAwayAt === null && hasRole(list.role, 'writer'))
         .map(toOption),

@@ -34,6 +34,8 @@ export const listTexts: Translations<typeof pt> = {
   'lists.fillOther': 'Add to a list',
   'lists.fillWith': 'Add “{name}”',
   'lists.fillHint': 'What is on the list already is added up, not repeated.',
+  'lists.visibleToOthers':
+    '“{name}” is shared. Everyone with access to it will see the items you add, with their shops, notes, prices and pictures.',
   'lists.fillInto': 'Add all of it to “{name}”',
   'lists.toTemplate': 'Use as a template',
   'lists.noTemplate': 'Stop using as a template',
@@ -58,6 +60,9 @@ export const listTexts: Translations<typeof pt> = {
   'move.from': 'From “{name}”',
   'move.items': 'Items',
   'move.to': 'To the list',
+  'move.sharedTarget': '{name} (shared)',
+  'move.sharedHint':
+    'Everyone with access to a shared list will see these items, with their shops, notes, prices and pictures.',
   'move.choose': 'Choose a list',
   'move.all': 'Select all',
   'move.noneOfThem': 'Select none',

@@ -34,6 +34,8 @@ export const listTexts: Translations<typeof pt> = {
   'lists.fillOther': 'Añadir a una lista',
   'lists.fillWith': 'Añadir «{name}»',
   'lists.fillHint': 'Lo que ya está en la lista se suma, sin repetirse.',
+  'lists.visibleToOthers':
+    'La lista «{name}» es compartida. Quien tenga acceso verá los artículos que añadas, con sus tiendas, notas, precios y fotos.',
   'lists.fillInto': 'Añadirlo todo a «{name}»',
   'lists.toTemplate': 'Usar como plantilla',
   'lists.noTemplate': 'Dejar de usar como plantilla',
@@ -58,6 +60,9 @@ export const listTexts: Translations<typeof pt> = {
   'move.from': 'De «{name}»',
   'move.items': 'Artículos',
   'move.to': 'A la lista',
+  'move.sharedTarget': '{name} (compartida)',
+  'move.sharedHint':
+    'Quien tenga acceso a una lista compartida verá estos artículos, con sus tiendas, notas, precios y fotos.',
   'move.choose': 'Elige una lista',
   'move.all': 'Marcar todos',
   'move.noneOfThem': 'No marcar ninguno',

@@ -31,6 +31,8 @@ export const listTexts = {
   'lists.fillOther': 'Adicionar a uma lista',
   'lists.fillWith': 'Adicionar «{name}»',
   'lists.fillHint': 'O que já está na lista soma-se, sem repetir.',
+  'lists.visibleToOthers':
+    'A lista «{name}» é partilhada. Quem tiver acesso verá os artigos que adicionar, com as lojas, notas, preços e fotografias.',
   'lists.fillInto': 'Adicionar tudo a «{name}»',
   'lists.toTemplate': 'Usar como modelo',
   'lists.noTemplate': 'Deixar de usar como modelo',
@@ -55,6 +57,9 @@ export const listTexts = {
   'move.from': 'De «{name}»',
   'move.items': 'Artigos',
   'move.to': 'Para a lista',
+  'move.sharedTarget': '{name} (partilhada)',
+  'move.sharedHint':
+    'Quem tiver acesso a uma lista partilhada verá estes artigos, com as lojas, notas, preços e fotografias.',
   'move.choose': 'Escolha uma lista',
   'move.all': 'Marcar todos',
   'move.noneOfThem': 'Não marcar nenhum',
