@@ -7,6 +7,7 @@ import {
   createListViaApi,
   createShareTokenViaApi,
   createSignedInClient,
+  createTestUser,
   decodeHtmlEntities,
   extractVisibleText,
   findHtmlTagAttributes,
@@ -42,6 +43,17 @@ describe('a recipe from a link, without scripts', () => {
   })
   const site = setUpSuiteSite('sqlite', { household: true, env })
   const countRequests = (url: string) => recipeSite.requests.filter(request => url.endsWith(String(request.url))).length
+
+  test('is not fetched for a list that is another user’s, deleted or unknown', async t => {
+    const [ana, rui] = [await createTestUser(t, site), await createTestUser(t, site)]
+    const [foreign, deleted] = [await createListViaApi(rui), await createListViaApi(ana)]
+    await ana.get('/carrinho/')
+    await ana.postJson(`/listas/${deleted}/apagar-lista`, {})
+    const url = recipeSite.serveRecipe()
+    for (const list of [foreign, deleted, '999999'])
+      assert.equal((await ana.postJson(`/listas/${list}/receita`, { entry: url })).status, 404)
+    assert.equal(countRequests(url), 0)
+  })
 
   test('is offered for a shared link, fetched only by the button, and added only by Add', async t => {
     const client = await createSignedInClient(t, site.server)

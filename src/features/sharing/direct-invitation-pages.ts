@@ -1,4 +1,5 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { requireExistingList } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
@@ -54,6 +55,7 @@ export function registerDirectInviteRoutes(
       const { db, list } = request
       const id = parseNumericId(getFormBody(request).id)
       if (id === undefined) throw badRequestError()
+      await requireExistingList(request)
       const withdrawn = await sharingService.withdrawInvitation(db, list, id, readInvitationId(request, 'invitation'))
       return sendRouteOutcome(request, reply, {
         redirectTo: `${list.base}/partilhar`,

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { renderSVG } from 'uqr'
 import type { Config } from '../../config/config.ts'
-import { listDisplayName } from '../../http/auth/list-access.ts'
+import { listDisplayName, requireExistingList } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
@@ -119,6 +119,7 @@ export function registerSharingRoutes(
   )
 
   scope.post('/partilhar/revogar', ownerOptions, async (request, reply) => {
+    await requireExistingList(request)
     const { db, list } = request
     const id = rawValue(getFormBody(request), 'id')
     // PostgreSQL rejects a query with a NUL.

@@ -1,4 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { requireExistingList } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
@@ -7,7 +8,7 @@ import { toProductKey } from '../../lists/aisles/product-key.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import { parseListVersion } from '../../lists/ids.ts'
 import { type NewItem, type TypedRequest, toNewItem } from '../../lists/items/service.ts'
-import { parseQuickEntryText } from '../../lists/quick-entry/entries.ts'
+import { MAX_QUICK_ENTRY_LINES, parseQuickEntryText } from '../../lists/quick-entry/entries.ts'
 import type { ParsedLine } from '../../lists/quick-entry/line.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
 import { parseEpochMs } from '../../lists/suggestions/schema.ts'
@@ -175,6 +176,7 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
   })
 
   scope.post(`${SHEET_PATH}/esquecer`, options, async (request, reply) => {
+    await requireExistingList(request)
     const fields = getFormBody(request)
     const names = parseSelectedEntries(fields)?.map(({ name }) => name)
     if (!names) throw badRequestError('bad_field')
@@ -206,6 +208,7 @@ function parseSelectedEntries(fields: RawFormValues): ParsedLine[] | undefined {
     const parsed = typeof text === 'string' ? parseQuickEntryText(text) : undefined
     if (!parsed?.ok) return undefined
     entries.push(...parsed.entries)
+    if (entries.length > MAX_QUICK_ENTRY_LINES) return undefined
   }
   return entries
 }

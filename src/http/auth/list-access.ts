@@ -86,6 +86,15 @@ export async function checkListAccess(request: FastifyRequest, id: ListId): Prom
 export const requestListStillExists = async ({ db, list }: FastifyRequest): Promise<boolean> =>
   isFirstListId(list.id) || (await memberQueries.findListId(db, list)) !== undefined
 
+/**
+ * Rejects a list that is deleted, unknown or not the caller's. `requireListAccess` leaves that to the route's own query
+ * of the list, so a route that can succeed without one needs this check.
+ * @throws AppError not_found
+ */
+export async function requireExistingList(request: FastifyRequest): Promise<void> {
+  if (!(await requestListStillExists(request))) throw notFoundError()
+}
+
 /** Checks the caller's access to the list and sets `request.list` before each handler of this scope. */
 export function requireListAccess(scope: FastifyInstance, urlScheme?: ListUrlScheme): void {
   scope.decorateRequest('list')

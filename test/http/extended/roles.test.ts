@@ -475,6 +475,7 @@ forEachEngine('authorisation of every route', engine => {
         if (!isListRoute(route)) continue
         const unknownListResponse = await callRouteAs(user, route, { ...shared, list: '999999999' })
         assert.equal(response.status, unknownListResponse.status, formatRoute(route))
+        assert.ok(response.status >= 300, `${formatRoute(route)} reports success`)
         // With nothing to show, /marcados redirects to the list, which then returns 404.
         if (isRead(route)) assert.ok(response.status === 404 || route.url.endsWith('/marcados'), formatRoute(route))
       }

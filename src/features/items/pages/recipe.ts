@@ -1,4 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { requireExistingList } from '../../../http/auth/list-access.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { createDisconnectSignal } from '../../../http/request/disconnect-signal.ts'
 import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
@@ -43,6 +44,7 @@ export function registerRecipeRoutes(
   }
 
   scope.post('/receita', options, async (request, reply) => {
+    await requireExistingList(request)
     const fields = getFormBody(request)
     await saveTicksSentWithOtherAction(itemService, request)
     const entry = rawValue(fields, 'entry')
