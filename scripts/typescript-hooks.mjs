@@ -22,28 +22,27 @@ const PREBUNDLED_PACKAGES = [
 ]
 let bundleFolder
 
-export async function resolve(specifier, context, nextResolve) {
+export function resolve(specifier, context, nextResolve) {
   if (!PREBUNDLED_PACKAGES.includes(specifier) || context.parentURL?.includes('/node_modules/'))
     return nextResolve(specifier, context)
   bundleFolder ??= prebundlePackages()
   return {
-    url: new URL(`${PREBUNDLED_PACKAGES.indexOf(specifier)}.js`, await bundleFolder).href,
+    url: new URL(`${PREBUNDLED_PACKAGES.indexOf(specifier)}.js`, bundleFolder).href,
     format: 'module',
     shortCircuit: true
   }
 }
 
 /** Bundles the installed versions of the packages, unless they are cached, and returns the folder. */
-async function prebundlePackages() {
+function prebundlePackages() {
   const versions = ['typebox', 'drizzle-orm'].map(name => {
     const file = new URL(`../node_modules/${name}/package.json`, import.meta.url)
     return JSON.parse(readFileSync(file, 'utf8')).version
   })
   const folder = new URL(`packages-${sha256(JSON.stringify([PREBUNDLED_PACKAGES, versions]))}/`, cache)
   if (existsSync(folder)) return folder
-  const { build } = await import('esbuild')
   const temporary = new URL(`${folder.href.slice(0, -1)}.${process.pid}/`)
-  await build({
+  require('esbuild').buildSync({
     absWorkingDir: fileURLToPath(new URL('..', import.meta.url)),
     entryPoints: PREBUNDLED_PACKAGES.map((name, n) => ({ in: name, out: String(n) })),
     outdir: fileURLToPath(temporary),
@@ -56,18 +55,22 @@ async function prebundlePackages() {
     packages: 'bundle',
     logLevel: 'warning'
   })
+  moveIntoCache(temporary, folder)
+  return folder
+}
+
+function moveIntoCache(temporary, target) {
   try {
-    renameSync(temporary, folder)
+    renameSync(temporary, target)
   } catch {
-    // Another process created the folder first.
+    // Another process was first: it has created the folder or, on Windows, has the file open.
     rmSync(temporary, { recursive: true, force: true })
   }
-  return folder
 }
 
 const sha256 = text => createHash('sha256').update(text).digest('hex')
 
-export async function load(url, context, nextLoad) {
+export function load(url, context, nextLoad) {
   if (!/^file:.*\.ts$/.test(url)) return nextLoad(url, context)
   return { format: 'module', source: stripTypes(fileURLToPath(url)), shortCircuit: true }
 }
@@ -83,7 +86,7 @@ function stripTypes(path) {
     // Write atomically, because other processes read and write the same file.
     const temporary = new URL(`${cacheFile.href}.${process.pid}`)
     writeFileSync(temporary, code)
-    renameSync(temporary, cacheFile)
+    moveIntoCache(temporary, cacheFile)
     return code
   }
 }
