@@ -51,16 +51,20 @@ function copyDatabase(file: string, tempFile: string): void {
 
 /** Checks the copy now, since damage would otherwise be noticed only when it is restored. */
 function verifyBackup(tempFile: string): Pick<BackupSummary, 'accounts' | 'items'> {
-  const database = new DatabaseSync(tempFile, { returnArrays: true })
+  // `close` leaves a file open until its statements are garbage-collected, and Windows can neither rename nor delete an
+  // open file. Detaching closes it at once.
+  const database = new DatabaseSync(':memory:', { returnArrays: true })
+  database.prepare('attach ? as copy').run(tempFile)
   try {
-    const queryValue = (query: string) => database.prepare(query).get()?.[0]
-    const integrity = queryValue('pragma integrity_check')
+    const queryValue = (query: string) => database.prepare(query).all()[0]?.[0]
+    const integrity = queryValue('pragma copy.integrity_check')
     if (integrity !== 'ok') throw new Error(`the copy is damaged: ${integrity}`)
     return {
       accounts: Number(queryValue('select count(*) from clientes')),
       items: Number(queryValue('select count(*) from compras'))
     }
   } finally {
+    database.exec('detach copy')
     database.close()
   }
 }

@@ -9,6 +9,8 @@ export const PRIVATE_FILE_MODE = 0o600
 export function ensurePrivateDatabaseFile(file: string): void {
   // Never open an existing file: closing it would drop the locks that this process's own connections hold on it.
   if (!existsSync(file)) createPrivateFile(file)
+  // Windows has no modes. Its files inherit the folder's permissions, and changing an open one can fail.
+  if (process.platform === 'win32') return
   for (const name of [file, `${file}-wal`, `${file}-shm`]) {
     const mode = statSync(name, { throwIfNoEntry: false })?.mode ?? PRIVATE_FILE_MODE
     if ((mode & 0o077) !== 0) restrictMode(name)
