@@ -422,8 +422,8 @@ export function installMissingTestServers(wanted) {
  * - `installs: false` uses only what is already installed, and downloads nothing.
  * - `inMemory` stores the databases in memory: no test cuts their power, and creating a database mostly waits for the
  * disk.
- * In the result, `memory` is that folder if there is one, `missing` lists the unavailable servers with a reason, and
- * `stop` stops every server and deletes its files.
+ * In the result, `memory` is that folder if there is one, `base` is the run's folder on disk, `missing` lists the
+ * unavailable servers with a reason, and `stop` stops every server and deletes both folders.
  */
 export async function startTestDependencies({
   wanted = TEST_DEPENDENCY_NAMES,
@@ -459,5 +459,5 @@ export async function startTestDependencies({
     })
     return stopped
   }
-  return { env, missing, memory, stop }
+  return { env, missing, memory, base, stop }
 }

@@ -48,10 +48,11 @@ const QUICK_NODE_FLAGS = ['--no-opt']
 /** The file from which .ci/stages.sh takes the failures for its summary. */
 const failuresFile = process.env.CARRINHO_CI_FAILURES
 
+/** Node imports a reporter, and would take the drive letter of a Windows path for a URL scheme. */
 const REPORTERS = [
   ['spec', 'stdout'],
-  [join(root, 'scripts/slowest-reporter.mjs'), 'stdout'],
-  ...(failuresFile ? [[join(root, 'scripts/failure-reporter.mjs'), failuresFile]] : [])
+  [import.meta.resolve('./slowest-reporter.mjs'), 'stdout'],
+  ...(failuresFile ? [[import.meta.resolve('./failure-reporter.mjs'), failuresFile]] : [])
 ].flatMap(([reporter, destination]) => [`--test-reporter=${reporter}`, `--test-reporter-destination=${destination}`])
 
 function findTestFiles(path) {
@@ -67,11 +68,11 @@ function findTestFiles(path) {
 
 const isSlowFile = path => path !== BROWSER_SMOKE_TEST && SLOW_FOLDERS.some(folder => path.startsWith(`${folder}/`))
 
-/** Returns the test files under these paths, relative to the root. A quick run leaves out the slow ones. */
+/** Returns the test files under these paths, relative to the root and with `/`. A quick run omits the slow ones. */
 const selectTestFiles = searchPaths =>
   searchPaths
     .flatMap(path => findTestFiles(path))
-    .map(path => relative(root, path))
+    .map(path => relative(root, path).replaceAll('\\', '/'))
     .filter(path => !isQuick || !isSlowFile(path))
     .filter(path => !isQuick || paths.length > 0 || !path.startsWith(`${EXTENDED_FOLDER}/`))
 
@@ -94,7 +95,7 @@ function groupTestFiles(files) {
   }
   const paths = groups.map((group, n) => {
     const path = join(folder, `${String(n).padStart(3, '0')}.mjs`)
-    writeFileSync(path, group.map(file => `import '${pathToFileURL(join(root, file))}'\n`).join(''))
+    writeFileSync(path, group.map(file => `import "${pathToFileURL(join(root, file))}"\n`).join(''))
     return path
   })
   return { paths, remove: () => rmSync(folder, { recursive: true }) }
@@ -173,7 +174,7 @@ async function main() {
   const isNeeded = name => files.some(file => file.startsWith(ON_DEMAND_PROGRAMS[name]))
   const allServers = [...TEST_DEPENDENCY_NAMES, ...Object.keys(ON_DEMAND_PROGRAMS).filter(isNeeded)]
   const wanted = isFast ? [] : isQuick ? QUICK_SERVERS : allServers
-  const { env, missing, memory, stop } = await startTestDependencies({ wanted, inMemory: true, installs: isAll })
+  const { env, missing, memory, base, stop } = await startTestDependencies({ wanted, inMemory: true, installs: isAll })
   try {
     console.error(`The servers are up after ${((Date.now() - startedAt) / 1000).toFixed(1)} s`)
     reportMissing(missing)
@@ -189,6 +190,8 @@ async function main() {
     if (interrupted) return 1
     // Store the SQLite files in memory: no quick test cuts the power or fills a disk.
     if (isQuick && memory) env.TMPDIR = memory
+    // On Windows, a test's SQLite files can be deleted only after its process has ended.
+    if (process.platform === 'win32') env.TEMP = base
     const { paths: filesToRun, remove } = isQuick ? groupTestFiles(files) : { paths: files, remove() {} }
     const code = await runTests(filesToRun, env).finally(remove)
     if (isQuick && paths.length === 0)

@@ -5,7 +5,7 @@ import type { FastifyInstance } from 'fastify'
 import './light-hashes.mjs'
 import { createTestDatabase, type TestDatabase } from './databases.ts'
 import type { TestDatabaseEngine } from './engines.ts'
-import { DEFAULT_TEST_SERVER_ENV, REPO_ROOT, type TestEnvVariables } from './processes.ts'
+import { DEFAULT_TEST_SERVER_ENV, type TestEnvVariables } from './processes.ts'
 import { sendTestRequest } from './requests.ts'
 import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 import type { TestServer } from './test-server.ts'
@@ -15,8 +15,8 @@ type BuiltModules = typeof import('../../src/server.ts') & typeof import('../../
 
 /** Imports the output of `npm run build`, which is the code that servers in their own process run. */
 const importBuild = async (): Promise<BuiltModules> => ({
-  ...(await import(`${REPO_ROOT}/dist/server.js`)),
-  ...(await import(`${REPO_ROOT}/dist/config.js`))
+  ...(await import(import.meta.resolve('../../dist/server.js'))),
+  ...(await import(import.meta.resolve('../../dist/config.js')))
 })
 
 /** Starts a web server inside the test process. It cannot be signalled: `kill` closes it gracefully. */

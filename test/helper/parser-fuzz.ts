@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import { isAisle } from '../../src/lists/aisles/aisle.ts'
 import { isValidQuantity, MAX_UNIT_LENGTH } from '../../src/lists/amounts/quantity.ts'
@@ -23,7 +24,7 @@ import {
 import { fc } from './fast-check.ts'
 
 const SAMPLE_PATHS = ['files', 'inputs']
-  .map(folder => new URL(`../unit/formats/${folder}/`, import.meta.url).pathname)
+  .map(folder => fileURLToPath(new URL(`../unit/formats/${folder}/`, import.meta.url)))
   .flatMap(folder => readdirSync(folder).map(name => join(folder, name)))
   .filter(path => !path.endsWith('expected.json'))
   .sort()

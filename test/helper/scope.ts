@@ -51,8 +51,14 @@ export function createSuiteCleanupScope(): TestCleanupScope {
 const suiteScopes = new WeakSet<TestCleanupScope>()
 export const isSuiteCleanupScope = (scope: TestCleanupScope): boolean => suiteScopes.has(scope)
 
+async function removeFolder(folder: string): Promise<void> {
+  // Windows cannot delete an open file, and the SQLite driver closes its files only at a later garbage collection.
+  if (process.platform === 'win32') await rm(folder, { recursive: true }).catch(() => {})
+  else await rm(folder, { recursive: true, force: true, maxRetries: 5 })
+}
+
 export async function createTempFolder(t: TestCleanupScope): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'carrinho-t-'))
-  registerTestCleanup(t, () => rm(folder, { recursive: true, force: true, maxRetries: 5 }))
+  registerTestCleanup(t, () => removeFolder(folder))
   return folder
 }

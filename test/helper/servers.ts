@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
-import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { reserveFreePort } from './ports.ts'
 import {
@@ -8,7 +7,6 @@ import {
   CLI_PATH,
   DEFAULT_TEST_SERVER_ENV,
   killChildOnExit,
-  REPO_ROOT,
   type TestEnvVariables
 } from './processes.ts'
 import { isQuickTestRun } from './quick-run.ts'
@@ -32,9 +30,7 @@ interface TestServerOptions {
  * The extra Node.js flags of a server under `npm test`: light password hashes, and no optimising compiler. Such a
  * server handles too few requests to benefit from that compiler, which takes a quarter of the CPU time at start-up.
  */
-const QUICK_RUN_NODE_FLAGS = isQuickTestRun
-  ? ['--no-opt', '--import', join(REPO_ROOT, 'test/helper/light-hashes.mjs')]
-  : []
+const QUICK_RUN_NODE_FLAGS = isQuickTestRun ? ['--no-opt', '--import', import.meta.resolve('./light-hashes.mjs')] : []
 
 /**
  * Starts `carrinho serve` in a child process. It trusts X-Forwarded-For from 127.0.0.1, so that each client has its own

@@ -9,7 +9,9 @@ import { promisify } from 'node:util'
 import { createTempFolder, REPO_ROOT, skipUnlessInCi } from '../helper.ts'
 
 const run = promisify(execFile)
-const skipReason = skipUnlessInCi(existsSync('/usr/bin/apt-get') ? undefined : 'this machine has no apt-get')
+const skipReason = skipUnlessInCi(
+  process.platform === 'linux' && existsSync('/usr/bin/apt-get') ? undefined : 'this machine has no apt-get'
+)
 
 test('scripts/apt-get.sh waits while another apt-get holds the lock, and passes other errors on', {
   skip: skipReason ?? false

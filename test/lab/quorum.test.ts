@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterEach, beforeEach, test } from 'node:test'
 import { promisify } from 'node:util'
+import { needsUnixTools } from '../helper/platform.ts'
 
 // Tests the scripts that decide which node may bootstrap a Galera cluster, against stubbed node statuses. The lab
 // cannot show that something never happens.
@@ -112,37 +113,49 @@ async function runRestoreQuorum({ local, other, arbitrator }: ClusterState): Pro
 
 const waiting: AgentStatus = { phase: 'waiting' }
 
-test('restore-quorum bootstraps a node without quorum if no peer has newer data', async () => {
+test('restore-quorum bootstraps a node without quorum if no peer has newer data', needsUnixTools, async () => {
   assert.equal(await runRestoreQuorum({ local: outOfQuorum(20), other: joining(20), arbitrator: waiting }), 'forms')
 })
 
-test('restore-quorum bootstraps a node without quorum if its peer has no data', async () => {
+test('restore-quorum bootstraps a node without quorum if its peer has no data', needsUnixTools, async () => {
   const other = lobby(-1, { uuid: '00000000-0000-0000-0000-000000000000' })
   assert.equal(await runRestoreQuorum({ local: outOfQuorum(20), other, arbitrator: waiting }), 'forms')
 })
 
-test('restore-quorum bootstraps a node without quorum even if the arbitrator is unreachable', async () => {
-  assert.equal(await runRestoreQuorum({ local: outOfQuorum(20), other: outOfQuorum(20) }), 'forms')
-})
+test(
+  'restore-quorum bootstraps a node without quorum even if the arbitrator is unreachable',
+  needsUnixTools,
+  async () => {
+    assert.equal(await runRestoreQuorum({ local: outOfQuorum(20), other: outOfQuorum(20) }), 'forms')
+  }
+)
 
-test('restore-quorum returns a node without quorum to the lobby if the waiting peer has newer data', async () => {
-  assert.equal(await runRestoreQuorum({ local: outOfQuorum(20), other: lobby(21), arbitrator: waiting }), 'lobby')
-})
+test(
+  'restore-quorum returns a node without quorum to the lobby if the waiting peer has newer data',
+  needsUnixTools,
+  async () => {
+    assert.equal(await runRestoreQuorum({ local: outOfQuorum(20), other: lobby(21), arbitrator: waiting }), 'lobby')
+  }
+)
 
-test('restore-quorum returns a joining node to the lobby if there is no cluster to join', async () => {
+test('restore-quorum returns a joining node to the lobby if there is no cluster to join', needsUnixTools, async () => {
   assert.equal(await runRestoreQuorum({ local: joining(20), other: lobby(25), arbitrator: waiting }), 'lobby')
 })
 
-test('restore-quorum returns an unsynced Primary node to the lobby if it has no donor', async () => {
+test('restore-quorum returns an unsynced Primary node to the lobby if it has no donor', needsUnixTools, async () => {
   assert.equal(
     await runRestoreQuorum({ local: running('Primary', 1, 20), other: lobby(25), arbitrator: waiting }),
     'lobby'
   )
 })
 
-test('restore-quorum returns a disconnected node to the lobby, even while its peer is serving', async () => {
-  assert.equal(await runRestoreQuorum({ local: running('Disconnected', 0, 20), other: serving(30) }), 'lobby')
-})
+test(
+  'restore-quorum returns a disconnected node to the lobby, even while its peer is serving',
+  needsUnixTools,
+  async () => {
+    assert.equal(await runRestoreQuorum({ local: running('Disconnected', 0, 20), other: serving(30) }), 'lobby')
+  }
+)
 
 const noActionCases: Record<string, ClusterState> = {
   'the node is serving': { local: serving(20), other: lobby(25), arbitrator: waiting },
@@ -165,8 +178,9 @@ const noActionCases: Record<string, ClusterState> = {
 }
 
 for (const [condition, state] of Object.entries(noActionCases))
-  test(`restore-quorum does nothing while ${condition}`, async () =>
-    assert.equal(await runRestoreQuorum(state), 'nothing'))
+  test(`restore-quorum does nothing while ${condition}`, needsUnixTools, async () =>
+    assert.equal(await runRestoreQuorum(state), 'nothing')
+  )
 
 /** Runs the `decide` script and returns the decision of a node that is waiting in the lobby. */
 async function runDecide(
@@ -187,20 +201,20 @@ async function runDecide(
   return stdout.trim().replace(/:.*/, '')
 }
 
-test('decide joins a peer that is serving, bootstrapping or may regain quorum', async () => {
+test('decide joins a peer that is serving, bootstrapping or may regain quorum', needsUnixTools, async () => {
   assert.equal(await runDecide({ seqno: 20 }, serving(30)), 'join')
   assert.equal(await runDecide({ seqno: 20 }, running('Primary', 2, 30)), 'join')
   assert.equal(await runDecide({ seqno: 20 }, joining(30, { forms: 'yes' })), 'join')
   assert.equal(await runDecide({ seqno: 20 }, outOfQuorum(20)), 'join', 'Galera may regain quorum with this node')
 })
 
-test('decide bootstraps the node with the highest seqno, or the first node on a tie', async () => {
+test('decide bootstraps the node with the highest seqno, or the first node on a tie', needsUnixTools, async () => {
   assert.equal(await runDecide({ seqno: 21 }, lobby(20), waiting), 'bootstrap')
   assert.equal(await runDecide({ seqno: 20 }, lobby(20), waiting), 'bootstrap')
   assert.equal(await runDecide({ seqno: 20 }, lobby(21), waiting), 'wait')
 })
 
-test('decide waits while it is unknown which node has the newest data', async () => {
+test('decide waits while it is unknown which node has the newest data', needsUnixTools, async () => {
   assert.equal(await runDecide({ seqno: 20 }), 'wait', 'the peer does not respond')
   rmSync(join(dir, `answer-${OTHER}`), { force: true })
   assert.equal(await runDecide({ seqno: 20, safe: 1 }), 'bootstrap', 'the node was the last to stop')

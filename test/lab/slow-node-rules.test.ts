@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { test } from 'node:test'
+import { needsUnixTools } from '../helper/platform.ts'
 
 // Tests the rules by which a Galera node takes itself out of service, on a simulated clock.
 
@@ -60,7 +61,7 @@ function findPeriods(condition: string, phases: Poll[][]): { from: number; to: n
 const findPeriodsOut = (...phases: Poll[][]) => findPeriods("$state eq 'out'", phases)
 const findPeriodsDeferred = (...phases: Poll[][]) => findPeriods('$defers_flush', phases)
 
-test('a slow node goes out after a second, and returns five seconds after it was last slow', () => {
+test('a slow node goes out after a second, and returns five seconds after it was last slow', needsUnixTools, () => {
   assert.deepEqual(findPeriodsOut(repeatFor(30, { local: SLOW }), repeatFor(30, {})), [{ from: 1, to: 34.75 }])
 })
 
@@ -81,25 +82,27 @@ const staysInCases: Record<string, Poll> = {
 }
 
 for (const [condition, poll] of Object.entries(staysInCases))
-  test(`a node stays in service if ${condition}`, () => assert.deepEqual(findPeriodsOut(repeatFor(10, poll)), []))
+  test(`a node stays in service if ${condition}`, needsUnixTools, () =>
+    assert.deepEqual(findPeriodsOut(repeatFor(10, poll)), [])
+  )
 
-test('short stalls do not take a node out, however many', () => {
+test('short stalls do not take a node out, however many', needsUnixTools, () => {
   const stall = [...repeatFor(0.75, { local: SLOW }), ...repeatFor(1, {})]
   assert.deepEqual(findPeriodsOut(...Array(20).fill(stall)), [])
 })
 
-test("a node stays in service if both hosts slow down, and the peer's test shows it later", () => {
+test("a node stays in service if both hosts slow down, and the peer's test shows it later", needsUnixTools, () => {
   const bothSlow = repeatFor(5, { local: SLOW, peer: { speed_test_ms: 500 } })
   assert.deepEqual(findPeriodsOut(repeatFor(5, { local: { lag: 5 } }), repeatFor(1, { local: SLOW }), bothSlow), [])
 })
 
 const BOTH_SLOW: Poll = { local: SLOW, peer: { speed_test_ms: 900 } }
 
-test('a node stays in service if both hosts were slow, and it recovers seconds after its peer', () => {
+test('a node stays in service if both hosts were slow, and it recovers seconds after its peer', needsUnixTools, () => {
   assert.deepEqual(findPeriodsOut(repeatFor(8, BOTH_SLOW), repeatFor(5, { local: SLOW }), repeatFor(10, {})), [])
 })
 
-test('a node goes out if both hosts were slow, and only its peer recovers', () => {
+test('a node goes out if both hosts were slow, and only its peer recovers', needsUnixTools, () => {
   assert.deepEqual(findPeriodsOut(repeatFor(8, BOTH_SLOW), repeatFor(12, { local: SLOW })), [{ from: 13.75, to: 20 }])
 })
 
@@ -111,26 +114,31 @@ const staysOutCases: Record<string, Poll> = {
 }
 
 for (const [condition, poll] of Object.entries(staysOutCases))
-  test(`a node stays out while ${condition}`, () =>
-    assert.deepEqual(findPeriodsOut(repeatFor(2, { local: SLOW }), repeatFor(58, poll)), [{ from: 1, to: 60 }]))
+  test(`a node stays out while ${condition}`, needsUnixTools, () =>
+    assert.deepEqual(findPeriodsOut(repeatFor(2, { local: SLOW }), repeatFor(58, poll)), [{ from: 1, to: 60 }])
+  )
 
-test('a node that has recovered returns although its peer is dead', () => {
+test('a node that has recovered returns although its peer is dead', needsUnixTools, () => {
   assert.deepEqual(findPeriodsOut(repeatFor(2, { local: SLOW }), repeatFor(20, { peer: null })), [{ from: 1, to: 11 }])
 })
 
-test('the time out of service doubles with each relapse up to a limit, and is reset by five healthy minutes', () => {
-  const relapse = [...repeatFor(2, { local: SLOW }), ...repeatFor(45, {})]
-  const periods = findPeriodsOut(relapse, relapse, relapse, relapse, repeatFor(300, {}), relapse)
-  assert.deepEqual(
-    periods.map(({ from, to }) => to - from),
-    [10, 20, 40, 40, 10]
-  )
-})
+test(
+  'the time out of service doubles with each relapse up to a limit, and is reset by five healthy minutes',
+  needsUnixTools,
+  () => {
+    const relapse = [...repeatFor(2, { local: SLOW }), ...repeatFor(45, {})]
+    const periods = findPeriodsOut(relapse, relapse, relapse, relapse, repeatFor(300, {}), relapse)
+    assert.deepEqual(
+      periods.map(({ from, to }) => to - from),
+      [10, 20, 40, 40, 10]
+    )
+  }
+)
 
 /** A slow node whose connections the balancers have closed. */
 const UNUSED: AgentStatus = { ...SLOW, connections: 0 }
 
-test('a node defers flushing from when its connections are closed until it returns', () => {
+test('a node defers flushing from when its connections are closed until it returns', needsUnixTools, () => {
   const periods = findPeriodsDeferred(
     repeatFor(3, { local: SLOW }),
     repeatFor(27, { local: UNUSED }),
@@ -147,32 +155,43 @@ const absentPeerCases: Record<string, AgentStatus | null> = {
 }
 
 for (const [condition, peer] of Object.entries(absentPeerCases))
-  test(`a node whose peer is ${condition} applies its backlog, and then flushes every commit again`, () => {
-    const periods = findPeriodsDeferred(
-      repeatFor(10, { local: UNUSED }),
-      repeatFor(2, { local: UNUSED, peer }),
-      repeatFor(1, { local: { ...UNUSED, lag: 0 }, peer }),
-      repeatFor(10, { local: UNUSED, peer })
-    )
-    assert.deepEqual(periods, [{ from: 1, to: 12 }])
-  })
-
-test('a node that is out flushes every commit while it has a connection, although its peer serves too', () => {
-  const periods = findPeriodsDeferred(
-    repeatFor(5, { local: UNUSED }),
-    repeatFor(5, { local: SLOW }),
-    repeatFor(5, { local: UNUSED })
+  test(
+    `a node whose peer is ${condition} applies its backlog, and then flushes every commit again`,
+    needsUnixTools,
+    () => {
+      const periods = findPeriodsDeferred(
+        repeatFor(10, { local: UNUSED }),
+        repeatFor(2, { local: UNUSED, peer }),
+        repeatFor(1, { local: { ...UNUSED, lag: 0 }, peer }),
+        repeatFor(10, { local: UNUSED, peer })
+      )
+      assert.deepEqual(periods, [{ from: 1, to: 12 }])
+    }
   )
-  assert.deepEqual(periods, [
-    { from: 1, to: 5 },
-    { from: 10, to: 15 }
-  ])
-})
 
-test('two nodes that each consider themselves the slow one are never both out, in any order of their steps', () => {
-  // Each bit of $order chooses the node that takes its next step: reading its peer's state, or publishing its own.
-  const outcomes = runPerl(
-    `for my $order (0 .. 2**12 - 1) {
+test(
+  'a node that is out flushes every commit while it has a connection, although its peer serves too',
+  needsUnixTools,
+  () => {
+    const periods = findPeriodsDeferred(
+      repeatFor(5, { local: UNUSED }),
+      repeatFor(5, { local: SLOW }),
+      repeatFor(5, { local: UNUSED })
+    )
+    assert.deepEqual(periods, [
+      { from: 1, to: 5 },
+      { from: 10, to: 15 }
+    ])
+  }
+)
+
+test(
+  'two nodes that each consider themselves the slow one are never both out, in any order of their steps',
+  needsUnixTools,
+  () => {
+    // Each bit of $order chooses the node that takes its next step: reading its peer's state, or publishing its own.
+    const outcomes = runPerl(
+      `for my $order (0 .. 2**12 - 1) {
       my @nodes = map { { rules => SlowNodeRules->new, state => 'in' } } 0, 1;
       for my $step (0 .. 11) {
         my ($node, $peer) = $order >> $step & 1 ? @nodes : reverse @nodes;
@@ -184,7 +203,8 @@ test('two nodes that each consider themselves the slow one are never both out, i
       }
       say scalar grep { $_->{state} eq 'out' } @nodes;
     }`,
-    { local: { ...HEALTHY, ...SLOW, seqno: 1, wsrep_local_recv_queue: 9 }, peer: { ...HEALTHY, seqno: 10 } }
-  )
-  assert.deepEqual([...new Set(outcomes)].sort(), ['0', '1'])
-})
+      { local: { ...HEALTHY, ...SLOW, seqno: 1, wsrep_local_recv_queue: 9 }, peer: { ...HEALTHY, seqno: 10 } }
+    )
+    assert.deepEqual([...new Set(outcomes)].sort(), ['0', '1'])
+  }
+)

@@ -5,6 +5,7 @@ import { writeFile } from 'node:fs/promises'
 import { connect } from 'node:net'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
+import { needsUnixTools } from '../helper/platform.ts'
 import { createTempFolder, eventually, REPO_ROOT } from '../helper.ts'
 
 // Tests the script that kills pgpool's connections to an unresponsive host, with `ss` and `pkill` stubbed. The lab
@@ -42,12 +43,12 @@ async function watchAndFreezeServer(t: TestContext, backlog: number) {
   return { port, waitForRepeatedKills }
 }
 
-test('watch-hosts repeatedly kills the connections to a frozen host', async t => {
+test('watch-hosts repeatedly kills the connections to a frozen host', needsUnixTools, async t => {
   const { waitForRepeatedKills } = await watchAndFreezeServer(t, 100)
   await waitForRepeatedKills()
 })
 
-test('watch-hosts repeatedly kills the connections to a host that is cut from the network', async t => {
+test('watch-hosts repeatedly kills the connections to a host that is cut from the network', needsUnixTools, async t => {
   const { port, waitForRepeatedKills } = await watchAndFreezeServer(t, 1)
   // Once the accept queue is full the kernel drops every SYN, so new connections time out as after a network cut.
   for (let count = 0; count < 4; count++) {

@@ -1,10 +1,11 @@
-// Imitates what differs on Windows: the line endings of a clone, and the rules for flushing files.
+// Imitates what differs on Windows: the line endings of a clone, paths, and the rules for flushing and deleting files.
 
 import assert from 'node:assert/strict'
-import { execFileSync } from 'node:child_process'
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { execFileSync, spawnSync } from 'node:child_process'
+import { cpSync, existsSync, readdirSync, readFileSync, readlinkSync, rmSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { describe, test } from 'node:test'
+import { backUpSqliteDatabase } from '../../src/store/drivers/sqlite-backup.ts'
 import { createFakeRelease } from '../helper/releases.ts'
 import { readTiles } from '../helper/tiles.ts'
 import {
@@ -15,6 +16,7 @@ import {
   createTestList,
   createTestUser,
   generateTestJpeg,
+  migrateTestDatabase,
   REPO_ROOT,
   runCliInChildProcess,
   startTestServerProcess,
@@ -103,5 +105,37 @@ describe('where only a writable file can be flushed', () => {
     })
     assert.equal(code, 0, stderr)
     assert.deepEqual(readdirSync(folder), ['copy.db'])
+  })
+})
+
+test('a backup closes its copy, because Windows cannot rename an open file', {
+  skip: process.platform !== 'linux' && 'open files are read from /proc'
+}, async t => {
+  const folder = await createTempFolder(t)
+  await migrateTestDatabase({ DATA_DIR: folder })
+  backUpSqliteDatabase(join(folder, 'carrinho.db'), join(folder, 'copy.db'))
+  const descriptors = readdirSync('/proc/self/fd').map(name => `/proc/self/fd/${name}`)
+  const openFiles = descriptors.filter(existsSync).map(descriptor => readlinkSync(descriptor))
+  assert.deepEqual(
+    openFiles.filter(file => file.startsWith(join(folder, 'copy.db'))),
+    []
+  )
+})
+
+describe('npm test with the paths of Windows', () => {
+  const runQuickTests = (file: string) =>
+    spawnSync(process.execPath, ['--import', './test/helper/windows-paths.mjs', 'scripts/test.mjs', '--fast', file], {
+      cwd: REPO_ROOT,
+      env: buildChildProcessEnv({}),
+      encoding: 'utf8'
+    })
+
+  test('loads its reporters and runs a file', () => {
+    const { status, stderr } = runQuickTests('test/unit/local-path.test.ts')
+    assert.equal(status, 0, stderr)
+  })
+
+  test('leaves out the slow folders', () => {
+    assert.match(runQuickTests('test/cluster/pictures.test.ts').stderr, /needs the full run/)
   })
 })

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
+import { needsUnixTools } from '../helper/platform.ts'
 import { buildChildProcessEnv, createTempFolder, REPO_ROOT, type TestCleanupScope } from '../helper.ts'
 
 /** Runs stages as `.ci/run` does, and returns the exit code and the last 40 lines. */
@@ -23,7 +24,7 @@ async function createTestCommand(t: TestCleanupScope, source: string): Promise<s
   return `'${process.execPath}' scripts/test.mjs --fast '${file}'`
 }
 
-describe('CI summary', () => {
+describe('CI summary', needsUnixTools, () => {
   test('lists each failed test, hook and crashed file with its reason, even after later stages', async t => {
     const failing = await createTestCommand(
       t,

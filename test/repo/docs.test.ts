@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { dirname, join, relative } from 'node:path/posix'
 import { describe, test } from 'node:test'
 import { REPO_ROOT } from '../helper.ts'
 
@@ -50,7 +50,7 @@ describe('documentation', () => {
       for (const [, target = ''] of read(page).matchAll(/\]\(([^)\s]+)\)|(?:src|srcset)="([^"]+)"/g)) {
         if (/^https?:/.test(target) || target === '') continue
         const [path = '', heading] = target.split('#')
-        const file = path === '' ? page : relative(REPO_ROOT, join(REPO_ROOT, dirname(page), path))
+        const file = path === '' ? page : join(dirname(page), path)
         assert.ok(existsSync(join(REPO_ROOT, file)), target)
         if (heading !== undefined) assert.ok(getHeadingAnchors(file).includes(heading), target)
       }

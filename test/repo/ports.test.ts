@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { test } from 'node:test'
-import { fileURLToPath } from 'node:url'
 
-const portsScript = fileURLToPath(new URL('../../scripts/ports.mjs', import.meta.url))
+const portsScript = import.meta.resolve('../../scripts/ports.mjs')
 /** Allocates more ports than one block holds, some concurrently, and prints them while the process is still running. */
 const ALLOCATE_PORTS_SCRIPT = `
   const { reserveFreePort } = await import(${JSON.stringify(portsScript)})

@@ -13,3 +13,12 @@ test('npm test -- --fast exits with 1 for a file that needs the full run, and sa
   assert.deepEqual([status, stdout], [1, ''])
   assert.ok(stderr.includes(`${file} needs the full run: npm run test:all -- ${file}`), stderr)
 })
+
+test('the TypeScript loader uses nothing that this version of Node deprecates', () => {
+  const args = ['--throw-deprecation', '--import', './scripts/typescript.mjs', 'src/shared/release.ts']
+  const { status, stderr } = spawnSync(process.execPath, args, {
+    cwd: new URL('../..', import.meta.url),
+    encoding: 'utf8'
+  })
+  assert.equal(status, 0, stderr)
+})

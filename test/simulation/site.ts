@@ -9,7 +9,7 @@ import { openStore } from '../../src/open-store.ts'
 import { advanceCountersAfterRestore } from '../../src/store/after-restore.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import '../helper/light-hashes.mjs'
-import { DEFAULT_TEST_SERVER_ENV, REPO_ROOT } from '../helper/processes.ts'
+import { DEFAULT_TEST_SERVER_ENV } from '../helper/processes.ts'
 import { buildMultipartForm, generateTestJpeg } from '../helper/uploads.ts'
 import { SIMULATED_SITE_ORIGIN, type SimulatedRequest, SimulatedResponse } from './http.ts'
 
@@ -38,7 +38,9 @@ export type SimulatedSite = Awaited<ReturnType<typeof startSimulatedSite>>
 export async function startSimulatedSite() {
   const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'carrinho-simulation-'))
   const config = readConfig({ ...DEFAULT_TEST_SERVER_ENV, DATA_DIR: folder, LOGIN_LIMIT: '10000', LOG_LEVEL: 'error' })
-  const { createWebServer }: typeof import('../../src/server.ts') = await import(`${REPO_ROOT}/dist/server.js`)
+  const { createWebServer }: typeof import('../../src/server.ts') = await import(
+    import.meta.resolve('../../dist/server.js')
+  )
   const { app, serverState, close } = await createWebServer(config, process.stderr)
   await app.ready()
   serverState.markServing()

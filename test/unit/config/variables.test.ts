@@ -147,7 +147,7 @@ describe('invalid environment variables', () => {
     const originalCwd = process.cwd()
     process.chdir(await createTempFolder(t))
     t.after(() => process.chdir(originalCwd))
-    for (const path of ['~/data', '"data"']) {
+    for (const path of ['~/data', "'data'"]) {
       await mkdir(path, { recursive: true })
       assert.deepEqual(getConfigErrors({ DATA_DIR: path }), [])
     }
