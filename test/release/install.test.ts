@@ -64,7 +64,7 @@ test('the package installs from the URL of a git repository, and serves', {
     const { status, stderr } = spawnSync('git', args, { cwd: folder, encoding: 'utf8' })
     assert.equal(status, 0, stderr)
   }
-  await assertPackageInstallsAndStarts(t, `git+file://${folder}`)
+  await assertPackageInstallsAndStarts(t, '--allow-git=all', `git+file://${folder}`)
 })
 
 test('the shebang line works with BusyBox only, and when Linux truncates it after 127 bytes', {

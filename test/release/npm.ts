@@ -65,9 +65,9 @@ export async function assertCommandStartsServer(
 }
 
 /** Installs the package from a file or URL into an empty folder, enforcing each package's `engines`, and starts it. */
-export async function assertPackageInstallsAndStarts(t: TestCleanupScope, source: string): Promise<void> {
+export async function assertPackageInstallsAndStarts(t: TestCleanupScope, ...installArgs: string[]): Promise<void> {
   const folder = await createTempFolder(t)
-  await runNpm(folder, ['install', '--engine-strict', source], {})
+  await runNpm(folder, ['install', '--engine-strict', ...installArgs], {})
   await assertCommandStartsServer(t, folder, {}, [join(folder, 'node_modules/.bin/carrinho'), 'serve'])
 }
 
