@@ -101,7 +101,7 @@ export function canWriteListSql(
  * Builds the SQL condition that the current row of `lists` has a member or a guest link, even an expired one, so that its
  * changes may have several authors. Never use it for privacy, which `memberQueries.findVisibleToOthers` decides.
  */
-export const isListSharedSql = (db: Db): SQL => {
+export const hasMemberOrGuestLinkSql = (db: Db): SQL => {
   const isGuestLink = and(eq(invitations.listId, lists.id), eq(invitations.isGuest, 1))
   const hasMember = exists(db.select({ id: members.listId }).from(members).where(eq(members.listId, lists.id)))
   return sql`(${hasMember} or ${exists(db.select({ id: invitations.listId }).from(invitations).where(isGuestLink))})`

@@ -4,8 +4,8 @@ import { definePrebuiltSqlQuery, definePrebuiltSqlUnion } from '../../store/preb
 import { accounts, changes, items, lists, shopOrders } from '../../store/tables.ts'
 import {
   GUEST_ACTOR_ID,
+  hasMemberOrGuestLinkSql,
   isFirstListId,
-  isListSharedSql,
   itemListIdSql,
   type ListAccess,
   type ListRef,
@@ -141,7 +141,7 @@ export function createItemQueries() {
     async find(db: Db, list: ListRef, ref: number | string): Promise<ItemWithSharedFlag | undefined> {
       const matchesRef = typeof ref === 'number' ? eq(items.id, ref) : eq(items.uid, ref)
       const [found] = await db
-        .select({ item: ITEM_SELECT_COLUMNS, isShared: isListSharedSql(db).mapWith(Boolean) })
+        .select({ item: ITEM_SELECT_COLUMNS, isShared: hasMemberOrGuestLinkSql(db).mapWith(Boolean) })
         .from(items)
         .leftJoin(lists, matchesListSql(list))
         .where(and(matchesRef, isOnList(list)))
@@ -202,7 +202,7 @@ const selectPage = definePrebuiltSqlUnion((db, isFirst: boolean) => {
       fields: {
         accountId: accounts.id,
         ...getTableColumns(lists),
-        isShared: isListSharedSql(db),
+        isShared: hasMemberOrGuestLinkSql(db),
         lastListId: sql<number | null>`${selectLastListId(db, actorId)}`,
         invitationExpiry: sql`${selectLatestInvitationExpiry(db, actorId)}`
       },
