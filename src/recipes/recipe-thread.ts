@@ -1,6 +1,6 @@
-import { parentPort, workerData } from 'node:worker_threads'
+import { serveWorkerJob } from '../shared/worker-process.ts'
 import { parseRecipePage } from './parser/parse.ts'
 
-// A worker thread that parses one page and exits. `parseInWorker` starts it.
+// A worker process that parses one page. `parseInWorker` starts it.
 
-parentPort?.postMessage(parseRecipePage(workerData))
+serveWorkerJob(parseRecipePage)

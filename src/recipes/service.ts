@@ -4,7 +4,7 @@ import type { OutboundClient } from '../outbound/client.ts'
 import { checkDestination } from '../outbound/destinations.ts'
 import { generateRandomId } from '../shared/crypto.ts'
 import { serverBusyError } from '../shared/errors.ts'
-import { createFairQueue, createPerKeyQueue } from '../shared/fair-queue.ts'
+import { createFairQueue, createOnePerKeyQueue, createPerKeyQueue } from '../shared/fair-queue.ts'
 import type { DbSession } from '../store/db-session.ts'
 import { lockAccountRow } from '../store/lock-account.ts'
 import { type FetchRejection, fetchPage, toFetchRejection } from './fetch-page.ts'
@@ -14,6 +14,8 @@ import { PARSE_GRACE_MS, parseInWorker } from './worker.ts'
 /** How many reads may be in progress on this server. Each holds a page in memory. */
 export const MAX_READS = 12
 export const MAX_READS_PER_ACCOUNT = 3
+/** How many pages may be parsed at once, each for a different account. */
+const MAX_PARSERS = 3
 
 /** A recipe, or a reason in `ERROR_MAP`. */
 type ReadRecipeResult = ParseRecipeResult | FetchRejection | { status: 'tooManyRecipes'; retryAfterSeconds: number }
@@ -26,7 +28,7 @@ export function createRecipeService(
 ) {
   const accountQueue = createPerKeyQueue(MAX_READS_PER_ACCOUNT)
   const serverQueue = createFairQueue(MAX_READS)
-  const parserQueue = createFairQueue(1)
+  const parserQueue = createOnePerKeyQueue(MAX_PARSERS)
 
   function countRead(db: DbSession, accountId: number) {
     const id = generateRandomId()

@@ -1,4 +1,4 @@
-import { Worker } from 'node:worker_threads'
+import { runInWorkerProcess } from '../shared/worker-process.ts'
 import type { FetchedPage, ParseRecipeResult } from './recipe.ts'
 
 const WORKER_URL = new URL(
@@ -7,11 +7,12 @@ const WORKER_URL = new URL(
 )
 /** The time that a page gets even if it arrived at the last moment. Load balancers wait a second beyond the deadline. */
 export const PARSE_GRACE_MS = 700
+const MAX_HEAP_MB = 128
 
 type WorkerResult = ParseRecipeResult | { status: 'siteTimeout' }
 
 /**
- * Parses a page in a new worker thread. So no page can block the event loop, and the parser takes memory only while it
+ * Parses a page in a new worker process. So no page can block the event loop, and the parser takes memory only while it
  * runs. A page that is not parsed in time counts as a timeout, because it may only have arrived late.
  * @throws the reason of `signal` once that is aborted
  */
@@ -19,20 +20,8 @@ export async function parseInWorker(
   page: FetchedPage,
   { timeoutMs, signal }: { timeoutMs: number; signal: AbortSignal | undefined }
 ): Promise<WorkerResult> {
-  signal?.throwIfAborted()
-  const worker = new Worker(WORKER_URL, { workerData: page })
-  const stop = () => void worker.terminate()
-  const timer = setTimeout(stop, Math.max(timeoutMs, PARSE_GRACE_MS))
-  signal?.addEventListener('abort', stop)
-  try {
-    const result = await new Promise<WorkerResult>((resolve, reject) => {
-      worker.once('message', resolve).once('error', reject)
-      worker.once('exit', () => resolve({ status: 'siteTimeout' }))
-    })
-    signal?.throwIfAborted()
-    return result
-  } finally {
-    clearTimeout(timer)
-    signal?.removeEventListener('abort', stop)
-  }
+  const limits = { maxHeapMb: MAX_HEAP_MB, timeoutMs: Math.max(timeoutMs, PARSE_GRACE_MS), signal }
+  const outcome = await runInWorkerProcess<ParseRecipeResult>(WORKER_URL, page, limits)
+  if (outcome.status === 'done') return outcome.output
+  return { status: outcome.status === 'timeout' ? 'siteTimeout' : 'pageTooLarge' }
 }

@@ -11,7 +11,7 @@ export type QueuedTaskRunner = <R>(kind: string, work: () => Promise<R>) => Prom
  * queues are served round-robin, so a flood of one kind takes at most half of the slots from another. The returned
  * function throws AppError busy if its queue is full or the wait times out.
  */
-export function createFairQueue(concurrency: number): QueuedTaskRunner {
+export function createFairQueue(concurrency: number, maxWaitMs = MAX_WAIT_MS): QueuedTaskRunner {
   const queues = new Map<string, (() => void)[]>()
   let running = 0
 
@@ -32,7 +32,7 @@ export function createFairQueue(concurrency: number): QueuedTaskRunner {
         queue.splice(queue.indexOf(proceed), 1)
         if (queue.length === 0) queues.delete(kind)
         reject(serverBusyError())
-      }, MAX_WAIT_MS)
+      }, maxWaitMs)
       queue.push(proceed)
     })
   }
@@ -62,11 +62,11 @@ export function createFairQueue(concurrency: number): QueuedTaskRunner {
 }
 
 /** Creates a queue that runs at most `concurrency` tasks per key at a time, in order of arrival. */
-export function createPerKeyQueue(concurrency: number): QueuedTaskRunner {
+export function createPerKeyQueue(concurrency: number, maxWaitMs = MAX_WAIT_MS): QueuedTaskRunner {
   const queues = new Map<string, { run: QueuedTaskRunner; pending: number }>()
 
   return async (key, work) => {
-    const entry = queues.get(key) ?? { run: createFairQueue(concurrency), pending: 0 }
+    const entry = queues.get(key) ?? { run: createFairQueue(concurrency, maxWaitMs), pending: 0 }
     queues.set(key, entry)
     entry.pending++
     try {
@@ -75,4 +75,14 @@ export function createPerKeyQueue(concurrency: number): QueuedTaskRunner {
       if (--entry.pending === 0) queues.delete(key)
     }
   }
+}
+
+/**
+ * Creates a queue that runs at most `concurrency` tasks at a time, and only one per key. So the slow tasks of one key
+ * leave the other slots free.
+ */
+export function createOnePerKeyQueue(concurrency: number, maxWaitMs = MAX_WAIT_MS): QueuedTaskRunner {
+  const keyQueue = createPerKeyQueue(1, maxWaitMs)
+  const sharedQueue = createFairQueue(concurrency, maxWaitMs)
+  return (key, work) => keyQueue(key, () => sharedQueue(key, work))
 }
