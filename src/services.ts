@@ -132,6 +132,7 @@ export async function createServices(
       maxFileBytes: MAX_IMPORTED_EXPORT_BYTES,
       // A heap of 256 MB has room for only one of the largest exports.
       maxTotalBytes: MAX_IMPORTED_EXPORT_BYTES + 2 * MAX_IMPORT_BYTES,
+      maxAccountBytes: MAX_IMPORTED_EXPORT_BYTES + MAX_IMPORT_BYTES,
       maxPerAccount: 2
     }),
     pictureUploadLimiter: createUploadLimiter({

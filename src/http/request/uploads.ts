@@ -23,14 +23,21 @@ interface UploadLimits {
   maxTotalBytes: number
   /** The maximum number of concurrent uploads per account. */
   maxPerAccount: number
+  /** The part of `maxTotalBytes` that one account may hold. */
+  maxAccountBytes?: number
 }
 
 /** Limits the memory used by uploads in progress, across all routes that share it. */
 export type UploadLimiter = ReturnType<typeof createUploadLimiter>
 
-export function createUploadLimiter({ maxFileBytes, maxTotalBytes, maxPerAccount }: UploadLimits) {
+export function createUploadLimiter({
+  maxFileBytes,
+  maxTotalBytes,
+  maxPerAccount,
+  maxAccountBytes = maxTotalBytes
+}: UploadLimits) {
   let reservedBytes = 0
-  const uploadsByAccount = new Map<number, number>()
+  const uploadsByAccount = new Map<number, { count: number; bytes: number }>()
   return {
     maxFileBytes,
 
@@ -39,16 +46,19 @@ export function createUploadLimiter({ maxFileBytes, maxTotalBytes, maxPerAccount
      * reached.
      */
     tryReserve(accountId: number, bodyBytes: number, response: ServerResponse): boolean {
-      const activeUploads = uploadsByAccount.get(accountId) ?? 0
+      const own = uploadsByAccount.get(accountId) ?? { count: 0, bytes: 0 }
       const size = Math.min(bodyBytes, maxFileBytes)
-      if (reservedBytes + size > maxTotalBytes || activeUploads >= maxPerAccount) return false
+      if (reservedBytes + size > maxTotalBytes) return false
+      if (own.count >= maxPerAccount || own.bytes + size > maxAccountBytes) return false
       reservedBytes += size
-      uploadsByAccount.set(accountId, activeUploads + 1)
+      own.count += 1
+      own.bytes += size
+      uploadsByAccount.set(accountId, own)
       response.once('close', () => {
         reservedBytes -= size
-        const remaining = (uploadsByAccount.get(accountId) ?? 1) - 1
-        if (remaining > 0) uploadsByAccount.set(accountId, remaining)
-        else uploadsByAccount.delete(accountId)
+        own.count -= 1
+        own.bytes -= size
+        if (own.count === 0) uploadsByAccount.delete(accountId)
       })
       return true
     }
