@@ -6,7 +6,9 @@ import { EXPORT_FORMATS } from '../../lists/import-export/writers/write.ts'
 import { MAX_IMPORT_MB, MAX_IMPORTED_EXPORT_MB, MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH } from '../../lists/limits.ts'
 
 const remarkProperties = {
-  unread: Type.Array(remarkSchema, { description: 'Lines that were left out.' }),
+  unread: Type.Array(remarkSchema, {
+    description: 'Lines that were left out, and the hidden rows, columns and sheets of a workbook.'
+  }),
   doubts: Type.Array(remarkSchema, { description: 'Lines that may mean something else.' })
 }
 const { id: _, ...exampleItem } = OPENAPI_EXAMPLE_ITEM

@@ -17,9 +17,8 @@ import { type ReceivedUpload, registerRawUploads, type UploadLimiter } from '../
 import { problemForReason } from '../../http/response/error-map.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
 import { createOwnerListAccess, type ListAccess } from '../../lists/access.ts'
-import { decodeImportFileToText } from '../../lists/import-export/parsers/decode.ts'
 import { TOO_LARGE_FAILURE } from '../../lists/import-export/parsers/own-exports.ts'
-import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.ts'
+import { readImportQueued } from '../../lists/import-export/parsers/queue.ts'
 import { computeImportTextDigest } from '../../lists/import-export/replay.ts'
 import { type ImportService, toItemsForExistingList, withGuessedAisles } from '../../lists/import-export/service.ts'
 import type { DecimalSeparator, ImportParseOptions, ListData, ParsedFile } from '../../lists/import-export/types.ts'
@@ -160,8 +159,9 @@ export function registerImportExportApiRoutes(
 
   async function parseRequest(request: UploadRequest, target: TargetList | undefined): Promise<ParsedFile> {
     const { decimal } = request.query as ImportQuery
-    const knownShops = await shopService.findKnownNames(request.db, getApiCaller(request).account.id)
-    return parseUpload(request.body, {
+    const { id: accountId } = getApiCaller(request).account
+    const knownShops = await shopService.findKnownNames(request.db, accountId)
+    return parseUpload(accountId, request.body, {
       ...(decimal && { decimal: decimal as DecimalSeparator }),
       shops: knownShops,
       expectedCurrency: target?.currency || getRequestCurrency(request)
@@ -261,16 +261,16 @@ const busyProblem = (): ApiProblem => new ApiProblem('busy', { headers: { 'retry
  * @throws ApiProblem if it is empty, too large or unreadable, or the server is busy
  */
 async function parseUpload(
+  accountId: number,
   { bytes, refused: rejection }: ReceivedUpload = {},
   options: ImportParseOptions = {}
 ): Promise<ParsedFile> {
   if (rejection === 'busy') throw busyProblem()
   if (rejection === 'tooLarge') throw invalidBodyProblem(TOO_LARGE_FAILURE.why)
   if (!bytes || bytes.length === 0) throw invalidBodyProblem({ key: 'import.nothing' })
-  const decoded = await decodeImportFileToText(bytes)
-  if ('why' in decoded) throw invalidBodyProblem(decoded.why)
-  const parsed = await parseImportTextQueued(decoded.text, options)
-  if (parsed === 'busy') throw busyProblem()
+  const reading = await readImportQueued(accountId, { source: bytes, options })
+  if (reading === 'busy') throw busyProblem()
+  const { parsed } = reading
   if ('why' in parsed) throw invalidBodyProblem(parsed.why)
   return parsed
 }

@@ -25,17 +25,23 @@ import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
 import type { ChangeApplied } from '../../lists/changes/change-log.ts'
 import { toFrozenImportFormat } from '../../lists/frozen-formats.ts'
 import { listBasePath, parseListVersion } from '../../lists/ids.ts'
-import { decodeImportFileToText } from '../../lists/import-export/parsers/decode.ts'
 import { normalizeLineEndings } from '../../lists/import-export/parsers/line-endings.ts'
 import { TOO_LARGE_FAILURE } from '../../lists/import-export/parsers/own-exports.ts'
-import { parseImportTextQueued } from '../../lists/import-export/parsers/queue.ts'
-import { type ColumnSummary, summarizeImportTables } from '../../lists/import-export/parsers/table-summary.ts'
+import { readImportQueued } from '../../lists/import-export/parsers/queue.ts'
+import { isSheetRemark, toSheetRemark } from '../../lists/import-export/parsers/sheet-notes.ts'
+import type { ColumnSummary } from '../../lists/import-export/parsers/table-summary.ts'
 import { computeImportTextDigest, type ImportRequest } from '../../lists/import-export/replay.ts'
 import { type ImportService, toItemsForExistingList } from '../../lists/import-export/service.ts'
-import type { DecimalSeparator, ImportExportItem, ListData, ParsedFile } from '../../lists/import-export/types.ts'
+import type {
+  DecimalSeparator,
+  ImportExportItem,
+  ListData,
+  ParsedFile,
+  SheetNote
+} from '../../lists/import-export/types.ts'
 import { withItemFieldDefaults } from '../../lists/items/fields.ts'
 import type { ItemService } from '../../lists/items/service.ts'
-import { MAX_IMPORT_BYTES, MAX_IMPORT_MB, MAX_IMPORTED_EXPORT_BYTES } from '../../lists/limits.ts'
+import { MAX_IMPORT_MB, MAX_IMPORTED_EXPORT_BYTES } from '../../lists/limits.ts'
 import { formatMoney } from '../../lists/prices/currency.ts'
 import { computeRowTotal } from '../../lists/prices/price.ts'
 import { listNameForm } from '../../lists/schema.ts'
@@ -46,13 +52,14 @@ import { notFoundError, tooLargeError } from '../../shared/errors.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import { customTextField, defineForm, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { stripInvisible } from '../../shared/text.ts'
+import { formatSheetNotes, parseSheetNotes, SHEET_NOTES_FIELD } from './carried-sheet-notes.ts'
 import { hasTooMuchText, PACKED_TEXT_FIELD, toCarriedText, unpackCarriedText } from './carried-text.ts'
 import { type ImportTarget, loadImportTargets } from './import-targets.ts'
 
 const IMPORT_PATH = '/listas/importar'
 const FILE_FIELD = 'file'
 const importForm = defineForm(Type.Object({ text: customTextField({ label: 'import.text', multiline: true }) }), {
-  hidden: ['operation', 'do', 'name', 'decimal', 'to', 'columns', PACKED_TEXT_FIELD]
+  hidden: ['operation', 'do', 'name', 'decimal', 'to', 'columns', PACKED_TEXT_FIELD, SHEET_NOTES_FIELD]
 })
 const TEXT_FIELD = importForm.fields.text.name
 /** The maximum number of items per list, and of unparsed lines, that the preview shows. It counts the rest. */
@@ -73,6 +80,7 @@ interface ImportInput {
   name: string
   /** The id of the existing list that receives the items; empty to create lists. */
   to: string
+  sheetNotes?: readonly SheetNote[] | undefined
   choices?: ColumnChoices
   tables?: ColumnSummary[][]
   parsed?: ParsedFile
@@ -155,7 +163,7 @@ export async function registerImportRoutes(
 ): Promise<void> {
   const renderPage = async (
     reply: FastifyReply,
-    { text, name, to, choices, tables = [], parsed, targets = [] }: ImportInput,
+    { text, name, to, sheetNotes = [], choices, tables = [], parsed, targets = [] }: ImportInput,
     formErrors: FormErrors,
     isLost = false
   ) => {
@@ -164,6 +172,8 @@ export async function registerImportRoutes(
     return reply.page('lists/import', {
       ...(await toCarriedText(text)),
       packedField: PACKED_TEXT_FIELD,
+      sheets: { field: SHEET_NOTES_FIELD, value: formatSheetNotes(sheetNotes), remarks: sheetNotes.map(toSheetRemark) },
+      shownRows: MAX_PREVIEW_ROWS,
       isLost,
       file: FILE_FIELD,
       textField: TEXT_FIELD,
@@ -176,8 +186,8 @@ export async function registerImportRoutes(
       read: parsed && {
         ...parsed,
         layoutDoubt: parsed.doubts.find(isLayoutDoubt)?.why,
-        doubts: parsed.doubts.filter(doubt => !isLayoutDoubt(doubt)),
-        shown: MAX_PREVIEW_ROWS,
+        doubts: parsed.doubts.filter(doubt => !isLayoutDoubt(doubt) && !isSheetRemark(doubt)),
+        unread: parsed.unread.filter(remark => !isSheetRemark(remark)),
         count: countItems(parsed.lists),
         isNameless: parsed.lists.some(list => list.name === ''),
         lists: parsed.lists.map(list => ({
@@ -228,36 +238,43 @@ export async function registerImportRoutes(
         })
       const upload = fields[FILE_FIELD]
       const hasFile = isNonEmptyUpload(upload)
-      if (hasFile) {
-        const decoded = await decodeImportFileToText(upload.bytes)
-        if ('why' in decoded) return rejectField(FILE_FIELD, decoded.why)
-        input.text = decoded.text
-        input.name = fileNameToListName(upload.name)
-      } else if (input.text.trim() === '') input.text = await unpackCarriedText(reply, importUploadLimiter)
-      input.name ||= getRequestTranslator(request)('lists.new')
-      if (input.text.trim() === '') return rejectField(TEXT_FIELD, { key: 'import.nothing' })
-      const knownShops = await shopService.findKnownNames(request.db, getSignedInAccount(request).id)
+      if (!hasFile) {
+        if (input.text.trim() === '') input.text = await unpackCarriedText(reply, importUploadLimiter)
+        if (input.text.trim() === '') return rejectField(TEXT_FIELD, { key: 'import.nothing' })
+      }
+      input.sheetNotes = parseSheetNotes(rawValue(fields, SHEET_NOTES_FIELD), input.text)
+      const { id: accountId } = getSignedInAccount(request)
+      const knownShops = await shopService.findKnownNames(request.db, accountId)
       input.targets = await loadImportTargets(request, listService)
       input.choices = parseColumnChoices(fields)
       const parseOptions = {
         ...getDecimalOption(fields),
+        sheetNotes: input.sheetNotes,
         shops: knownShops,
         columns: input.choices.roles,
         expectedCurrency: getExpectedCurrency(request, input.targets, input.to)
       }
-      const parsed = await parseImportTextQueued(input.text, parseOptions)
+      const source = hasFile ? upload.bytes : input.text
+      const sourceField = hasFile ? FILE_FIELD : TEXT_FIELD
+      const reading = await readImportQueued(accountId, { source, options: parseOptions, isForPage: true })
       request.db.resetDeadline()
-      if (parsed === 'busy') {
+      if (reading === 'busy') {
         return sendRouteOutcome(request, reply, {
           status: 503,
           error: 'busy',
-          errors: { [TEXT_FIELD]: { key: 'import.busy' } },
+          errors: { [sourceField]: { key: 'import.busy' } },
           page: formErrors => renderPage(reply, input, formErrors)
         })
       }
-      // A larger text is an export, whose columns need no choice.
-      if (input.text.length <= MAX_IMPORT_BYTES) input.tables = summarizeImportTables(input.text, parseOptions)
-      if ('why' in parsed) return rejectField(hasFile ? FILE_FIELD : TEXT_FIELD, parsed.why)
+      const { parsed, decoded, tables = [] } = reading
+      if (hasFile && decoded) {
+        input.text = decoded.text
+        input.sheetNotes = decoded.sheetNotes
+        input.name = fileNameToListName(upload.name)
+      }
+      input.name ||= getRequestTranslator(request)('lists.new')
+      input.tables = tables
+      if ('why' in parsed) return rejectField(sourceField, parsed.why)
       input.parsed = parsed
       if (!importRequest) {
         return sendRouteOutcome(request, reply, {
@@ -277,7 +294,7 @@ export async function registerImportRoutes(
       const lists = parsed.lists.map(list => ({ ...list, name: list.name || checkedName.value.name }))
       const result = await importService.importLists(
         request.db,
-        getSignedInAccount(request).id,
+        accountId,
         lists,
         importRequest.key,
         getRequestLanguage(request),

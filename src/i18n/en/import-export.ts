@@ -76,6 +76,27 @@ export const importExportTexts: Translations<typeof pt> = {
   'import.workbook.largeSheets':
     'Unpacked, it has too much data for so many sheets. Copy those that you want into a new file, and import that.',
   'import.workbook.tooMuchText': 'Its cells have more than {max} MB of text. Split it in two.',
+  'import.workbook.tooManyFormats':
+    'It uses more than {max} number formats. Save the sheet with the list as CSV, and import that file.',
+  'import.workbook.nothingVisible':
+    'No items were found in its visible cells. Hidden rows, columns and sheets are left out, and only the first {max} columns are read. Unhide the list, or copy it into a new file.',
+  'import.tooSlow': 'Reading it took too long. Split it in two, or copy just the list into a new file.',
+  'import.tooComplex': 'It is too complex to read here. Split it in two, or copy just the list into a new file.',
+  'import.sheets': 'Notes on the sheets',
+  'import.sheet.hidden': 'This sheet is hidden, and is left out.',
+  'import.sheet.hiddenRows': {
+    one: 'Row {list} is hidden or filtered out, and is left out.',
+    other: '{count} rows are hidden or filtered out, and are left out: {list}'
+  },
+  'import.sheet.hiddenColumns': {
+    one: 'Column {list} is hidden, and is left out.',
+    other: '{count} columns are hidden, and are left out: {list}'
+  },
+  'import.sheet.farColumns': 'The columns after {list} are left out.',
+  'import.sheet.mergedRows': {
+    one: 'Row {list} repeats the value of a merged cell. Check that no quantity or price counts twice.',
+    other: 'Rows {list} repeat the value of a merged cell. Check that no quantity or price counts twice.'
+  },
   'flash.imported': { one: 'Imported “{name}”.', other: 'Imported {count} lists.' },
   'flash.importedInto': { one: 'Imported {count} item into “{name}”.', other: 'Imported {count} items into “{name}”.' },
   'flash.importUndone': {

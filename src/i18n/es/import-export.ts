@@ -75,6 +75,29 @@ export const importExportTexts: Translations<typeof pt> = {
   'import.workbook.largeSheets':
     'Descomprimido, tiene demasiados datos para tantas hojas. Copia las que quieras a un archivo nuevo e importa ese.',
   'import.workbook.tooMuchText': 'Sus celdas tienen más de {max} MB de texto. Divídelo en dos.',
+  'import.workbook.tooManyFormats':
+    'Usa más de {max} formatos de número. Guarda la hoja de la lista como CSV e importa ese archivo.',
+  'import.workbook.nothingVisible':
+    'No se han encontrado artículos en las celdas visibles. Las filas, columnas y hojas ocultas quedan fuera, y solo se leen las primeras {max} columnas. Haz visible la lista o cópiala a un archivo nuevo.',
+  'import.tooSlow': 'Se ha tardado demasiado en leerlo. Divídelo en dos o copia solo la lista a un archivo nuevo.',
+  'import.tooComplex':
+    'Es demasiado complejo para leerlo aquí. Divídelo en dos o copia solo la lista a un archivo nuevo.',
+  'import.sheets': 'Notas sobre las hojas',
+  'import.sheet.hidden': 'Esta hoja está oculta y queda fuera.',
+  'import.sheet.hiddenRows': {
+    one: 'La fila {list} está oculta o filtrada y queda fuera.',
+    other: '{count} filas están ocultas o filtradas y quedan fuera: {list}'
+  },
+  'import.sheet.hiddenColumns': {
+    one: 'La columna {list} está oculta y queda fuera.',
+    other: '{count} columnas están ocultas y quedan fuera: {list}'
+  },
+  'import.sheet.farColumns': 'Las columnas posteriores a la {list} quedan fuera.',
+  'import.sheet.mergedRows': {
+    one: 'La fila {list} repite el valor de una celda combinada. Comprueba que ninguna cantidad ni precio cuente dos veces.',
+    other:
+      'Las filas {list} repiten el valor de una celda combinada. Comprueba que ninguna cantidad ni precio cuente dos veces.'
+  },
   'flash.imported': { one: 'Lista «{name}» importada.', other: '{count} listas importadas.' },
   'flash.importedInto': {
     one: '{count} artículo importado a «{name}».',

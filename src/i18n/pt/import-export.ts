@@ -72,6 +72,29 @@ export const importExportTexts = {
   'import.workbook.largeSheets':
     'Descomprimido, tem demasiados dados para tantas folhas. Copie as que quer para um ficheiro novo e importe esse.',
   'import.workbook.tooMuchText': 'As células têm mais de {max} MB de texto. Divida-o em dois.',
+  'import.workbook.tooManyFormats':
+    'Usa mais de {max} formatos de número. Guarde a folha da lista como CSV e importe esse ficheiro.',
+  'import.workbook.nothingVisible':
+    'Não se encontraram artigos nas células visíveis. As linhas, colunas e folhas ocultas ficam de fora, e só se leem as primeiras {max} colunas. Torne a lista visível ou copie-a para um ficheiro novo.',
+  'import.tooSlow': 'A leitura demorou demasiado. Divida-o em dois ou copie só a lista para um ficheiro novo.',
+  'import.tooComplex':
+    'É demasiado complexo para ser lido aqui. Divida-o em dois ou copie só a lista para um ficheiro novo.',
+  'import.sheets': 'Notas sobre as folhas',
+  'import.sheet.hidden': 'Esta folha está oculta e fica de fora.',
+  'import.sheet.hiddenRows': {
+    one: 'A linha {list} está oculta ou filtrada e fica de fora.',
+    other: '{count} linhas estão ocultas ou filtradas e ficam de fora: {list}'
+  },
+  'import.sheet.hiddenColumns': {
+    one: 'A coluna {list} está oculta e fica de fora.',
+    other: '{count} colunas estão ocultas e ficam de fora: {list}'
+  },
+  'import.sheet.farColumns': 'As colunas depois da {list} ficam de fora.',
+  'import.sheet.mergedRows': {
+    one: 'A linha {list} repete o valor de uma célula unida. Confirme que nenhuma quantidade ou preço conta duas vezes.',
+    other:
+      'As linhas {list} repetem o valor de uma célula unida. Confirme que nenhuma quantidade ou preço conta duas vezes.'
+  },
   'flash.imported': { one: 'Lista «{name}» importada.', other: '{count} listas importadas.' },
   'flash.importedInto': {
     one: '{count} artigo importado para «{name}».',

@@ -41,7 +41,24 @@ export const COLUMN_ROLES = [
 ] as const
 export type ColumnRole = (typeof COLUMN_ROLES)[number]
 
+export const SHEET_NOTE_KINDS = ['hidden', 'hiddenRows', 'hiddenColumns', 'farColumns', 'mergedRows'] as const
+
+/** A part of a workbook's sheet that its text leaves out or repeats. */
+export interface SheetNote {
+  sheet: string
+  kind: (typeof SHEET_NOTE_KINDS)[number]
+  /** The rows or columns, ascending from 0. For `farColumns`, the last column that was read. */
+  indexes: number[]
+}
+
+export interface DecodedFile {
+  text: string
+  sheetNotes?: readonly SheetNote[] | undefined
+}
+
 export interface ImportParseOptions {
+  /** The notes of the workbook that the text comes from. */
+  sheetNotes?: readonly SheetNote[] | undefined
   /** The roles that the user chose, by the ids of `summarizeImportTables`. */
   columns?: Readonly<Record<string, ColumnRole>>
   /** The separator that the user chose after being prompted because of `ParsedFile.decimal`. */

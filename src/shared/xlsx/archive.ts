@@ -1,6 +1,6 @@
-/** Streams the XML files in a ZIP archive, and lets other requests run between chunks. A damaged archive throws. */
+/** Streams the XML files in a ZIP archive. A damaged archive throws. */
 
-import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
+import { unescape as percentDecode } from 'node:querystring'
 import { crc32 } from 'node:zlib'
 import sax from 'sax'
 import yauzl from 'yauzl'
@@ -46,17 +46,20 @@ function createXmlParser(onElement: (element: XmlElement) => void): sax.SAXParse
   return parser
 }
 
+/** Part names are URIs, and ignore case (ECMA-376, part 2). */
+const toPartKey = (path: string): string => percentDecode(path).toLowerCase()
+
 export async function openXmlArchive(bytes: Buffer): Promise<XmlArchive> {
   const zip = await yauzl.fromBufferPromise(bytes)
   const entries = new Map<string, yauzl.Entry>()
   let uncompressedBytes = 0
   for await (const entry of zip.eachEntry()) {
-    entries.set(`/${entry.fileName}`, entry)
+    entries.set(toPartKey(`/${entry.fileName}`), entry)
     uncompressedBytes += entry.uncompressedSize
   }
 
   async function* read(path: string): AsyncGenerator<XmlElement[]> {
-    const entry = entries.get(path)
+    const entry = entries.get(toPartKey(path))
     if (!entry) throw new Error(`${path} is missing`)
     const elements: XmlElement[] = []
     const parser = createXmlParser(element => elements.push(element))
@@ -66,10 +69,9 @@ export async function openXmlArchive(bytes: Buffer): Promise<XmlArchive> {
       checksum = crc32(chunk, checksum)
       parser.write(decoder.decode(chunk, { stream: true }))
       yield elements.splice(0)
-      await yieldToEventLoop()
     }
     parser.close()
     if (checksum !== entry.crc32) throw new Error(`${path} is damaged`)
   }
-  return { uncompressedBytes, has: path => entries.has(path), read }
+  return { uncompressedBytes, has: path => entries.has(toPartKey(path)), read }
 }

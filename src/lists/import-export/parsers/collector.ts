@@ -70,16 +70,18 @@ export function interpretCategory(category: string): { aisle?: string | undefine
   return aisles.length > 0 ? { aisle: pickOnlyAisle(aisles), label: '' } : { label: labelToNote(category) }
 }
 
+/** Returns the failure for a file that has too many items, lists or skipped lines. */
+export function findExceededLimit({ lists, unread }: ParsedFile, itemCount: number): ParseFailure | undefined {
+  if (itemCount > MAX_ITEMS_PER_LIST) return TOO_MANY_ITEMS_FAILURE
+  if (lists.length > MAX_FILE_LISTS) return rejectFile('file.tooManyLists', MAX_OWNED_LISTS)
+  if (unread.length > MAX_UNREAD) return rejectFile('file.tooManyUnread', MAX_UNREAD)
+  return undefined
+}
+
 /** Creates a collector for the lists, skipped lines and warnings of an imported file. It validates each item. */
 export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: ImportParseOptions = {}) {
   const parsed: ParsedFile = { lists: [], unread: [], doubts: [] }
   let count = 0
-  const findExceededLimit = (): ParseFailure | undefined => {
-    if (count > MAX_ITEMS_PER_LIST) return TOO_MANY_ITEMS_FAILURE
-    if (parsed.lists.length > MAX_FILE_LISTS) return rejectFile('file.tooManyLists', MAX_OWNED_LISTS)
-    if (parsed.unread.length > MAX_UNREAD) return rejectFile('file.tooManyUnread', MAX_UNREAD)
-    return undefined
-  }
 
   const createReporter = (remarks: ParsedFile['unread']) => (text: string, why: FieldError, line?: number) => {
     remarks.push({ ...(line !== undefined && { line }), text: toExcerpt(text), why })
@@ -150,11 +152,11 @@ export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: 
     },
 
     /** Returns whether the file exceeds a limit, which `result` then names. */
-    isFull: (): boolean => findExceededLimit() !== undefined,
+    isFull: (): boolean => findExceededLimit(parsed, count) !== undefined,
 
     /** Returns the collected lists, or the reason why the file is rejected. */
     result(): ParsedFile | ParseFailure {
-      const failure = findExceededLimit()
+      const failure = findExceededLimit(parsed, count)
       if (failure) return failure
       parsed.unread.sort((a, b) => (a.line ?? 0) - (b.line ?? 0))
       return parsed.lists.length > 0 || parsed.unread.length > 0 ? parsed : rejectFile('file.nothing')

@@ -1,12 +1,12 @@
 import type { MessageKey } from '../../../i18n/index.ts'
 import { MAX_IMPORT_BYTES } from '../../limits.ts'
-import type { ParseFailure } from '../types.ts'
+import type { DecodedFile, ParseFailure } from '../types.ts'
 import { rejectFile } from './collector.ts'
 import { checkImportSize } from './own-exports.ts'
 
 /** Decodes an uploaded file into text, whichever application and locale saved it. */
 
-export async function decodeImportFileToText(file: Uint8Array): Promise<{ text: string } | ParseFailure> {
+export async function decodeImportFileToText(file: Uint8Array): Promise<DecodedFile | ParseFailure> {
   const bytes = Buffer.from(file.buffer, file.byteOffset, file.length)
   const tooLarge = checkImportSize(bytes.toString('utf8', 0, 200), bytes.length)
   if (tooLarge) return tooLarge
@@ -20,6 +20,8 @@ export async function decodeImportFileToText(file: Uint8Array): Promise<{ text: 
   return text === undefined ? rejectFile('file.unknown') : { text }
 }
 
+export const ZIP_SIGNATURE = 'PK\x03\x04'
+
 /** PNG, JPEG, GIF, BMP, HEIF, AVIF and WebP. A text may also start with `BM`, but has no zero byte. */
 const PICTURE_START = /^(?:\x89PNG|\xff\xd8\xff|GIF8|BM.*\0|....ftyp(?:hei|mif|avif)|RIFF....WEBP)/s
 
@@ -31,9 +33,9 @@ function detectBinaryType(bytes: Buffer): MessageKey | 'workbook' | undefined {
   if (start.startsWith('{\\rtf')) return 'file.document'
   // Excel and Word until 2003.
   if (start.startsWith('\xd0\xcf\x11\xe0')) return 'file.sheet'
-  if (!start.startsWith('PK\x03\x04')) return undefined
+  if (!start.startsWith(ZIP_SIGNATURE)) return undefined
   const has = (name: string) => bytes.includes(name)
-  if (has('xl/workbook.xml')) return 'workbook'
+  if (/xl[/\\]workbook\d*\.xml/i.test(bytes.toString('latin1'))) return 'workbook'
   if (has('xl/workbook.bin') || has('opendocument.spreadsheet') || has('Index/Tables')) return 'file.sheet'
   return has('word/document.xml') || has('opendocument.text') ? 'file.document' : 'file.zip'
 }

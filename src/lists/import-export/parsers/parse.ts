@@ -1,12 +1,13 @@
 import type { MessageKey } from '../../../i18n/index.ts'
-import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, MAX_ITEMS_PER_LIST } from '../../limits.ts'
+import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES } from '../../limits.ts'
 import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
-import { rejectFile, sanitizeListName, TOO_MANY_ITEMS_FAILURE, toExcerpt } from './collector.ts'
+import { findExceededLimit, rejectFile, sanitizeListName, toExcerpt } from './collector.ts'
 import { extractFrontMatter, stripCodeFences } from './front-matter.ts'
 import { parseJsonImport } from './json.ts'
 import { normalizeLineEndings } from './line-endings.ts'
 import { checkImportSize, parseOwnExport, TOO_LARGE_FAILURE } from './own-exports.ts'
-import { splitTextIntoWorksheets, type WorksheetText } from './sheets.ts'
+import { isLeftOut, NOTHING_VISIBLE_FAILURE, restoreRowNumbers, withSheetRemarks } from './sheet-notes.ts'
+import { MAX_SHEETS, splitTextIntoWorksheets, type WorksheetText } from './sheets.ts'
 import { detectImportTable } from './table-detection.ts'
 import { parseListsFromTable, parsePlainTextImport } from './text-lists.ts'
 
@@ -16,8 +17,13 @@ export function parseImportText(text: string, options: ImportParseOptions = {}):
   if (tooLarge) return tooLarge
   const source = normalizeLineEndings(text.replace(/^\ufeff/, ''))
   const parsed = parseOwnExport(source, options) ?? parseOtherText(source, options)
-  return 'why' in parsed ? parsed : (rejectIfNoItemIsReadable(parsed) ?? parsed)
+  const result = 'why' in parsed ? parsed : (rejectIfNoItemIsReadable(parsed) ?? parsed)
+  if (!('why' in result)) return withSheetRemarks(result, options.sheetNotes)
+  return NO_ITEMS.includes(result.why.key) && options.sheetNotes?.some(isLeftOut) ? NOTHING_VISIBLE_FAILURE : result
 }
+
+/** The failures that a workbook's hidden cells may explain. */
+const NO_ITEMS: readonly MessageKey[] = ['file.nothing', 'file.noNames', 'file.onlyNumbers']
 
 /** Returns the reason to reject a file in which no item could be read, or undefined to accept the file. */
 function rejectIfNoItemIsReadable({ lists, unread }: ParsedFile): ParseFailure | undefined {
@@ -55,16 +61,31 @@ function parseSheet(text: string, options: ImportParseOptions): ParsedFile | Par
   return table ? parseListsFromTable(table, options) : parsePlainTextImport(text, options)
 }
 
+/** A sheet that exceeds one of these limits rejects the whole file. */
+const FILE_LIMITS: readonly MessageKey[] = ['file.tooMany', 'file.tooManyLists', 'file.tooManyUnread']
+
 /** Combines the lists of all sheets. A sheet that cannot be parsed is reported as skipped. */
 function parseSheets(sheets: WorksheetText[], title: string, options: ImportParseOptions): ParsedFile | ParseFailure {
-  const results = sheets.map(({ name, text }) => ({ name: name || title, file: parseSheet(text, options) }))
-  const read = results.flatMap(({ name, file }) => ('why' in file ? [] : { ...file, name: sanitizeListName(name) }))
-  if (read.length === 0 && results[0]) return results[0].file
-  const lists = read.flatMap(sheet => sheet.lists.map(list => ({ ...list, name: list.name || sheet.name })))
-  if (lists.flatMap(({ items }) => items).length > MAX_ITEMS_PER_LIST) return TOO_MANY_ITEMS_FAILURE
-  const unread = results.flatMap(({ name, file }) => ('why' in file ? { text: name, why: file.why } : file.unread))
-  const decimal = read.findLast(sheet => sheet.decimal)?.decimal
-  return { lists, unread, doubts: read.flatMap(({ doubts }) => doubts), ...(decimal && { decimal }) }
+  if (sheets.length > MAX_SHEETS) return rejectFile('import.workbook.tooManySheets', MAX_SHEETS)
+  const combined: ParsedFile = { lists: [], unread: [], doubts: [] }
+  const failures: ParseFailure[] = []
+  for (const { name, tabName = '', text } of sheets) {
+    const file = parseSheet(text, options)
+    if ('why' in file) {
+      if (FILE_LIMITS.includes(file.why.key)) return file
+      failures.push(file)
+      combined.unread.push({ text: toExcerpt(name || title), why: file.why })
+      continue
+    }
+    restoreRowNumbers(file, tabName, options.sheetNotes)
+    combined.lists.push(...file.lists.map(list => ({ ...list, name: list.name || sanitizeListName(name || title) })))
+    combined.unread = combined.unread.concat(file.unread)
+    combined.doubts = combined.doubts.concat(file.doubts)
+    if (file.decimal) combined.decimal = file.decimal
+    const exceeded = findExceededLimit(combined, combined.lists.flatMap(({ items }) => items).length)
+    if (exceeded) return exceeded
+  }
+  return failures[0] && failures.length === sheets.length ? failures[0] : combined
 }
 
 /** Removes trailing rows that contain only delimiters, which spreadsheets save for rows that were once edited. */

@@ -1,43 +1,78 @@
-import { once } from 'node:events'
-import { Worker } from 'node:worker_threads'
-import { MAX_IMPORTED_EXPORT_BYTES } from '../../limits.ts'
-import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
+import { AppError } from '../../../shared/errors.ts'
+import { createOnePerKeyQueue } from '../../../shared/fair-queue.ts'
+import { runInWorkerProcess, type WorkerLimits } from '../../../shared/worker-process.ts'
+import { MAX_IMPORT_BYTES, MAX_IMPORTED_EXPORT_BYTES } from '../../limits.ts'
+import { rejectFile } from './collector.ts'
+import { ZIP_SIGNATURE } from './decode.ts'
 import { checkImportSize } from './own-exports.ts'
-import { parseImportText } from './parse.ts'
+import { type ImportJob, type ImportReading, readImport } from './reading.ts'
 
 const WORKER_URL = new URL(import.meta.url.endsWith('.ts') ? './read-thread.ts' : './read-thread.js', import.meta.url)
-/**
- * The maximum length of a text that is parsed on the main thread. If it consists of the shortest lines, that takes about
- * as long as starting a worker.
- */
+/** The heap fits the largest export. The timeout ends before that of most proxies, so that the user gets the reason. */
+const WORKER_LIMITS: WorkerLimits = { maxHeapMb: 256, timeoutMs: 45_000 }
+const MAX_WORKERS = 2
+
+/** A text within both limits is read on the main thread, which takes less time than starting a worker. */
 const MAX_INLINE_LENGTH = 16_000
-/** How many large imports may be queued for parsing. Each stays in memory, even if its client has disconnected. */
-export const MAX_QUEUED_IMPORTS = 6
+const MAX_INLINE_CELLS = 1000
 
-let queued = 0
-let queuedLength = 0
-let queueTail: Promise<unknown> = Promise.resolve()
+/** A queued import stays in memory, even if its client has disconnected. One account cannot fill the queue. */
+export const MAX_QUEUED_PER_ACCOUNT = 3
+const MAX_QUEUED_LENGTH_PER_ACCOUNT = MAX_IMPORTED_EXPORT_BYTES
+const MAX_QUEUED_LENGTH = MAX_QUEUED_LENGTH_PER_ACCOUNT + 2 * MAX_IMPORT_BYTES
+
+interface QueuedImport {
+  accountId: number
+  length: number
+}
+
+const workerQueue = createOnePerKeyQueue(MAX_WORKERS, WORKER_LIMITS.timeoutMs)
+const queued = new Set<QueuedImport>()
+
+const sumLengths = (imports: QueuedImport[]): number => imports.reduce((sum, { length }) => sum + length, 0)
+
+function hasRoomFor(entry: QueuedImport): boolean {
+  const all = [...queued, entry]
+  const own = all.filter(({ accountId }) => accountId === entry.accountId)
+  return (
+    own.length <= MAX_QUEUED_PER_ACCOUNT &&
+    sumLengths(own) <= MAX_QUEUED_LENGTH_PER_ACCOUNT &&
+    sumLengths(all) <= MAX_QUEUED_LENGTH
+  )
+}
+
+/** An archive's size says nothing about the work of reading it. */
+const isQuickToRead = (text: string): boolean =>
+  !text.startsWith(ZIP_SIGNATURE) && text.split(/\r\n|[\n\r\t,;|]/).length <= MAX_INLINE_CELLS
 
 /**
- * Runs `parseImportText`, for large texts in a worker thread and one at a time. Returns `busy` if the queue is full. A
- * large file takes seconds to parse, and a load balancer marks a server that is unresponsive for so long as down.
+ * Runs `readImport`, in a worker process unless the source is a short text. Returns `busy` if the queue is full or the
+ * wait times out.
  */
-export async function parseImportTextQueued(
-  text: string,
-  options: ImportParseOptions
-): Promise<ParsedFile | ParseFailure | 'busy'> {
-  if (text.length <= MAX_INLINE_LENGTH) return parseImportText(text, options)
-  const tooLarge = checkImportSize(text, text.length)
-  if (tooLarge) return tooLarge
-  if (queued >= MAX_QUEUED_IMPORTS || queuedLength + text.length > MAX_IMPORTED_EXPORT_BYTES) return 'busy'
-  queued += 1
-  queuedLength += text.length
-  const message = queueTail.then(() => once(new Worker(WORKER_URL, { workerData: [text, options] }), 'message'))
-  const release = () => {
-    queued -= 1
-    queuedLength -= text.length
+export async function readImportQueued(
+  accountId: number,
+  job: ImportJob,
+  limits = WORKER_LIMITS
+): Promise<ImportReading | 'busy'> {
+  const { source } = job
+  const { length } = source
+  const start = typeof source === 'string' ? source : new TextDecoder().decode(source.subarray(0, MAX_INLINE_LENGTH))
+  if (length <= MAX_INLINE_LENGTH && isQuickToRead(start)) return readImport(job)
+  const tooLarge = checkImportSize(start, length)
+  if (tooLarge) return { parsed: tooLarge }
+  const entry = { accountId, length }
+  if (!hasRoomFor(entry)) return 'busy'
+  queued.add(entry)
+  try {
+    const outcome = await workerQueue(String(accountId), () =>
+      runInWorkerProcess<ImportReading>(WORKER_URL, job, limits)
+    )
+    if (outcome.status === 'done') return outcome.output
+    return { parsed: rejectFile(outcome.status === 'timeout' ? 'import.tooSlow' : 'import.tooComplex') }
+  } catch (error) {
+    if (error instanceof AppError && error.code === 'busy') return 'busy'
+    throw error
+  } finally {
+    queued.delete(entry)
   }
-  queueTail = message.then(release, release)
-  const [result] = await message
-  return result
 }

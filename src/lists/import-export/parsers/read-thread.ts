@@ -1,6 +1,6 @@
-import { parentPort, workerData } from 'node:worker_threads'
-import { parseImportText } from './parse.ts'
+import { serveWorkerJob } from '../../../shared/worker-process.ts'
+import { readImport } from './reading.ts'
 
-// A worker thread that parses one file and exits. `parseImportTextQueued` starts it.
+// A worker process that reads one import. `readImportQueued` starts it.
 
-parentPort?.postMessage(parseImportText(...(workerData as Parameters<typeof parseImportText>)))
+serveWorkerJob(readImport)

@@ -24,7 +24,7 @@ export interface ColumnSummary {
   role: ColumnRole
 }
 
-/** How many characters of all sheets together are examined. This runs on the main thread. */
+/** How many characters of all sheets together are examined. */
 const MAX_EXAMINED_LENGTH = 64_000
 const MAX_EXAMINED_SHEET_LENGTH = 16_000
 const MAX_TABLES = 10

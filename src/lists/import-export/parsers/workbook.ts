@@ -1,24 +1,41 @@
 import Papa from 'papaparse'
 import { openXmlArchive } from '../../../shared/xlsx/archive.ts'
-import { openXlsxWorkbook, type XlsxWorkbook } from '../../../shared/xlsx/reader.ts'
+import {
+  type NumberFormat,
+  openXlsxWorkbook,
+  type XlsxCell,
+  type XlsxRow,
+  type XlsxWorkbook
+} from '../../../shared/xlsx/reader.ts'
+import { selectVisibleCells } from '../../../shared/xlsx/visible-cells.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, MAX_IMPORT_MB, MAX_ITEMS_PER_LIST } from '../../limits.ts'
-import type { ParseFailure } from '../types.ts'
-import { rejectFile, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
-import { encodeWorksheetAsText } from './sheets.ts'
+import type { DecodedFile, ParseFailure, SheetNote } from '../types.ts'
+import { rejectFile, TOO_MANY_ITEMS_FAILURE, toExcerpt } from './collector.ts'
+import { NOTHING_VISIBLE_FAILURE } from './sheet-notes.ts'
+import { encodeWorksheetAsText, MAX_SHEETS } from './sheets.ts'
 import { MAX_CELLS } from './table-cells.ts'
 import { createNumberFormatter } from './workbook-numbers.ts'
 
-/** Converts an .xlsx workbook to text, as if its cells had been copied from the spreadsheet. */
+/** Converts an .xlsx workbook to text, as if its visible cells had been copied. Limits count for all sheets together. */
 
 /** The maximum uncompressed size of a workbook. 10,000 rows take about 3 MB. */
 const MAX_UNCOMPRESSED_MB = 24
 const MAX_UNCOMPRESSED_BYTES = MAX_UNCOMPRESSED_MB * 1024 * 1024
-/** The rows allowed in addition to the items: a title, a header and any text below the items. */
+/** The rows allowed for each sheet in addition to the items: a title, a header and any text below the items. */
 const MAX_NON_ITEM_ROWS = 100
-/** The maximum number of visible sheets in a workbook. */
-const MAX_SHEETS = 50
+/** Excel allows about 250. Beyond the 1,000 that numfmt caches, it would parse a format again for every cell. */
+const MAX_NUMBER_FORMATS = 500
 
-export async function convertWorkbookToText(bytes: Buffer): Promise<{ text: string } | ParseFailure> {
+class WorkbookLimitError extends Error {
+  readonly failure: ParseFailure
+
+  constructor(failure: ParseFailure) {
+    super(failure.why.key)
+    this.failure = failure
+  }
+}
+
+export async function convertWorkbookToText(bytes: Buffer): Promise<DecodedFile | ParseFailure> {
   try {
     const archive = await openXmlArchive(bytes)
     if (archive.uncompressedBytes > MAX_UNCOMPRESSED_BYTES)
@@ -29,34 +46,70 @@ export async function convertWorkbookToText(bytes: Buffer): Promise<{ text: stri
     if (workbook.sheets.length * archive.uncompressedBytes > 2 * MAX_UNCOMPRESSED_BYTES)
       return rejectFile('import.workbook.largeSheets')
     return await readSheets(workbook)
-  } catch {
-    return rejectFile('file.sheet')
+  } catch (error) {
+    return error instanceof WorkbookLimitError ? error.failure : rejectFile('file.sheet')
+  }
+}
+
+/** Creates the function that reads each sheet of a workbook. It throws WorkbookLimitError for too many rows. */
+function createSheetReader({ sheets, readSheet }: XlsxWorkbook) {
+  let remainingRows = MAX_ITEMS_PER_LIST + MAX_NON_ITEM_ROWS * sheets.length
+  let remainingLines = MAX_IMPORT_LINES
+  return async (path: string) => {
+    const rows: XlsxRow[] = []
+    let lineCount = 0
+    const layout = await readSheet(path, MAX_CELLS, row => {
+      if (!row.isHidden && --remainingRows < 0) throw new WorkbookLimitError(TOO_MANY_ITEMS_FAILURE)
+      lineCount = Math.max(lineCount, row.index + 1, rows.push(row))
+      if (lineCount > remainingLines) throw new WorkbookLimitError(rejectFile('file.tooManyLines', MAX_IMPORT_LINES))
+    })
+    remainingLines -= lineCount
+    return { ...selectVisibleCells(rows, layout), farColumns: layout.hasFarCells ? [MAX_CELLS - 1] : [] }
+  }
+}
+
+/** Creates the function that formats each cell of a workbook. It throws WorkbookLimitError for too much work. */
+function createCellFormatter({ is1904 }: XlsxWorkbook): (cell: XlsxCell) => string {
+  const formatNumber = createNumberFormatter(is1904)
+  const formats = new Set<NumberFormat>()
+  let length = 0
+  return cell => {
+    const isText = typeof cell === 'string'
+    if (!isText && formats.add(cell.format).size > MAX_NUMBER_FORMATS)
+      throw new WorkbookLimitError(rejectFile('import.workbook.tooManyFormats', MAX_NUMBER_FORMATS))
+    const text = isText ? cell : formatNumber(cell.value, cell.format)
+    // Any number of cells may refer to one long text. A number that shows nothing counts as long as its format.
+    length += 1 + (isText || text ? text : String(cell.format)).length
+    if (length > MAX_IMPORT_BYTES)
+      throw new WorkbookLimitError(rejectFile('import.workbook.tooMuchText', MAX_IMPORT_MB))
+    return text
   }
 }
 
 /** Reads the sheets, keeping their empty rows so that line numbers stay correct. */
-async function readSheets({ sheets, is1904, readRows }: XlsxWorkbook): Promise<{ text: string } | ParseFailure> {
-  const formatNumber = createNumberFormatter(is1904)
+async function readSheets(workbook: XlsxWorkbook): Promise<DecodedFile | ParseFailure> {
+  const readVisibleCells = createSheetReader(workbook)
+  const formatCell = createCellFormatter(workbook)
   const texts: string[] = []
-  let length = 0
-  for (const { name, path } of sheets) {
+  const sheetNotes: SheetNote[] = []
+  for (const { name, path } of workbook.sheets) {
+    const sheet = toExcerpt(name)
+    const visible = await readVisibleCells(path)
     const rows: string[][] = []
-    let filled = 0
-    for await (const { index, cells } of readRows(path, MAX_CELLS)) {
-      const row = cells.map(cell => (typeof cell === 'string' ? cell : formatNumber(cell.value, cell.format)))
+    for (const { position, cells } of visible.rows) {
+      const row = cells.map(formatCell)
       if (!row.some(Boolean)) continue
-      filled += 1
-      if (filled > MAX_ITEMS_PER_LIST + MAX_NON_ITEM_ROWS) return TOO_MANY_ITEMS_FAILURE
-      if (index >= MAX_IMPORT_LINES) return rejectFile('file.tooManyLines', MAX_IMPORT_LINES)
-      // Any number of cells may refer to one long text.
-      for (const cell of row) length += cell.length + 1
-      if (length > MAX_IMPORT_BYTES) return rejectFile('import.workbook.tooMuchText', MAX_IMPORT_MB)
-      while (rows.length < index) rows.push([''])
+      while (rows.length < position) rows.push([''])
       rows.push(row)
     }
-    if (rows.length > 0) texts.push(encodeWorksheetAsText(name, formatRows(rows)))
+    if (rows.length > 0) texts.push(encodeWorksheetAsText(sheet, formatRows(rows)))
+    for (const kind of ['hiddenRows', 'hiddenColumns', 'farColumns', 'mergedRows'] as const)
+      if (visible[kind].length > 0) sheetNotes.push({ sheet, kind, indexes: visible[kind] })
   }
-  return texts.length > 0 ? { text: texts.join('\n') } : rejectFile('file.empty')
+  for (const name of workbook.hiddenSheetNames.slice(0, MAX_SHEETS))
+    sheetNotes.push({ sheet: toExcerpt(name), kind: 'hidden', indexes: [] })
+  if (texts.length === 0) return sheetNotes.length > 0 ? NOTHING_VISIBLE_FAILURE : rejectFile('file.empty')
+  return { text: texts.join('\n'), ...(sheetNotes.length > 0 && { sheetNotes }) }
 }
 
 /** Formats rows as tab-separated text, or as plain lines if there is only one column. */
