@@ -3,10 +3,10 @@
  * uploaded through the import form.
  */
 import { randomUUID } from 'node:crypto'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { writeXlsx } from 'hucre/xlsx'
 import { MAX_IMPORT_BYTES, MAX_ITEMS_PER_LIST } from '../src/lists/limits.ts'
 import { getProcessTreeCpuMs } from './cpu.ts'
+import { measureLongestHealthCheck } from './health-checks.ts'
 import { type BenchServerProcess, startBenchServer } from './processes.ts'
 import { formatBenchNumber, recordBenchResult } from './results.ts'
 import { runWithCleanup } from './scope.ts'
@@ -69,14 +69,3 @@ async function measureImport(app: BenchServerProcess, format: string, file: stri
   }
 }
 
-/** Returns the duration in milliseconds of the slowest health check while `work` ran. */
-async function measureLongestHealthCheck(app: BenchServerProcess, work: () => Promise<void>): Promise<number> {
-  const done = work().then(() => true)
-  let longest = 0
-  while (!(await Promise.race([done, sleep(20)]))) {
-    const startedAt = performance.now()
-    await (await fetch(`${app.url}/health/live`)).arrayBuffer()
-    longest = Math.max(longest, performance.now() - startedAt)
-  }
-  return longest
-}

@@ -11,6 +11,7 @@ import { runWithCleanup } from './scope.ts'
 const STANDALONE_BENCHMARKS = new Map<string, (scope: TestCleanupScope, args: string[]) => Promise<void>>([
   ['lists', async (scope, args) => (await import('./lists.ts')).runListBenchmarks(scope, args)],
   ['inputs', async scope => (await import('./inputs.ts')).benchmarkWorstCaseInputs(scope)],
+  ['stalls', async (scope, args) => (await import('./stalls.ts')).benchmarkStalls(scope, args)],
   ['live', runLiveBenchmark],
   ['aisles', async (_, args) => (await import('./aisles.ts')).benchmarkAisles(args)],
   ['recipes', async () => (await import('./recipes.ts')).benchmarkRecipeLines()],

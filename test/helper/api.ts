@@ -67,7 +67,7 @@ export function createApiMethods(client: { url: string }, agent: Agent, token: s
 
 /** Creates an API token like `carrinho token add`, but in this process, because tests create many tokens. */
 export async function createTestApiToken(
-  { database }: { database: TestDatabase },
+  { database }: { database: Pick<TestDatabase, 'env'> },
   email: string,
   scope: 'read' | 'write' = 'read'
 ): Promise<string> {

@@ -1,0 +1,141 @@
+/**
+ * `npm run bench -- stalls [WORD…]`: how long one account's input delays other requests, relative to an ordinary import
+ * of 10,000 items. Words select the inputs by their labels.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { MAX_ITEMS_PER_LIST } from '../src/lists/limits.ts'
+import { type MockRecipeSite, startMockRecipeSite } from '../test/helper/recipe-site.ts'
+import type { TestCleanupScope } from '../test/helper/scope.ts'
+import { buildBlankNumbersWorkbook, buildSparseWorkbook } from '../test/helper/workbooks.ts'
+import { createBenchDatabase } from './database.ts'
+import { measureLongestHealthCheck } from './health-checks.ts'
+import { type BenchServerProcess, startBenchServer } from './processes.ts'
+import { formatBenchNumber, median, recordBenchResult } from './results.ts'
+import { createStallClient, type StallClient } from './stall-client.ts'
+import { buildOrdinaryFile, buildSlowRecipePage, HARD_FILES, NAMESAKE_FILES } from './stall-inputs.ts'
+
+const SCALES = [1, 10]
+const MAX_RATIO = 2
+const ADDED_LINES = 200
+const MOVED_ITEMS = 500
+
+interface Site {
+  app: BenchServerProcess
+  recipes: MockRecipeSite
+  ana: StallClient
+  rui: StallClient
+}
+
+/** Returns the longest delay of another request, in milliseconds, for each step. */
+type Scenario = (site: Site, scale: number) => Promise<Record<string, number>>
+
+async function measureOrdinaryImport({ app, ana }: Site): Promise<number> {
+  const [list, file] = [await ana.createList(), buildOrdinaryFile(MAX_ITEMS_PER_LIST)]
+  return measureLongestHealthCheck(app, () => ana.post(`/import?to=${list}`, file))
+}
+
+async function measureFile({ app, ana }: Site, file: Buffer | string) {
+  const bytes = Buffer.from(file)
+  return {
+    preview: await measureLongestHealthCheck(app, () => ana.previewOnPage(bytes)),
+    import: await measureLongestHealthCheck(app, () => ana.post('/import', bytes, [400, 409]))
+  }
+}
+
+async function measureNamesakes({ app, ana }: Site, file: string) {
+  const delays: Record<string, number> = {}
+  const [list, other] = [await ana.createList(), await ana.createList()]
+  async function measure(step: string, path: string, body?: object | string): Promise<void> {
+    delays[step] = await measureLongestHealthCheck(app, () => ana.post(path, body))
+  }
+  const undo = async (step: string, id: string) =>
+    measure(`undo of ${step}`, `/lists/${id}/changes/${await ana.getVersion(id)}/undo`)
+
+  await measure('import', `/import?to=${list}`, file)
+  await undo('import', list)
+  await undo('undo', list)
+  await measure('copy of all', `/lists/${other}/fill`, { from: list })
+  // Each step needs room on a list that may be full.
+  const [items, spare] = [await ana.getItemIds(other, MOVED_ITEMS), await ana.createList()]
+  await measure('move out', `/lists/${other}/move`, { items, to: spare })
+  await measure('addition', `/lists/${other}/add`, { text: Array(ADDED_LINES).fill('milk').join('\n') })
+  await undo('addition', other)
+  await measure('copy', `/lists/${spare}/copy`, { items, to: other })
+  await undo('copy', other)
+  await measure('move', `/lists/${spare}/move`, { items, to: other })
+  await undo('move', spare)
+  return delays
+}
+
+async function measureElapsedMs(work: () => Promise<unknown>): Promise<number> {
+  const startedAt = performance.now()
+  await work()
+  return performance.now() - startedAt
+}
+
+/** Also measures how much longer another account's request takes, which needs a worker too. */
+async function measureBeside({ app }: Site, startSlow: () => Promise<unknown>[], sendOther: () => Promise<unknown>) {
+  const aloneMs = await measureElapsedMs(sendOther)
+  let besideMs = 0
+  async function sendLater(): Promise<void> {
+    await sleep(300)
+    besideMs = await measureElapsedMs(sendOther)
+  }
+  const healthMs = await measureLongestHealthCheck(app, () => Promise.all([...startSlow(), sendLater()]))
+  return { 'health check': healthMs, 'other account': besideMs - aloneMs }
+}
+
+const SCENARIOS: Record<string, Scenario> = {
+  async 'four sparse workbooks at once'({ app, ana, rui }, scale) {
+    const file = buildSparseWorkbook(5 * scale)
+    const previewAll = () => Promise.all([ana, ana, rui, rui].map(user => user.previewOnPage(file)))
+    return { preview: await measureLongestHealthCheck(app, previewAll) }
+  },
+  'two slow workbooks beside another import'(site, scale) {
+    const [slow, ordinary] = [buildBlankNumbersWorkbook(20_000 * scale, 400), Buffer.from(buildOrdinaryFile(200))]
+    return measureBeside(site, () => [slow, slow].map(site.ana.previewOnPage), () => site.rui.previewOnPage(ordinary))
+  },
+  'three slow recipe pages beside another link'(site, scale) {
+    const { ana, rui, recipes } = site
+    const url = recipes.serve(buildSlowRecipePage(scale))
+    return measureBeside(
+      site,
+      () => [1, 2, 3].map(() => ana.post('/recipes/read', { url }, [422, 503, 504])),
+      () => rui.post('/recipes/read', { url: recipes.serveRecipe() })
+    )
+  }
+}
+for (const [label, build] of Object.entries(HARD_FILES)) SCENARIOS[label] = (site, scale) => measureFile(site, build(scale))
+for (const [field, build] of Object.entries(NAMESAKE_FILES))
+  SCENARIOS[`one product with many ${field}`] = (site, scale) => measureNamesakes(site, build(1000 * scale))
+
+export async function benchmarkStalls(scope: TestCleanupScope, words: string[]): Promise<void> {
+  const { env } = await createBenchDatabase(scope, 'sqlite', 'stalls')
+  const recipes = await startMockRecipeSite(scope)
+  const app = await startBenchServer(scope, { ...env, ...recipes.env, NODE_OPTIONS: '--max-old-space-size=512' })
+  const createClient = () => createStallClient(app.url, env)
+  const rui = await createClient()
+  // A new account has no lists and no known shops, so that no input affects the next.
+  const createSite = async (): Promise<Site> => ({ app, recipes, rui, ana: await createClient() })
+
+  const baselines: number[] = []
+  for (let round = 0; round < 3; round++) baselines.push(await measureOrdinaryImport(await createSite()))
+  const baselineMs = median(baselines)
+  recordBenchResult('longest delay during an ordinary import of 10,000 items', `${formatBenchNumber(baselineMs)} ms`)
+
+  for (const [label, scenario] of Object.entries(SCENARIOS)) {
+    if (words.length > 0 && !words.some(word => label.includes(word))) continue
+    const slowestSteps: [step: string, ms: number][] = []
+    for (const scale of SCALES) {
+      const delays = Object.entries(await scenario(await createSite(), scale))
+      slowestSteps.push(delays.reduce((slowest, delay) => (delay[1] > slowest[1] ? delay : slowest)))
+    }
+    recordBenchResult(
+      `${label}: relative delay at the usual size; at ten times that`,
+      slowestSteps.map(([step, ms]) => `${formatBenchNumber(ms / baselineMs)} (${step})`).join('; '),
+      `at most ${MAX_RATIO}`,
+      slowestSteps.every(([, ms]) => ms <= MAX_RATIO * baselineMs)
+    )
+  }
+  recordBenchResult('peak memory of the web server, without its workers', `${formatBenchNumber(app.peakMb())} MB`)
+}
