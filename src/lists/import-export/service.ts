@@ -47,15 +47,17 @@ export function toItemsForExistingList(lists: readonly ListData[]): NewItem[] | 
  * Returns the digest input of an import. One that needs several changes, which no earlier release could record, is
  * hashed in parts to save memory.
  */
-function toDigestInput(lists: readonly ListData[]): string {
+async function toDigestInput(lists: readonly ListData[]): Promise<string> {
   const serialize = (some: readonly ListData[]) => JSON.stringify(toFrozenImportFormat(some))
   const divided = lists.map(list => ({ list, additions: toAdditions(list) }))
   if (divided.every(({ additions }) => additions.length <= 1)) return serialize(lists)
-  return divided
-    .flatMap(({ list, additions }) =>
-      [[], ...additions].map(items => computeSha256Digest(serialize([{ ...list, items }])))
-    )
-    .join()
+  const digests: string[] = []
+  for (const { list, additions } of divided)
+    for (const items of [[], ...additions]) {
+      await yieldToEventLoop()
+      digests.push(computeSha256Digest(serialize([{ ...list, items }])))
+    }
+  return digests.join()
 }
 
 /** The statements that create a list take about as long as inserting this many items. */
@@ -107,7 +109,7 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
       textDigest?: string
     ): Promise<ChangeApplied<{ lists: number[] }> | ChangeRejected | ListLimitExceeded> {
       const completedLists = await withGuessedAisles(importedLists, language)
-      const changeRequest = createChangeRequest(accountId, key, 'import', toDigestInput(importedLists))
+      const changeRequest = createChangeRequest(accountId, key, 'import', await toDigestInput(importedLists))
       if (textDigest) changeRequest.textDigest = textDigest
       const itemCount = completedLists.reduce((sum, { items }) => sum + items.length, 0)
       // The preparation takes seconds on a busy machine, and is no time spent on the database.
@@ -133,6 +135,8 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
           // Version 1 creates the list. The following changes, which can be undone, add its items.
           let version = 1
           for (const [index, addition] of additions.entries()) {
+            // SQLite's statements are synchronous, so nothing else would let other requests run.
+            await yieldToEventLoop()
             const contents = addition.map(item => toImportedContent(item, changeRequest.at))
             const listAtAddition = { ...list, version: version + 1 }
             const ids = await listWriter.add(tx, listAtAddition, contents)

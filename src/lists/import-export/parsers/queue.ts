@@ -43,7 +43,7 @@ function hasRoomFor(entry: QueuedImport): boolean {
 
 /** An archive's size says nothing about the work of reading it. */
 const isQuickToRead = (text: string): boolean =>
-  !text.startsWith(ZIP_SIGNATURE) && text.split(/\r\n|[\n\r\t,;|]/).length <= MAX_INLINE_CELLS
+  !text.startsWith(ZIP_SIGNATURE) && text.split(/\r\n|[\t-\r\u0085\u2028\u2029,;|]/).length <= MAX_INLINE_CELLS
 
 /**
  * Runs `readImport`, in a worker process unless the source is a short text. Returns `busy` if the queue is full or the
