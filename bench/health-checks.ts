@@ -2,7 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { BenchServerProcess } from './processes.ts'
 
 /** Returns the duration in milliseconds of the slowest health check while `work` ran. */
-export async function measureLongestHealthCheck(app: BenchServerProcess, work: () => Promise<unknown>): Promise<number> {
+export async function measureLongestHealthCheck(
+  app: BenchServerProcess,
+  work: () => Promise<unknown>
+): Promise<number> {
   const done = work().then(() => true)
   let longest = 0
   while (!(await Promise.race([done, sleep(20)]))) {

@@ -61,11 +61,10 @@ async function measureImport(app: BenchServerProcess, format: string, file: stri
       if (response.status !== status) throw new Error(`${step} of ${format} returned ${response.status}`)
     })
     recordBenchResult(
-      `the largest ${format}, ${step}: CPU time; additional peak memory; longest wait of other requests`,
+      `the largest ${format}, ${step}: CPU time; additional peak memory without the worker; longest wait of other requests`,
       `${formatBenchNumber(getProcessTreeCpuMs(app.pid) - cpuMsBefore)} ms; ${formatBenchNumber(app.peakMb() - residentMbBefore)} MB; ${formatBenchNumber(waitMs)} ms`,
       "a wait under 1,100 ms, after which the lab's HAProxy marks a server as down",
       waitMs < 1100
     )
   }
 }
-

@@ -4,7 +4,7 @@ import { parseImportText } from '../src/lists/import-export/parsers/parse.ts'
 import { WORST_CASE_FIELD_PARSER_CALLS } from '../test/helper/long-field-values.ts'
 import { forEachWorstCaseInput } from '../test/helper/longest-inputs.ts'
 import type { TestCleanupScope } from '../test/helper/scope.ts'
-import { measureOwnCpuMs } from './cpu.ts'
+import { getProcessTreeCpuMs, measureOwnCpuMs } from './cpu.ts'
 import { formatBenchNumber, recordBenchResult } from './results.ts'
 
 /** The maximum cost of a request, in SHA-256 hashes of 10 MB: about 50 ms on a current CPU. */
@@ -41,17 +41,24 @@ async function findCostliestValue(): Promise<CostliestInput> {
   return costliest
 }
 
-/** A request whose input is an import's file. It starts a worker thread, whose cost would hide all other requests. */
+/** A request whose input is an import's file. It starts a worker process, whose cost would hide all other requests. */
 const IMPORT_LABEL = /^(?:POST \/listas\/importar text|post \/api\/v1\/import \/):/
+
+async function measureCpuMsWithWorkers(work: () => unknown): Promise<number> {
+  const before = getProcessTreeCpuMs(process.pid)
+  await work()
+  return getProcessTreeCpuMs(process.pid) - before
+}
 
 async function findCostliestRequests(scope: TestCleanupScope): Promise<Record<'import' | 'other', CostliestInput>> {
   const costliest = { import: { ms: 0, label: '' }, other: { ms: 0, label: '' } }
   await forEachWorstCaseInput(scope, async (label, prepare) => {
     const kind = IMPORT_LABEL.test(label) ? 'import' : 'other'
+    const measure = kind === 'import' ? measureCpuMsWithWorkers : measureOwnCpuMs
     // Only a candidate for the maximum is worth measuring again.
     let ms = Number.POSITIVE_INFINITY
     for (let run = 0; run < MAX_RUNS && ms > costliest[kind].ms; run++) {
-      ms = Math.min(ms, await measureOwnCpuMs(await prepare()))
+      ms = Math.min(ms, await measure(await prepare()))
     }
     if (ms > costliest[kind].ms) costliest[kind] = { ms, label }
   })

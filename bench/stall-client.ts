@@ -17,7 +17,8 @@ export async function createStallClient(url: string, env: Record<string, string>
   const visitor = await new BenchHttpClient(url).signUp(email)
   const authorization = `Bearer ${await createTestApiToken({ database: { env } }, email, 'write')}`
 
-  const getJson = async (path: string) => JSON.parse(String(await readBody(await fetch(`${url}/api/v1${path}`, { headers: { authorization } }))))
+  const getJson = async (path: string) =>
+    JSON.parse(String(await readBody(await fetch(`${url}/api/v1${path}`, { headers: { authorization } }))))
 
   async function post(path: string, content?: object | string, refusals?: number[]): Promise<Buffer> {
     const isFile = typeof content === 'string' || Buffer.isBuffer(content)

@@ -1,10 +1,18 @@
 /** The inputs of `npm run bench -- stalls`. Each is built at a scale of 1 and of 10. */
-import { buildBlankNumbersWorkbook, buildRowXml, buildSheetXml, buildSparseWorkbook, buildWorkbook, repeatText } from '../test/helper/workbooks.ts'
+import {
+  buildBlankNumbersWorkbook,
+  buildRowXml,
+  buildSheetXml,
+  buildSparseWorkbook,
+  buildWorkbook,
+  repeatText
+} from '../test/helper/workbooks.ts'
 
 const buildCsv = (count: number, buildRow: (index: number) => string): string =>
   `Item,Quantity,Unit,Shop,Note,Price\n${repeatText(count, index => `${buildRow(index)}\n`)}`
 
-export const buildOrdinaryFile = (count: number): string => buildCsv(count, n => `Product ${n}x,2,kg,Shop${n % 5},,1.50`)
+export const buildOrdinaryFile = (count: number): string =>
+  buildCsv(count, n => `Product ${n}x,2,kg,Shop${n % 5},,1.50`)
 
 const toLetters = (index: number): string => String(index).replace(/\d/g, digit => 'abcdefghij'.charAt(Number(digit)))
 
@@ -22,19 +30,32 @@ export const HARD_FILES: Record<string, (scale: number) => Buffer | string> = {
   'workbook, sparse sheets': scale => buildSparseWorkbook(5 * scale),
   'workbook, numbers in 1,100 blank formats': scale => buildBlankNumbersWorkbook(20_000 * scale, 1100),
   'workbook, far columns': scale =>
-    buildWorkbook({ sheets: [buildSheetXml('<row><c r="CV1"><v>1</v></c><c r="XFD1"><v>1</v></c></row>'.repeat(1000 * scale))] }),
+    buildWorkbook({
+      sheets: [buildSheetXml('<row><c r="CV1"><v>1</v></c><c r="XFD1"><v>1</v></c></row>'.repeat(1000 * scale))]
+    }),
   'workbook, many strings and styles': scale =>
-    buildWorkbook({ sheets: ONE_ITEM, strings: Array(30_000 * scale).fill('a'), formats: Array(5000 * scale).fill('0') }),
+    buildWorkbook({
+      sheets: ONE_ITEM,
+      strings: Array(30_000 * scale).fill('a'),
+      formats: Array(5000 * scale).fill('0')
+    }),
   'workbook, one long string in every row': scale =>
-    buildWorkbook({ sheets: [buildSheetXml('<row><c t="s"><v>0</v></c></row>'.repeat(16 * scale))], strings: ['milk '.repeat(6000)] }),
+    buildWorkbook({
+      sheets: [buildSheetXml('<row><c t="s"><v>0</v></c></row>'.repeat(16 * scale))],
+      strings: ['milk '.repeat(6000)]
+    }),
   'workbook, huge merged ranges': scale =>
-    buildWorkbook({ sheets: [buildSheetXml(buildRowXml('milk|Lidl').repeat(1000 * scale), Array(5000 * scale).fill('B1:XFD1048576'))] }),
+    buildWorkbook({
+      sheets: [buildSheetXml(buildRowXml('milk|Lidl').repeat(1000 * scale), Array(5000 * scale).fill('B1:XFD1048576'))]
+    }),
   'text, short lines': scale => 'a\n'.repeat(799 * scale),
   'text, legacy encoding': scale => Buffer.alloc(500_000 * scale, 'é', 'latin1'),
   'text, line breaks': scale => `a${'\r'.repeat(500_000 * scale)}a`,
   'text, quotation marks': scale => '"'.repeat(100_000 * scale),
-  'CSV, many lists with prices': scale => `Item,Price,List\n${repeatText(1000 * scale, n => `Product ${n}x,1.50,List ${n % 200}\n`)}`,
-  'JSON, unreadable entries': scale => `[${'{"name":"a","quantity":-1},{"name":""},'.repeat(990 * scale)}{"name":"milk"}]`,
+  'CSV, many lists with prices': scale =>
+    `Item,Price,List\n${repeatText(1000 * scale, n => `Product ${n}x,1.50,List ${n % 200}\n`)}`,
+  'JSON, unreadable entries': scale =>
+    `[${'{"name":"a","quantity":-1},{"name":""},'.repeat(990 * scale)}{"name":"milk"}]`,
   'Markdown, largest export': scale =>
     `# Home\n\n${repeatText(1000 * scale, n => `- [ ] ${'𠀀'.repeat(130)}${toLetters(n)}\n  > ${'𠀀'.repeat(500)}\n`)}`
 }

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { MAX_ITEMS_PER_LIST } from '../src/lists/limits.ts'
 import { type MockRecipeSite, startMockRecipeSite } from '../test/helper/recipe-site.ts'
 import type { TestCleanupScope } from '../test/helper/scope.ts'
-import { buildBlankNumbersWorkbook, buildSparseWorkbook } from '../test/helper/workbooks.ts'
+import { buildBlankNumbersWorkbook, buildSparseWorkbook, repeatText } from '../test/helper/workbooks.ts'
 import { createBenchDatabase } from './database.ts'
 import { measureLongestHealthCheck } from './health-checks.ts'
 import { type BenchServerProcess, startBenchServer } from './processes.ts'
@@ -55,11 +55,14 @@ async function measureNamesakes({ app, ana }: Site, file: string) {
   await undo('import', list)
   await undo('undo', list)
   await measure('copy of all', `/lists/${other}/fill`, { from: list })
-  // Each step needs room on a list that may be full.
+  // Moving some items out makes room on a full list.
   const [items, spare] = [await ana.getItemIds(other, MOVED_ITEMS), await ana.createList()]
   await measure('move out', `/lists/${other}/move`, { items, to: spare })
-  await measure('addition', `/lists/${other}/add`, { text: Array(ADDED_LINES).fill('milk').join('\n') })
+  await measure('duplicates', `/lists/${other}/add`, { text: Array(ADDED_LINES).fill('milk').join('\n') })
+  await measure('addition', `/lists/${other}/add`, { text: repeatText(ADDED_LINES, n => `milk @Market${n}\n`).trim() })
   await undo('addition', other)
+  // The duplicates may have become one new row.
+  items.pop()
   await measure('copy', `/lists/${spare}/copy`, { items, to: other })
   await undo('copy', other)
   await measure('move', `/lists/${spare}/move`, { items, to: other })
@@ -93,7 +96,11 @@ const SCENARIOS: Record<string, Scenario> = {
   },
   'two slow workbooks beside another import'(site, scale) {
     const [slow, ordinary] = [buildBlankNumbersWorkbook(20_000 * scale, 400), Buffer.from(buildOrdinaryFile(200))]
-    return measureBeside(site, () => [slow, slow].map(site.ana.previewOnPage), () => site.rui.previewOnPage(ordinary))
+    return measureBeside(
+      site,
+      () => [slow, slow].map(site.ana.previewOnPage),
+      () => site.rui.previewOnPage(ordinary)
+    )
   },
   'three slow recipe pages beside another link'(site, scale) {
     const { ana, rui, recipes } = site
@@ -105,7 +112,8 @@ const SCENARIOS: Record<string, Scenario> = {
     )
   }
 }
-for (const [label, build] of Object.entries(HARD_FILES)) SCENARIOS[label] = (site, scale) => measureFile(site, build(scale))
+for (const [label, build] of Object.entries(HARD_FILES))
+  SCENARIOS[label] = (site, scale) => measureFile(site, build(scale))
 for (const [field, build] of Object.entries(NAMESAKE_FILES))
   SCENARIOS[`one product with many ${field}`] = (site, scale) => measureNamesakes(site, build(1000 * scale))
 
