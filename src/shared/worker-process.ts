@@ -84,7 +84,6 @@ export function serveWorkerJob<Input>(job: (input: Input) => unknown): void {
       process.send?.({ error })
     }
   })
-  process.once('disconnect', () => process.exit())
   // A terminal signals the whole process group, but the server still needs the result while it drains.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => {})
 }
