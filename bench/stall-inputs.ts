@@ -21,7 +21,7 @@ export const NAMESAKE_FILES: Record<string, (count: number) => string> = {
   shops: count => buildCsv(count, n => `milk,1,,Shop${n},,`),
   units: count => buildCsv(count, n => `milk,1,x${toLetters(n)},,,`),
   notes: count => buildCsv(count, n => `milk,1,,,note ${n},`),
-  prices: count => buildCsv(count, n => `milk,1,,,,${((n + 1) / 100).toFixed(2)}`)
+  prices: count => buildCsv(count, n => `milk,0.5,l,,,${((n + 1) / 100).toFixed(2)}`)
 }
 
 const ONE_ITEM = [buildSheetXml(buildRowXml('milk|2'))]

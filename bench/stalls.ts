@@ -62,7 +62,7 @@ async function measureNamesakes({ app, ana }: Site, file: string) {
   await measure('addition', `/lists/${other}/add`, { text: repeatText(ADDED_LINES, n => `milk @Market${n}\n`).trim() })
   await undo('addition', other)
   // The duplicates may have become one new row.
-  items.pop()
+  items.splice(MOVED_ITEMS - 1)
   await measure('copy', `/lists/${spare}/copy`, { items, to: other })
   await undo('copy', other)
   await measure('move', `/lists/${spare}/move`, { items, to: other })
