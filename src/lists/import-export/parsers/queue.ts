@@ -10,6 +10,8 @@ import { type ImportJob, type ImportReading, readImport } from './reading.ts'
 const WORKER_URL = new URL(import.meta.url.endsWith('.ts') ? './read-thread.ts' : './read-thread.js', import.meta.url)
 /** The heap fits the largest export. The timeout ends before that of most proxies, so that the user gets the reason. */
 const WORKER_LIMITS: WorkerLimits = { maxHeapMb: 256, timeoutMs: 45_000 }
+/** A larger export gets proportionally more time, so that a slow machine can still read it. */
+const LENGTH_PER_TIMEOUT = 10 * 1024 * 1024
 const MAX_WORKERS = 2
 
 /** A text within both limits is read on the main thread, which takes less time than starting a worker. */
@@ -62,10 +64,11 @@ export async function readImportQueued(
   if (tooLarge) return { parsed: tooLarge }
   const entry = { accountId, length }
   if (!hasRoomFor(entry)) return 'busy'
+  const timeoutMs = limits.timeoutMs * Math.max(1, length / LENGTH_PER_TIMEOUT)
   queued.add(entry)
   try {
     const outcome = await workerQueue(String(accountId), () =>
-      runInWorkerProcess<ImportReading>(WORKER_URL, job, limits)
+      runInWorkerProcess<ImportReading>(WORKER_URL, job, { ...limits, timeoutMs })
     )
     if (outcome.status === 'done') return outcome.output
     return { parsed: rejectFile(outcome.status === 'timeout' ? 'import.tooSlow' : 'import.tooComplex') }
