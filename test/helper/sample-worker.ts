@@ -6,7 +6,7 @@ import { serveWorkerJob } from '../../src/shared/worker-process.ts'
 const JOBS = {
   getHeapMb: () => getHeapStatistics().heap_size_limit / 2 ** 20,
   // In a worker thread, this would abort the whole process.
-  allocate: () => 'ab\n'.repeat(10_000_000).split('\n').length,
+  allocate: () => Array.from({ length: 10 }, () => new Array(10_000_000).fill(0)).length,
   hang: () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0),
   fail: () => JSON.parse('{')
 }

@@ -17,7 +17,7 @@ describe('a worker process', needsOwnProcess, () => {
     assert.ok(outcome.status === 'done' && outcome.output < 128, JSON.stringify(outcome))
   })
 
-  test('ends alone when one allocation exceeds its heap', async () => {
+  test('ends alone when large allocations exceed its heap', async () => {
     assert.deepEqual(await run('allocate'), { status: 'outOfMemory' })
   })
 

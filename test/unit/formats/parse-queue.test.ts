@@ -26,7 +26,7 @@ test('a small workbook and a short text of many lines are read under the deadlin
 })
 
 test('a file that exhausts the worker’s memory is rejected', needsOwnProcess, async () => {
-  const job = { source: `Item;Quantity\n${`${'a;'.repeat(25)}\n`.repeat(99_000)}`, options: {} }
+  const job = { source: `Item;Quantity\n${`a${';'.repeat(49)}\n`.repeat(99_000)}`, options: {} }
   assert.deepEqual(await readImportQueued(1, job, { maxHeapMb: 32, timeoutMs: 600_000 }), {
     parsed: { why: { key: 'import.tooComplex' } }
   })
