@@ -9,7 +9,7 @@ import type { DbSession } from '../store/db-session.ts'
 import { lockAccountRow } from '../store/lock-account.ts'
 import { type FetchRejection, fetchPage, toFetchRejection } from './fetch-page.ts'
 import type { ParseRecipeResult } from './recipe.ts'
-import { PARSE_GRACE_MS, parseInWorker } from './worker.ts'
+import { PARSE_GRACE_MS, parseInWorker } from './worker-client.ts'
 
 /** How many reads may be in progress on this server. Each holds a page in memory. */
 export const MAX_READS = 12

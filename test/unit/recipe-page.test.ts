@@ -3,7 +3,7 @@ import { describe, test } from 'node:test'
 import { parseRecipePage } from '../../src/recipes/parser/parse.ts'
 import { readServings } from '../../src/recipes/parser/servings.ts'
 import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS, type Recipe } from '../../src/recipes/recipe.ts'
-import { parseInWorker } from '../../src/recipes/worker.ts'
+import { parseInWorker } from '../../src/recipes/worker-client.ts'
 import { renderJsonLdPage } from '../helper/recipe-site.ts'
 
 const SOUP = { '@type': 'Recipe', name: 'Sopa', recipeYield: 4, recipeIngredient: ['2 nabos', '1 l de água'] }

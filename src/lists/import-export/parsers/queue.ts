@@ -7,7 +7,10 @@ import { ZIP_SIGNATURE } from './decode.ts'
 import { checkImportSize } from './own-exports.ts'
 import { type ImportJob, type ImportReading, readImport } from './reading.ts'
 
-const WORKER_URL = new URL(import.meta.url.endsWith('.ts') ? './read-thread.ts' : './read-thread.js', import.meta.url)
+const WORKER_URL = new URL(
+  import.meta.url.endsWith('.ts') ? './import-worker.ts' : './import-worker.js',
+  import.meta.url
+)
 /** The heap fits the largest export. The timeout ends before that of most proxies, so that the user gets the reason. */
 const WORKER_LIMITS: WorkerLimits = { maxHeapMb: 256, timeoutMs: 45_000 }
 /** A larger export gets proportionally more time, so that a slow machine can still read it. */

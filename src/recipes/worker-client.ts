@@ -2,7 +2,7 @@ import { runInWorkerProcess } from '../shared/worker-process.ts'
 import type { FetchedPage, ParseRecipeResult } from './recipe.ts'
 
 const WORKER_URL = new URL(
-  import.meta.url.endsWith('.ts') ? './recipe-thread.ts' : './recipe-thread.js',
+  import.meta.url.endsWith('.ts') ? './recipe-worker.ts' : './recipe-worker.js',
   import.meta.url
 )
 /** The time that a page gets even if it arrived at the last moment. Load balancers wait a second beyond the deadline. */
