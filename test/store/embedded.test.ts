@@ -8,13 +8,16 @@ import semver from 'semver'
 import { readAdminCommandConfig } from '../../src/config/config.ts'
 import { openDialect } from '../../src/store/database.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
+import { mutedLists } from '../../src/store/tables.ts'
 import { mountFakeNetworkDrive } from '../helper/network-drive.ts'
 import {
   buildChildProcessEnv,
   CLI_PATH,
   createTempFolder,
   createTestDatabase,
+  migrateTestDatabase,
   needsOwnProcess,
+  openTestStore,
   REPO_ROOT,
   skipUnlessInCi,
   skipWithoutFuse,
@@ -92,6 +95,25 @@ describe('the embedded database', () => {
       (await database.query('select integrity_check as found from pragma_integrity_check')).map(({ found }) => found),
       ['ok']
     )
+  })
+
+  test('lets other work run during a long transaction, which sees none of its writes', async t => {
+    const database = await createTestDatabase(t, 'sqlite')
+    await migrateTestDatabase(database.env)
+    const store = await openTestStore(t, database.env)
+    const countRows = async () => (await store.createSession().select().from(mutedLists)).length
+    let seenRows: Promise<number> | undefined
+    await store.createSession().transaction(async tx => {
+      await tx.insert(mutedLists).values({ accountId: 1, listId: 1 })
+      setImmediate(() => {
+        seenRows = countRows()
+      })
+      const end = performance.now() + 200
+      while (performance.now() < end) await tx.select().from(mutedLists)
+      await tx.select().from(mutedLists)
+      assert.equal(await seenRows, 0)
+    })
+    assert.equal(await countRows(), 1)
   })
 
   test('is SQLite 3.51.3 or later, where concurrent checkpoints cannot reset the WAL', async t => {

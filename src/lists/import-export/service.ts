@@ -135,8 +135,6 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
           // Version 1 creates the list. The following changes, which can be undone, add its items.
           let version = 1
           for (const [index, addition] of additions.entries()) {
-            // SQLite's statements are synchronous, so nothing else would let other requests run.
-            await yieldToEventLoop()
             const contents = addition.map(item => toImportedContent(item, changeRequest.at))
             const listAtAddition = { ...list, version: version + 1 }
             const ids = await listWriter.add(tx, listAtAddition, contents)

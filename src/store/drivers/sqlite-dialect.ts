@@ -1,3 +1,4 @@
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import { sql } from 'drizzle-orm'
 import { SQLiteAsyncDialect, type SQLiteInsert, SQLitePreparedQuery } from 'drizzle-orm/sqlite-core'
 import { drizzle, type SqliteRemoteDatabase } from 'drizzle-orm/sqlite-proxy'
@@ -18,6 +19,9 @@ interface SqliteOptions {
   events: StoreEventListener
 }
 
+/** Statements are synchronous, so a long transaction lets other requests run after this time. Writes still wait for it. */
+const MAX_BLOCKING_MS = 100
+
 /**
  * Creates the dialect for the embedded SQLite database. Several servers may share the file: WAL lets reads run during a
  * write, and writes wait for each other. Within this process writes go through one connection, one transaction at a
@@ -34,10 +38,13 @@ export function createSqliteDialect(options: SqliteOptions): DatabaseDialect {
     enqueueWrite(async () => {
       writer.exec('begin immediate')
       try {
-        const result = await operation(async (statement, params, isSelect) =>
-          writer.run(context, statement, params, isSelect)
-        )
+        const yieldIfDue = createYielder()
+        const result = await operation(async (statement, params, isSelect) => {
+          await yieldIfDue()
+          return writer.run(context, statement, params, isSelect)
+        })
         writer.exec('commit')
+        await yieldIfDue()
         return result
       } catch (error) {
         writer.rollBack()
@@ -130,6 +137,18 @@ const flavor: EngineSpecificSql<SqliteRemoteDatabase> = {
   // SQLite needs no row locks, as its write transactions run one at a time.
   forUpdate: select => select,
   toQuery: query => dialect.sqlToQuery(query)
+}
+
+/** Returns a function that lets other requests run if they have waited for MAX_BLOCKING_MS. */
+function createYielder(): () => Promise<void> {
+  let resumedAt = performance.now()
+  return async () => {
+    if (performance.now() - resumedAt < MAX_BLOCKING_MS) return
+    // The first may resolve before the event loop has polled for requests.
+    await yieldToEventLoop()
+    await yieldToEventLoop()
+    resumedAt = performance.now()
+  }
 }
 
 /** Returns a function that runs the tasks passed to it one at a time, in order. */
