@@ -8,7 +8,7 @@ export type StallClient = Awaited<ReturnType<typeof createStallClient>>
 async function readBody(response: Response, refusals: number[] = []): Promise<Buffer> {
   const body = Buffer.from(await response.arrayBuffer())
   if (response.ok || refusals.includes(response.status)) return body
-  throw new Error(`${response.url} returned ${response.status}: ${body.subarray(0, 300)}`)
+  throw new Error(`${response.url} returned ${response.status}: ${body.subarray(0, 600)}`)
 }
 
 /** Signs up an account. Unlike the tests' client, this one validates no response, which would count as a delay. */

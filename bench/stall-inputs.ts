@@ -21,7 +21,13 @@ export const NAMESAKE_FILES: Record<string, (count: number) => string> = {
   shops: count => buildCsv(count, n => `milk,1,,Shop${n},,`),
   units: count => buildCsv(count, n => `milk,1,x${toLetters(n)},,,`),
   notes: count => buildCsv(count, n => `milk,1,,,note ${n},`),
-  prices: count => buildCsv(count, n => `milk,0.5,l,,,${((n + 1) / 100).toFixed(2)}`)
+  'shops in each row': count => buildCsv(count, n => `milk,1,,"${repeatText(15, k => `s${15 * n + k},`)}",,`),
+  'full notes': count => buildCsv(count, n => `milk,1,,,${String(n).padEnd(490, 'x')},`),
+  'texts of the largest size': count =>
+    `# Home\n\n${repeatText(count, n => `- [ ] ${'𠀀'.repeat(140)}\n  > ${'𠀀'.repeat(490)}${n}\n`)}`,
+  'lines in its notes': count =>
+    `# Home\n\n${repeatText(count, n => `- [ ] milk\n${repeatText(90, k => `  > ${(90 * n + k).toString(36)}\n`)}`)}`,
+  prices: count => buildCsv(count, n => `milk,0.5,l,Shop${n},,${((n + 1) / 100).toFixed(2)}`)
 }
 
 const ONE_ITEM = [buildSheetXml(buildRowXml('milk|2'))]

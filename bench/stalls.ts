@@ -44,14 +44,19 @@ async function measureFile({ app, ana }: Site, file: Buffer | string) {
 
 async function measureNamesakes({ app, ana }: Site, file: string) {
   const delays: Record<string, number> = {}
-  const [list, other] = [await ana.createList(), await ana.createList()]
+  const other = await ana.createList()
   async function measure(step: string, path: string, body?: object | string): Promise<void> {
     delays[step] = await measureLongestHealthCheck(app, () => ana.post(path, body))
   }
   const undo = async (step: string, id: string) =>
     measure(`undo of ${step}`, `/lists/${id}/changes/${await ana.getVersion(id)}/undo`)
 
-  await measure('import', `/import?to=${list}`, file)
+  // The largest exports can only become a new list.
+  const query = file.startsWith('#') ? '' : `?to=${await ana.createList()}`
+  let list = ''
+  delays.import = await measureLongestHealthCheck(app, async () => {
+    list = JSON.parse(String(await ana.post(`/import${query}`, file))).lists[0].id
+  })
   await undo('import', list)
   await undo('undo', list)
   await measure('copy of all', `/lists/${other}/fill`, { from: list })

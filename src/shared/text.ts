@@ -3,12 +3,17 @@
 export const MAX_TEXT_FIELD_LENGTH = 140
 
 /** Returns a text's length in code points, which is how the databases count and close to what users see. */
-export const countCodePoints = (text: string): number => (/[\ud800-\udbff]/.test(text) ? [...text] : text).length
+export function countCodePoints(text: string): number {
+  let count = 0
+  for (let index = 0; index < text.length; count++) index += (text.codePointAt(index) as number) > 0xffff ? 2 : 1
+  return count
+}
+
 /**
- * Whether a text has more than `max` code points. They are counted only if the cheaper UTF-16 length is over the limit.
+ * Whether a text has more than `max` code points. They are counted only if the cheaper UTF-16 length cannot tell.
  */
 export const hasMoreCodePointsThan = (text: string, max: number): boolean =>
-  text.length > max && countCodePoints(text) > max
+  text.length > 2 * max || (text.length > max && countCodePoints(text) > max)
 
 /** Allowance for spaces and invisible characters, which are removed before a text is measured. */
 const CLEANUP_ALLOWANCE = 1000

@@ -1,5 +1,6 @@
 // Finds the rows that an item may be merged into, in a time that does not grow with the rows of its product.
 
+import { memoize } from '../../shared/memoize.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { toProductKey } from '../aisles/product-key.ts'
 import { toCanonicalUnit, toUnitGroupKey } from '../amounts/units.ts'
@@ -11,7 +12,9 @@ import { toShopsComparisonKey } from '../shops/shop-names.ts'
  * How many rows with the same traits are candidates. Only a merge shows whether notes and pictures fit together, so
  * without a limit, every full row would be tried for every item.
  */
-const MAX_ROWS_PER_KEY = 5
+const MAX_ROWS_PER_KEY = 20
+/** The same limit for all items of a request together. Each item gets at least one row. */
+const MAX_ROWS_PER_REQUEST = 10_000
 
 /** Between these groups of units, a shelf price may allow a merge. */
 const SHELF_UNIT_GROUPS = new Set(['', ...SHELF_UNITS].map(toUnitGroupKey))
@@ -35,12 +38,15 @@ interface Traits {
   note: string
 }
 
+/** The rows of a product share a few spellings. */
+const foldName = memoize(foldCaseAndAccents, 100)
+
 const toTraits = ({ shop, doneAt, unit, name, note }: ItemContent): Traits => ({
   shop: toShopsComparisonKey(shop),
   isTicked: doneAt !== null,
   unitGroup: toUnitGroupKey(unit),
   unit: toCanonicalUnit(unit),
-  name: foldCaseAndAccents(name),
+  name: foldName(name),
   note
 })
 
@@ -75,12 +81,12 @@ class ProductIndex<R extends Row> {
   readonly #entries = new Map<R, Entry<R>>()
   readonly #entriesByKey = new Map<string, Entry<R>[]>()
 
-  find(item: ItemContent): R[] {
+  find(item: ItemContent, rowsPerKey: number): R[] {
     for (const row of this.pending.splice(0)) this.#index(row)
     const traits = toTraits(item)
     const found = new Set<Entry<R>>()
     for (const shop of ['', traits.shop || ALL_SHOPS]) {
-      for (const key of listKeys(shop, traits)) for (const entry of this.#findLatest(key)) found.add(entry)
+      for (const key of listKeys(shop, traits)) for (const entry of this.#findLatest(key, rowsPerKey)) found.add(entry)
     }
     return [...found]
       .sort((a, b) => scoreMatch(b.traits, traits) - scoreMatch(a.traits, traits) || b.position - a.position)
@@ -99,13 +105,13 @@ class ProductIndex<R extends Row> {
   }
 
   /** Returns a key's latest entries, and drops those among them whose row has been indexed again. */
-  #findLatest(key: string): Entry<R>[] {
+  #findLatest(key: string, count: number): Entry<R>[] {
     const entries = this.#entriesByKey.get(key) ?? []
-    for (let index = entries.length - 1; index >= Math.max(entries.length - MAX_ROWS_PER_KEY, 0); index--) {
+    for (let index = entries.length - 1; index >= Math.max(entries.length - count, 0); index--) {
       const entry = entries[index] as Entry<R>
       if (this.#entries.get(entry.row) !== entry) entries.splice(index, 1)
     }
-    return entries.slice(-MAX_ROWS_PER_KEY)
+    return entries.slice(-count)
   }
 }
 
@@ -116,8 +122,12 @@ export interface MergeCandidates<R> {
   put(row: R): void
 }
 
-/** @param rows the newest first */
-export function createMergeCandidates<R extends Row>(rows: readonly R[]): MergeCandidates<R> {
+/**
+ * @param rows the newest first
+ * @param itemCount how many items will be looked up
+ */
+export function createMergeCandidates<R extends Row>(rows: readonly R[], itemCount: number): MergeCandidates<R> {
+  const rowsPerKey = Math.min(MAX_ROWS_PER_KEY, Math.ceil(MAX_ROWS_PER_REQUEST / itemCount))
   const products = new Map<string, ProductIndex<R>>()
 
   function put(row: R): void {
@@ -128,5 +138,5 @@ export function createMergeCandidates<R extends Row>(rows: readonly R[]): MergeC
   }
 
   for (const row of rows.toReversed()) put(row)
-  return { put, find: item => products.get(toMergeKey(item))?.find(item) ?? [] }
+  return { put, find: item => products.get(toMergeKey(item))?.find(item, rowsPerKey) ?? [] }
 }

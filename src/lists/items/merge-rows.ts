@@ -55,7 +55,10 @@ async function planRowMerges(
   const sources = await listWriter.findByIds(tx, list, ids)
   const names = [...sources.values()].map(({ name }) => name)
   const others = (await readNamesakes(tx, list, names)).items.filter(({ id }) => !sources.has(id))
-  const candidates = createMergeCandidates(others.map(item => ({ item, content: toItemContent(item) })))
+  const candidates = createMergeCandidates(
+    others.map(item => ({ item, content: toItemContent(item) })),
+    sources.size
+  )
   const targets = new Map<Item, Required<MergedRow>>()
   for (const source of sources.values()) {
     for (const row of candidates.find(source)) {

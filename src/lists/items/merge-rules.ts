@@ -26,7 +26,7 @@ export const mergeAisles: ItemFieldMergeRule<string> = (existing, added) => adde
 
 /** Appends the lines of the added note that the existing one lacks. Notes that do not fit together conflict. */
 export const mergeNotes: ItemFieldMergeRule<string> = (existing, added) => {
-  if (existing === '') return added
+  if (existing === '' || added === '' || existing === added) return existing || added
   const lines = new Set(existing.split('\n'))
   const newLines = added.split('\n').filter(line => line === '' || !lines.has(line))
   const newText = newLines.join('\n').trim()

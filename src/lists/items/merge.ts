@@ -75,7 +75,10 @@ export function mergeAdditions(
   added: readonly ItemContent[],
   sumsDuplicates: boolean
 ): MergeTarget[] {
-  const candidates = createMergeCandidates(listed.map((item): MergedRow => ({ item, content: toItemContent(item) })))
+  const candidates = createMergeCandidates(
+    listed.map((item): MergedRow => ({ item, content: toItemContent(item) })),
+    added.length
+  )
   // Pasted text may contain an item twice, ticked and unticked. The second line must not untick the first.
   const tickedRows = new Set<MergedRow>()
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, type TestContext, test } from 'node:test'
+import { describe, test } from 'node:test'
 import { toContent } from '../../../src/lists/items/add/complete.ts'
 import { planAddition } from '../../../src/lists/items/add/plan.ts'
 import type { Addition, NewItem } from '../../../src/lists/items/add/types.ts'
@@ -23,11 +23,20 @@ const withFullNote = (index: number) => ({ note: String(index).padEnd(400, '.') 
 
 describe('one product in many rows', () => {
   /** Comparing two rows splits their shops or notes. */
-  function countSplits(t: TestContext, work: () => unknown): number {
-    const { mock } = t.mock.method(String.prototype, 'split')
-    work()
-    mock.restore()
-    return mock.callCount()
+  function countSplits(work: () => unknown): number {
+    const { split } = String.prototype
+    let count = 0
+    // `mock.method` would record a stack trace for each call.
+    String.prototype.split = function (this: string, ...args: unknown[]) {
+      count += 1
+      return Reflect.apply(split, this, args)
+    }
+    try {
+      work()
+    } finally {
+      String.prototype.split = split
+    }
+    return count
   }
 
   const additions: Record<string, (count: number) => unknown> = {
@@ -39,8 +48,8 @@ describe('one product in many rows', () => {
     'a tick': count => plan(repeat(count, inShop), Array(count).fill({ done: true }))
   }
   for (const [title, add] of Object.entries(additions)) {
-    test(`the work of adding it with ${title} is linear in the rows`, t => {
-      const [few = 0, many = 0] = [30, 120].map(count => countSplits(t, () => add(count)))
+    test(`the work of adding it with ${title} is linear in the rows`, () => {
+      const [few = 0, many = 0] = [100, 400].map(count => countSplits(() => add(count)))
       assert.ok(few > 0 && many < 6 * few, `${few} splits, and ${many} for four times the rows`)
     })
   }

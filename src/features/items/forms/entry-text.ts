@@ -21,6 +21,9 @@ const LEADING_SHOP = /^[^\p{L}@]*(?:[xX]\] *)?@/u
 /** Matches what is money only in some currencies: `5p`, `12 500 $`. */
 const LOCAL_MONEY = /\dp\b|\d\s\d{3}/
 
+/** A full list can name 200,000 shops, and the parser would prepare each for every text. */
+const MAX_KNOWN_SHOPS = 10_000
+
 const mayHavePrice = (text: string): boolean =>
   LOCAL_MONEY.test(text) ||
   findMoney(text.slice(0, MAX_QUICK_ENTRY_LINE_LENGTH).replace(/\s+/g, ' '), '', true).length > 0
@@ -29,7 +32,7 @@ const mayHavePrice = (text: string): boolean =>
 async function loadKnownShops({ db, list }: FastifyRequest, { itemService, shopService }: EntryTextDeps) {
   const own = list.guestLink === undefined ? await shopService.findKnownNames(db, list.actorId) : []
   const onList = list.actorId === list.ownerId ? [] : await itemService.findShopNames(db, list)
-  return [...own, ...onList]
+  return [own, onList].flatMap(names => names.slice(0, MAX_KNOWN_SHOPS))
 }
 
 /** Loads the known shops and the list's currency, each only if it can change how this text is read. */

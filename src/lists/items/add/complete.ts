@@ -43,9 +43,16 @@ export function applyKnownNames(items: readonly NewItem[], known: readonly { nam
 }
 
 /** Creates a check whether an item is to get its usual shop. One that is already on the list keeps its own. */
-function createShopCheck({ ifListed, shop }: Addition, { listed, replaced }: KnownItems): (item: NewItem) => boolean {
+function createShopCheck(
+  { items, ifListed, shop }: Addition,
+  { listed, replaced }: KnownItems
+): (item: NewItem) => boolean {
   if (ifListed !== 'report' || shop !== undefined) return () => false
-  const candidates = createMergeCandidates([...listed, ...replaced].map(content => ({ content })))
+  // The rows' shops do not matter here, and would take time to compare.
+  const candidates = createMergeCandidates(
+    [...listed, ...replaced].map(row => ({ content: { ...row, shop: '' } })),
+    items.length
+  )
   const isListed = (item: ItemContent) => candidates.find(item).some(({ content }) => canMergeAmounts(content, item))
   return item => item.shop === '' && !isListed(toContent(item))
 }
