@@ -13,7 +13,7 @@ export interface CausalReadStats {
   ms: number
 }
 
-/** The work of a transaction. `extendTimeouts` is missing if the engine has none; see `Db.expectRows`. */
+/** The work of a transaction. It calls `extendTimeouts` before bulk work; see `Db.expectRows`. */
 export type TransactionOperation<R> = (run: SqlRunnerFn, extendTimeouts?: () => Promise<void>) => Promise<R>
 
 /**

@@ -97,13 +97,14 @@ describe('the embedded database', () => {
     )
   })
 
-  test('lets other work run during a long transaction, which sees none of its writes', async t => {
+  test('lets other work run during a bulk transaction, which sees none of its writes', async t => {
     const database = await createTestDatabase(t, 'sqlite')
     await migrateTestDatabase(database.env)
     const store = await openTestStore(t, database.env)
     const countRows = async () => (await store.createSession().select().from(mutedLists)).length
     let seenRows: Promise<number> | undefined
     await store.createSession().transaction(async tx => {
+      await tx.expectRows(10_000)
       await tx.insert(mutedLists).values({ accountId: 1, listId: 1 })
       setImmediate(() => {
         seenRows = countRows()

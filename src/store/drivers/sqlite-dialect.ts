@@ -7,7 +7,7 @@ import type { EmbeddedDatabaseConfig } from '../../config/database-url.ts'
 import { inspectSqliteSchema } from '../adoption/inspect-sqlite.ts'
 import { disableDrizzleErrorWrapping, type EngineSpecificSql, type SqlRunnerFn } from '../db.ts'
 import type { DbDeadlineAndStats } from '../deadline-and-stats.ts'
-import type { DatabaseDialect, RawSqlRunnerFn } from '../dialect.ts'
+import type { DatabaseDialect, RawSqlRunnerFn, TransactionOperation } from '../dialect.ts'
 import type { StoreEventListener } from '../events.ts'
 import { connectSqlite, SQLITE_NODE_NAME, type SqliteConnection } from './sqlite-connection.ts'
 import { classifySqliteError, violatesSqliteUniqueKey } from './sqlite-errors.ts'
@@ -19,7 +19,10 @@ interface SqliteOptions {
   events: StoreEventListener
 }
 
-/** Statements are synchronous, so a long transaction lets other requests run after this time. Writes still wait for it. */
+/**
+ * Statements are synchronous, so a bulk transaction lets other requests run after this time. Writes still wait for it. An
+ * ordinary transaction never yields, which would only make it hold the file's lock longer.
+ */
 const MAX_BLOCKING_MS = 100
 
 /**
@@ -34,17 +37,21 @@ export function createSqliteDialect(options: SqliteOptions): DatabaseDialect {
   const writer = connectSqlite(file)
   const enqueueWrite = createSerialQueue()
 
-  const transaction = <R>(context: DbDeadlineAndStats, operation: (run: SqlRunnerFn) => Promise<R>): Promise<R> =>
+  const transaction = <R>(context: DbDeadlineAndStats, operation: TransactionOperation<R>): Promise<R> =>
     enqueueWrite(async () => {
       writer.exec('begin immediate')
       try {
         const yieldIfDue = createYielder()
-        const result = await operation(async (statement, params, isSelect) => {
-          await yieldIfDue()
+        let isBulk = false
+        const run: SqlRunnerFn = async (statement, params, isSelect) => {
+          if (isBulk) await yieldIfDue()
           return writer.run(context, statement, params, isSelect)
+        }
+        const result = await operation(run, async () => {
+          isBulk = true
         })
         writer.exec('commit')
-        await yieldIfDue()
+        if (isBulk) await yieldIfDue()
         return result
       } catch (error) {
         writer.rollBack()
