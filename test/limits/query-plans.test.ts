@@ -318,6 +318,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await remembered.remove(db, id, 'pao', now)
   await remembered.trim(db, id, 1)
   await members.isVisibleToOthers(db, { id, ownerId: id }, id)
+  await members.findVisibleToOthers(db, [id, id + 1, id + 2])
   await hiddenSuggestions.findAll(db, id)
   await aisleCorrections.findByStems(db, id, ['leite'])
 
