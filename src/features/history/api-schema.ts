@@ -1,5 +1,4 @@
 import Type from 'typebox'
-import { listPathParamsSchema } from '../../http/api/resources/item.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { buildRecordFromItemFields } from '../../lists/items/fields.ts'
 
@@ -138,7 +137,6 @@ export const undoSinceVersionBodySchema = Type.Object(
   }
 )
 export const listChangePathParamsSchema = Type.Object({
-  ...listPathParamsSchema.properties,
   version: Type.String({ description: 'The number of a change.', examples: ['12'] })
 })
 

@@ -1,19 +1,10 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
-import {
-  apiWriteHeadersSchema,
-  emptyQueryStringSchema,
-  getIdempotencyKey,
-  setHeaderIfReplayed
-} from '../../http/api/etag-and-idempotency-headers.ts'
+import { getIdempotencyKey, setHeaderIfReplayed } from '../../http/api/etag-and-idempotency-headers.ts'
+import { createOperationGroup } from '../../http/api/operations.ts'
 import { ApiProblem } from '../../http/api/problem.ts'
-import {
-  getPublicItemId,
-  listPathParamsSchema,
-  toItemJson,
-  toListIdAndVersionJson
-} from '../../http/api/resources/item.ts'
-import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { getPublicItemId, toItemJson, toListIdAndVersionJson } from '../../http/api/resources/item.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { GUEST_ACTOR_ID } from '../../lists/access.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
@@ -74,7 +65,7 @@ export function registerHistoryApiRoutes(
   { historyService, itemService }: { historyService: HistoryService; itemService: ItemService }
 ): void {
   for (const schema of historyOpenApiSchemas) api.addSchema(schema)
-  const baseSchema = { tags: ['changes'], params: listPathParamsSchema }
+  const operations = createOperationGroup(api, 'changes')
 
   /**
    * Returns a function that maps an item's row id to its id in the API. Ids that the changes lack are read from the
@@ -92,17 +83,14 @@ export function registerHistoryApiRoutes(
     return (id: number) => idsFromChanges.get(id) ?? idsFromItems.get(id) ?? String(id)
   }
 
-  api.get<{ Querystring: Static<typeof changesSinceQuerySchema> }>(
+  operations.get<{ Querystring: Static<typeof changesSinceQuerySchema> }>(
     '/lists/:list/changes',
     {
+      operationId: 'listChanges',
+      summary: 'What happened to a list since a version',
       config: { readsHistory: true },
-      schema: {
-        ...baseSchema,
-        operationId: 'listChanges',
-        summary: 'What happened to a list since a version',
-        querystring: changesSinceQuerySchema,
-        response: responseSchemas({ description: 'The changes.', body: createSchemaRef('Changes') }, 404)
-      }
+      querystring: changesSinceQuerySchema,
+      success: { description: 'The changes.', body: createSchemaRef('Changes') }
     },
     async request => {
       const changes = await historyService.findChangesSince(
@@ -123,17 +111,14 @@ export function registerHistoryApiRoutes(
     }
   )
 
-  api.get<{ Querystring: Static<typeof historyQuerySchema> }>(
+  operations.get<{ Querystring: Static<typeof historyQuerySchema> }>(
     '/lists/:list/history',
     {
+      operationId: 'listHistory',
+      summary: 'Who did what to a list, and when',
       config: { readsHistory: true },
-      schema: {
-        ...baseSchema,
-        operationId: 'listHistory',
-        summary: 'Who did what to a list, and when',
-        querystring: historyQuerySchema,
-        response: responseSchemas({ description: 'A page of changes.', body: createSchemaRef('History') }, 404)
-      }
+      querystring: historyQuerySchema,
+      success: { description: 'A page of changes.', body: createSchemaRef('History') }
     },
     async request => {
       const { limit = 50, before } = request.query
@@ -151,22 +136,16 @@ export function registerHistoryApiRoutes(
     }
   )
 
-  api.post(
+  operations.post(
     '/lists/:list/changes/:version/undo',
     {
+      operationId: 'undoChange',
+      summary: 'Undo a change, within 30 days',
       config: { readsHistory: true },
-      schema: {
-        ...baseSchema,
-        operationId: 'undoChange',
-        summary: 'Undo a change, within 30 days',
-        querystring: emptyQueryStringSchema,
-        params: listChangePathParamsSchema,
-        headers: apiWriteHeadersSchema,
-        response: responseSchemas(
-          { description: 'The undo, which is a change that can be undone in turn.', body: createSchemaRef('Change') },
-          ...WRITE_ERROR_STATUSES,
-          404
-        )
+      params: listChangePathParamsSchema,
+      success: {
+        description: 'The undo, which is a change that can be undone in turn.',
+        body: createSchemaRef('Change')
       }
     },
     async (request, reply) => {
@@ -178,25 +157,16 @@ export function registerHistoryApiRoutes(
     }
   )
 
-  api.post<{ Body: Static<typeof undoSinceVersionBodySchema> }>(
+  operations.post<{ Body: Static<typeof undoSinceVersionBodySchema> }>(
     '/lists/:list/undo',
     {
+      operationId: 'undoSince',
+      summary: 'Undo all that happened since a version, within 30 days',
       config: { readsHistory: true },
-      schema: {
-        ...baseSchema,
-        operationId: 'undoSince',
-        summary: 'Undo all that happened since a version, within 30 days',
-        querystring: emptyQueryStringSchema,
-        headers: apiWriteHeadersSchema,
-        body: createSchemaRef('UndoSince'),
-        response: responseSchemas(
-          {
-            description: 'The undo, which is a single change that can be undone in turn.',
-            body: createSchemaRef('Change')
-          },
-          ...WRITE_ERROR_STATUSES,
-          404
-        )
+      body: createSchemaRef('UndoSince'),
+      success: {
+        description: 'The undo, which is a single change that can be undone in turn.',
+        body: createSchemaRef('Change')
       }
     },
     async (request, reply) => {

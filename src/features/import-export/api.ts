@@ -1,16 +1,12 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
 import { getApiCaller } from '../../http/api/bearer.ts'
-import {
-  apiWriteHeadersSchema,
-  getIdempotencyKey,
-  setHeaderIfReplayed
-} from '../../http/api/etag-and-idempotency-headers.ts'
+import { getIdempotencyKey, setHeaderIfReplayed } from '../../http/api/etag-and-idempotency-headers.ts'
+import { createOperationGroup } from '../../http/api/operations.ts'
 import { ApiProblem, createInvalidFieldsProblem, getApiLanguage } from '../../http/api/problem.ts'
-import { listPathParamsSchema } from '../../http/api/resources/item.ts'
 import { toListJson } from '../../http/api/resources/list.ts'
 import { toRemarkListJson } from '../../http/api/resources/remark.ts'
-import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { checkListAccess, parseListId } from '../../http/auth/list-access.ts'
 import { getRequestCurrency, getRequestLanguage } from '../../http/request/language.ts'
 import { type ReceivedUpload, registerRawUploads, type UploadLimiter } from '../../http/request/uploads.ts'
@@ -66,23 +62,20 @@ export function registerImportExportApiRoutes(
   { itemService, listService, importService, shopService, importUploadLimiter }: ImportExportApiDeps
 ): void {
   for (const schema of importOpenApiSchemas) api.addSchema(schema)
+  const operations = createOperationGroup(api, 'files')
   const fileSchema = Type.Unsafe<unknown>({ type: 'string', format: 'binary', description: 'The file.' })
   const types = Object.values(EXPORT_CONTENT_TYPES).map(type => type.split(';')[0] as string)
   const fileResponse = { description: 'The file.', body: fileSchema, type: types }
   const getFormat = ({ query }: FastifyRequest) =>
     (query as Static<typeof exportQuerySchema>).format as ExportFormat | undefined
 
-  api.get(
+  operations.get(
     '/lists/:list/export',
     {
-      schema: {
-        tags: ['files'],
-        operationId: 'exportList',
-        summary: 'A list as a file',
-        params: listPathParamsSchema,
-        querystring: exportQuerySchema,
-        response: responseSchemas(fileResponse, 404)
-      }
+      operationId: 'exportList',
+      summary: 'A list as a file',
+      querystring: exportQuerySchema,
+      success: fileResponse
     },
     async (request, reply) => {
       const list = await loadListForExport(request, itemService, request.list)
@@ -90,17 +83,15 @@ export function registerImportExportApiRoutes(
     }
   )
 
-  api.get(
+  operations.get(
     '/export',
     {
-      schema: {
-        tags: ['files'],
-        operationId: 'exportLists',
-        summary: 'All lists as one file',
-        description: `Of up to ${MAX_ITEMS_PER_LIST} items in all; more are a 409 \`list_full\`.`,
-        querystring: exportQuerySchema,
-        response: responseSchemas(fileResponse, 409)
-      }
+      operationId: 'exportLists',
+      summary: 'All lists as one file',
+      description: `Of up to ${MAX_ITEMS_PER_LIST} items in all; more are a 409 \`list_full\`.`,
+      querystring: exportQuerySchema,
+      success: fileResponse,
+      errors: [409]
     },
     async (request, reply) => {
       const all = await loadAllListsForExport(request, { itemService, listService }, getApiCaller(request).account.id)
@@ -111,27 +102,21 @@ export function registerImportExportApiRoutes(
 
   api.register(async uploadScope => {
     registerRawUploads(uploadScope, importUploadLimiter, ACCEPTED_TYPE)
+    const uploads = createOperationGroup(uploadScope, 'files')
 
-    uploadScope.post<{ Body: ReceivedUpload | undefined }>(
+    uploads.post<{ Body: ReceivedUpload | undefined }>(
       '/import',
       {
-        schema: {
-          tags: ['files'],
-          operationId: 'importLists',
-          summary: 'Import lists from a file',
-          description: IMPORT_API_DESCRIPTION,
-          querystring: importQuerySchema,
-          headers: apiWriteHeadersSchema,
-          body: { content: Object.fromEntries(DOCUMENTED_TYPES.map(type => [type, { schema: fileSchema }])) },
-          response: responseSchemas(
-            [
-              { description: 'With `preview`: what would be imported.', body: createSchemaRef('ListsInFile') },
-              { status: 201, description: 'The lists.', body: createSchemaRef('ImportedLists') }
-            ],
-            404,
-            ...WRITE_ERROR_STATUSES
-          )
-        }
+        operationId: 'importLists',
+        summary: 'Import lists from a file',
+        description: IMPORT_API_DESCRIPTION,
+        querystring: importQuerySchema,
+        body: { content: Object.fromEntries(DOCUMENTED_TYPES.map(type => [type, { schema: fileSchema }])) },
+        success: [
+          { description: 'With `preview`: what would be imported.', body: createSchemaRef('ListsInFile') },
+          { status: 201, description: 'The lists.', body: createSchemaRef('ImportedLists') }
+        ],
+        errors: [404]
       },
       async (request, reply) => {
         const { preview, to } = request.query as ImportQuery

@@ -1,22 +1,16 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { TSchema } from 'typebox'
-import {
-  apiWriteHeadersSchema,
-  emptyQueryStringSchema,
-  getIdempotencyKey,
-  setHeaderIfReplayed
-} from '../../http/api/etag-and-idempotency-headers.ts'
+import { getIdempotencyKey, setHeaderIfReplayed } from '../../http/api/etag-and-idempotency-headers.ts'
+import { createOperationGroup } from '../../http/api/operations.ts'
 import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
 import {
   createItemNotFoundProblem,
-  listPathParamsSchema,
   type NewItemBody,
   parseItemRef,
   parseNewItemBody,
   toItemJson,
   toListIdAndVersionJson
 } from '../../http/api/resources/item.ts'
-import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { parseListId } from '../../http/auth/list-access.ts'
 import { problemForReason, type ServiceRejectionReason } from '../../http/response/error-map.ts'
 import type { ListId } from '../../lists/access.ts'
@@ -60,33 +54,7 @@ export function registerBulkItemApiRoutes(
   api: FastifyInstance,
   { itemService, shopService, historyService }: EntryTextDeps & { historyService: HistoryService }
 ): void {
-  interface BulkOperation {
-    operationId: string
-    summary: string
-    body: string
-    success: { description: string; body: TSchema }
-  }
-  const registerOperation = <Body>(
-    path: string,
-    { operationId, summary, body, success }: BulkOperation,
-    handle: (request: FastifyRequest<{ Body: Body }>, reply: FastifyReply) => Promise<FastifyReply>
-  ) =>
-    api.post<{ Body: Body }>(
-      `/lists/:list/${path}`,
-      {
-        schema: {
-          tags: ['items'],
-          operationId,
-          summary,
-          params: listPathParamsSchema,
-          querystring: emptyQueryStringSchema,
-          headers: apiWriteHeadersSchema,
-          body: createSchemaRef(body),
-          response: responseSchemas(success, ...WRITE_ERROR_STATUSES, 404)
-        }
-      },
-      handle
-    )
+  const operations = createOperationGroup(api, 'items')
 
   /** Converts a rejected outcome to a problem, which points at the missing items if there are any. */
   const toProblem = async (
@@ -118,12 +86,12 @@ export function registerBulkItemApiRoutes(
     return setHeaderIfReplayed(reply, outcome.status).send({ ...toListIdAndVersionJson(outcome), items, ...remarks })
   }
 
-  registerOperation<AddItemsBody>(
-    'add',
+  operations.post<{ Body: AddItemsBody }>(
+    '/lists/:list/add',
     {
       operationId: 'addItems',
       summary: 'Add up to 200 items, as objects or as typed text, all or none',
-      body: 'ItemsToAdd',
+      body: createSchemaRef('ItemsToAdd'),
       success: { description: 'What they became.', body: createSchemaRef('Additions') }
     },
     async (request, reply) => {
@@ -149,12 +117,12 @@ export function registerBulkItemApiRoutes(
     }
   )
 
-  registerOperation<RemoveTickedItemsBody>(
-    'clear',
+  operations.post<{ Body: RemoveTickedItemsBody }>(
+    '/lists/:list/clear',
     {
       operationId: 'clearItems',
       summary: 'Take ticked-off items off a list, exactly as they were seen',
-      body: 'Clearing',
+      body: createSchemaRef('Clearing'),
       success: { description: 'What was cleared, and what was not.', body: createSchemaRef('Cleared') }
     },
     async (request, reply) => {
@@ -189,12 +157,12 @@ export function registerBulkItemApiRoutes(
     }
   )
 
-  registerOperation<MoveItemsBody>(
-    'move',
+  operations.post<{ Body: MoveItemsBody }>(
+    '/lists/:list/move',
     {
       operationId: 'moveItems',
       summary: 'Take items to another list, all or none',
-      body: 'Move',
+      body: createSchemaRef('Move'),
       success: { description: 'They are on the other list.', body: createSchemaRef('Moved') }
     },
     async (request, reply) => {
@@ -212,12 +180,12 @@ export function registerBulkItemApiRoutes(
     }
   )
 
-  registerOperation<CopyItemsBody>(
-    'copy',
+  operations.post<{ Body: CopyItemsBody }>(
+    '/lists/:list/copy',
     {
       operationId: 'copyItems',
       summary: 'Copy items to another list, unticked, all or none',
-      body: 'Copy',
+      body: createSchemaRef('Copy'),
       success: { description: 'What is on the other list now.', body: createSchemaRef('Additions') }
     },
     async (request, reply) => {
@@ -238,12 +206,12 @@ export function registerBulkItemApiRoutes(
     }
   )
 
-  registerOperation<FillFromListBody>(
-    'fill',
+  operations.post<{ Body: FillFromListBody }>(
+    '/lists/:list/fill',
     {
       operationId: 'fillList',
       summary: 'Copy all items of another list, such as a template, to this one, unticked',
-      body: 'Filling',
+      body: createSchemaRef('Filling'),
       success: { description: 'What is on the list now.', body: createSchemaRef('Additions') }
     },
     async (request, reply) => {

@@ -1,26 +1,20 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
 import {
-  apiReadHeadersSchema,
-  apiWriteHeadersSchema,
-  emptyQueryStringSchema,
   formatVersionEtag,
   getIdempotencyKey,
-  optionalIfMatchHeadersSchema,
   parseIfMatch,
-  requiredIfMatchHeadersSchema,
   sendWithEtag,
   setHeaderIfReplayed
 } from '../../http/api/etag-and-idempotency-headers.ts'
+import { createOperationGroup } from '../../http/api/operations.ts'
 import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
 import {
   API_ITEMS_ROUTE,
   API_SINGLE_ITEM_ROUTE,
   createItemNotFoundProblem,
   type ItemPatchBody,
-  itemPathParamsSchema,
   LOCATION_HEADER_SCHEMA,
-  listPathParamsSchema,
   parseApiItemFields,
   parseItemPathParam,
   parseNewItemBody,
@@ -29,12 +23,7 @@ import {
   toItemJson,
   toListIdAndVersionJson
 } from '../../http/api/resources/item.ts'
-import {
-  buildEtagResponseSchemas,
-  createSchemaRef,
-  responseSchemas,
-  WRITE_ERROR_STATUSES
-} from '../../http/api/response-schemas.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { MAX_QUANTITY, toThousandths } from '../../lists/amounts/quantity.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
@@ -59,8 +48,9 @@ export function registerItemApiRoutes(
   { itemService, historyService }: { itemService: ItemService; historyService: HistoryService }
 ): void {
   for (const schema of itemOpenApiSchemas) api.addSchema(schema)
-  const baseSchema = { tags: ['items'], querystring: emptyQueryStringSchema }
+  const operations = createOperationGroup(api, 'items')
   const itemResponse = { body: createSchemaRef('Item'), hasEtag: true }
+  const addedResponse = { body: createSchemaRef('AddedItem'), hasEtag: true, headers: LOCATION_HEADER_SCHEMA }
 
   /** Sends the item in its state right after the change, so that every retry gets the same response, however late. */
   const sendItem = async (
@@ -91,24 +81,17 @@ export function registerItemApiRoutes(
     return problemForReason('stale', toItemJson(outcome.item, request.list.id))
   }
 
-  api.get<{ Querystring: Static<typeof pageQuerySchema> }>(
+  operations.get<{ Querystring: Static<typeof pageQuerySchema> }>(
     API_ITEMS_ROUTE,
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'listItems',
-        summary: 'The items of a list, ticked off or not',
-        params: listPathParamsSchema,
-        headers: apiReadHeadersSchema,
-        querystring: pageQuerySchema,
-        response: buildEtagResponseSchemas(
-          {
-            description: 'A page of items.',
-            body: createSchemaRef('Items'),
-            headers: { Link: { type: 'string', description: 'The next page, as RFC 8288 has it.' } }
-          },
-          404
-        )
+      operationId: 'listItems',
+      summary: 'The items of a list, ticked off or not',
+      ifNoneMatch: 'optional',
+      querystring: pageQuerySchema,
+      success: {
+        description: 'A page of items.',
+        body: createSchemaRef('Items'),
+        headers: { Link: { type: 'string', description: 'The next page, as RFC 8288 has it.' } }
       }
     },
     async (request, reply) => {
@@ -131,37 +114,16 @@ export function registerItemApiRoutes(
     }
   )
 
-  api.post<{ Body: AddItemBody }>(
+  operations.post<{ Body: AddItemBody }>(
     API_ITEMS_ROUTE,
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'addItem',
-        summary: 'Add an item, or increase the quantity of an existing one',
-        params: listPathParamsSchema,
-        headers: apiWriteHeadersSchema,
-        body: createSchemaRef('ItemToAdd'),
-        response: responseSchemas(
-          [
-            {
-              status: 200,
-              description: 'With `merge`: the existing item, with its increased quantity.',
-              body: createSchemaRef('AddedItem'),
-              hasEtag: true,
-              headers: LOCATION_HEADER_SCHEMA
-            },
-            {
-              status: 201,
-              description: 'The item, as it was added.',
-              body: createSchemaRef('AddedItem'),
-              hasEtag: true,
-              headers: LOCATION_HEADER_SCHEMA
-            }
-          ],
-          ...WRITE_ERROR_STATUSES,
-          404
-        )
-      }
+      operationId: 'addItem',
+      summary: 'Add an item, or increase the quantity of an existing one',
+      body: createSchemaRef('ItemToAdd'),
+      success: [
+        { ...addedResponse, status: 200, description: 'With `merge`: the existing item, with its increased quantity.' },
+        { ...addedResponse, status: 201, description: 'The item, as it was added.' }
+      ]
     },
     async (request, reply) => {
       const { merge = false, ...body } = request.body
@@ -181,17 +143,13 @@ export function registerItemApiRoutes(
     }
   )
 
-  api.get(
+  operations.get(
     API_SINGLE_ITEM_ROUTE,
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'getItem',
-        summary: 'One item',
-        params: itemPathParamsSchema,
-        headers: apiReadHeadersSchema,
-        response: buildEtagResponseSchemas({ ...itemResponse, description: 'The item.' }, 404)
-      }
+      operationId: 'getItem',
+      summary: 'One item',
+      ifNoneMatch: 'optional',
+      success: { ...itemResponse, description: 'The item.' }
     },
     async (request, reply) => {
       const item = await itemService.find(request.db, request.list, parseItemPathParam(request))
@@ -200,24 +158,14 @@ export function registerItemApiRoutes(
     }
   )
 
-  api.patch<{ Body: ItemPatchBody }>(
+  operations.patch<{ Body: ItemPatchBody }>(
     API_SINGLE_ITEM_ROUTE,
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'editItem',
-        summary: 'Tick off an item, or set its fields',
-        params: itemPathParamsSchema,
-        headers: requiredIfMatchHeadersSchema,
-        body: createSchemaRef('ItemChanges'),
-        response: responseSchemas(
-          { ...itemResponse, description: 'The item, as it is now.' },
-          ...WRITE_ERROR_STATUSES,
-          404,
-          412,
-          428
-        )
-      }
+      operationId: 'editItem',
+      summary: 'Tick off an item, or set its fields',
+      ifMatch: 'required',
+      body: createSchemaRef('ItemChanges'),
+      success: { ...itemResponse, description: 'The item, as it is now.' }
     },
     async (request, reply) => {
       const { done, ...rest } = request.body
@@ -236,22 +184,13 @@ export function registerItemApiRoutes(
     }
   )
 
-  api.post<{ Body: QuantityAdjustmentBody }>(
+  operations.post<{ Body: QuantityAdjustmentBody }>(
     `${API_SINGLE_ITEM_ROUTE}/adjust`,
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'adjustItem',
-        summary: 'Increase or decrease the quantity of an item',
-        params: itemPathParamsSchema,
-        headers: apiWriteHeadersSchema,
-        body: createSchemaRef('Adjustment'),
-        response: responseSchemas(
-          { ...itemResponse, description: 'The item, as it is now.' },
-          ...WRITE_ERROR_STATUSES,
-          404
-        )
-      }
+      operationId: 'adjustItem',
+      summary: 'Increase or decrease the quantity of an item',
+      body: createSchemaRef('Adjustment'),
+      success: { ...itemResponse, description: 'The item, as it is now.' }
     },
     async (request, reply) => {
       const delta = toThousandths(request.body.by)
@@ -278,22 +217,13 @@ export function registerItemApiRoutes(
     }
   )
 
-  api.delete(
+  operations.delete(
     API_SINGLE_ITEM_ROUTE,
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'removeItem',
-        summary: 'Take an item off its list',
-        params: itemPathParamsSchema,
-        headers: optionalIfMatchHeadersSchema,
-        response: responseSchemas(
-          { description: 'It is off the list.', body: createSchemaRef('Change') },
-          ...WRITE_ERROR_STATUSES,
-          404,
-          412
-        )
-      }
+      operationId: 'removeItem',
+      summary: 'Take an item off its list',
+      ifMatch: 'optional',
+      success: { description: 'It is off the list.', body: createSchemaRef('Change') }
     },
     async (request, reply) => {
       const outcome = await itemService.removeItems(

@@ -2,26 +2,18 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
 import { getApiCaller } from '../../http/api/bearer.ts'
 import {
-  apiReadHeadersSchema,
-  apiWriteHeadersSchema,
-  emptyQueryStringSchema,
   formatVersionEtag,
   getIdempotencyKey,
   parseIfMatch,
-  requiredIfMatchHeadersSchema,
   sendWithEtag,
   setHeaderIfReplayed
 } from '../../http/api/etag-and-idempotency-headers.ts'
+import { createOperationGroup } from '../../http/api/operations.ts'
 import { API_PREFIX } from '../../http/api/plugin.ts'
 import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
-import { listPathParamsSchema, toListIdAndVersionJson } from '../../http/api/resources/item.ts'
+import { toListIdAndVersionJson } from '../../http/api/resources/item.ts'
 import { toBaseListJson, toIsoTimestampOrNull, toListJson } from '../../http/api/resources/list.ts'
-import {
-  buildEtagResponseSchemas,
-  createSchemaRef,
-  responseSchemas,
-  WRITE_ERROR_STATUSES
-} from '../../http/api/response-schemas.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason, type ServiceRejectionReason } from '../../http/response/error-map.ts'
 import type { ChangeApplied } from '../../lists/items/service.ts'
 import { isCurrencyCode } from '../../lists/prices/locale-currency.ts'
@@ -44,7 +36,7 @@ function validateCurrency(currency: string): string {
 
 export function registerListApiRoutes(api: FastifyInstance, { listService }: { listService: ListService }): void {
   for (const schema of listOpenApiSchemas) api.addSchema(schema)
-  const baseSchema = { tags: ['lists'], querystring: emptyQueryStringSchema }
+  const operations = createOperationGroup(api, 'lists')
   const listResponse = { body: createSchemaRef('List'), hasEtag: true }
 
   const getList = async (request: FastifyRequest): Promise<ListSummary> => {
@@ -74,15 +66,12 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
     return setHeaderIfReplayed(reply.header('etag', formatVersionEtag(version)), status).send(toListJson(request, list))
   }
 
-  api.get(
+  operations.get(
     '/lists',
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'listLists',
-        summary: 'All lists',
-        response: responseSchemas({ description: 'The lists, archived ones too.', body: createSchemaRef('Lists') })
-      }
+      operationId: 'listLists',
+      summary: 'All lists',
+      success: { description: 'The lists, archived ones too.', body: createSchemaRef('Lists') }
     },
     async request => ({
       lists: (await listService.findAll(request.db, getApiCaller(request).account.id)).map(list =>
@@ -91,15 +80,12 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
     })
   )
 
-  api.get(
+  operations.get(
     '/removed-lists',
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'listRemovedLists',
-        summary: 'Lists that can be restored, for 30 days',
-        response: responseSchemas({ description: 'The removed lists.', body: createSchemaRef('RemovedLists') })
-      }
+      operationId: 'listRemovedLists',
+      summary: 'Lists that can be restored, for 30 days',
+      success: { description: 'The removed lists.', body: createSchemaRef('RemovedLists') }
     },
     async request => {
       const removed = await listService.findRecentlyRemoved(request.db, getApiCaller(request).account.id)
@@ -112,26 +98,19 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
     }
   )
 
-  api.post<{ Body: Static<typeof newListSchema> }>(
+  operations.post<{ Body: Static<typeof newListSchema> }>(
     '/lists',
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'makeList',
-        summary: 'Make a list',
-        headers: apiWriteHeadersSchema,
-        body: createSchemaRef('NewList'),
-        response: responseSchemas(
-          {
-            ...listResponse,
-            status: 201,
-            description: 'The list.',
-            headers: { Location: { type: 'string', description: 'Its path.' } }
-          },
-          ...WRITE_ERROR_STATUSES,
-          404
-        )
-      }
+      operationId: 'makeList',
+      summary: 'Make a list',
+      body: createSchemaRef('NewList'),
+      success: {
+        ...listResponse,
+        status: 201,
+        description: 'The list.',
+        headers: { Location: { type: 'string', description: 'Its path.' } }
+      },
+      errors: [404]
     },
     async (request, reply) => {
       const { isTemplate = false } = request.body
@@ -144,17 +123,13 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
     }
   )
 
-  api.get(
+  operations.get(
     '/lists/:list',
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'getList',
-        summary: 'One list',
-        params: listPathParamsSchema,
-        headers: apiReadHeadersSchema,
-        response: buildEtagResponseSchemas({ ...listResponse, description: 'The list.' }, 404)
-      }
+      operationId: 'getList',
+      summary: 'One list',
+      ifNoneMatch: 'optional',
+      success: { ...listResponse, description: 'The list.' }
     },
     async (request, reply) => {
       const list = await getList(request)
@@ -162,25 +137,15 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
     }
   )
 
-  api.patch<{ Body: Static<typeof listUpdateSchema> }>(
+  operations.patch<{ Body: Static<typeof listUpdateSchema> }>(
     '/lists/:list',
     {
+      operationId: 'editList',
+      summary: 'Rename or archive a list, or change its settings',
       config: { requiredRole: 'owner' },
-      schema: {
-        ...baseSchema,
-        operationId: 'editList',
-        summary: 'Rename or archive a list, or change its settings',
-        params: listPathParamsSchema,
-        headers: requiredIfMatchHeadersSchema,
-        body: createSchemaRef('ListChanges'),
-        response: responseSchemas(
-          { ...listResponse, description: 'The list, as it is now.' },
-          ...WRITE_ERROR_STATUSES,
-          404,
-          412,
-          428
-        )
-      }
+      ifMatch: 'required',
+      body: createSchemaRef('ListChanges'),
+      success: { ...listResponse, description: 'The list, as it is now.' }
     },
     async (request, reply) => {
       const { name, isTemplate, hasAisles, currency, isPutAway } = request.body
@@ -198,24 +163,14 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
     }
   )
 
-  api.delete(
+  operations.delete(
     '/lists/:list',
     {
+      operationId: 'removeList',
+      summary: 'Remove a list and all that is on it',
       config: { requiredRole: 'owner' },
-      schema: {
-        ...baseSchema,
-        operationId: 'removeList',
-        summary: 'Remove a list and all that is on it',
-        params: listPathParamsSchema,
-        headers: requiredIfMatchHeadersSchema,
-        response: responseSchemas(
-          { description: 'It is removed; for 30 days it can be restored.', body: createSchemaRef('Change') },
-          ...WRITE_ERROR_STATUSES,
-          404,
-          412,
-          428
-        )
-      }
+      ifMatch: 'required',
+      success: { description: 'It is removed; for 30 days it can be restored.', body: createSchemaRef('Change') }
     },
     async (request, reply) => {
       const outcome = await listService.remove(
@@ -229,18 +184,13 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
     }
   )
 
-  api.post(
+  operations.post(
     '/lists/:list/restore',
     {
+      operationId: 'restoreList',
+      summary: 'Bring a removed list back, with all that was on it',
       config: { requiredRole: 'owner' },
-      schema: {
-        ...baseSchema,
-        operationId: 'restoreList',
-        summary: 'Bring a removed list back, with all that was on it',
-        params: listPathParamsSchema,
-        headers: apiWriteHeadersSchema,
-        response: responseSchemas({ ...listResponse, description: 'The list.' }, ...WRITE_ERROR_STATUSES, 404)
-      }
+      success: { ...listResponse, description: 'The list.' }
     },
     async (request, reply) => {
       return sendOutcome(

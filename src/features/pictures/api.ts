@@ -3,34 +3,25 @@ import Type, { type Static } from 'typebox'
 import { FileStoreError } from '../../files/errors.ts'
 import type { PictureRejectionReason } from '../../files/worker-messages.ts'
 import {
-  apiReadHeadersSchema,
-  emptyQueryStringSchema,
   formatVersionEtag,
   getIdempotencyKey,
-  optionalIfMatchHeadersSchema,
   parseIfMatch,
   sendWithEtag,
   setHeaderIfReplayed
 } from '../../http/api/etag-and-idempotency-headers.ts'
+import { createOperationGroup } from '../../http/api/operations.ts'
 import { ApiProblem, type ApiProblemCode } from '../../http/api/problem.ts'
 import {
   API_SINGLE_ITEM_ROUTE,
   createItemNotFoundProblem,
   getPublicItemId,
-  itemPathParamsSchema,
   LOCATION_HEADER_SCHEMA,
   parseItemPathParam,
   toItemJson,
   toListIdAndVersionJson
 } from '../../http/api/resources/item.ts'
 import { openApiPictureSchemas, toPictureJson, toPictureJsonArray } from '../../http/api/resources/picture.ts'
-import {
-  buildEtagResponseSchemas,
-  CONTENT_RANGE_HEADER_SCHEMA,
-  createSchemaRef,
-  responseSchemas,
-  WRITE_ERROR_STATUSES
-} from '../../http/api/response-schemas.ts'
+import { CONTENT_RANGE_HEADER_SCHEMA, createSchemaRef } from '../../http/api/response-schemas.ts'
 import { type ReceivedUpload, registerRawUploads, type UploadLimiter } from '../../http/request/uploads.ts'
 import { ERROR_MAP, getProblemMessageParams, problemForReason } from '../../http/response/error-map.ts'
 import { matchesIfNoneMatch } from '../../http/response/etags.ts'
@@ -53,8 +44,7 @@ const JPEG = 'image/jpeg'
 const binarySchema = (description: string) => Type.Unsafe<unknown>({ type: 'string', format: 'binary', description })
 
 const ACCEPT_RANGES = { 'Accept-Ranges': { type: 'string', const: 'bytes' } }
-const fileHeaders = Type.Object({
-  ...apiReadHeadersSchema.properties,
+const rangeHeaders = Type.Object({
   Range: Type.Optional(
     Type.String({
       description: 'A single byte range. With several ranges or an invalid one, the whole file is sent.',
@@ -70,7 +60,6 @@ const fileHeaders = Type.Object({
 })
 
 const pictureParams = Type.Object({
-  ...itemPathParamsSchema.properties,
   picture: Type.String({ description: 'The id of a picture of the item.' })
 })
 
@@ -108,7 +97,7 @@ export function registerPictureApiRoutes(
   { itemService, pictureService, historyService, pictureUploadLimiter }: PictureApiDeps
 ): void {
   for (const schema of openApiPictureSchemas) api.addSchema(schema)
-  const baseSchema = { tags: ['pictures'], querystring: emptyQueryStringSchema }
+  const operations = createOperationGroup(api, 'pictures')
 
   const getItem = async (request: FastifyRequest): Promise<Item> => {
     const item = await itemService.find(request.db, request.list, parseItemPathParam(request))
@@ -121,20 +110,13 @@ export function registerPictureApiRoutes(
     return problemForReason('stale', toItemJson(item, list))
   }
 
-  api.get(
+  operations.get(
     PICTURES_PATH,
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'listPictures',
-        summary: 'The pictures of an item',
-        params: itemPathParamsSchema,
-        headers: apiReadHeadersSchema,
-        response: buildEtagResponseSchemas(
-          { description: 'The pictures; the ETag is the item’s.', body: createSchemaRef('Pictures') },
-          404
-        )
-      }
+      operationId: 'listPictures',
+      summary: 'The pictures of an item',
+      ifNoneMatch: 'optional',
+      success: { description: 'The pictures; the ETag is the item’s.', body: createSchemaRef('Pictures') }
     },
     async (request, reply) => {
       const item = await getItem(request)
@@ -148,30 +130,25 @@ export function registerPictureApiRoutes(
     [PICTURE_PATH, 'getPicture', 'A picture, as a JPEG', false],
     [`${PICTURE_PATH}/thumbnail`, 'getThumbnail', 'A small square of a picture, as a JPEG', true]
   ] as const) {
-    api.get(
+    operations.get(
       path,
       {
-        schema: {
-          ...baseSchema,
-          operationId,
-          summary,
-          params: pictureParams,
-          headers: fileHeaders,
-          response: buildEtagResponseSchemas(
-            [
-              { description: 'The file.', body: binarySchema('A JPEG.'), type: JPEG, headers: ACCEPT_RANGES },
-              {
-                status: 206,
-                description: 'The requested range of the picture.',
-                body: binarySchema('A part of a JPEG.'),
-                type: JPEG,
-                headers: { ...ACCEPT_RANGES, ...CONTENT_RANGE_HEADER_SCHEMA }
-              }
-            ],
-            404,
-            416
-          )
-        }
+        operationId,
+        summary,
+        params: pictureParams,
+        headers: rangeHeaders,
+        ifNoneMatch: 'optional',
+        success: [
+          { description: 'The file.', body: binarySchema('A JPEG.'), type: JPEG, headers: ACCEPT_RANGES },
+          {
+            status: 206,
+            description: 'The requested range of the picture.',
+            body: binarySchema('A part of a JPEG.'),
+            type: JPEG,
+            headers: { ...ACCEPT_RANGES, ...CONTENT_RANGE_HEADER_SCHEMA }
+          }
+        ],
+        errors: [416]
       },
       async (request, reply) => {
         const { picture } = request.params as Static<typeof pictureParams>
@@ -191,21 +168,17 @@ export function registerPictureApiRoutes(
     )
   }
 
-  api.delete(
+  operations.delete(
     PICTURE_PATH,
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'removePicture',
-        summary: 'Take a picture off an item',
-        params: pictureParams,
-        headers: optionalIfMatchHeadersSchema,
-        response: responseSchemas(
-          { description: 'It is off the item, whose ETag this is.', body: createSchemaRef('Change'), hasEtag: true },
-          ...WRITE_ERROR_STATUSES,
-          404,
-          412
-        )
+      operationId: 'removePicture',
+      summary: 'Take a picture off an item',
+      params: pictureParams,
+      ifMatch: 'optional',
+      success: {
+        description: 'It is off the item, whose ETag this is.',
+        body: createSchemaRef('Change'),
+        hasEtag: true
       }
     },
     async (request, reply) => {
@@ -231,42 +204,23 @@ export function registerPictureApiRoutes(
 
   api.register(async uploadScope => {
     registerRawUploads(uploadScope, pictureUploadLimiter, ACCEPTED_TYPE)
+    const uploads = createOperationGroup(uploadScope, 'pictures')
+    const addedResponse = { body: createSchemaRef('AddedPicture'), hasEtag: true, headers: LOCATION_HEADER_SCHEMA }
 
-    uploadScope.post<{ Body: ReceivedUpload | undefined }>(
+    uploads.post<{ Body: ReceivedUpload | undefined }>(
       PICTURES_PATH,
       {
-        schema: {
-          ...baseSchema,
-          operationId: 'addPicture',
-          summary: 'Add a picture to an item',
-          description: `The body is the picture itself: JPEG, PNG or WebP of up to ${MAX_UPLOAD_MB} MB and 50 million pixels. The format is detected from the content. It is stored as a JPEG: upright, at most 1,600 pixels on each side, without location and time. A repeated picture is stored once. An item has up to ${MAX_PICTURES_PER_ITEM}, an account up to ${MAX_PICTURES_PER_ACCOUNT}.`,
-          params: itemPathParamsSchema,
-          headers: optionalIfMatchHeadersSchema,
-          body: {
-            content: Object.fromEntries(DOCUMENTED_TYPES.map(type => [type, { schema: binarySchema('The picture.') }]))
-          },
-          response: responseSchemas(
-            [
-              {
-                status: 200,
-                description: 'The item had this very picture; the ETag is the item’s.',
-                body: createSchemaRef('AddedPicture'),
-                hasEtag: true,
-                headers: LOCATION_HEADER_SCHEMA
-              },
-              {
-                status: 201,
-                description: 'The picture, as it was added; the ETag is the item’s.',
-                body: createSchemaRef('AddedPicture'),
-                hasEtag: true,
-                headers: LOCATION_HEADER_SCHEMA
-              }
-            ],
-            ...WRITE_ERROR_STATUSES,
-            404,
-            412
-          )
-        }
+        operationId: 'addPicture',
+        summary: 'Add a picture to an item',
+        description: `The body is the picture itself: JPEG, PNG or WebP of up to ${MAX_UPLOAD_MB} MB and 50 million pixels. The format is detected from the content. It is stored as a JPEG: upright, at most 1,600 pixels on each side, without location and time. A repeated picture is stored once. An item has up to ${MAX_PICTURES_PER_ITEM}, an account up to ${MAX_PICTURES_PER_ACCOUNT}.`,
+        ifMatch: 'optional',
+        body: {
+          content: Object.fromEntries(DOCUMENTED_TYPES.map(type => [type, { schema: binarySchema('The picture.') }]))
+        },
+        success: [
+          { ...addedResponse, status: 200, description: 'The item had this very picture; the ETag is the item’s.' },
+          { ...addedResponse, status: 201, description: 'The picture, as it was added; the ETag is the item’s.' }
+        ]
       },
       async (request, reply) => {
         const { bytes: content, refused: reason } = request.body ?? {}

@@ -2,15 +2,10 @@ import type { FastifyInstance } from 'fastify'
 import type { Static } from 'typebox'
 import type { Config } from '../../config/config.ts'
 import { getApiCaller } from '../../http/api/bearer.ts'
-import {
-  apiWriteHeadersSchema,
-  emptyQueryStringSchema,
-  getIdempotencyKey,
-  setHeaderIfReplayed
-} from '../../http/api/etag-and-idempotency-headers.ts'
+import { getIdempotencyKey, setHeaderIfReplayed } from '../../http/api/etag-and-idempotency-headers.ts'
+import { createOperationGroup } from '../../http/api/operations.ts'
 import { ApiProblem, createInvalidFieldsProblem, getApiLanguage } from '../../http/api/problem.ts'
-import { listPathParamsSchema } from '../../http/api/resources/item.ts'
-import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { formatDuration } from '../../i18n/index.ts'
 import type { OutboundClient } from '../../outbound/client.ts'
@@ -41,37 +36,27 @@ export function registerPushApiRoutes(
 ): void {
   const schemas = [pushKeySchema, newSubscriptionSchema, subscriptionSchema, newAnnouncementSchema, announcementSchema]
   for (const schema of schemas) api.addSchema(schema)
-  const baseSchema = { tags: ['notifications'], querystring: emptyQueryStringSchema }
+  const operations = createOperationGroup(api, 'notifications')
 
-  api.get(
+  operations.get(
     '/push',
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'getPushKey',
-        summary: 'The key to subscribe to notifications with',
-        response: responseSchemas({ description: 'The key.', body: createSchemaRef('PushKey') })
-      }
+      operationId: 'getPushKey',
+      summary: 'The key to subscribe to notifications with',
+      success: { description: 'The key.', body: createSchemaRef('PushKey') }
     },
     async ({ db }) => ({ publicKey: await subscriptions.getPublicKey(db) })
   )
 
-  api.post<{ Body: Static<typeof newSubscriptionSchema> }>(
+  operations.post<{ Body: Static<typeof newSubscriptionSchema> }>(
     '/push/subscriptions',
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'subscribeToPush',
-        summary: 'Turn notifications on for a device',
-        description:
-          'Messages are in the language of `Accept-Language`. The subscription ends with the token. The endpoint identifies it, not the idempotency key: posting it again updates it. It ends another account’s subscription with the same endpoint and keys. One that its push service has reported as gone gets 400.',
-        headers: apiWriteHeadersSchema,
-        body: createSchemaRef('NewPushSubscription'),
-        response: responseSchemas(
-          { status: 201, description: 'The subscription.', body: createSchemaRef('PushSubscription') },
-          ...WRITE_ERROR_STATUSES
-        )
-      }
+      operationId: 'subscribeToPush',
+      summary: 'Turn notifications on for a device',
+      description:
+        'Messages are in the language of `Accept-Language`. The subscription ends with the token. The endpoint identifies it, not the idempotency key: posting it again updates it. It ends another account’s subscription with the same endpoint and keys. One that its push service has reported as gone gets 400.',
+      body: createSchemaRef('NewPushSubscription'),
+      success: { status: 201, description: 'The subscription.', body: createSchemaRef('PushSubscription') }
     },
     async (request, reply) => {
       const { endpoint, keys } = request.body
@@ -99,22 +84,14 @@ export function registerPushApiRoutes(
     }
   )
 
-  api.delete<{ Params: Static<typeof subscriptionParamsSchema> }>(
+  operations.delete<{ Params: Static<typeof subscriptionParamsSchema> }>(
     '/push/subscriptions/:id',
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'unsubscribeFromPush',
-        summary: 'Turn notifications off for a device',
-        description: 'A retry that comes minutes later may get 404.',
-        params: subscriptionParamsSchema,
-        headers: apiWriteHeadersSchema,
-        response: responseSchemas(
-          { status: 204, description: 'The subscription has ended.' },
-          ...WRITE_ERROR_STATUSES,
-          404
-        )
-      }
+      operationId: 'unsubscribeFromPush',
+      summary: 'Turn notifications off for a device',
+      description: 'A retry that comes minutes later may get 404.',
+      params: subscriptionParamsSchema,
+      success: { status: 204, description: 'The subscription has ended.' }
     },
     async (request, reply) => {
       const ref = { accountId: getApiCaller(request).account.id, id: request.params.id }
@@ -124,23 +101,14 @@ export function registerPushApiRoutes(
     }
   )
 
-  api.post(
+  operations.post(
     '/lists/:list/announcements',
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'announce',
-        summary: 'Tell the other users of a list that you are going shopping',
-        description: 'Allowed once in ten minutes for each user and list. Its idempotency key is stored for an hour.',
-        params: listPathParamsSchema,
-        headers: apiWriteHeadersSchema,
-        body: createSchemaRef('NewAnnouncement'),
-        response: responseSchemas(
-          { status: 202, description: 'The notifications are queued.', body: createSchemaRef('Announcement') },
-          ...WRITE_ERROR_STATUSES,
-          404
-        )
-      }
+      operationId: 'announce',
+      summary: 'Tell the other users of a list that you are going shopping',
+      description: 'Allowed once in ten minutes for each user and list. Its idempotency key is stored for an hour.',
+      body: createSchemaRef('NewAnnouncement'),
+      success: { status: 202, description: 'The notifications are queued.', body: createSchemaRef('Announcement') }
     },
     async (request, reply) => {
       const result = await announcementService.announceShopping(request.db, request.list, getIdempotencyKey(request))

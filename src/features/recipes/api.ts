@@ -1,9 +1,9 @@
 import type { FastifyInstance } from 'fastify'
 import Type, { type Static } from 'typebox'
 import { getApiCaller } from '../../http/api/bearer.ts'
-import { emptyQueryStringSchema } from '../../http/api/etag-and-idempotency-headers.ts'
+import { createOperationGroup } from '../../http/api/operations.ts'
 import { ApiProblem } from '../../http/api/problem.ts'
-import { createSchemaRef, problemResponseSchema, responseSchemas } from '../../http/api/response-schemas.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { createDisconnectSignal } from '../../http/request/disconnect-signal.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS, MAX_PAGE_MB } from '../../recipes/recipe.ts'
@@ -30,26 +30,25 @@ const recipeSchema = Type.Object(
   }
 )
 
-const response = {
-  ...responseSchemas({ description: 'The recipe.', body: createSchemaRef('Recipe') }, 403, 413, 415),
-  400: problemResponseSchema({
+const customErrors = {
+  400: {
     description:
       'The request is invalid, its URL is invalid (`invalid_link`), or the URL or a redirect leads to a place that is not allowed (`link_not_allowed`).'
-  }),
-  422: problemResponseSchema({
+  },
+  422: {
     description: `The page has no recipe (\`no_recipe\`), or one with more than ${MAX_INGREDIENTS} ingredients or more than ${MAX_INGREDIENT_LENGTH} characters in one (\`recipe_too_long\`).`
-  }),
-  429: problemResponseSchema({
+  },
+  429: {
     description: 'This token made too many requests, or its account read too many links in an hour (`recipe_limit`).',
     headers: { 'Retry-After': { type: 'integer', description: 'Seconds to wait.' } }
-  }),
-  502: problemResponseSchema({
+  },
+  502: {
     description: `The site refused the request, has no such page, failed, or sent more than ${MAX_PAGE_MB} MB; \`code\` says which.`
-  }),
-  504: problemResponseSchema({
+  },
+  504: {
     description:
       'The site did not respond in time (`site_timeout`), or only another web server can reach the database (`database_elsewhere`).'
-  })
+  }
 }
 
 export function registerRecipeApiRoute(
@@ -57,20 +56,18 @@ export function registerRecipeApiRoute(
   { recipeService }: { recipeService: RecipeService }
 ): void {
   api.addSchema(recipeSchema)
-  api.post<{ Body: Static<typeof bodySchema> }>(
+  const operations = createOperationGroup(api, 'recipes')
+  operations.post<{ Body: Static<typeof bodySchema> }>(
     '/recipes/read',
     {
+      operationId: 'readRecipe',
+      summary: 'Read a recipe from a link',
+      description:
+        'The server fetches the page. It stores nothing, and so needs no Idempotency-Key. To put the ingredients on a list, send them as the `text` of an addition.',
       config: { ignoresIdempotencyKey: true },
-      schema: {
-        operationId: 'readRecipe',
-        tags: ['recipes'],
-        summary: 'Read a recipe from a link',
-        description:
-          'The server fetches the page. It stores nothing, and so needs no Idempotency-Key. To put the ingredients on a list, send them as the `text` of an addition.',
-        querystring: emptyQueryStringSchema,
-        body: bodySchema,
-        response
-      }
+      body: bodySchema,
+      success: { description: 'The recipe.', body: createSchemaRef('Recipe') },
+      customErrors
     },
     async (request, reply) => {
       const result = await recipeService.read(

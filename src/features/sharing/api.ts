@@ -2,16 +2,12 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
 import type { Config } from '../../config/config.ts'
 import { getApiCaller } from '../../http/api/bearer.ts'
-import {
-  apiWriteHeadersSchema,
-  emptyQueryStringSchema,
-  getIdempotencyKey,
-  setHeaderIfReplayed
-} from '../../http/api/etag-and-idempotency-headers.ts'
+import { getIdempotencyKey, setHeaderIfReplayed } from '../../http/api/etag-and-idempotency-headers.ts'
+import { createOperationGroup } from '../../http/api/operations.ts'
 import { ApiProblem } from '../../http/api/problem.ts'
-import { listPathParamsSchema, toListIdAndVersionJson } from '../../http/api/resources/item.ts'
+import { toListIdAndVersionJson } from '../../http/api/resources/item.ts'
 import { toListJson } from '../../http/api/resources/list.ts'
-import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getPublicBaseUrl } from '../../http/request/public-url.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
@@ -109,7 +105,6 @@ const guestLinkSchema = Type.Object(
 
 const tokenParams = Type.Object({ token: Type.String({ description: 'The end of an invitation’s link.' }) })
 const memberParams = Type.Object({
-  ...listPathParamsSchema.properties,
   member: Type.String({ description: 'The id of a member.', examples: ['3'] })
 })
 
@@ -128,7 +123,7 @@ export function registerSharingApiRoutes(
   ]) {
     api.addSchema(schema)
   }
-  const baseSchema = { tags: ['members'], querystring: emptyQueryStringSchema }
+  const operations = createOperationGroup(api, 'members')
 
   const sendNewLink = async (request: FastifyRequest, reply: FastifyReply, invitation: NewInvitationOptions) => {
     const created = await sharingService.invite(request.db, request.list, invitation, getIdempotencyKey(request))
@@ -141,16 +136,12 @@ export function registerSharingApiRoutes(
       .send({ id, url, expiresAt: new Date(expiresAt).toISOString() })
   }
 
-  api.get(
+  operations.get(
     '/lists/:list/members',
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'listMembers',
-        summary: 'Who uses a list',
-        params: listPathParamsSchema,
-        response: responseSchemas({ description: 'The members.', body: createSchemaRef('Members') }, 404)
-      }
+      operationId: 'listMembers',
+      summary: 'Who uses a list',
+      success: { description: 'The members.', body: createSchemaRef('Members') }
     },
     async ({ db, list }) => {
       const members = await sharingService.findMembers(db, list)
@@ -159,22 +150,14 @@ export function registerSharingApiRoutes(
     }
   )
 
-  api.delete(
+  operations.delete(
     '/lists/:list/members/:member',
     {
+      operationId: 'removeMember',
+      summary: 'Remove a member from a list, or leave it',
       config: { requiredRole: 'reader' },
-      schema: {
-        ...baseSchema,
-        operationId: 'removeMember',
-        summary: 'Remove a member from a list, or leave it',
-        params: memberParams,
-        headers: apiWriteHeadersSchema,
-        response: responseSchemas(
-          { description: 'They no longer see the list.', body: createSchemaRef('Change') },
-          ...WRITE_ERROR_STATUSES,
-          404
-        )
-      }
+      params: memberParams,
+      success: { description: 'They no longer see the list.', body: createSchemaRef('Change') }
     },
     async (request, reply) => {
       const { db, list } = request
@@ -188,23 +171,14 @@ export function registerSharingApiRoutes(
     }
   )
 
-  api.post<{ Body: Static<typeof newInvitationSchema> }>(
+  operations.post<{ Body: Static<typeof newInvitationSchema> }>(
     '/lists/:list/invitations',
     {
+      operationId: 'inviteMember',
+      summary: 'Make a link that invites to a list',
       config: { requiredRole: 'owner' },
-      schema: {
-        ...baseSchema,
-        operationId: 'inviteMember',
-        summary: 'Make a link that invites to a list',
-        params: listPathParamsSchema,
-        headers: apiWriteHeadersSchema,
-        body: createSchemaRef('NewInvitation'),
-        response: responseSchemas(
-          { status: 201, description: 'The link.', body: createSchemaRef('Invitation') },
-          ...WRITE_ERROR_STATUSES,
-          404
-        )
-      }
+      body: createSchemaRef('NewInvitation'),
+      success: { status: 201, description: 'The link.', body: createSchemaRef('Invitation') }
     },
     async (request, reply) => {
       const { role = 'writer', days = DEFAULT_INVITATION_DAYS, isReusable = false } = request.body
@@ -212,23 +186,14 @@ export function registerSharingApiRoutes(
     }
   )
 
-  api.post<{ Body: Static<typeof newGuestLinkSchema> }>(
+  operations.post<{ Body: Static<typeof newGuestLinkSchema> }>(
     '/lists/:list/guest-links',
     {
+      operationId: 'makeGuestLink',
+      summary: 'Make a link that shows a list without an account',
       config: { requiredRole: 'owner' },
-      schema: {
-        ...baseSchema,
-        operationId: 'makeGuestLink',
-        summary: 'Make a link that shows a list without an account',
-        params: listPathParamsSchema,
-        headers: apiWriteHeadersSchema,
-        body: createSchemaRef('NewGuestLink'),
-        response: responseSchemas(
-          { status: 201, description: 'The link.', body: createSchemaRef('GuestLink') },
-          ...WRITE_ERROR_STATUSES,
-          404
-        )
-      }
+      body: createSchemaRef('NewGuestLink'),
+      success: { status: 201, description: 'The link.', body: createSchemaRef('GuestLink') }
     },
     async (request, reply) => {
       const { may = 'read', days = GUEST_LINK_VALID_DAYS } = request.body
@@ -237,21 +202,13 @@ export function registerSharingApiRoutes(
     }
   )
 
-  api.post(
+  operations.post(
     '/invitations/:token/accept',
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'acceptInvitation',
-        summary: 'Join the list of an invitation',
-        params: tokenParams,
-        headers: apiWriteHeadersSchema,
-        response: responseSchemas(
-          { description: 'The list.', body: createSchemaRef('List') },
-          ...WRITE_ERROR_STATUSES,
-          404
-        )
-      }
+      operationId: 'acceptInvitation',
+      summary: 'Join the list of an invitation',
+      params: tokenParams,
+      success: { description: 'The list.', body: createSchemaRef('List') }
     },
     async (request, reply) => {
       const { token } = request.params as Static<typeof tokenParams>

@@ -2,16 +2,15 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Static } from 'typebox'
 import { getApiCaller } from '../../http/api/bearer.ts'
 import {
-  emptyQueryStringSchema,
   formatVersionEtag,
   getIdempotencyKey,
   parseIfMatch,
-  requiredIfMatchHeadersSchema,
   setHeaderIfReplayed
 } from '../../http/api/etag-and-idempotency-headers.ts'
+import { createOperationGroup } from '../../http/api/operations.ts'
 import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
-import { getPublicItemId, listPathParamsSchema } from '../../http/api/resources/item.ts'
-import { createSchemaRef, responseSchemas, WRITE_ERROR_STATUSES } from '../../http/api/response-schemas.ts'
+import { getPublicItemId } from '../../http/api/resources/item.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { groupItemsByShop } from '../../lists/shops/groups.ts'
@@ -39,19 +38,13 @@ function parseShopParam(request: FastifyRequest): string {
  * has no history.
  */
 function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): void {
-  const baseSchema = { tags: ['shops'] }
-  const putSchema = {
-    ...baseSchema,
+  const operations = createOperationGroup(api, 'shops')
+  const setOrderOperation = {
     description:
       'This is not a change to a list and cannot be undone. The idempotency keys of the latest five requests are stored; the retry of an older one fails its If-Match.',
-    headers: requiredIfMatchHeadersSchema,
-    response: responseSchemas(
-      { description: 'The order, as it was set.', body: createSchemaRef('OrderSet'), hasEtag: true },
-      ...WRITE_ERROR_STATUSES,
-      412,
-      428
-    )
-  }
+    ifMatch: 'required',
+    success: { description: 'The order, as it was set.', body: createSchemaRef('OrderSet'), hasEtag: true }
+  } as const
   const getAccountId = (request: FastifyRequest) => getApiCaller(request).account.id
 
   const loadShopOrder = async (request: FastifyRequest) => {
@@ -88,16 +81,12 @@ function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): vo
     return setHeaderIfReplayed(reply.header('etag', formatVersionEtag(version)), status).send({ version, order: names })
   }
 
-  api.get(
+  operations.get(
     '/shops',
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'getShopOrder',
-        summary: 'Shops, in the order in which one goes to them',
-        querystring: emptyQueryStringSchema,
-        response: responseSchemas({ description: 'The order.', body: createSchemaRef('ShopOrder'), hasEtag: true })
-      }
+      operationId: 'getShopOrder',
+      summary: 'Shops, in the order in which one goes to them',
+      success: { description: 'The order.', body: createSchemaRef('ShopOrder'), hasEtag: true }
     },
     async (request, reply) => {
       const order = await loadShopOrder(request)
@@ -105,16 +94,13 @@ function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): vo
     }
   )
 
-  api.put<{ Body: Static<typeof setShopOrderBodySchema> }>(
+  operations.put<{ Body: Static<typeof setShopOrderBodySchema> }>(
     '/shops',
     {
-      schema: {
-        ...putSchema,
-        operationId: 'setShopOrder',
-        summary: 'Set the order of shops',
-        querystring: emptyQueryStringSchema,
-        body: createSchemaRef('ShopsInOrder')
-      }
+      ...setOrderOperation,
+      operationId: 'setShopOrder',
+      summary: 'Set the order of shops',
+      body: createSchemaRef('ShopsInOrder')
     },
     (request, reply) =>
       setOrder(request, reply, {
@@ -124,16 +110,14 @@ function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): vo
       })
   )
 
-  api.get(
+  operations.get(
     '/shops/items',
     {
-      schema: {
-        ...baseSchema,
-        operationId: 'getItemOrder',
-        summary: 'What is bought in a shop, in the order in which one goes through it',
-        querystring: shopNameQuerySchema,
-        response: responseSchemas({ description: 'The order.', body: createSchemaRef('ItemOrder'), hasEtag: true }, 404)
-      }
+      operationId: 'getItemOrder',
+      summary: 'What is bought in a shop, in the order in which one goes through it',
+      querystring: shopNameQuerySchema,
+      success: { description: 'The order.', body: createSchemaRef('ItemOrder'), hasEtag: true },
+      errors: [404]
     },
     async (request, reply) => {
       const order = await loadItemOrder(request, parseShopParam(request))
@@ -142,16 +126,14 @@ function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): vo
     }
   )
 
-  api.put<{ Body: Static<typeof setItemOrderBodySchema> }>(
+  operations.put<{ Body: Static<typeof setItemOrderBodySchema> }>(
     '/shops/items',
     {
-      schema: {
-        ...putSchema,
-        operationId: 'setItemOrder',
-        summary: 'Set the order of what is bought in a shop',
-        querystring: shopNameQuerySchema,
-        body: createSchemaRef('ItemsInOrder')
-      }
+      ...setOrderOperation,
+      operationId: 'setItemOrder',
+      summary: 'Set the order of what is bought in a shop',
+      querystring: shopNameQuerySchema,
+      body: createSchemaRef('ItemsInOrder')
     },
     (request, reply) => {
       const shop = parseShopParam(request)
@@ -170,17 +152,13 @@ export function registerShopApiRoutes(
 ): void {
   for (const schema of shopOpenApiSchemas) api.addSchema(schema)
   registerOrderRoutes(api, shopService)
-  api.get(
+  const operations = createOperationGroup(api, 'lists')
+  operations.get(
     '/lists/:list/shops',
     {
-      schema: {
-        operationId: 'listShops',
-        tags: ['lists'],
-        summary: 'A list by shop, in the order in which one walks',
-        params: listPathParamsSchema,
-        querystring: emptyQueryStringSchema,
-        response: responseSchemas({ description: 'The shops.', body: createSchemaRef('Walk') }, 404)
-      }
+      operationId: 'listShops',
+      summary: 'A list by shop, in the order in which one walks',
+      success: { description: 'The shops.', body: createSchemaRef('Walk') }
     },
     async request => {
       const view = await itemService.findListView(request.db, request.list)

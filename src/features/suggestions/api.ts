@@ -1,8 +1,9 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import Type, { type Static } from 'typebox'
 import { getApiCaller } from '../../http/api/bearer.ts'
+import { createOperationGroup } from '../../http/api/operations.ts'
 import { ApiProblem } from '../../http/api/problem.ts'
-import { createSchemaRef, responseSchemas } from '../../http/api/response-schemas.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { checkListAccess, parseListId } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { completeProductName } from '../../lists/aisles/completions.ts'
@@ -82,16 +83,15 @@ export function registerSuggestionApiRoute(
 
   api.addSchema(suggestionSchema)
   api.addSchema(suggestionsSchema)
-  api.get<{ Querystring: Static<typeof querySchema> }>(
+  const operations = createOperationGroup(api, 'suggestions')
+  operations.get<{ Querystring: Static<typeof querySchema> }>(
     '/suggestions',
     {
-      schema: {
-        operationId: 'listSuggestions',
-        tags: ['suggestions'],
-        summary: 'Complete a name',
-        querystring: querySchema,
-        response: responseSchemas({ description: 'Suggestions.', body: createSchemaRef('Suggestions') }, 404)
-      }
+      operationId: 'listSuggestions',
+      summary: 'Complete a name',
+      querystring: querySchema,
+      success: { description: 'Suggestions.', body: createSchemaRef('Suggestions') },
+      errors: [404]
     },
     async request => {
       const { q = '', list, limit = DEFAULT_SUGGESTION_COUNT } = request.query

@@ -2,7 +2,8 @@ import type { FastifyInstance } from 'fastify'
 import Type from 'typebox'
 import { TOKEN_SCOPES } from '../../accounts/tokens/schema.ts'
 import { getApiCaller } from '../../http/api/bearer.ts'
-import { createSchemaRef, responseSchemas } from '../../http/api/response-schemas.ts'
+import { createOperationGroup } from '../../http/api/operations.ts'
+import { createSchemaRef } from '../../http/api/response-schemas.ts'
 
 const accountSchema = Type.Object(
   {
@@ -19,16 +20,13 @@ const accountSchema = Type.Object(
 
 export function registerCurrentAccountApiRoute(api: FastifyInstance): void {
   api.addSchema(accountSchema)
-  api.get(
+  const operations = createOperationGroup(api, 'account')
+  operations.get(
     '/account',
     {
-      schema: {
-        operationId: 'getAccount',
-        tags: ['account'],
-        summary: 'The account and scope of the token',
-        querystring: Type.Object({}, { additionalProperties: false }),
-        response: responseSchemas({ description: 'The account.', body: createSchemaRef('Account') })
-      }
+      operationId: 'getAccount',
+      summary: 'The account and scope of the token',
+      success: { description: 'The account.', body: createSchemaRef('Account') }
     },
     async request => {
       const { account, scope } = getApiCaller(request)

@@ -7,7 +7,7 @@ import { ApiProblem } from './problem.ts'
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** The route stores nothing although it is a POST, so its requests need not wait for each other. */
+    /** The route stores nothing although it is a POST, so its requests need no key and do not wait for each other. */
     ignoresIdempotencyKey?: true
   }
 }
@@ -20,28 +20,20 @@ const idempotencyKeySchema = Type.String({
 })
 const etagHeaderSchema = (description: string) => Type.String({ description, examples: ['"12"'] })
 
-/** The header schema of an API write, which requires an `Idempotency-Key`. */
-export const apiWriteHeadersSchema = Type.Object({ 'Idempotency-Key': idempotencyKeySchema })
+export const IDEMPOTENCY_KEY_HEADER = { 'Idempotency-Key': idempotencyKeySchema }
 
-export const optionalIfMatchHeadersSchema = Type.Object({
-  'Idempotency-Key': idempotencyKeySchema,
-  'If-Match': Type.Optional(etagHeaderSchema('Applies the request only if the current ETag is one of these.'))
-})
+export const IF_MATCH_HEADERS = {
+  optional: {
+    'If-Match': Type.Optional(etagHeaderSchema('Applies the request only if the current ETag is one of these.'))
+  },
+  required: {
+    'If-Match': etagHeaderSchema('The ETag that the client last read, or `*` to apply the request unconditionally.')
+  }
+}
 
-/**
- * The header schema of a write that could overwrite another user's change. `If-Match` is required, and `*` forces the
- * write.
- */
-export const requiredIfMatchHeadersSchema = Type.Object({
-  'Idempotency-Key': idempotencyKeySchema,
-  'If-Match': etagHeaderSchema('The ETag that the client last read, or `*` to apply the request unconditionally.')
-})
-
-export const apiReadHeadersSchema = Type.Object({
+export const IF_NONE_MATCH_HEADER = {
   'If-None-Match': Type.Optional(etagHeaderSchema('An ETag. If it still matches, the response is 304.'))
-})
-
-export const emptyQueryStringSchema = Type.Object({}, { additionalProperties: false })
+}
 
 /** Returns the `Idempotency-Key` header without its optional quotes. */
 export function getIdempotencyKey({ headers }: FastifyRequest): string {

@@ -24,12 +24,12 @@ export const CONTENT_RANGE_HEADER_SCHEMA = {
   'Content-Range': stringHeader('The byte range that was sent, and the total size (RFC 9110).')
 }
 
-interface ErrorResponse {
+export interface ErrorResponse {
   description: string
   headers?: Record<string, object>
 }
 
-const ERROR_RESPONSES: Record<number, ErrorResponse> = {
+const ERROR_RESPONSES = {
   400: { description: 'The request is invalid; `errors` lists each invalid field.' },
   401: {
     description: 'The token is missing, mistyped, unknown, expired or revoked; `code` says which.',
@@ -71,17 +71,24 @@ const ERROR_RESPONSES: Record<number, ErrorResponse> = {
       'This web server cannot reach the database, but another one can. The request may be retried with the same idempotency key.',
     headers: { 'Retry-After': integerHeader('Seconds to wait.') }
   }
-}
+} satisfies Record<number, ErrorResponse>
 
-const COMMON_ERROR_STATUSES = [400, 401, 429, 500, 503, 504]
-export const WRITE_ERROR_STATUSES = [403, 409, 413, 415, 422]
+export type ErrorStatus = keyof typeof ERROR_RESPONSES
 
 const PROBLEM_CONTENT = { 'application/problem+json': { schema: { $ref: 'Problem#' } } }
 
-/** Builds an error's response schema, for a route on which the status has a meaning of its own. */
-export const problemResponseSchema = (response: ErrorResponse): object => ({ ...response, content: PROBLEM_CONTENT })
+/** Builds the response schemas of errors, by status. A custom error replaces the usual one with its status. */
+export function buildErrorSchemas(
+  statuses: readonly ErrorStatus[],
+  customErrors: Record<number, ErrorResponse> = {}
+): Record<string, object> {
+  const responses: Record<string, object> = {}
+  for (const status of statuses) responses[status] = { ...ERROR_RESPONSES[status], content: PROBLEM_CONTENT }
+  for (const [status, error] of Object.entries(customErrors)) responses[status] = { ...error, content: PROBLEM_CONTENT }
+  return responses
+}
 
-interface SuccessResponse {
+export interface SuccessResponse {
   status?: number
   description: string
   /** The schema of the body. Omitted if the response has no body. */
@@ -92,34 +99,24 @@ interface SuccessResponse {
   headers?: Record<string, object>
 }
 
-/** Like `responseSchemas`, for a route that sends an ETag and may return 304. */
-export const buildEtagResponseSchemas = (
-  successes: SuccessResponse | readonly SuccessResponse[],
-  ...errorStatuses: readonly number[]
-): Record<number, object> =>
-  responseSchemas(
-    [
-      ...[successes].flat().map(success => ({ ...(success as SuccessResponse), hasEtag: true })),
-      { status: 304, description: 'The resource still matches one of the ETags in If-None-Match.', hasEtag: true }
-    ],
-    ...errorStatuses
-  )
+/** Gives each response an ETag, and adds the 304. */
+export const withNotModified = (successes: readonly SuccessResponse[]): SuccessResponse[] => [
+  ...successes.map(success => ({ ...success, hasEtag: true })),
+  { status: 304, description: 'The resource still matches one of the ETags in If-None-Match.', hasEtag: true }
+]
 
-/** Builds a route's OpenAPI response schemas: its successes, the errors common to all routes, and `errorStatuses`. */
-export function responseSchemas(
-  successes: SuccessResponse | readonly SuccessResponse[],
-  ...errorStatuses: readonly number[]
-): Record<number, object> {
-  const responses: Record<number, object> = {}
-  const isWrite = errorStatuses.includes(422)
-  for (const { status = 200, description, body, type = 'application/json', hasEtag, headers } of [
-    successes
-  ].flat() as SuccessResponse[]) {
+/** Builds the response schemas of successes, by status. */
+export function buildSuccessSchemas(
+  successes: readonly SuccessResponse[],
+  { hasIdempotencyKey }: { hasIdempotencyKey: boolean }
+): Record<string, object> {
+  const responses: Record<string, object> = {}
+  for (const { status = 200, description, body, type = 'application/json', hasEtag, headers } of successes) {
     responses[status] = {
       description,
       headers: {
         ...RATE_LIMIT_HEADERS,
-        ...(isWrite ? REPLAYED_HEADER : {}),
+        ...(hasIdempotencyKey ? REPLAYED_HEADER : {}),
         ...(hasEtag ? ETAG_HEADER : {}),
         ...headers
       },
@@ -127,9 +124,6 @@ export function responseSchemas(
         ? { content: Object.fromEntries([type].flat().map(mediaType => [mediaType, { schema: body }])) }
         : { type: 'null' })
     }
-  }
-  for (const status of [...new Set([...COMMON_ERROR_STATUSES, ...errorStatuses])].sort((a, b) => a - b)) {
-    responses[status] = { ...ERROR_RESPONSES[status], content: PROBLEM_CONTENT }
   }
   return responses
 }

@@ -160,24 +160,16 @@ export const toItemEdits = (fields: Partial<EditableItem>, done?: boolean): Item
   ...(done !== undefined && { done: { value: done } })
 })
 
-export const listPathParamsSchema = Type.Object({
-  list: Type.String({ description: 'The id of a list, or `first` for the first one.', examples: ['first'] })
-})
 export const API_ITEMS_ROUTE = '/lists/:list/items'
 export const API_SINGLE_ITEM_ROUTE = `${API_ITEMS_ROUTE}/:item`
 export const LOCATION_HEADER_SCHEMA = { Location: { type: 'string', description: 'The path of the resource.' } }
-
-export const itemPathParamsSchema = Type.Object({
-  ...listPathParamsSchema.properties,
-  item: Type.String({ description: 'The id of an item.', examples: ['0f8fad5b-d9cb-469f-a165-70867728950e'] })
-})
 
 /**
  * Returns the item reference in the request's path.
  * @throws ApiProblem not_found if it is malformed
  */
 export function parseItemPathParam(request: FastifyRequest): ItemRef {
-  const itemRef = parseItemRef((request.params as Static<typeof itemPathParamsSchema>).item)
+  const itemRef = parseItemRef((request.params as { item: string }).item)
   if (itemRef === undefined) throw new ApiProblem('not_found')
   return itemRef
 }
