@@ -66,7 +66,8 @@ function findHeaders({ rows, ruledRows }: DetectedImportTable, isShop: ShopPredi
       return 'places'
     if (row.some(cell => /^\d/.test(cell))) return undefined
     const rating = rateTitles(cells)
-    // `Limpeza;Qtd` below `Frutas;Qtd`.
+    // A row with weak titles is a header if it repeats an unambiguous title of the first header in the same column, as
+    // `Limpeza;Qtd` repeats the `Qtd` of `Frutas;Qtd`.
     const repeatsTitle = () =>
       cells.some((cell, column) => cell === firstRow[column] && parseColumnTitle(cell)?.isCertain)
     const isRepeated = row.every((cell, column) => cell === (firstRow[column] ?? ''))
