@@ -49,7 +49,7 @@ async function assertLinearTime(text: string, place: number, piece: string): Pro
 
 async function assertDecodesToValidResult(bytes: Uint8Array): Promise<void> {
   const decoded = await decodeImportFileToText(bytes)
-  if ('text' in decoded) assertParsesToValidResult(decoded.text)
+  if (decoded.status === 'decoded') assertParsesToValidResult(decoded.text)
 }
 
 const arbitraryPiece = fc.array(arbitraryToken, { minLength: 1, maxLength: 4 }).map(tokens => tokens.join(''))

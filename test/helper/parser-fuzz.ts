@@ -133,8 +133,9 @@ const t = getTranslatorForLanguage('en')
 /** Asserts that a text, as a file and as typed lines, gives items that can be stored or messages that can be shown. */
 export function assertParsesToValidResult(text: string): void {
   const file = parseImportText(text, { shops: ['Lidl'] })
-  for (const { why } of 'why' in file ? [file] : [...file.unread, ...file.doubts]) assert.ok(t(why.key, why.params))
-  for (const { name, currency, items } of 'why' in file ? [] : file.lists) {
+  for (const { why } of file.status === 'rejected' ? [file] : [...file.unread, ...file.doubts])
+    assert.ok(t(why.key, why.params))
+  for (const { name, currency, items } of file.status === 'rejected' ? [] : file.lists) {
     assert.ok(name === '' || listNameForm.check({ name }).ok, `list name ${JSON.stringify(name)}`)
     assert.ok(currency === undefined || isCurrencyCode(currency), `currency ${currency}`)
     items.forEach(assertValidItem)

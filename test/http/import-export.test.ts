@@ -229,7 +229,10 @@ describe('import and export pages', () => {
     const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Bifes', local: 'Talho' })
     const text = 'Talho\n- frango\n\nFesta\n- cenouras'
-    const { lists } = (await submitImport(client, { text }, { accept: 'application/json' })).json() as ParsedFile
+    const { lists, ...others } = (
+      await submitImport(client, { text }, { accept: 'application/json' })
+    ).json() as ParsedFile
+    assert.ok(!Object.hasOwn(others, 'status'), 'the parser’s status is not part of the response')
     assert.deepEqual(
       lists[0]?.items.map(({ shop, note }) => [shop, note]),
       [

@@ -254,8 +254,8 @@ async function parseUpload(
   if (rejection === 'tooLarge') throw invalidBodyProblem(TOO_LARGE_FAILURE.why)
   if (!bytes || bytes.length === 0) throw invalidBodyProblem({ key: 'import.nothing' })
   const reading = await readImportQueued(accountId, { source: bytes, options })
-  if (reading === 'busy') throw busyProblem()
+  if (reading.status === 'busy') throw busyProblem()
   const { parsed } = reading
-  if ('why' in parsed) throw invalidBodyProblem(parsed.why)
+  if (parsed.status === 'rejected') throw invalidBodyProblem(parsed.why)
   return parsed
 }

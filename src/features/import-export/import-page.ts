@@ -124,6 +124,13 @@ function toImportRequest(fields: RawFormValues): ImportRequest {
   }
 }
 
+const toPreviewJson = ({ lists, unread, doubts, decimal }: ParsedFile) => ({
+  lists: toFrozenImportFormat(lists),
+  unread,
+  doubts,
+  decimal
+})
+
 /** Builds the response to an import that created lists. It shows `name` only if there is a single list. */
 const toCreatedOutcome = ({ status, listId, version, lists, name }: ChangeApplied<{ lists: number[]; name: string }>) =>
   ({
@@ -258,7 +265,7 @@ export async function registerImportRoutes(
       const sourceField = hasFile ? FILE_FIELD : TEXT_FIELD
       const reading = await readImportQueued(accountId, { source, options: parseOptions, isForPage: true })
       request.db.resetDeadline()
-      if (reading === 'busy') {
+      if (reading.status === 'busy') {
         return sendRouteOutcome(request, reply, {
           status: 503,
           error: 'busy',
@@ -274,11 +281,11 @@ export async function registerImportRoutes(
       }
       input.name ||= getRequestTranslator(request)('lists.new')
       input.tables = tables
-      if ('why' in parsed) return rejectField(sourceField, parsed.why)
+      if (parsed.status === 'rejected') return rejectField(sourceField, parsed.why)
       input.parsed = parsed
       if (!importRequest) {
         return sendRouteOutcome(request, reply, {
-          json: () => ({ ...parsed, lists: toFrozenImportFormat(parsed.lists) }),
+          json: () => toPreviewJson(parsed),
           page: () => renderPage(reply, input, NO_ERRORS)
         })
       }

@@ -52,6 +52,7 @@ export interface SheetNote {
 }
 
 export interface DecodedFile {
+  status: 'decoded'
   text: string
   sheetNotes?: readonly SheetNote[] | undefined
 }
@@ -70,6 +71,7 @@ export interface ImportParseOptions {
 }
 
 export interface ParsedFile {
+  status: 'parsed'
   lists: ListData[]
   /** Lines that were skipped entirely. */
   unread: LineRemark[]
@@ -83,5 +85,6 @@ export interface ParsedFile {
  * The result for a file that cannot be imported. `why` is a message that explains what was found and what is accepted.
  */
 export interface ParseFailure {
+  status: 'rejected'
   why: FieldError
 }

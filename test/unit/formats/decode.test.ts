@@ -22,15 +22,16 @@ describe('decodeImportFileToText', () => {
       'UTF-16BE': swapBytes(utf16),
       'Windows-1252': windows
     })) {
-      assert.deepEqual(await decodeImportFileToText(bytes), { text }, name)
+      assert.deepEqual(await decodeImportFileToText(bytes), { status: 'decoded', text }, name)
     }
   })
 
   test("decodes Excel's MS-DOS and Mac encodings, and UTF-8 with a stray byte", async () => {
     const decodeBytes = (bytes: string) => decodeImportFileToText(Buffer.from(bytes, 'latin1'))
-    assert.deepEqual(await decodeBytes('P\xc6o;A\x87\xa3car;Caf\x82'), { text: 'Pão;Açúcar;Café' })
-    assert.deepEqual(await decodeBytes('P\x8bo;A\x8d\x9ccar;Caf\x8e'), { text: 'Pão;Açúcar;Café' })
+    assert.deepEqual(await decodeBytes('P\xc6o;A\x87\xa3car;Caf\x82'), { status: 'decoded', text: 'Pão;Açúcar;Café' })
+    assert.deepEqual(await decodeBytes('P\x8bo;A\x8d\x9ccar;Caf\x8e'), { status: 'decoded', text: 'Pão;Açúcar;Café' })
     assert.deepEqual(await decodeImportFileToText(Buffer.concat([Buffer.from('Pão;Açúcar;'), Buffer.from([0xe9])])), {
+      status: 'decoded',
       text: 'Pão;Açúcar;\ufffd'
     })
   })
@@ -43,10 +44,14 @@ describe('decodeImportFileToText', () => {
       'file.zip': 'PK\x03\x04\x14\0\0\0\0\0lista.txt',
       'file.unknown': '\x7fELF\x02\x01\x01\0\0\0'
     })) {
-      assert.deepEqual(await decodeImportFileToText(Buffer.from(magicBytes, 'latin1')), { why: { key } })
+      assert.deepEqual(await decodeImportFileToText(Buffer.from(magicBytes, 'latin1')), {
+        status: 'rejected',
+        why: { key }
+      })
     }
-    assert.deepEqual(await decodeImportFileToText(Buffer.from('')), { why: { key: 'file.empty' } })
+    assert.deepEqual(await decodeImportFileToText(Buffer.from('')), { status: 'rejected', why: { key: 'file.empty' } })
     assert.deepEqual(await decodeImportFileToText(Buffer.alloc(MAX_IMPORT_BYTES + 1, 'a')), {
+      status: 'rejected',
       why: { key: 'file.tooLarge', params: { max: 5 } }
     })
   })

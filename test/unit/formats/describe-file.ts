@@ -33,7 +33,7 @@ export const describeItem = ({
  */
 export function describeImport(text: string, options?: ImportParseOptions): string {
   const file = parseImportText(text, options)
-  if ('why' in file) return file.why.key
+  if (file.status === 'rejected') return file.why.key
   const lists = file.lists.map(({ name, currency, items }) => {
     const title = [name, currency].filter(Boolean).join(' ')
     return `${title && `${title}: `}${items.map(describeItem).join(', ')}`.trim()

@@ -51,7 +51,7 @@ describe('sample import files', () => {
   for (const [name, [items, remarks = []]] of Object.entries(files)) {
     test(`parses ${name}`, async () => {
       const decoded = await decodeImportFileToText(readFileSync(join(folder, name)))
-      assert.ok('text' in decoded, JSON.stringify(decoded))
+      assert.ok(decoded.status === 'decoded', JSON.stringify(decoded))
       const file = parseImportFileOrFail(decoded.text)
       assert.deepEqual(formatImportedItemsForTest(file), items)
       assert.deepEqual(formatImportRemarksForTest([...file.unread, ...file.doubts]), remarks)

@@ -37,7 +37,7 @@ test('import loses no word: each appears in a list or in a remark', () => {
   fc.assert(
     fc.property(arbitraryFile, text => {
       const file = parseImportText(text)
-      if ('why' in file) return
+      if (file.status === 'rejected') return
       const serialised = JSON.stringify(file)
       // A remark quotes only the start of a long text.
       if (serialised.includes('…')) return

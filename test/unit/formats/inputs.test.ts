@@ -23,7 +23,7 @@ async function parseInput(name: string): Promise<ImportExportItem[]> {
     return typed.entries
   }
   const decoded = await decodeImportFileToText(readInput(name))
-  assert.ok('text' in decoded, JSON.stringify(decoded))
+  assert.ok(decoded.status === 'decoded', JSON.stringify(decoded))
   return parseImportFileOrFail(decoded.text).lists.flatMap(({ items }) => items)
 }
 
@@ -45,7 +45,7 @@ describe('kinds of input', () => {
 
   test('rejects sheets-51.xlsx, naming the limit of 50 sheets', async () => {
     const decoded = await decodeImportFileToText(readInput('sheets-51.xlsx'))
-    assert.deepEqual('why' in decoded && decoded.why.params, { max: 50 })
+    assert.deepEqual(decoded.status === 'rejected' && decoded.why.params, { max: 50 })
   })
 
   test('every file has a test', () => {

@@ -107,8 +107,8 @@ describe('JSON import', () => {
   })
 
   test('rejects truncated or unrelated JSON', () => {
-    assert.deepEqual(parseImportText('{"lists":[{"name":"Fes'), { why: { key: 'file.cutOff' } })
-    assert.deepEqual(parseImportText('{"compilerOptions":{}}'), { why: { key: 'file.noLists' } })
+    assert.deepEqual(parseImportText('{"lists":[{"name":"Fes'), { status: 'rejected', why: { key: 'file.cutOff' } })
+    assert.deepEqual(parseImportText('{"compilerOptions":{}}'), { status: 'rejected', why: { key: 'file.noLists' } })
   })
 
   test('reads a shop and a tick from the name, and keeps an invalid unit as a note', () => {

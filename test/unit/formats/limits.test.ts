@@ -10,7 +10,7 @@ import { parseImportFileOrFail } from './parse-helpers.ts'
 
 const rejectionKey = (text: string) => {
   const file = parseImportText(text)
-  return 'why' in file ? file.why.key : undefined
+  return file.status === 'rejected' ? file.why.key : undefined
 }
 
 describe('import limits', () => {
@@ -40,7 +40,7 @@ describe('import limits', () => {
       for (const prefix of ['', '# ', 'Artigo;Quantidade\nsal;', 'Artigo;Quantidade\n']) {
         const text = prefix + token.repeat(1_000_000 / token.length)
         const file = parseImportText(text)
-        assert.ok('why' in file || file.unread.length + file.doubts.length > 0, `${prefix}${token}`)
+        assert.ok(file.status === 'rejected' || file.unread.length + file.doubts.length > 0, `${prefix}${token}`)
         assert.ok(JSON.stringify(file).length < 10_000, `${prefix}${token}`)
       }
     }

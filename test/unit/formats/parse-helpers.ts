@@ -5,7 +5,7 @@ import type { LineRemark } from '../../../src/lists/quick-entry/remarks.ts'
 
 export function parseImportFileOrFail(text: string, options?: ImportParseOptions): ParsedFile {
   const file = parseImportText(text, options)
-  assert.ok('lists' in file, JSON.stringify(file))
+  assert.ok(file.status === 'parsed', JSON.stringify(file))
   return file
 }
 

@@ -43,7 +43,7 @@ test('a table gives the same items whether it is pasted or imported', () => {
       const [pasted, imported] = [parsePastedText(text), parseImportText(text)]
       assert.deepEqual(
         pasted.ok ? pasted.entries.map(describeItem) : [],
-        'lists' in imported ? imported.lists.flatMap(({ items }) => items.map(describeItem)) : []
+        imported.status === 'parsed' ? imported.lists.flatMap(({ items }) => items.map(describeItem)) : []
       )
     }),
     { numRuns: reduceCaseCountInQuickRun(2000) }

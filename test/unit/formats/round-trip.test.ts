@@ -53,10 +53,10 @@ const withAllFields = (lists: ListData[]): ListData[] =>
 
 function assertRoundTrips(lists: ListData[], format: ExportFormat, language: Language): void {
   const file = serializeListsForExport(lists, format, language)
-  const expected = { lists: withAllFields(asWritten(lists, format)), unread: [], doubts: [] }
+  const expected = { status: 'parsed', lists: withAllFields(asWritten(lists, format)), unread: [], doubts: [] }
   const parsed = parseImportText(file)
   assert.deepEqual(
-    'lists' in parsed ? { ...parsed, lists: withAllFields(parsed.lists) } : parsed,
+    parsed.status === 'parsed' ? { ...parsed, lists: withAllFields(parsed.lists) } : parsed,
     expected,
     `${format} ${language}\n${file}`
   )

@@ -149,7 +149,7 @@ describe('our CSV export', () => {
         ...list,
         items: list.items.map(({ name, ...rest }) => item(name, rest))
       }))
-      assert.deepEqual({ ...file, lists: completed }, { lists, unread: [], doubts: [] }, language)
+      assert.deepEqual({ ...file, lists: completed }, { status: 'parsed', lists, unread: [], doubts: [] }, language)
     }
   })
 

@@ -292,7 +292,7 @@ test('a workbook’s tables are read like those of CSV', async () => {
   ]
   for (const [rows, expected] of cases) {
     const decoded = await decodeImportFileToText(await writeXlsx({ sheets: [{ name: 'Sheet1', rows }] }))
-    assert.equal('text' in decoded && read(decoded.text), expected)
+    assert.equal(decoded.status === 'decoded' && read(decoded.text), expected)
   }
 })
 

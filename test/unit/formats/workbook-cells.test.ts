@@ -16,7 +16,7 @@ const withSheet = (xml: string, level: 0 | 1 = 1) =>
 for (const writer of ['xlsxwriter', 'openpyxl'])
   test(`a workbook of ${writer} keeps its units and currency, and its chart sheet is skipped`, async () => {
     const decoded = await decodeImportFileToText(readSample(writer))
-    assert.ok('text' in decoded)
+    assert.ok(decoded.status === 'decoded')
     assert.deepEqual(
       parseImportFileOrFail(decoded.text).lists.flatMap(({ items, currency }) =>
         items.map(({ name, thousandths, unit, price, note }) => [name, thousandths, unit, price, currency, note])
@@ -59,7 +59,7 @@ test('numbers are shown in their format, with a point and without thousands sepa
 test('a sheet may have prefixes, inline strings and no references', async () => {
   const cells = '<x:c t="inlineStr"><x:is><x:t>sal</x:t><x:rPh><x:t>s</x:t></x:rPh></x:is></x:c><x:c><x:v>2</x:v></x:c>'
   const xml = `<x:worksheet><x:sheetData><x:row/><x:row>${cells}</x:row></x:sheetData></x:worksheet>`
-  assert.deepEqual(await decodeImportFileToText(withSheet(xml)), { text: '\fHome\f\n\nsal\t2' })
+  assert.deepEqual(await decodeImportFileToText(withSheet(xml)), { status: 'decoded', text: '\fHome\f\n\nsal\t2' })
 })
 
 test('a sheet that is cut off, altered, larger than declared, too deep or defines entities is rejected', async () => {
@@ -70,5 +70,5 @@ test('a sheet that is cut off, altered, larger than declared, too deep or define
   understated.writeUInt32LE(10, understated.lastIndexOf(SHEET_PATH) - 22)
   const sheets = [xml.slice(0, -12), '<a>'.repeat(200) + '</a>'.repeat(200), '<!DOCTYPE a [<!ENTITY b "c">]><a>&b;</a>']
   for (const bytes of [altered, understated, ...sheets.map(sheet => withSheet(sheet))])
-    assert.deepEqual(await decodeImportFileToText(bytes), { why: { key: 'file.sheet' } })
+    assert.deepEqual(await decodeImportFileToText(bytes), { status: 'rejected', why: { key: 'file.sheet' } })
 })

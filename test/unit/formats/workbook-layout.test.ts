@@ -20,7 +20,7 @@ const buildFile = (...sheet: Parameters<typeof buildSheetXml>) => buildWorkbook(
 /** Asserts a workbook's items, followed by its remarks. */
 async function assertRead(bytes: Buffer, expected: string[]): Promise<void> {
   const decoded = await decodeImportFileToText(bytes)
-  assert.ok('text' in decoded, JSON.stringify(decoded))
+  assert.ok(decoded.status === 'decoded', JSON.stringify(decoded))
   const file = parseImportFileOrFail(decoded.text, { sheetNotes: decoded.sheetNotes })
   const remarks = [...file.unread, ...file.doubts].map(
     ({ line, why }) => `${why.key.split('.').at(-1)} ${line ?? why.params?.list}`
@@ -30,7 +30,7 @@ async function assertRead(bytes: Buffer, expected: string[]): Promise<void> {
 
 async function assertRejected(bytes: Buffer, key: string): Promise<void> {
   const decoded = await decodeImportFileToText(bytes)
-  assert.equal('why' in decoded && decoded.why.key, key)
+  assert.equal(decoded.status === 'rejected' && decoded.why.key, key)
 }
 
 describe('a workbook’s hidden cells', () => {
@@ -58,7 +58,7 @@ describe('a workbook’s hidden cells', () => {
   test('a workbook whose items are all hidden is rejected with that reason', async () => {
     await assertRejected(buildFile(buildRows('~milk')), 'import.workbook.nothingVisible')
     const decoded = await decodeImportFileToText(buildFile(buildRows('Item|Quantity', '~milk|2')))
-    assert.ok('text' in decoded)
+    assert.ok(decoded.status === 'decoded')
     assert.match(JSON.stringify(parseImportText(decoded.text, decoded)), /nothingVisible/)
   })
 })

@@ -10,7 +10,7 @@ import { formatImportedItemsForTest, formatImportRemarksForTest, parseImportFile
 
 async function readWorkbook(...sheets: { name: string; rows: CellValue[][]; hidden?: boolean }[]) {
   const decoded = await decodeImportFileToText(await writeXlsx({ sheets }))
-  assert.ok('text' in decoded, JSON.stringify(decoded))
+  assert.ok(decoded.status === 'decoded', JSON.stringify(decoded))
   return parseImportFileOrFail(decoded.text)
 }
 
@@ -59,13 +59,20 @@ describe('XLSX import', () => {
       return copy
     }
     const rows = Array.from({ length: MAX_ITEMS_PER_LIST + 200 }, () => ['Sal'])
-    const tooMany = { why: { key: 'file.tooMany', params: { max: MAX_ITEMS_PER_LIST } } }
+    const tooMany = { status: 'rejected', why: { key: 'file.tooMany', params: { max: MAX_ITEMS_PER_LIST } } }
     assert.deepEqual(await decodeImportFileToText(withDeclaredSize(1_000_000_000)), {
+      status: 'rejected',
       why: { key: 'import.workbook.tooLarge', params: { max: 24 } }
     })
     assert.deepEqual(await decodeImportFileToText(await writeXlsx({ sheets: [{ name: 'Casa', rows }] })), tooMany)
-    assert.deepEqual(await decodeImportFileToText(bytes.subarray(0, bytes.length / 2)), { why: { key: 'file.zip' } })
-    assert.deepEqual(await decodeImportFileToText(bytes.subarray(0, bytes.length - 30)), { why: { key: 'file.sheet' } })
+    assert.deepEqual(await decodeImportFileToText(bytes.subarray(0, bytes.length / 2)), {
+      status: 'rejected',
+      why: { key: 'file.zip' }
+    })
+    assert.deepEqual(await decodeImportFileToText(bytes.subarray(0, bytes.length - 30)), {
+      status: 'rejected',
+      why: { key: 'file.sheet' }
+    })
   })
 
   test('rejects a small workbook with too many sheets or a long repeated text', async () => {
@@ -80,17 +87,18 @@ describe('XLSX import', () => {
       [largeSheets, { key: 'import.workbook.largeSheets' }],
       [repeating, { key: 'import.workbook.tooMuchText', params: { max: 5 } }]
     ] as const)
-      assert.deepEqual(await decodeImportFileToText(await writeXlsx({ sheets })), { why })
+      assert.deepEqual(await decodeImportFileToText(await writeXlsx({ sheets })), { status: 'rejected', why })
   })
 
   test('reads a ZIP64 workbook, whose sizes are in an extra field', async () => {
     const bytes = Buffer.from(
       await new Response(writeXlsxStream([['Sal']], { name: 'Casa', zip64: true })).arrayBuffer()
     )
-    assert.deepEqual(await decodeImportFileToText(bytes), { text: '\fCasa\f\nSal' })
+    assert.deepEqual(await decodeImportFileToText(bytes), { status: 'decoded', text: '\fCasa\f\nSal' })
     const entry = bytes.indexOf('PK\x01\x02', 'latin1')
     bytes.writeBigUInt64LE(2n ** 33n, entry + 46 + bytes.readUInt16LE(entry + 28) + 4)
     assert.deepEqual(await decodeImportFileToText(bytes), {
+      status: 'rejected',
       why: { key: 'import.workbook.tooLarge', params: { max: 24 } }
     })
   })

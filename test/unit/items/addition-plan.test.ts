@@ -134,7 +134,7 @@ describe('the plan of an addition', () => {
       const imported = parseImportText(
         ['Item,Quantity,Unit', ...added.map(({ name, unit }) => `${name},1,${unit}`)].join('\n')
       )
-      assert.ok(typed.ok && 'lists' in imported)
+      assert.ok(typed.ok && imported.status === 'parsed')
       const additions: Addition[] = [
         { items: typed.entries.map(toNewItem), ifListed: 'report' },
         { items: imported.lists.flatMap(({ items }) => items), ifListed: 'sum', source: 'copy' },

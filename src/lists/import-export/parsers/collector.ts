@@ -29,6 +29,7 @@ export interface FileLine extends ClassifiedLine {
 
 /** @param max the limit that the file exceeds */
 export const rejectFile = (key: FieldError['key'], max?: number): ParseFailure => ({
+  status: 'rejected',
   why: max ? { key, params: { max } } : { key }
 })
 
@@ -80,7 +81,7 @@ export function findExceededLimit({ lists, unread }: ParsedFile, itemCount: numb
 
 /** Creates a collector for the lists, skipped lines and warnings of an imported file. It validates each item. */
 export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: ImportParseOptions = {}) {
-  const parsed: ParsedFile = { lists: [], unread: [], doubts: [] }
+  const parsed: ParsedFile = { status: 'parsed', lists: [], unread: [], doubts: [] }
   let count = 0
 
   const createReporter = (remarks: ParsedFile['unread']) => (text: string, why: FieldError, line?: number) => {

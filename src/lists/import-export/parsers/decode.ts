@@ -17,7 +17,7 @@ export async function decodeImportFileToText(file: Uint8Array): Promise<DecodedF
   if (kind) return rejectFile(kind)
   // A larger file is an export, which is UTF-8. Detecting another encoding would take several copies of it.
   const text = bytes.length > MAX_IMPORT_BYTES ? new TextDecoder().decode(bytes) : decodeText(bytes)
-  return text === undefined ? rejectFile('file.unknown') : { text }
+  return text === undefined ? rejectFile('file.unknown') : { status: 'decoded', text }
 }
 
 export const ZIP_SIGNATURE = 'PK\x03\x04'

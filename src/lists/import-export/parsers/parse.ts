@@ -17,8 +17,8 @@ export function parseImportText(text: string, options: ImportParseOptions = {}):
   if (tooLarge) return tooLarge
   const source = normalizeLineEndings(text.replace(/^\ufeff/, ''))
   const parsed = parseOwnExport(source, options) ?? parseOtherText(source, options)
-  const result = 'why' in parsed ? parsed : (rejectIfNoItemIsReadable(parsed) ?? parsed)
-  if (!('why' in result)) return withSheetRemarks(result, options.sheetNotes)
+  const result = parsed.status === 'rejected' ? parsed : (rejectIfNoItemIsReadable(parsed) ?? parsed)
+  if (result.status === 'parsed') return withSheetRemarks(result, options.sheetNotes)
   return NO_ITEMS.includes(result.why.key) && options.sheetNotes?.some(isLeftOut) ? NOTHING_VISIBLE_FAILURE : result
 }
 
@@ -32,8 +32,8 @@ function rejectIfNoItemIsReadable({ lists, unread }: ParsedFile): ParseFailure |
   const [first] = invalid
   if (!first) return lists.length > 0 ? undefined : rejectFile('file.nothing')
   if (invalid.every(({ why }) => why.key === 'file.noName')) return rejectFile('file.noNames')
-  if (first.why.key === 'file.onlyNumbers') return { why: first.why }
-  return { why: { key: 'file.noneRead', params: { text: first.text } } }
+  if (first.why.key === 'file.onlyNumbers') return { status: 'rejected', why: first.why }
+  return { status: 'rejected', why: { key: 'file.noneRead', params: { text: first.text } } }
 }
 
 /** The reasons for skipping something that is not an item. */
@@ -49,7 +49,7 @@ function parseOtherText(source: string, options: ImportParseOptions): ParsedFile
   if (/^\s*<(?:!doctype|html|\?xml|div|ul|table)\b/i.test(normalized)) return rejectFile('file.page')
   if (/^\{\\rtf/.test(normalized)) return rejectFile('file.document')
   const parsed = parseSheets(splitTextIntoWorksheets(normalized), title, options)
-  if (others && 'unread' in parsed)
+  if (others && parsed.status === 'parsed')
     parsed.unread.unshift({ line: 1, text: toExcerpt(others), why: { key: 'file.aside' } })
   return parsed
 }
@@ -67,11 +67,11 @@ const FILE_LIMITS: readonly MessageKey[] = ['file.tooMany', 'file.tooManyLists',
 /** Combines the lists of all sheets. A sheet that cannot be parsed is reported as skipped. */
 function parseSheets(sheets: WorksheetText[], title: string, options: ImportParseOptions): ParsedFile | ParseFailure {
   if (sheets.length > MAX_SHEETS) return rejectFile('import.workbook.tooManySheets', MAX_SHEETS)
-  const combined: ParsedFile = { lists: [], unread: [], doubts: [] }
+  const combined: ParsedFile = { status: 'parsed', lists: [], unread: [], doubts: [] }
   const failures: ParseFailure[] = []
   for (const { name, tabName = '', text } of sheets) {
     const file = parseSheet(text, options)
-    if ('why' in file) {
+    if (file.status === 'rejected') {
       if (FILE_LIMITS.includes(file.why.key)) return file
       failures.push(file)
       combined.unread.push({ text: toExcerpt(name || title), why: file.why })

@@ -58,15 +58,15 @@ export async function readImportQueued(
   accountId: number,
   job: ImportJob,
   limits = WORKER_LIMITS
-): Promise<ImportReading | 'busy'> {
+): Promise<ImportReading | { status: 'busy' }> {
   const { source } = job
   const { length } = source
   const start = typeof source === 'string' ? source : new TextDecoder().decode(source.subarray(0, MAX_INLINE_LENGTH))
   if (length <= MAX_INLINE_LENGTH && isQuickToRead(start)) return readImport(job)
   const tooLarge = checkImportSize(start, length)
-  if (tooLarge) return { parsed: tooLarge }
+  if (tooLarge) return { status: 'done', parsed: tooLarge }
   const entry = { accountId, length }
-  if (!hasRoomFor(entry)) return 'busy'
+  if (!hasRoomFor(entry)) return { status: 'busy' }
   const timeoutMs = limits.timeoutMs * Math.max(1, length / LENGTH_PER_TIMEOUT)
   queued.add(entry)
   try {
@@ -74,9 +74,9 @@ export async function readImportQueued(
       runInWorkerProcess<ImportReading>(WORKER_URL, job, { ...limits, timeoutMs })
     )
     if (outcome.status === 'done') return outcome.output
-    return { parsed: rejectFile(outcome.status === 'timeout' ? 'import.tooSlow' : 'import.tooComplex') }
+    return { status: 'done', parsed: rejectFile(outcome.status === 'timeout' ? 'import.tooSlow' : 'import.tooComplex') }
   } catch (error) {
-    if (error instanceof AppError && error.code === 'busy') return 'busy'
+    if (error instanceof AppError && error.code === 'busy') return { status: 'busy' }
     throw error
   } finally {
     queued.delete(entry)

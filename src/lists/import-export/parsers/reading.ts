@@ -13,6 +13,7 @@ export interface ImportJob {
 }
 
 export interface ImportReading {
+  status: 'done'
   parsed: ParsedFile | ParseFailure
   /** Set only for a file that could be decoded. */
   decoded?: DecodedFile
@@ -22,12 +23,14 @@ export interface ImportReading {
 /** Decodes and parses an import. This may block for seconds, so a server calls `readImportQueued`. */
 export async function readImport({ source, options, isForPage }: ImportJob): Promise<ImportReading> {
   const isText = typeof source === 'string'
-  const decoded = isText ? { text: source, sheetNotes: options.sheetNotes } : await decodeImportFileToText(source)
-  if ('why' in decoded) return { parsed: decoded }
+  const decoded: DecodedFile | ParseFailure = isText
+    ? { status: 'decoded', text: source, sheetNotes: options.sheetNotes }
+    : await decodeImportFileToText(source)
+  if (decoded.status === 'rejected') return { status: 'done', parsed: decoded }
   const { text, sheetNotes } = decoded
   const parsed = parseImportText(text, { ...options, sheetNotes })
-  if (!isForPage) return { parsed }
+  if (!isForPage) return { status: 'done', parsed }
   // A larger text is an export, whose columns need no choice.
   const tables = text.length <= MAX_IMPORT_BYTES ? summarizeImportTables(text, options) : []
-  return { parsed, tables, ...(!isText && { decoded }) }
+  return { status: 'done', parsed, tables, ...(!isText && { decoded }) }
 }

@@ -83,5 +83,5 @@ export function parseListsFromTable(
 ): ParsedFile | ParseFailure {
   const reading = readTable(table, options, true)
   const file = reading ? collectLists(reading.lines, reading, options) : TOO_MANY_ITEMS_FAILURE
-  return reading?.decimal ? { ...file, decimal: reading.decimal } : file
+  return file.status === 'parsed' && reading?.decimal ? { ...file, decimal: reading.decimal } : file
 }

@@ -109,7 +109,7 @@ async function readSheets(workbook: XlsxWorkbook): Promise<DecodedFile | ParseFa
   for (const name of workbook.hiddenSheetNames.slice(0, MAX_SHEETS))
     sheetNotes.push({ sheet: toExcerpt(name), kind: 'hidden', indexes: [] })
   if (texts.length === 0) return sheetNotes.length > 0 ? NOTHING_VISIBLE_FAILURE : rejectFile('file.empty')
-  return { text: texts.join('\n'), ...(sheetNotes.length > 0 && { sheetNotes }) }
+  return { status: 'decoded', text: texts.join('\n'), ...(sheetNotes.length > 0 && { sheetNotes }) }
 }
 
 /** Formats rows as tab-separated text, or as plain lines if there is only one column. */
