@@ -1,14 +1,8 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import Type from 'typebox'
 import { checkListAccess } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
-import {
-  type ColumnChoices,
-  isLayoutDoubt,
-  parseColumnChoices,
-  presentColumnChooser
-} from '../../http/request/column-choices.ts'
+import { parseColumnChoices } from '../../http/request/column-choices.ts'
 import { getRequestCurrency, getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
 import {
   isNonEmptyUpload,
@@ -19,51 +13,43 @@ import {
 import type { ServiceRejectionReason } from '../../http/response/error-map.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
-import type { Language } from '../../i18n/index.ts'
-import { formatAisle } from '../../lists/aisles/labels.ts'
-import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
-import type { ChangeApplied } from '../../lists/changes/change-log.ts'
-import { toFrozenImportFormat } from '../../lists/frozen-formats.ts'
-import { listBasePath, parseListVersion } from '../../lists/ids.ts'
+import { parseListVersion } from '../../lists/ids.ts'
 import { normalizeLineEndings } from '../../lists/import-export/parsers/line-endings.ts'
 import { TOO_LARGE_FAILURE } from '../../lists/import-export/parsers/own-exports.ts'
 import { readImportQueued } from '../../lists/import-export/parsers/queue.ts'
-import { isSheetRemark, toSheetRemark } from '../../lists/import-export/parsers/sheet-notes.ts'
-import type { ColumnSummary } from '../../lists/import-export/parsers/table-summary.ts'
-import { computeImportTextDigest, type ImportRequest } from '../../lists/import-export/replay.ts'
+import type { ImportRequest } from '../../lists/import-export/replay.ts'
 import { type ImportService, toItemsForExistingList } from '../../lists/import-export/service.ts'
-import type {
-  DecimalSeparator,
-  ImportExportItem,
-  ListData,
-  ParsedFile,
-  SheetNote
-} from '../../lists/import-export/types.ts'
-import { withItemFieldDefaults } from '../../lists/items/fields.ts'
+import type { ListData } from '../../lists/import-export/types.ts'
 import type { ItemService } from '../../lists/items/service.ts'
-import { MAX_IMPORT_MB, MAX_IMPORTED_EXPORT_BYTES } from '../../lists/limits.ts'
-import { formatMoney } from '../../lists/prices/currency.ts'
-import { computeRowTotal } from '../../lists/prices/price.ts'
+import { MAX_IMPORTED_EXPORT_BYTES } from '../../lists/limits.ts'
 import { listNameForm } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError, tooLargeError } from '../../shared/errors.ts'
 import type { FieldError } from '../../shared/field-error.ts'
-import { customTextField, defineForm, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
-import { stripInvisible } from '../../shared/text.ts'
-import { formatSheetNotes, parseSheetNotes, SHEET_NOTES_FIELD } from './carried-sheet-notes.ts'
-import { hasTooMuchText, PACKED_TEXT_FIELD, toCarriedText, unpackCarriedText } from './carried-text.ts'
-import { type ImportTarget, loadImportTargets } from './import-targets.ts'
-
-const IMPORT_PATH = '/listas/importar'
-const FILE_FIELD = 'file'
-const importForm = defineForm(Type.Object({ text: customTextField({ label: 'import.text', multiline: true }) }), {
-  hidden: ['operation', 'do', 'name', 'decimal', 'to', 'columns', PACKED_TEXT_FIELD, SHEET_NOTES_FIELD]
-})
-const TEXT_FIELD = importForm.fields.text.name
-/** The maximum number of items per list, and of unparsed lines, that the preview shows. It counts the rest. */
-const MAX_PREVIEW_ROWS = 50
+import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
+import { parseSheetNotes, SHEET_NOTES_FIELD } from './carried-sheet-notes.ts'
+import { hasTooMuchText, unpackCarriedText } from './carried-text.ts'
+import {
+  FILE_FIELD,
+  fileNameToListName,
+  getDecimalOption,
+  IMPORT_PATH,
+  importForm,
+  TEXT_FIELD,
+  toImportRequest
+} from './import-form.ts'
+import {
+  countItems,
+  EMPTY_INPUT,
+  type ImportInput,
+  renderImportPage,
+  toAddedOutcome,
+  toCreatedOutcome,
+  toPreviewJson
+} from './import-presenter.ts'
+import { getExpectedCurrency, type ImportTarget, loadImportTargets } from './import-targets.ts'
 
 interface ImportRoutesDeps {
   importService: ImportService
@@ -73,93 +59,6 @@ interface ImportRoutesDeps {
   importUploadLimiter: UploadLimiter
 }
 
-/** The submitted import form, and the result of parsing it. */
-interface ImportInput {
-  text: string
-  /** The name for lists that have none in the file. */
-  name: string
-  /** The id of the existing list that receives the items; empty to create lists. */
-  to: string
-  sheetNotes?: readonly SheetNote[] | undefined
-  choices?: ColumnChoices
-  tables?: ColumnSummary[][]
-  parsed?: ParsedFile
-  targets?: ImportTarget[]
-}
-
-const EMPTY_INPUT: ImportInput = { text: '', name: '', to: '' }
-
-/** Returns the currency of a price that names none, or only `$`: that of the chosen list, or else of the locale. */
-const getExpectedCurrency = (request: FastifyRequest, targets: readonly ImportTarget[], to: string): string =>
-  targets.find(({ id }) => String(id) === to)?.currency || getRequestCurrency(request)
-
-function presentItem(item: ImportExportItem, currency: string, language: Language) {
-  const { shelfPrice, shelfUnit, ...fields } = withItemFieldDefaults(item)
-  const total = computeRowTotal(fields)
-  const shelfLabel = shelfPrice === null ? '' : `${formatMoney(shelfPrice, currency, language)}/${shelfUnit}`
-  return {
-    ...item,
-    amount: formatItemQuantityLabel(item.thousandths, item.unit, language),
-    aisle: formatAisle(item.aisle ?? '', language),
-    total: total === null ? shelfLabel : formatMoney(total, currency, language)
-  }
-}
-
-const countItems = (lists: readonly ListData[]): number => lists.reduce((sum, { items }) => sum + items.length, 0)
-
-/** Identifies a confirmed import by its fields as they were sent. */
-function toImportRequest(fields: RawFormValues): ImportRequest {
-  const upload = fields[FILE_FIELD]
-  const file = isNonEmptyUpload(upload) ? upload : undefined
-  const to = rawValue(fields, 'to')
-  const parameters = ['name', 'decimal', 'columns', PACKED_TEXT_FIELD].map(name => rawValue(fields, name))
-  return {
-    key: to === '' ? formIdempotencyKey(fields, 'import') : formIdempotencyKey(fields, 'import into', to),
-    textDigest: computeImportTextDigest(
-      file?.bytes ?? rawValue(fields, TEXT_FIELD),
-      to,
-      file?.name ?? '',
-      ...parameters
-    )
-  }
-}
-
-const toPreviewJson = ({ lists, unread, doubts, decimal }: ParsedFile) => ({
-  lists: toFrozenImportFormat(lists),
-  unread,
-  doubts,
-  decimal
-})
-
-/** Builds the response to an import that created lists. It shows `name` only if there is a single list. */
-const toCreatedOutcome = ({ status, listId, version, lists, name }: ChangeApplied<{ lists: number[]; name: string }>) =>
-  ({
-    redirectTo: lists.length === 1 ? `/listas/${listId}/` : '/listas/',
-    flash: {
-      kind: 'success',
-      key: 'flash.imported',
-      params: { count: lists.length, name },
-      undo: { path: `${IMPORT_PATH}/${listId}/anular`, version }
-    },
-    json: { status, lists }
-  }) as const
-
-/** Builds the response to an import into an existing list. */
-const toAddedOutcome = (
-  { id, name }: ImportTarget,
-  { status, listId, version, count }: ChangeApplied<{ count: number }>
-) =>
-  ({
-    redirectTo: `${listBasePath(id)}/`,
-    flash: {
-      kind: 'success',
-      key: 'flash.importedInto',
-      params: { count, name },
-      undo: { path: `${listBasePath(id)}/anular`, version }
-    },
-    json: { status, lists: [listId], version }
-  }) as const
-
 /**
  * Registers the import page: the user pastes text or uploads a file, checks a preview, and then creates the lists or
  * adds their items to an existing one.
@@ -168,52 +67,11 @@ export async function registerImportRoutes(
   scope: FastifyInstance,
   { importService, itemService, listService, shopService, importUploadLimiter }: ImportRoutesDeps
 ): Promise<void> {
-  const renderPage = async (
-    reply: FastifyReply,
-    { text, name, to, sheetNotes = [], choices, tables = [], parsed, targets = [] }: ImportInput,
-    formErrors: FormErrors,
-    isLost = false
-  ) => {
-    const lang = getRequestLanguage(reply.request)
-    const expectedCurrency = getExpectedCurrency(reply.request, targets, to)
-    return reply.page('lists/import', {
-      ...(await toCarriedText(text)),
-      packedField: PACKED_TEXT_FIELD,
-      sheets: { field: SHEET_NOTES_FIELD, value: formatSheetNotes(sheetNotes), remarks: sheetNotes.map(toSheetRemark) },
-      shownRows: MAX_PREVIEW_ROWS,
-      isLost,
-      file: FILE_FIELD,
-      textField: TEXT_FIELD,
-      maxMegabytes: MAX_IMPORT_MB,
-      operation: generateRandomId(),
-      fields: listNameForm.fields,
-      form: { name, to },
-      targets,
-      columns: presentColumnChooser(tables, choices),
-      read: parsed && {
-        ...parsed,
-        layoutDoubt: parsed.doubts.find(isLayoutDoubt)?.why,
-        doubts: parsed.doubts.filter(doubt => !isLayoutDoubt(doubt) && !isSheetRemark(doubt)),
-        unread: parsed.unread.filter(remark => !isSheetRemark(remark)),
-        count: countItems(parsed.lists),
-        isNameless: parsed.lists.some(list => list.name === ''),
-        lists: parsed.lists.map(list => ({
-          ...list,
-          items: list.items
-            .slice(0, MAX_PREVIEW_ROWS)
-            .map(item => presentItem(item, list.currency ?? expectedCurrency, lang)),
-          more: Math.max(0, list.items.length - MAX_PREVIEW_ROWS)
-        }))
-      },
-      ...formErrors
-    })
-  }
-
   // Text pasted before a login arrives in the query string, if it was short enough for a URL.
   scope.get<{ Querystring: RawFormValues }>(IMPORT_PATH, ({ query }, reply) => {
     const text = rawValue(query, TEXT_FIELD)
     const isLost = query[UPLOAD_LOST_QUERY_PARAM] !== undefined && text === ''
-    return renderPage(reply, { ...EMPTY_INPUT, text }, NO_ERRORS, isLost)
+    return renderImportPage(reply, { ...EMPTY_INPUT, text }, NO_ERRORS, isLost)
   })
 
   await scope.register(async uploadScope => {
@@ -235,13 +93,14 @@ export async function registerImportRoutes(
         name: rawValue(fields, 'name'),
         to: rawValue(fields, 'to')
       }
+      const page = (formErrors: FormErrors) => renderImportPage(reply, input, formErrors)
       const rejectField = (field: string, fieldError: FieldError) =>
         sendRouteOutcome(request, reply, {
           ...(fieldError.key === 'file.tooLarge'
             ? { status: 413, error: 'too_large' }
             : { status: 400, error: 'invalid' }),
           errors: { [field]: fieldError },
-          page: formErrors => renderPage(reply, input, formErrors)
+          page
         })
       const upload = fields[FILE_FIELD]
       const hasFile = isNonEmptyUpload(upload)
@@ -270,7 +129,7 @@ export async function registerImportRoutes(
           status: 503,
           error: 'busy',
           errors: { [sourceField]: { key: 'import.busy' } },
-          page: formErrors => renderPage(reply, input, formErrors)
+          page
         })
       }
       const { parsed, decoded, tables = [] } = reading
@@ -286,7 +145,7 @@ export async function registerImportRoutes(
       if (!importRequest) {
         return sendRouteOutcome(request, reply, {
           json: () => toPreviewJson(parsed),
-          page: () => renderPage(reply, input, NO_ERRORS)
+          page: () => page(NO_ERRORS)
         })
       }
       if (parsed.lists.length === 0) return rejectField(TEXT_FIELD, { key: 'import.nothing' })
@@ -294,7 +153,7 @@ export async function registerImportRoutes(
         const target = input.targets.find(({ id }) => String(id) === input.to)
         if (!target) return rejectField('to', { key: 'import.noTarget' })
         if (countItems(parsed.lists) === 0) return rejectField(TEXT_FIELD, { key: 'file.nothing' })
-        return addToList(reply, target, parsed.lists, importRequest, formErrors => renderPage(reply, input, formErrors))
+        return addToList(reply, target, parsed.lists, importRequest, page)
       }
       const checkedName = listNameForm.check({ name: input.name })
       if (!checkedName.ok) return rejectField('name', checkedName.errors.name as FieldError)
@@ -308,8 +167,7 @@ export async function registerImportRoutes(
         getRequestCurrency(request),
         importRequest.textDigest
       )
-      if (!('lists' in result))
-        return rejectOrReplay(reply, result.status, importRequest, formErrors => renderPage(reply, input, formErrors))
+      if (!('lists' in result)) return rejectOrReplay(reply, result.status, importRequest, page)
       return sendRouteOutcome(request, reply, toCreatedOutcome({ ...result, name: lists[0]?.name ?? '' }))
     })
   })
@@ -383,7 +241,7 @@ export async function registerImportRoutes(
       status: isBusy ? 503 : 413,
       error: isBusy ? 'busy' : 'too_large',
       errors: { [FILE_FIELD]: isBusy ? { key: 'import.busy' } : TOO_LARGE_FAILURE.why },
-      page: formErrors => renderPage(reply, EMPTY_INPUT, formErrors)
+      page: formErrors => renderImportPage(reply, EMPTY_INPUT, formErrors)
     })
   }
 }
@@ -411,19 +269,4 @@ export function registerImportUndoRoute(
       })
     }
   )
-}
-
-/** Derives a list name from a file name. */
-const fileNameToListName = (file = ''): string =>
-  stripInvisible(file)
-    .replace(/^.*[\\/]/, '')
-    .replace(/\.\w{1,8}$/, '')
-    .replaceAll('_', ' ')
-    .trim()
-
-/** Returns the decimal separator that the preview used, or the other one if its button was pressed. */
-function getDecimalOption(fields: RawFormValues): { decimal?: DecimalSeparator } {
-  const { decimal } = fields
-  if (decimal !== 'point' && decimal !== 'comma') return {}
-  return { decimal: rawValue(fields, 'do') !== 'other' ? decimal : decimal === 'comma' ? 'point' : 'comma' }
 }

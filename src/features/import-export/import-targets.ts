@@ -1,6 +1,7 @@
 import type { FastifyRequest } from 'fastify'
 import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
+import { getRequestCurrency } from '../../http/request/language.ts'
 import { hasRole, type ListId } from '../../lists/access.ts'
 import { toListIdOrFirst } from '../../lists/ids.ts'
 import type { ListService } from '../../lists/service.ts'
@@ -32,3 +33,7 @@ export async function loadImportTargets(
       isOffered: offered.includes(list)
     }))
 }
+
+/** Returns the currency of a price that names none, or only `$`: that of the chosen list, or else of the locale. */
+export const getExpectedCurrency = (request: FastifyRequest, targets: readonly ImportTarget[], to: string): string =>
+  targets.find(({ id }) => String(id) === to)?.currency || getRequestCurrency(request)

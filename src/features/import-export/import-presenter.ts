@@ -1,0 +1,144 @@
+import type { FastifyReply } from 'fastify'
+import { type ColumnChoices, isLayoutDoubt, presentColumnChooser } from '../../http/request/column-choices.ts'
+import { getRequestLanguage } from '../../http/request/language.ts'
+import type { FormErrors } from '../../http/response/respond.ts'
+import type { Language } from '../../i18n/index.ts'
+import { formatAisle } from '../../lists/aisles/labels.ts'
+import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
+import type { ChangeApplied } from '../../lists/changes/change-log.ts'
+import { toFrozenImportFormat } from '../../lists/frozen-formats.ts'
+import { listBasePath } from '../../lists/ids.ts'
+import { isSheetRemark, toSheetRemark } from '../../lists/import-export/parsers/sheet-notes.ts'
+import type { ColumnSummary } from '../../lists/import-export/parsers/table-summary.ts'
+import type { ImportExportItem, ListData, ParsedFile, SheetNote } from '../../lists/import-export/types.ts'
+import { withItemFieldDefaults } from '../../lists/items/fields.ts'
+import { MAX_IMPORT_MB } from '../../lists/limits.ts'
+import { formatMoney } from '../../lists/prices/currency.ts'
+import { computeRowTotal } from '../../lists/prices/price.ts'
+import { listNameForm } from '../../lists/schema.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
+import { formatSheetNotes, SHEET_NOTES_FIELD } from './carried-sheet-notes.ts'
+import { PACKED_TEXT_FIELD, toCarriedText } from './carried-text.ts'
+import { FILE_FIELD, IMPORT_PATH, TEXT_FIELD } from './import-form.ts'
+import { getExpectedCurrency, type ImportTarget } from './import-targets.ts'
+
+/** The maximum number of items per list, and of unparsed lines, that the preview shows. It counts the rest. */
+const MAX_PREVIEW_ROWS = 50
+
+/** The submitted import form, and the result of parsing it. */
+export interface ImportInput {
+  text: string
+  /** The name for lists that have none in the file. */
+  name: string
+  /** The id of the existing list that receives the items; empty to create lists. */
+  to: string
+  sheetNotes?: readonly SheetNote[] | undefined
+  choices?: ColumnChoices
+  tables?: ColumnSummary[][]
+  parsed?: ParsedFile
+  targets?: ImportTarget[]
+}
+
+export const EMPTY_INPUT: ImportInput = { text: '', name: '', to: '' }
+
+function presentItem(item: ImportExportItem, currency: string, language: Language) {
+  const { shelfPrice, shelfUnit, ...fields } = withItemFieldDefaults(item)
+  const total = computeRowTotal(fields)
+  const shelfLabel = shelfPrice === null ? '' : `${formatMoney(shelfPrice, currency, language)}/${shelfUnit}`
+  return {
+    ...item,
+    amount: formatItemQuantityLabel(item.thousandths, item.unit, language),
+    aisle: formatAisle(item.aisle ?? '', language),
+    total: total === null ? shelfLabel : formatMoney(total, currency, language)
+  }
+}
+
+export const countItems = (lists: readonly ListData[]): number =>
+  lists.reduce((sum, { items }) => sum + items.length, 0)
+
+function presentPreview(parsed: ParsedFile, expectedCurrency: string, language: Language) {
+  return {
+    ...parsed,
+    layoutDoubt: parsed.doubts.find(isLayoutDoubt)?.why,
+    doubts: parsed.doubts.filter(doubt => !isLayoutDoubt(doubt) && !isSheetRemark(doubt)),
+    unread: parsed.unread.filter(remark => !isSheetRemark(remark)),
+    count: countItems(parsed.lists),
+    isNameless: parsed.lists.some(list => list.name === ''),
+    lists: parsed.lists.map(list => ({
+      ...list,
+      items: list.items
+        .slice(0, MAX_PREVIEW_ROWS)
+        .map(item => presentItem(item, list.currency ?? expectedCurrency, language)),
+      more: Math.max(0, list.items.length - MAX_PREVIEW_ROWS)
+    }))
+  }
+}
+
+export async function renderImportPage(
+  reply: FastifyReply,
+  { text, name, to, sheetNotes = [], choices, tables = [], parsed, targets = [] }: ImportInput,
+  formErrors: FormErrors,
+  isLost = false
+) {
+  const language = getRequestLanguage(reply.request)
+  const expectedCurrency = getExpectedCurrency(reply.request, targets, to)
+  return reply.page('lists/import', {
+    ...(await toCarriedText(text)),
+    packedField: PACKED_TEXT_FIELD,
+    sheets: { field: SHEET_NOTES_FIELD, value: formatSheetNotes(sheetNotes), remarks: sheetNotes.map(toSheetRemark) },
+    shownRows: MAX_PREVIEW_ROWS,
+    isLost,
+    file: FILE_FIELD,
+    textField: TEXT_FIELD,
+    maxMegabytes: MAX_IMPORT_MB,
+    operation: generateRandomId(),
+    fields: listNameForm.fields,
+    form: { name, to },
+    targets,
+    columns: presentColumnChooser(tables, choices),
+    read: parsed && presentPreview(parsed, expectedCurrency, language),
+    ...formErrors
+  })
+}
+
+export const toPreviewJson = ({ lists, unread, doubts, decimal }: ParsedFile) => ({
+  lists: toFrozenImportFormat(lists),
+  unread,
+  doubts,
+  decimal
+})
+
+/** Builds the response to an import that created lists. It shows `name` only if there is a single list. */
+export const toCreatedOutcome = ({
+  status,
+  listId,
+  version,
+  lists,
+  name
+}: ChangeApplied<{ lists: number[]; name: string }>) =>
+  ({
+    redirectTo: lists.length === 1 ? `/listas/${listId}/` : '/listas/',
+    flash: {
+      kind: 'success',
+      key: 'flash.imported',
+      params: { count: lists.length, name },
+      undo: { path: `${IMPORT_PATH}/${listId}/anular`, version }
+    },
+    json: { status, lists }
+  }) as const
+
+/** Builds the response to an import into an existing list. */
+export const toAddedOutcome = (
+  { id, name }: ImportTarget,
+  { status, listId, version, count }: ChangeApplied<{ count: number }>
+) =>
+  ({
+    redirectTo: `${listBasePath(id)}/`,
+    flash: {
+      kind: 'success',
+      key: 'flash.importedInto',
+      params: { count, name },
+      undo: { path: `${listBasePath(id)}/anular`, version }
+    },
+    json: { status, lists: [listId], version }
+  }) as const
