@@ -1,5 +1,5 @@
 import { FileStoreError, type FileStoreFailureReason } from './errors.ts'
-import type { FileJobName, JobInput, JobResult, PictureRejectionReason, ScaledPicture } from './worker-messages.ts'
+import type { FileJobName, JobInput, JobResult, ScaleResult } from './worker-messages.ts'
 import { createFileWorkerPool, type FileWorkerPool } from './worker-pool.ts'
 
 /** The timeout for writing and listing files, as a multiple of the read timeout. */
@@ -117,10 +117,10 @@ export function openFileStore(folder: FileStoreFolder | undefined, { onStatusCha
      * Creates the picture and its thumbnail from an upload. Needs no folder.
      * @throws FileStoreError
      */
-    scale: (upload: Uint8Array): Promise<ScaledPicture | { refused: PictureRejectionReason }> =>
+    scale: (upload: Uint8Array): Promise<ScaleResult> =>
       scalePool.run('scale', { upload }, SCALE_TIMEOUT_MS).catch(error => {
         // An upload that crashes the worker counts as broken.
-        if (error instanceof FileStoreError && error.code === 'EENDED') return { refused: 'broken' as const }
+        if (error instanceof FileStoreError && error.code === 'EENDED') return { status: 'rejected', reason: 'broken' }
         return countAndRethrow(error instanceof FileStoreError ? new FileStoreError('busy', error.code) : error)
       }),
 

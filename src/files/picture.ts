@@ -1,6 +1,6 @@
 import sharp from 'sharp'
 import { hashFileContent } from './folder.ts'
-import type { PictureRejectionReason, ScaledPicture } from './worker-messages.ts'
+import type { PictureRejectionReason, ScaleResult } from './worker-messages.ts'
 
 /**
  * The maximum number of pixels in an uploaded picture: enough for 50-megapixel cameras. The limit bounds memory use,
@@ -28,9 +28,9 @@ function checkFormat(upload: Uint8Array): 'supported' | PictureRejectionReason {
 }
 
 /** Converts an upload to an upright JPEG of at most 1,600 px per side, and a square thumbnail. Metadata is dropped. */
-export async function scalePicture(upload: Uint8Array): Promise<ScaledPicture | { refused: PictureRejectionReason }> {
+export async function scalePicture(upload: Uint8Array): Promise<ScaleResult> {
   const format = checkFormat(upload)
-  if (format !== 'supported') return { refused: format }
+  if (format !== 'supported') return { status: 'rejected', reason: format }
   const open = (input: Uint8Array) =>
     sharp(input, { limitInputPixels: MAX_PIXELS, failOn: 'error', sequentialRead: true })
   let pixels: number
@@ -38,9 +38,9 @@ export async function scalePicture(upload: Uint8Array): Promise<ScaledPicture | 
     const { width, height } = await sharp(upload, { limitInputPixels: false }).metadata()
     pixels = width * height
   } catch {
-    return { refused: 'broken' }
+    return { status: 'rejected', reason: 'broken' }
   }
-  if (!(pixels > 0 && pixels <= MAX_PIXELS)) return { refused: pixels > 0 ? 'pixels' : 'broken' }
+  if (!(pixels > 0 && pixels <= MAX_PIXELS)) return { status: 'rejected', reason: pixels > 0 ? 'pixels' : 'broken' }
   try {
     const { data, info } = await open(upload)
       .autoOrient()
@@ -52,8 +52,9 @@ export async function scalePicture(upload: Uint8Array): Promise<ScaledPicture | 
       .resize({ width: THUMBNAIL_SIDE_PX, height: THUMBNAIL_SIDE_PX, fit: 'cover' })
       .jpeg({ quality: 75 })
       .toBuffer()
-    return { picture: data, thumbnail, width: info.width, height: info.height, uploadHash: hashFileContent(upload) }
+    const { width, height } = info
+    return { status: 'scaled', picture: data, thumbnail, width, height, uploadHash: hashFileContent(upload) }
   } catch {
-    return { refused: 'broken' }
+    return { status: 'rejected', reason: 'broken' }
   }
 }

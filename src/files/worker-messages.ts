@@ -5,7 +5,8 @@
  */
 export type PictureRejectionReason = 'empty' | 'kind' | 'heic' | 'broken' | 'pixels'
 
-export interface ScaledPicture {
+interface ScaledPicture {
+  status: 'scaled'
   /** The picture and its thumbnail are both upright JPEGs without metadata. */
   picture: Uint8Array
   thumbnail: Uint8Array
@@ -15,9 +16,11 @@ export interface ScaledPicture {
   uploadHash: string
 }
 
+export type ScaleResult = ScaledPicture | { status: 'rejected'; reason: PictureRejectionReason }
+
 interface Jobs {
   /** Creates the picture and its thumbnail from an upload. */
-  scale: { input: { upload: Uint8Array }; result: ScaledPicture | { refused: PictureRejectionReason } }
+  scale: { input: { upload: Uint8Array }; result: ScaleResult }
   /** Stores files under the hashes of their content, and flushes them to disk before it returns. */
   write: { input: { folder: string; contents: Uint8Array[]; createFolder: boolean }; result: string[] }
   /** Reads a file. Returns undefined if it does not exist. */
@@ -50,6 +53,6 @@ export interface JobMessage {
  * against the job's timeout.
  */
 export type FileWorkerReply =
-  | { id: number; started: true }
-  | { id: number; result: unknown }
-  | { id: number; failure: { code: string; message: string } }
+  | { id: number; status: 'started' }
+  | { id: number; status: 'done'; result: unknown }
+  | { id: number; status: 'failed'; code: string; message: string }

@@ -133,14 +133,13 @@ export function createFileWorkerPool({ count, idleMs }: WorkerPoolOptions) {
     worker.currentJob = job
     const id = ++lastMessageId
     const { child } = worker
-    const onMessage = (message: FileWorkerReply) => {
-      if (message.id !== id) return
-      if ('started' in message) return startJobTimeout(job)
+    const onMessage = (reply: FileWorkerReply) => {
+      if (reply.id !== id) return
+      if (reply.status === 'started') return startJobTimeout(job)
       child.off('message', onMessage)
       dequeue(job)
-      if ('failure' in message)
-        job.reject(Object.assign(new Error(message.failure.message), { code: message.failure.code }))
-      else job.resolve(message.result as never)
+      if (reply.status === 'done') job.resolve(reply.result as never)
+      else job.reject(Object.assign(new Error(reply.message), { code: reply.code }))
       releaseWorker(worker)
     }
     child.on('message', onMessage)

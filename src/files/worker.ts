@@ -25,12 +25,12 @@ const handlers: { [J in FileJobName]: (input: JobInput<J>) => JobResult<J> | Pro
 const send = (workerMessage: FileWorkerReply) => process.send?.(workerMessage)
 
 process.on('message', async ({ id, job, input }: JobMessage) => {
-  send({ id, started: true })
+  send({ id, status: 'started' })
   try {
-    send({ id, result: await (handlers[job] as (input: unknown) => unknown)(input) })
+    send({ id, status: 'done', result: await (handlers[job] as (input: unknown) => unknown)(input) })
   } catch (error) {
     const { code = 'EUNKNOWN', message } = error as NodeJS.ErrnoException
-    send({ id, failure: { code, message } })
+    send({ id, status: 'failed', code, message })
   }
 })
 

@@ -13,7 +13,7 @@ export interface WorkerLimits {
   signal?: AbortSignal | undefined
 }
 
-type WorkerReply<Output> = { output: Output } | { error: unknown }
+type WorkerReply<Output> = { status: 'done'; output: Output } | { status: 'failed'; error: unknown }
 type WorkerOutcome<Output> = { status: 'done'; output: Output } | { status: 'timeout' | 'outOfMemory' }
 
 /** The exit code with which Node aborts on Windows. Elsewhere, it ends with a signal. */
@@ -56,7 +56,7 @@ export async function runInWorkerProcess<Output>(
       signal?.addEventListener('abort', () => reject(signal.reason), { signal: finished.signal })
       worker.on('error', reject)
       worker.once('message', (reply: WorkerReply<Output>) =>
-        'error' in reply ? reject(reply.error) : resolve({ status: 'done', output: reply.output })
+        reply.status === 'done' ? resolve(reply) : reject(reply.error)
       )
       worker.once('exit', (code, exitSignal) => {
         // V8 aborts or traps at the heap's limit, and the kernel kills at a container's.
@@ -77,11 +77,12 @@ export async function runInWorkerProcess<Output>(
 
 /** Runs the job in a worker process, which then waits until the server kills it or exits. */
 export function serveWorkerJob<Input>(job: (input: Input) => unknown): void {
+  const send = (reply: WorkerReply<unknown>) => process.send?.(reply)
   process.on('message', async input => {
     try {
-      process.send?.({ output: await job(input as Input) })
+      send({ status: 'done', output: await job(input as Input) })
     } catch (error) {
-      process.send?.({ error })
+      send({ status: 'failed', error })
     }
   })
   // A terminal signals the whole process group, but the server still needs the result while it drains.

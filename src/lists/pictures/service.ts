@@ -115,7 +115,7 @@ export function createPictureService({ changes, items, pictures }: ListStore, fi
         if (failsVersionPrecondition(precondition, item.version)) return { status: 'stale', item }
       }
       const scaled = await files.scale(upload)
-      if ('refused' in scaled) return { status: 'notTaken', why: scaled.refused }
+      if (scaled.status === 'rejected') return { status: 'notTaken', why: scaled.reason }
       const { picture, thumbnail, width, height, uploadHash } = scaled
       const [hash, smallHash] = (await files.write([picture, thumbnail])) as [string, string]
       const changeRequest = createRequest(uploadHash)
