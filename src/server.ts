@@ -98,9 +98,9 @@ export async function createWebServer(config: Config, logStream: DestinationStre
     store,
     files,
     serverState,
-    report(result) {
-      if ('error' in result) log?.warn({ err: result.error }, 'failed to check FILES_DIR')
-      else if (result.unseen.length > 0) log?.error(result, 'FILES_DIR is not shared with the other servers')
+    onError: error => log?.warn({ err: error }, 'failed to check FILES_DIR'),
+    onUnseenChange(unseen) {
+      if (unseen.length > 0) log?.error({ unseen }, 'FILES_DIR is not shared with the other servers')
       else log?.info('FILES_DIR is shared with the other servers')
     }
   })

@@ -27,7 +27,9 @@ interface FolderWatchDeps {
   store: ListStore
   files: FileStore
   serverState: ServerState
-  report: (result: { unseen: string[] } | { error: unknown }) => void
+  /** Called when the set of servers that do not share the folder changes. */
+  onUnseenChange: (unseen: string[]) => void
+  onError: (error: unknown) => void
 }
 
 /**
@@ -41,7 +43,8 @@ export async function monitorSharedPictureFolder({
   store,
   files,
   serverState,
-  report
+  onUnseenChange,
+  onError
 }: FolderWatchDeps): Promise<FolderWatch | undefined> {
   const { folder } = files
   // A folder in DATA_DIR is next to the embedded database, so every server has the same one.
@@ -92,7 +95,7 @@ export async function monitorSharedPictureFolder({
       ])
     }
     // An unavailable disk or database is not a configuration error: keep serving lists, and check again later.
-    report({ error })
+    onError(error)
   }
   if (unseen.length > 0) {
     await deregister()
@@ -114,10 +117,10 @@ export async function monitorSharedPictureFolder({
             // server would find.
             if (!isVerified) files.setUnshared(unseen.length > 0)
             isVerified ||= unseen.length === 0
-            if (joinNames(unseen) !== reported) report({ unseen })
+            if (joinNames(unseen) !== reported) onUnseenChange(unseen)
             reported = joinNames(unseen)
           })
-          .catch(error => report({ error }))
+          .catch(onError)
           .then(() => {
             if (!isStopped) scheduleCheck()
           })
