@@ -22,10 +22,10 @@ export class EnvReader {
       const result =
         this.text(name) === undefined
           ? readSecretFile(path)
-          : { problem: `${name} is set too, expects only one of them` }
-      if ('problem' in result) this.fail(`${name}_FILE: ${result.problem}`)
-      this.#env[name] = 'value' in result ? result.value : undefined
-      this.#secretFiles.set(name, 'value' in result ? 'loaded' : 'rejected')
+          : ({ status: 'rejected', problem: `${name} is set too, expects only one of them` } as const)
+      if (result.status === 'rejected') this.fail(`${name}_FILE: ${result.problem}`)
+      this.#env[name] = result.status === 'loaded' ? result.value : undefined
+      this.#secretFiles.set(name, result.status)
     }
   }
 

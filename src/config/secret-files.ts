@@ -13,20 +13,25 @@ export const SECRET_VARIABLES = [
 
 const MAX_SECRET_FILE_BYTES = 16_384
 
+type SecretFileResult = { status: 'loaded'; value: string } | { status: 'rejected'; problem: string }
+
 /**
  * Reads the one line of a secret's file, without a byte order mark and final line breaks. A problem does not quote the
  * path, which may be the secret itself, set in the wrong variable.
  */
-export function readSecretFile(path: string): { value: string } | { problem: string } {
+export function readSecretFile(path: string): SecretFileResult {
   let bytes: Buffer
   try {
     bytes = readFirstBytes(path, MAX_SECRET_FILE_BYTES + 1)
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
     const reason = code === 'EISDIR' ? 'names a folder' : `its file cannot be read (${code})`
-    return { problem: `${reason}, expects the path of a file that this user may read` }
+    return { status: 'rejected', problem: `${reason}, expects the path of a file that this user may read` }
   }
-  const reject = (reason: string) => ({ problem: `its file ${reason}, expects only the value, as one line of text` })
+  const reject = (reason: string): SecretFileResult => ({
+    status: 'rejected',
+    problem: `its file ${reason}, expects only the value, as one line of text`
+  })
   if (bytes.length > MAX_SECRET_FILE_BYTES) return reject(`has more than ${MAX_SECRET_FILE_BYTES} bytes`)
   if (!isUtf8(bytes) || bytes.includes(0)) return reject('is not UTF-8')
   const [value, ...otherLines] = new TextDecoder()
@@ -34,7 +39,7 @@ export function readSecretFile(path: string): { value: string } | { problem: str
     .split(/[\r\n]/)
     .filter(line => line.trim() !== '')
   if (value === undefined) return reject('is empty')
-  return otherLines.length > 0 ? reject('has several lines') : { value }
+  return otherLines.length > 0 ? reject('has several lines') : { status: 'loaded', value }
 }
 
 /** Reads up to `maxBytes`, also from a pipe or a device, whose size is not known in advance. */

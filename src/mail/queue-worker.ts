@@ -84,7 +84,7 @@ export function startMailWorker({
     if (!account) return void (await db.withRetry(() => store.mails.remove(db, row.id)))
     const address = row.address ?? account.email
     const slot = await reserveMailRateLimitSlot(store, db, row, address)
-    if (slot === 'reserved') return { row, name: account.name, address }
+    if (slot.status === 'reserved') return { row, name: account.name, address }
     await postpone(db, row, slot.freeAt)
     return undefined
   }

@@ -20,14 +20,14 @@ const MAX_MERGED = 100
 /**
  * Counts a mail against the rate limit of its mailbox and kind. The limit is a fixed set of slots, and a mail holds one
  * for an hour. Taking a slot is atomic across web servers, and a retried mail renews the slot that it holds.
- * @returns `reserved`, or the time at which the next slot is free
+ * @returns `reserved`, or `full` with the time at which the next slot is free
  */
 export async function reserveMailRateLimitSlot(
   { mails }: { mails: typeof mailQueueQueries },
   db: DbSession,
   { id: mailId, kind }: Pick<QueuedMailRow, 'id' | 'kind'>,
   address: string
-): Promise<'reserved' | { freeAt: number }> {
+): Promise<{ status: 'reserved' } | { status: 'full'; freeAt: number }> {
   const mailbox = getMailboxRateLimitKey(address)
   const ids = Array.from({ length: MAILS_PER_HOUR[kind] }, (_, n) =>
     computeSha256Digest('mail', kind, mailbox, n).slice(0, SLOT_ID_LENGTH)
@@ -36,16 +36,16 @@ export async function reserveMailRateLimitSlot(
     const slots = await mails.findSlots(db, ids)
     const now = Date.now()
     const ownSlot = slots.find(slot => slot.mailId === mailId)
-    if (ownSlot && (await mails.takeSlot(db, { ...ownSlot, takenAt: now }, ownSlot))) return 'reserved'
+    if (ownSlot && (await mails.takeSlot(db, { ...ownSlot, takenAt: now }, ownSlot))) return { status: 'reserved' }
     let freeAt = Number.POSITIVE_INFINITY
     for (const id of ids) {
       const slot = slots.find(found => found.id === id)
       // A slot dated far ahead was taken by a server with a wrong clock, and would otherwise be held until then.
       if (slot && Math.abs(now - slot.takenAt) < SLOT_MS) freeAt = Math.min(freeAt, slot.takenAt + SLOT_MS)
-      else if (await mails.takeSlot(db, { id, mailId, takenAt: now }, slot)) return 'reserved'
+      else if (await mails.takeSlot(db, { id, mailId, takenAt: now }, slot)) return { status: 'reserved' }
       else freeAt = Math.min(freeAt, now + SLOT_MS)
     }
-    return { freeAt }
+    return { status: 'full', freeAt }
   })
 }
 

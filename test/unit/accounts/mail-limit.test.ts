@@ -36,7 +36,7 @@ forEachEngine('mail rate limit', engine => {
     const results = await Promise.all(
       Array.from({ length: count }, (_, n) => reserve(address, kind, generateRandomId(), n % 2 === 0 ? 0 : 1))
     )
-    return results.filter(result => result === 'reserved').length
+    return results.filter(result => result.status === 'reserved').length
   }
   const shiftSlots = (ms: number) => servers.database.query(`update login_failures set failed_at = failed_at + ${ms}`)
 
@@ -57,9 +57,9 @@ forEachEngine('mail rate limit', engine => {
 
   test('counts a retried mail once', async () => {
     const id = generateRandomId()
-    for (let n = 0; n < 4; n++) assert.equal(await reserve('cid@example.org', 'password', id), 'reserved')
+    for (let n = 0; n < 4; n++) assert.equal((await reserve('cid@example.org', 'password', id)).status, 'reserved')
     assert.equal(await reserveMany(5, 'cid@example.org'), 2)
-    assert.equal(await reserve('cid@example.org', 'password', id), 'reserved')
+    assert.equal((await reserve('cid@example.org', 'password', id)).status, 'reserved')
   })
 
   test('ignores slots that a wrong clock dated far ahead', async () => {
