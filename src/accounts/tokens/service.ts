@@ -44,10 +44,11 @@ export interface ApiCaller {
   scope: TokenScope
 }
 
-/** The reason why a token was rejected. `mistyped` means that its format or checksum is invalid. */
-type TokenRejection =
-  | { reason: 'mistyped' | 'unknown' }
-  | { reason: 'expired' | 'revoked'; accountId: number; tokenId: string }
+/** `mistyped` means that the token's format or checksum is invalid. */
+type TokenCheckResult =
+  | { status: 'valid'; caller: ApiCaller }
+  | { status: 'mistyped' | 'unknown' }
+  | { status: 'expired' | 'revoked'; accountId: number; tokenId: string }
 
 export type TokenService = ReturnType<typeof createTokenService>
 
@@ -129,16 +130,16 @@ export function createTokenService(
     },
 
     /** Returns the caller that a token authenticates, or the reason why the token is rejected. */
-    async authenticate(db: DbSession, text: string): Promise<ApiCaller | TokenRejection> {
-      if (!isWellFormedApiToken(text)) return { reason: 'mistyped' }
+    async authenticate(db: DbSession, text: string): Promise<TokenCheckResult> {
+      if (!isWellFormedApiToken(text)) return { status: 'mistyped' }
       const found = await tokens.findByHash(db, computeSha256Digest(text))
-      if (!found) return { reason: 'unknown' }
+      if (!found) return { status: 'unknown' }
       const now = Date.now()
       const { id: tokenId, accountId, accountName: name, email, scope } = found
-      if (found.revokedAt !== null) return { reason: 'revoked', accountId, tokenId }
-      if (found.expiresAt !== null && found.expiresAt <= now) return { reason: 'expired', accountId, tokenId }
+      if (found.revokedAt !== null) return { status: 'revoked', accountId, tokenId }
+      if (found.expiresAt !== null && found.expiresAt <= now) return { status: 'expired', accountId, tokenId }
       touch(found, now)
-      return { account: { id: accountId, name, email }, tokenId, scope }
+      return { status: 'valid', caller: { account: { id: accountId, name, email }, tokenId, scope } }
     },
 
     /** Lists the account's valid tokens, newest first. */

@@ -48,8 +48,8 @@ export async function registerEventStreamRoutes(
 
   const findAccountId = async (request: FastifyRequest): Promise<number | undefined> => {
     if (request.account) return request.account.id
-    const caller = await authenticateBearer(request, tokenService)
-    return caller && 'account' in caller ? caller.account.id : undefined
+    const result = await authenticateBearer(request, tokenService)
+    return result.status === 'valid' ? result.caller.account.id : undefined
   }
 
   const findStreams = (subscriber: SubscriberId) => [...streams].filter(stream => stream.subscriber === subscriber)

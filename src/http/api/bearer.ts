@@ -14,20 +14,27 @@ declare module 'fastify' {
 const buildChallenge = (error?: string, extraParams = '') =>
   `Bearer realm="carrinho"${error === undefined ? '' : `, error="${error}"`}${extraParams}`
 
-/** Authenticates the request's bearer token, and logs a rejected one. Returns undefined if the request has no token. */
+/** Authenticates the request's bearer token, and logs a rejected one. */
 export async function authenticateBearer(request: FastifyRequest, tokenService: TokenService) {
   const [, token] = /^Bearer +(\S+) *$/i.exec(request.headers.authorization ?? '') ?? []
-  if (token === undefined) return undefined
-  const caller = await tokenService.authenticate(request.db, token)
-  if ('reason' in caller) {
-    const { accountId = null, tokenId } = 'accountId' in caller ? caller : {}
-    logSecurityEvent(request, 'token.refused', {
-      account: accountId,
-      why: caller.reason,
-      ...(tokenId && { token: tokenId })
-    })
+  if (token === undefined) return { status: 'missing' } as const
+  const result = await tokenService.authenticate(request.db, token)
+  switch (result.status) {
+    case 'valid':
+      return result
+    case 'mistyped':
+    case 'unknown':
+      logSecurityEvent(request, 'token.refused', { account: null, why: result.status })
+      return result
+    case 'expired':
+    case 'revoked':
+      logSecurityEvent(request, 'token.refused', {
+        account: result.accountId,
+        why: result.status,
+        token: result.tokenId
+      })
+      return result
   }
-  return caller
 }
 
 /**
@@ -43,15 +50,13 @@ export function requireBearerToken(app: FastifyInstance, { tokenService }: { tok
   })
 
   app.addHook('onRequest', async request => {
-    const caller = await authenticateBearer(request, tokenService)
-    if (!caller) throw createAuthProblem('token_missing', buildChallenge())
-    if ('reason' in caller) {
-      const { reason } = caller
-      throw createAuthProblem(
-        `token_${reason}`,
-        buildChallenge('invalid_token', `, error_description="the token is ${reason}"`)
-      )
+    const result = await authenticateBearer(request, tokenService)
+    if (result.status === 'missing') throw createAuthProblem('token_missing', buildChallenge())
+    if (result.status !== 'valid') {
+      const challenge = buildChallenge('invalid_token', `, error_description="the token is ${result.status}"`)
+      throw createAuthProblem(`token_${result.status}`, challenge)
     }
+    const { caller } = result
     request.caller = caller
     const isRead = request.method === 'GET' || request.method === 'HEAD'
     if (isRead || caller.scope === 'write') return
