@@ -4,12 +4,21 @@ import { closeAccount } from './data/purge.ts'
 import type { AccountDeps } from './deps.ts'
 import { findAccountByEmail } from './find-account.ts'
 import { type AuthRequestSource, getPasswordFingerprint } from './login/device-token.ts'
-import { type ThrottledResult, throttleSubjectBuilders, toThrottledResult } from './login/throttle.ts'
+import { type PasswordCheckFailure, type PasswordCheckResult, throttleSubjectBuilders } from './login/throttle.ts'
 import { buildNotificationMails, type NotificationMailRow } from './notifications.ts'
 import { setPasswordAndEndSessions } from './passwords/change-password.ts'
 import { type AccountNameAndEmail, accountHasPassword } from './queries.ts'
 import type { PasswordChangeInput } from './schema.ts'
 import { claimEmailWithSignupThrottle } from './signup.ts'
+
+/** `ended` is the number of other sessions that were ended. */
+type PasswordChanged = { status: 'changed'; passwordFingerprint: string; ended: number }
+
+type IdentityChangeResult =
+  | { status: 'changed'; isEmailChanged: boolean }
+  | { status: 'emailTaken' }
+  | { status: 'emailThrottled'; waitSeconds: number }
+  | PasswordCheckFailure
 
 /**
  * Creates the part of the account service with which signed-in users change their own account. Each change requires
@@ -25,31 +34,30 @@ export function createAccountSettingsOperations(deps: AccountDeps) {
     newPassword: string,
     keepSessionHash: string,
     { language }: AuthRequestSource
-  ) => {
+  ): Promise<PasswordChanged> => {
     const hash = await passwords.hash(newPassword)
     const { email = '' } = (await accounts.findIdentity(db, accountId)) ?? {}
     const notifications = buildNotificationMails(deps, { accountId, language }, [{ kind: 'password', address: email }])
     const ended = await setPasswordAndEndSessions(store, db, { accountId, hash, notifications, keepSessionHash })
-    return { passwordFingerprint: getPasswordFingerprint(hash), ended }
+    return { status: 'changed', passwordFingerprint: getPasswordFingerprint(hash), ended }
   }
 
   /** Runs `action` if `currentPassword` is the account's password. Attempts are throttled. */
-  const withPasswordConfirmation = <R>(
+  const withPasswordConfirmation = <const R extends { status: string }>(
     db: DbSession,
     accountId: number,
     currentPassword: string,
     action: () => Promise<R>
-  ): Promise<R | 'wrong' | ThrottledResult> =>
+  ): Promise<R | PasswordCheckFailure> =>
     queueAttempt('session', `session ${accountId}`, async () => {
-      const outcome = await throttle.attempt(db, [throttleSubjectBuilders.session(accountId)], async () =>
+      const check = await throttle.attempt(db, [throttleSubjectBuilders.session(accountId)], async () =>
         passwords.verify(await accounts.findPassword(db, accountId), currentPassword)
       )
-      if (typeof outcome === 'object') return toThrottledResult(outcome.waitMs)
-      return outcome ? action() : 'wrong'
+      return check.status === 'confirmed' ? action() : check
     })
 
   /**
-   * Updates the name and e-mail address. Returns undefined if the address is taken. Pass `notifications` only for a new
+   * Updates the name and e-mail address. Returns false if the address is taken. Pass `notifications` only for a new
    * address, not for another spelling of the same one.
    */
   const setIdentity = (
@@ -58,7 +66,7 @@ export function createAccountSettingsOperations(deps: AccountDeps) {
     { name, email }: Partial<AccountNameAndEmail>,
     notifications?: NotificationMailRow[]
   ) =>
-    db.withRetry(async (): Promise<true | undefined> => {
+    db.withRetry(async (): Promise<boolean> => {
       try {
         await db.transaction(async tx => {
           if (name !== undefined) await accounts.setName(tx, id, name)
@@ -72,18 +80,14 @@ export function createAccountSettingsOperations(deps: AccountDeps) {
         return true
       } catch (error) {
         if (!db.isDuplicate(error)) throw error
-        return undefined
+        return false
       }
     })
 
   return {
     /** Checks the signed-in account's password before an action whose effect outlives the session. */
-    confirmPassword: (
-      db: DbSession,
-      accountId: number,
-      currentPassword: string
-    ): Promise<'right' | 'wrong' | ThrottledResult> =>
-      withPasswordConfirmation(db, accountId, currentPassword, async () => 'right' as const),
+    confirmPassword: (db: DbSession, accountId: number, currentPassword: string): Promise<PasswordCheckResult> =>
+      withPasswordConfirmation(db, accountId, currentPassword, async () => ({ status: 'confirmed' })),
 
     /** Sets the password and ends the account's other sessions. */
     changePassword: (
@@ -92,7 +96,7 @@ export function createAccountSettingsOperations(deps: AccountDeps) {
       { current: currentPassword, next: newPassword }: PasswordChangeInput,
       keepSessionHash: string,
       client: AuthRequestSource
-    ): Promise<{ passwordFingerprint: string; ended: number } | 'wrong' | ThrottledResult> =>
+    ): Promise<PasswordChanged | PasswordCheckFailure> =>
       withPasswordConfirmation(db, accountId, currentPassword, () =>
         setOwnPassword(db, accountId, newPassword, keepSessionHash, client)
       ),
@@ -107,7 +111,7 @@ export function createAccountSettingsOperations(deps: AccountDeps) {
       newPassword: string,
       keepSessionHash: string,
       client: AuthRequestSource
-    ): Promise<{ passwordFingerprint: string; ended: number } | undefined> {
+    ): Promise<PasswordChanged | undefined> {
       return accountHasPassword(await accounts.findPassword(db, accountId))
         ? undefined
         : setOwnPassword(db, accountId, newPassword, keepSessionHash, client)
@@ -123,8 +127,9 @@ export function createAccountSettingsOperations(deps: AccountDeps) {
       accountId: number,
       currentPassword: string,
       keepSessionHash: string
-    ): Promise<{ ended: number } | 'wrong' | ThrottledResult> =>
+    ): Promise<{ status: 'ended'; ended: number } | PasswordCheckFailure> =>
       withPasswordConfirmation(db, accountId, currentPassword, async () => ({
+        status: 'ended',
         ended: await db.withRetry(() => sessions.removeAll(db, accountId, keepSessionHash))
       })),
 
@@ -138,13 +143,13 @@ export function createAccountSettingsOperations(deps: AccountDeps) {
       currentPassword: string,
       { name, email }: Partial<AccountNameAndEmail>,
       { network, language }: AuthRequestSource
-    ): Promise<
-      { isEmailChanged: boolean } | 'wrong' | 'taken' | ThrottledResult | { tooManyEmails: ThrottledResult }
-    > =>
+    ): Promise<IdentityChangeResult> =>
       withPasswordConfirmation(db, accountId, currentPassword, async () => {
         const before = await accounts.findIdentity(db, accountId)
         const isEmailChanged = email !== undefined && toEmailLookupKey(email) !== toEmailLookupKey(before?.email ?? '')
-        if (!isEmailChanged) return (await setIdentity(db, accountId, { name, email })) ? { isEmailChanged } : 'taken'
+        const changed = { status: 'changed', isEmailChanged } as const
+        if (!isEmailChanged)
+          return (await setIdentity(db, accountId, { name, email })) ? changed : { status: 'emailTaken' }
         const notifications = buildNotificationMails(deps, { accountId, language }, [
           { kind: 'email', address: email },
           { kind: 'formerEmail', address: before?.email ?? '' }
@@ -152,10 +157,9 @@ export function createAccountSettingsOperations(deps: AccountDeps) {
         const result = await claimEmailWithSignupThrottle(deps, db, network, async () => {
           const owner = await findAccountByEmail(store, db, email)
           if (owner !== undefined && owner.id !== accountId) return undefined
-          return setIdentity(db, accountId, { name, email }, notifications)
+          return (await setIdentity(db, accountId, { name, email }, notifications)) ? changed : undefined
         })
-        if (typeof result === 'object') return { tooManyEmails: result }
-        return result === 'taken' ? result : { isEmailChanged }
+        return result.status === 'throttled' ? { ...result, status: 'emailThrottled' } : result
       }),
 
     /** Checks the password, then closes the account. */
@@ -164,10 +168,10 @@ export function createAccountSettingsOperations(deps: AccountDeps) {
       accountId: number,
       currentPassword: string,
       { deviceTokens }: AuthRequestSource
-    ): Promise<'closed' | 'wrong' | ThrottledResult> =>
+    ): Promise<{ status: 'closed' } | PasswordCheckFailure> =>
       withPasswordConfirmation(db, accountId, currentPassword, async () => {
         await closeAccount(store, db, accountId, deviceTokens)
-        return 'closed' as const
+        return { status: 'closed' }
       })
   }
 }

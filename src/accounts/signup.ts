@@ -12,16 +12,20 @@ import { type ThrottledResult, throttleSubjectBuilders, toThrottledResult } from
 import type { SignupInput } from './schema.ts'
 import type { AccountStore } from './store.ts'
 
+export type SignupFailure = { status: 'emailTaken' } | ThrottledResult
+type CreatedAccount = { status: 'created' } & Authenticated
+type SignupResult = CreatedAccount | SignupFailure
+
 /**
  * Runs `claim` under the network's sign-up throttle. `claim` returns undefined if the e-mail address is taken. That
  * outcome is throttled much sooner, because it reveals who has an account.
  */
-export async function claimEmailWithSignupThrottle<R>(
+export async function claimEmailWithSignupThrottle<const R extends { status: string }>(
   { throttle, limits }: AccountDeps,
   db: DbSession,
   network: string,
   claim: () => Promise<R | undefined>
-): Promise<R | 'taken' | ThrottledResult> {
+): Promise<R | SignupFailure> {
   const signupSubject = throttleSubjectBuilders.signup(network, limits)
   const takenSubject = throttleSubjectBuilders.takenEmail(network, limits)
   const waitMs = await throttle.getWaitMs(db, [signupSubject, takenSubject])
@@ -30,7 +34,7 @@ export async function claimEmailWithSignupThrottle<R>(
   const claimed = await claim()
   if (claimed !== undefined) return claimed
   await throttle.record(db, [takenSubject])
-  return 'taken'
+  return { status: 'emailTaken' }
 }
 
 /**
@@ -66,20 +70,16 @@ export async function addAccount(
 export function createSignupOperations(deps: AccountDeps) {
   const { store, passwords, hashQueue } = deps
 
-  const create = async (db: DbSession, { name, email, password }: SignupInput): Promise<Authenticated | undefined> => {
+  const create = async (db: DbSession, { name, email, password }: SignupInput): Promise<CreatedAccount | undefined> => {
     const hash = await passwords.hash(password)
     // The salt is random, so if this hash is stored, an earlier attempt of this same sign-up stored it.
     const account = await addAccount(store, db, { name, email, password: hash })
-    return account && { account, passwordFingerprint: getPasswordFingerprint(hash) }
+    return account && { status: 'created', account, passwordFingerprint: getPasswordFingerprint(hash) }
   }
 
   return {
     /** Creates an account for a visitor, subject to the network's sign-up throttle. */
-    signUp: (
-      db: DbSession,
-      input: SignupInput,
-      { network }: AuthRequestSource
-    ): Promise<Authenticated | 'taken' | ThrottledResult> =>
+    signUp: (db: DbSession, input: SignupInput, { network }: AuthRequestSource): Promise<SignupResult> =>
       hashQueue('signup', () => claimEmailWithSignupThrottle(deps, db, network, () => create(db, input))),
 
     /** Creates an account without throttling, for the operator. Returns undefined if the e-mail address is taken. */

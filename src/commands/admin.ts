@@ -120,9 +120,14 @@ export const handleSetPasswordCommand = (email: string, password: string) =>
   withCompatibleSchema(async (store, config) => {
     const value = validateAccountFields({ name: 'unchanged', email, password })
     const result = await buildAccountService(store, config).setPassword(store.createSession(), email, value.password)
-    if (result === 'unknown') throw new CliError(`there is no account with the e-mail ${value.email}`)
-    if (result !== 'set') throw toCliError({ password: result })
-    print('the password is set, and the sessions of that account have ended')
+    switch (result.status) {
+      case 'unknownAccount':
+        throw new CliError(`there is no account with the e-mail ${value.email}`)
+      case 'weakPassword':
+        throw toCliError({ password: result.error })
+      case 'set':
+        print('the password is set, and the sessions of that account have ended')
+    }
     const { id } = await getAccount(store, email)
     const { length } = await createTokenService(store).list(store.createSession(), id)
     if (length > 0) warn(`${length} API token(s) of that account are still valid (carrinho token revoke EMAIL)`)

@@ -50,13 +50,13 @@ async function assertSchemaWorks(store: Store, emails: string[]) {
     assert.equal((await listItems(account.id)).length, 1)
   }
   for (const email of emails) {
-    assert.equal(await accountService.setPassword(db, email, TEST_PASSWORD), 'set', `no account for ${email}`)
+    assert.equal((await accountService.setPassword(db, email, TEST_PASSWORD)).status, 'set', `no account for ${email}`)
     const login = await accountService.logIn(
       db,
       { email, password: TEST_PASSWORD },
       { network: '192.0.2.1', deviceTokens: [], language: 'pt' }
     )
-    assert.ok('account' in login, email)
+    assert.ok(login.status === 'authenticated', email)
     const before = await listItems(login.account.id)
     assert.equal(await add(login.account.id, 'Mais um'), 'done')
     assert.equal((await listItems(login.account.id)).length, before.length + 1)

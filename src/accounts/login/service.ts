@@ -5,16 +5,11 @@ import type { AccountDeps } from '../deps.ts'
 import { backfillAccountLoginKey, findAccountByEmail } from '../find-account.ts'
 import type { LoginInput } from '../schema.ts'
 import { type Authenticated, type AuthRequestSource, getPasswordFingerprint } from './device-token.ts'
-import {
-  type ThrottledResult,
-  type ThrottleSubjectTuple,
-  throttleSubjectBuilders,
-  toThrottledResult
-} from './throttle.ts'
+import { type PasswordCheckFailure, type ThrottleSubjectTuple, throttleSubjectBuilders } from './throttle.ts'
 
 /** On failure, `accountId` is the account that was tried, or undefined if no account has that e-mail address. */
-export type LoginFailure = ({ failed: true } | ThrottledResult) & { accountId: number | undefined }
-type LoginResult = Authenticated | LoginFailure
+export type LoginFailure = PasswordCheckFailure & { accountId: number | undefined }
+type LoginResult = ({ status: 'authenticated' } & Authenticated) | LoginFailure
 
 /** The minimum duration of a failed login, so that its timing does not reveal why it failed. */
 const MIN_FAILURE_RESPONSE_MS = 300
@@ -55,19 +50,20 @@ export function createLoginOperations({ store, passwords, throttle, limits, queu
       const key = toEmailLookupKey(email)
       const result = await queueAttempt('login', `account ${key}`, async (): Promise<LoginResult> => {
         const account = await findAccountByEmail(store, db, email)
-        const outcome = await throttle.attempt(db, chooseSubjects(account, key, client), () =>
+        const check = await throttle.attempt(db, chooseSubjects(account, key, client), () =>
           passwords.verify(account?.password, password)
         )
-        if (typeof outcome === 'object') return { ...toThrottledResult(outcome.waitMs), accountId: account?.id }
-        if (!outcome || !account) return { failed: true, accountId: account?.id }
+        if (check.status !== 'confirmed') return { ...check, accountId: account?.id }
+        if (!account) return { status: 'wrongPassword', accountId: undefined }
         if (!account.isAdopted) await backfillAccountLoginKey(store, db, account.id, key)
         const stored = await upgradeHash(db, account.id, account.password, password)
         return {
+          status: 'authenticated',
           account: { id: account.id, name: account.name, email: account.email },
           passwordFingerprint: getPasswordFingerprint(stored)
         }
       })
-      if (!('passwordFingerprint' in result)) await sleep(Math.max(0, respondAt - performance.now()))
+      if (result.status !== 'authenticated') await sleep(Math.max(0, respondAt - performance.now()))
       return result
     }
   }

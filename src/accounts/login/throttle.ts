@@ -45,10 +45,15 @@ export interface LoginAndSignupLimits {
 }
 
 export interface ThrottledResult {
+  status: 'throttled'
   waitSeconds: number
 }
 
+export type PasswordCheckFailure = { status: 'wrongPassword' } | ThrottledResult
+export type PasswordCheckResult = { status: 'confirmed' } | PasswordCheckFailure
+
 export const toThrottledResult = (waitMs: number): ThrottledResult => ({
+  status: 'throttled',
   waitSeconds: Math.max(1, Math.ceil(waitMs / 1000))
 })
 
@@ -164,14 +169,15 @@ export function createLoginThrottle({ loginFailures }: AccountStore) {
       db: DbSession,
       subjects: ThrottleSubjectTuple,
       verify: () => Promise<boolean>
-    ): Promise<boolean | { waitMs: number }> {
+    ): Promise<PasswordCheckResult> {
       const waitBeforeMs = await getWaitMs(db, subjects)
-      if (waitBeforeMs > 0) return { waitMs: waitBeforeMs }
+      if (waitBeforeMs > 0) return toThrottledResult(waitBeforeMs)
       const isCorrect = await verify()
       const ownFailures = isCorrect ? [] : await record(db, subjects)
       db.requireFreshRead()
       const waitAfterMs = await getWaitMs(db, subjects, ownFailures)
-      return waitAfterMs > 0 ? { waitMs: waitAfterMs } : isCorrect
+      if (waitAfterMs > 0) return toThrottledResult(waitAfterMs)
+      return { status: isCorrect ? 'confirmed' : 'wrongPassword' }
     }
   }
 }

@@ -3,9 +3,8 @@ import type { DbSession } from '../../store/db-session.ts'
 import type { AccountDeps } from '../deps.ts'
 import { findAccountByEmail } from '../find-account.ts'
 import type { Account, AuthRequestSource } from '../login/device-token.ts'
-import type { ThrottledResult } from '../login/throttle.ts'
 import { type AccountNameAndEmail, buildNoPasswordMarker } from '../queries.ts'
-import { addAccount, claimEmailWithSignupThrottle } from '../signup.ts'
+import { addAccount, claimEmailWithSignupThrottle, type SignupFailure } from '../signup.ts'
 
 /** Identifies a user at an OpenID provider. The provider never gives the same subject to another user. */
 export interface OpenIdIdentity {
@@ -53,11 +52,11 @@ export function createOpenIdOperations(deps: AccountDeps) {
       login: OpenIdIdentity,
       { name, email }: AccountNameAndEmail,
       { network }: AuthRequestSource
-    ): Promise<Account | 'taken' | ThrottledResult> =>
+    ): Promise<{ status: 'created'; account: Account } | SignupFailure> =>
       claimEmailWithSignupThrottle(deps, db, network, async () => {
         const account = await addAccount(store, db, { name, email, password: buildNoPasswordMarker(getLoginId(login)) })
         if (account) await link(db, account.id, login)
-        return account
+        return account && { status: 'created', account }
       }),
 
     isLinkedToOpenId: (db: DbSession, accountId: number): Promise<boolean> => openIdLogins.isLinked(db, accountId),

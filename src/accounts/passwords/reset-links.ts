@@ -1,19 +1,17 @@
 import { computeSha256Digest, generateSecretToken } from '../../shared/crypto.ts'
 import type { DbSession } from '../../store/db-session.ts'
+import type { Account } from '../login/device-token.ts'
 import type { AccountStore } from '../store.ts'
 
 const RESET_LINK_TTL_MS = 60 * 60_000
 
 /**
- * The reason why a password reset link is no longer valid. `used` also applies if the password or the e-mail address
+ * The reason why a password reset link is not valid. `used` also applies if the password or the e-mail address
  * has changed since.
  */
-export type InvalidResetLinkReason = 'used' | 'expired'
+export type InvalidResetLinkReason = 'unknown' | 'used' | 'expired'
 
-interface PasswordResetLink {
-  account: { id: number; name: string; email: string }
-  closed: InvalidResetLinkReason | undefined
-}
+type PasswordResetLink = { status: 'valid'; account: Account } | { status: InvalidResetLinkReason }
 
 /** Creates the token of a single-use password reset link that is valid for an hour. Only its hash is stored. */
 export async function createPasswordResetToken(
@@ -34,15 +32,15 @@ export async function createPasswordResetToken(
   return token
 }
 
-/** Finds a reset link and its account without consuming the link. Returns undefined for an unknown token. */
+/** Finds a reset link and its account without consuming the link. */
 export async function findPasswordResetLink(
   { resets }: AccountStore,
   db: DbSession,
   token: string
-): Promise<PasswordResetLink | undefined> {
+): Promise<PasswordResetLink> {
   const found = await resets.find(db, computeSha256Digest(token))
-  if (!found) return undefined
+  if (!found) return { status: 'unknown' }
   const { accountId: id, name, email, closedAt, expiresAt } = found
-  const closed = closedAt !== null ? 'used' : expiresAt <= Date.now() ? 'expired' : undefined
-  return { account: { id, name, email }, closed }
+  if (closedAt !== null) return { status: 'used' }
+  return expiresAt <= Date.now() ? { status: 'expired' } : { status: 'valid', account: { id, name, email } }
 }

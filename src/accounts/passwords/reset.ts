@@ -7,12 +7,7 @@ import { Rollback } from '../../store/errors.ts'
 import type { AccountDeps } from '../deps.ts'
 import { findAccountByEmail } from '../find-account.ts'
 import type { AuthRequestSource } from '../login/device-token.ts'
-import {
-  getAccountThrottleSubjects,
-  type ThrottledResult,
-  throttleSubjectBuilders,
-  toThrottledResult
-} from '../login/throttle.ts'
+import { getAccountThrottleSubjects, type ThrottledResult, throttleSubjectBuilders } from '../login/throttle.ts'
 import { buildNotificationMails } from '../notifications.ts'
 import { revokeAccountApiTokens } from '../tokens/service.ts'
 import { setPasswordAndEndSessions } from './change-password.ts'
@@ -23,6 +18,12 @@ import { createPasswordResetToken, findPasswordResetLink, type InvalidResetLinkR
 const MIN_RESPONSE_MS = 300
 /** An id that no account has. */
 const NO_ACCOUNT_ID = 0
+
+/** `ended` counts sessions, and `revoked` API tokens. */
+type ResetResult =
+  | { status: 'reset'; accountId: number; ended: number; revoked: number }
+  | { status: InvalidResetLinkReason }
+type SetPasswordResult = { status: 'set' | 'unknownAccount' } | { status: 'weakPassword'; error: FieldError }
 
 /** Creates the part of the account service that sets a new password without the old one. */
 export function createPasswordResetOperations(deps: AccountDeps) {
@@ -36,7 +37,7 @@ export function createPasswordResetOperations(deps: AccountDeps) {
       db: DbSession,
       email: string,
       { network, language }: AuthRequestSource
-    ): Promise<{ accountId: number | undefined } | ThrottledResult> {
+    ): Promise<{ status: 'queued'; accountId: number | undefined } | ThrottledResult> {
       const respondAt = performance.now() + MIN_RESPONSE_MS
       const key = toEmailLookupKey(email)
       const subjects = [
@@ -44,10 +45,8 @@ export function createPasswordResetOperations(deps: AccountDeps) {
         throttleSubjectBuilders.resetByNetwork(network, limits)
       ] as const
       // Every request counts as a failed attempt, whatever its outcome.
-      const outcome = await queueAttempt('reset', `reset ${key}`, () =>
-        throttle.attempt(db, subjects, async () => false)
-      )
-      if (typeof outcome === 'object') return toThrottledResult(outcome.waitMs)
+      const check = await queueAttempt('reset', `reset ${key}`, () => throttle.attempt(db, subjects, async () => false))
+      if (check.status === 'throttled') return check
       const account = await findAccountByEmail(store, db, email)
       // A mail is queued for an unknown address too, so that both cases take the same time. The mail worker drops it.
       const recipient = { accountId: account?.id ?? NO_ACCOUNT_ID, language }
@@ -55,7 +54,7 @@ export function createPasswordResetOperations(deps: AccountDeps) {
         await db.withRetry(() => store.mails.add(db, mail))
       }
       await sleep(Math.max(0, respondAt - performance.now()))
-      return { accountId: account?.id }
+      return { status: 'queued', accountId: account?.id }
     },
 
     /**
@@ -76,9 +75,9 @@ export function createPasswordResetOperations(deps: AccountDeps) {
       password: string,
       { deviceTokens, language }: AuthRequestSource,
       { revokeTokens = false }: { revokeTokens?: boolean } = {}
-    ): Promise<{ accountId: number; ended: number; revoked: number } | InvalidResetLinkReason | 'unknown'> {
+    ): Promise<ResetResult> {
       const link = await findPasswordResetLink(store, db, token)
-      if (!link || link.closed) return link?.closed ?? 'unknown'
+      if (link.status !== 'valid') return link
       const { id: accountId, email } = link.account
       const hash = await hashQueue('reset', () => passwords.hash(password))
       const notifications = buildNotificationMails(deps, { accountId, language }, [
@@ -95,26 +94,27 @@ export function createPasswordResetOperations(deps: AccountDeps) {
         const ended = await setPasswordAndEndSessions(store, db, { accountId, hash, notifications, beforeReplace })
         // Until the commit, the old password could still create a token.
         if (revokeTokens) revoked += await db.withRetry(() => revokeAccountApiTokens(store, db, accountId))
-        return { accountId, ended, revoked }
+        return { status: 'reset', accountId, ended, revoked }
       } catch (error) {
         if (!(error instanceof Rollback)) throw error
         // The salt is random, so if this hash is stored, an earlier attempt of this same request stored it.
-        return (await store.accounts.findPassword(db, accountId)) === hash ? { accountId, ended: 0, revoked } : 'used'
+        const isStored = (await store.accounts.findPassword(db, accountId)) === hash
+        return isStored ? { status: 'reset', accountId, ended: 0, revoked } : { status: 'used' }
       }
     },
 
     /** Sets a password without the old one and ends all sessions. For the operator's command line. */
-    async setPassword(db: DbSession, email: string, password: string): Promise<'set' | 'unknown' | FieldError> {
+    async setPassword(db: DbSession, email: string, password: string): Promise<SetPasswordResult> {
       const account = await findAccountByEmail(store, db, email)
-      if (!account) return 'unknown'
+      if (!account) return { status: 'unknownAccount' }
       const weakness = findPasswordWeakness(password, account)
-      if (weakness) return { key: weakness }
+      if (weakness) return { status: 'weakPassword', error: { key: weakness } }
       const hash = await passwords.hash(password)
       const beforeReplace = async (tx: Db) => {
         if (!account.isAdopted) await store.accounts.setEmailKey(tx, account.id, toEmailLookupKey(email))
       }
       await setPasswordAndEndSessions(store, db, { accountId: account.id, hash, beforeReplace })
-      return 'set'
+      return { status: 'set' }
     }
   }
 }

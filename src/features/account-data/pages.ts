@@ -72,7 +72,7 @@ export function registerAccountExportDeleteRoutes(
       if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
       const { id } = getSignedInAccount(request)
       const result = await accountService.close(request.db, id, checked.value.current, getAuthRequestSource(request))
-      if (result !== 'closed') return rejectFailedPasswordCheck(request, reply, result, form)
+      if (result.status !== 'closed') return rejectFailedPasswordCheck(request, reply, result, form)
       logSecurityEvent(request, 'account.deleted', { account: id })
       await endLoginSession(request, reply)
       removeDeviceToken(request, reply, id)

@@ -116,16 +116,18 @@ export function registerAccountSettingsRoutes(
       change,
       getAuthRequestSource(request)
     )
-    if (result === 'taken') {
-      logSecurityEvent(request, 'email.taken')
-      const errors = { email: { key: 'field.emailTakenByOther' } } as const
-      return sendRouteOutcome(request, reply, { ...form, status: 400, errors })
+    switch (result.status) {
+      case 'emailTaken': {
+        logSecurityEvent(request, 'email.taken')
+        const errors = { email: { key: 'field.emailTakenByOther' } } as const
+        return sendRouteOutcome(request, reply, { ...form, status: 400, errors })
+      }
+      case 'emailThrottled':
+        return rejectThrottledForm(request, reply, result, 'email.throttled', form)
+      case 'wrongPassword':
+      case 'throttled':
+        return rejectFailedPasswordCheck(request, reply, result, form)
     }
-    if (typeof result === 'object' && 'tooManyEmails' in result) {
-      logSecurityEvent(request, 'email.throttled', result.tooManyEmails)
-      return rejectThrottledForm(request, reply, result.tooManyEmails, 'account.identity.throttled', form)
-    }
-    if (result === 'wrong' || 'waitSeconds' in result) return rejectFailedPasswordCheck(request, reply, result, form)
     if (change.name !== undefined) logSecurityEvent(request, 'name.changed')
     if (result.isEmailChanged) logSecurityEvent(request, 'email.changed')
     return sendRouteOutcome(request, reply, {
@@ -147,7 +149,7 @@ export function registerAccountSettingsRoutes(
       currentSessionHash,
       getAuthRequestSource(request)
     )
-    if (result === 'wrong' || 'waitSeconds' in result) return rejectFailedPasswordCheck(request, reply, result, form)
+    if (result.status !== 'changed') return rejectFailedPasswordCheck(request, reply, result, form)
     // Starts a new session, so that a stolen copy of the old cookie is useless.
     await startLoginSession(request, account)
     addDeviceToken(request, reply, { account, passwordFingerprint: result.passwordFingerprint })
@@ -165,7 +167,7 @@ export function registerAccountSettingsRoutes(
     const currentSessionHash = getCurrentSessionHash(request)
     const { id } = getSignedInAccount(request)
     const result = await accountService.endOtherSessions(request.db, id, checked.value.current, currentSessionHash)
-    if (result === 'wrong' || 'waitSeconds' in result) return rejectFailedPasswordCheck(request, reply, result, form)
+    if (result.status !== 'ended') return rejectFailedPasswordCheck(request, reply, result, form)
     logSecurityEvent(request, 'sessions.ended', { ended: result.ended })
     return sendRouteOutcome(request, reply, {
       redirectTo: ACCOUNT_PATH,

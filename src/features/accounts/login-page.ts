@@ -86,7 +86,7 @@ export function registerLoginRoutes(
     if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
 
     const result = await accountService.logIn(request.db, checked.value, getAuthRequestSource(request))
-    if (!('account' in result))
+    if (result.status !== 'authenticated')
       return rejectFailedLogin(request, reply, result, form, { message: getRequestTranslator(request)('login.failed') })
     const redirectTo = await getPostLoginPath(request, lastListService, result.account.id, fields.next)
     await startLoginSession(request, result.account, isSharedComputerBoxChecked(fields))

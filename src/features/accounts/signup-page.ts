@@ -20,7 +20,7 @@ import {
 } from '../../http/response/email-typo-prompt.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
-import type { RawFormValues } from '../../shared/form-schema.ts'
+import type { FieldErrors, RawFormValues } from '../../shared/form-schema.ts'
 
 export function registerSignupRoutes(
   app: FastifyInstance,
@@ -75,28 +75,20 @@ export function registerSignupRoutes(
       error: 'signup',
       page: (formErrors: FormErrors) => renderPage(reply, fields, formErrors, { emailTypo })
     })
+    const reject = (errors: FieldErrors, emailTypo?: EmailTypo) =>
+      sendRouteOutcome(request, reply, { ...formContext(emailTypo), status: 400, errors })
     const checked = signupForm.check(fields)
-    if (!checked.ok) return sendRouteOutcome(request, reply, { ...formContext(), status: 400, errors: checked.errors })
+    if (!checked.ok) return reject(checked.errors)
     const emailTypo = findEmailTypoToConfirm(fields, checked.value.email)
-    if (emailTypo)
-      return sendRouteOutcome(request, reply, {
-        ...formContext(emailTypo),
-        status: 400,
-        errors: toEmailTypoErrors(emailTypo)
-      })
+    if (emailTypo) return reject(toEmailTypoErrors(emailTypo), emailTypo)
 
     const result = await accountService.signUp(request.db, checked.value, getAuthRequestSource(request))
-    if (result === 'taken') {
-      logSecurityEvent(request, 'signup.taken')
-      return sendRouteOutcome(request, reply, {
-        ...formContext(),
-        status: 400,
-        errors: { email: { key: 'field.emailTaken' } }
-      })
-    }
-    if ('waitSeconds' in result) {
-      logSecurityEvent(request, 'signup.throttled', result)
-      return rejectThrottledForm(request, reply, result, 'signup.throttled', formContext())
+    switch (result.status) {
+      case 'emailTaken':
+        logSecurityEvent(request, 'signup.taken')
+        return reject({ email: { key: 'field.emailTaken' } })
+      case 'throttled':
+        return rejectThrottledForm(request, reply, result, 'signup.throttled', formContext())
     }
     const { account } = result
     await startLoginSession(request, account, isSharedComputerBoxChecked(fields))

@@ -72,8 +72,8 @@ export function registerOpenIdSettingsRoutes(
       const checked = currentPasswordForm.check(getFormBody(request))
       if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
       const { id } = getSignedInAccount(request)
-      const confirmed = await accountService.confirmPassword(request.db, id, checked.value.current)
-      if (confirmed !== 'right') return rejectFailedPasswordCheck(request, reply, confirmed, form)
+      const check = await accountService.confirmPassword(request.db, id, checked.value.current)
+      if (check.status !== 'confirmed') return rejectFailedPasswordCheck(request, reply, check, form)
       await accountService.unlinkOpenId(request.db, id)
       logSecurityEvent(request, 'openid.parted')
       return sendRouteOutcome(request, reply, {

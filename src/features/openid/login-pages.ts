@@ -94,16 +94,18 @@ export async function registerOpenIdLoginRoutes(
       identity,
       getAuthRequestSource(request)
     )
-    if (result === 'taken') {
-      logSecurityEvent(request, 'signup.taken')
-      return redirectWithLoginError(request, reply, loginUrl, 'openid.unverified', { name })
+    switch (result.status) {
+      case 'emailTaken':
+        logSecurityEvent(request, 'signup.taken')
+        return redirectWithLoginError(request, reply, loginUrl, 'openid.unverified', { name })
+      case 'throttled': {
+        logSecurityEvent(request, 'signup.throttled', { waitSeconds: result.waitSeconds })
+        const wait = formatDuration(getRequestLanguage(request), result.waitSeconds)
+        return redirectWithLoginError(request, reply, loginUrl, 'signup.throttled', { wait })
+      }
+      case 'created':
+        return finishOpenIdSignup(request, reply, result.account, options)
     }
-    if ('waitSeconds' in result) {
-      logSecurityEvent(request, 'signup.throttled', result)
-      const wait = formatDuration(getRequestLanguage(request), result.waitSeconds)
-      return redirectWithLoginError(request, reply, loginUrl, 'signup.throttled', { wait })
-    }
-    return finishOpenIdSignup(request, reply, result, options)
   }
 
   /** Handles the callback for a user who went to the provider from their account page. */
@@ -218,7 +220,7 @@ export async function registerOpenIdLoginRoutes(
 
       const password = checked.value.current
       const result = await accountService.logIn(request.db, { email, password }, getAuthRequestSource(request))
-      if (!('account' in result))
+      if (result.status !== 'authenticated')
         return rejectFailedLogin(request, reply, result, form, { errors: { password: { key: 'field.passwordWrong' } } })
       const { account } = result
       const redirectTo = await getPostLoginPath(request, lastListService, account.id, next)

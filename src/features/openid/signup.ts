@@ -103,15 +103,15 @@ export function registerOpenIdEmailFormRoutes(
       identity,
       getAuthRequestSource(request)
     )
-    if (result === 'taken') {
-      logSecurityEvent(request, 'signup.taken')
-      return reject({ email: { key: 'openid.email.taken', params: { name } } })
+    switch (result.status) {
+      case 'emailTaken':
+        logSecurityEvent(request, 'signup.taken')
+        return reject({ email: { key: 'openid.email.taken', params: { name } } })
+      case 'throttled':
+        return rejectThrottledForm(request, reply, result, 'signup.throttled', formContext())
+      case 'created':
+        cookie.clear(reply)
+        return finishOpenIdSignup(request, reply, result.account, flow)
     }
-    if ('waitSeconds' in result) {
-      logSecurityEvent(request, 'signup.throttled', result)
-      return rejectThrottledForm(request, reply, result, 'signup.throttled', formContext())
-    }
-    cookie.clear(reply)
-    return finishOpenIdSignup(request, reply, result, flow)
   })
 }

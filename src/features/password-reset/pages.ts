@@ -53,10 +53,7 @@ export async function registerPasswordResetRoutes(
       const checked = forgotPasswordForm.check(fields)
       if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
       const result = await accountService.requestReset(request.db, checked.value.email, getAuthRequestSource(request))
-      if ('waitSeconds' in result) {
-        logSecurityEvent(request, 'reset.throttled', result)
-        return rejectThrottledForm(request, reply, result, 'forgotten.throttled', form)
-      }
+      if (result.status === 'throttled') return rejectThrottledForm(request, reply, result, 'reset.throttled', form)
       logSecurityEvent(request, 'reset.asked', { account: result.accountId ?? null })
       return sendRouteOutcome(request, reply, { redirectTo: LINK_SENT_URL })
     })
@@ -66,7 +63,7 @@ export async function registerPasswordResetRoutes(
     await registerPublicLinkGuards(resetLinkScope)
 
     /** Responds with the reason why a reset link is invalid, and what to do instead. */
-    const rejectLink = (request: FastifyRequest, reply: FastifyReply, reason: InvalidResetLinkReason | 'unknown') => {
+    const rejectLink = (request: FastifyRequest, reply: FastifyReply, reason: InvalidResetLinkReason) => {
       logSecurityEvent(request, 'reset.refused', { why: reason })
       return sendRouteOutcome(request, reply, {
         status: reason === 'unknown' ? 404 : 410,
@@ -80,7 +77,7 @@ export async function registerPasswordResetRoutes(
     // Mail servers open links to scan them, so a GET must not use up the link.
     resetLinkScope.get(`${RESET_PATH}/:token`, async (request, reply) => {
       const link = await accountService.findResetLink(request.db, getToken(request))
-      if (!link || link.closed) return rejectLink(request, reply, link?.closed ?? 'unknown')
+      if (link.status !== 'valid') return rejectLink(request, reply, link.status)
       return sendRouteOutcome(request, reply, {
         page: () => renderPasswordForm(request, reply, link.account.email, true, NO_ERRORS)
       })
@@ -105,7 +102,7 @@ export async function registerPasswordResetRoutes(
     resetLinkScope.post(`${RESET_PATH}/:token`, { config: { form: resetForm } }, async (request, reply) => {
       const token = getToken(request)
       const link = await accountService.findResetLink(request.db, token)
-      if (!link || link.closed) return rejectLink(request, reply, link?.closed ?? 'unknown')
+      if (link.status !== 'valid') return rejectLink(request, reply, link.status)
       const fields = getFormBody(request)
       const revokeTokens = rawValue(fields, REVOKE_TOKENS_FIELD) === '1'
       const checked = validateNewPasswordForm(fields, link.account)
@@ -114,16 +111,9 @@ export async function registerPasswordResetRoutes(
           renderPasswordForm(request, reply, link.account.email, revokeTokens, formErrors)
         return sendRouteOutcome(request, reply, { status: 400, error: 'reset', errors: checked.errors, page })
       }
-      const result = await accountService.resetPassword(
-        request.db,
-        token,
-        checked.value,
-        getAuthRequestSource(request),
-        {
-          revokeTokens
-        }
-      )
-      if (typeof result === 'string') return rejectLink(request, reply, result)
+      const source = getAuthRequestSource(request)
+      const result = await accountService.resetPassword(request.db, token, checked.value, source, { revokeTokens })
+      if (result.status !== 'reset') return rejectLink(request, reply, result.status)
       const { accountId: account, ended, revoked } = result
       logSecurityEvent(request, 'password.reset', { account, ended })
       if (revoked > 0) logSecurityEvent(request, 'token.revoked', { account, ended: revoked })

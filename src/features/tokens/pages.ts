@@ -67,8 +67,9 @@ export function registerApiTokenPages(
       return sendRouteOutcome(request, reply, { status: 400, error: 'invalid', errors: checked.errors, page })
     const { current, name, scope, days } = checked.value
     if (!isTokenScope(scope)) throw new Error('token scope was not validated')
-    const confirmed = await accountService.confirmPassword(db, account.id, current)
-    if (confirmed !== 'right') return rejectFailedPasswordCheck(request, reply, confirmed, { error: 'account', page })
+    const check = await accountService.confirmPassword(db, account.id, current)
+    if (check.status !== 'confirmed')
+      return rejectFailedPasswordCheck(request, reply, check, { error: 'account', page })
 
     const created = await tokenService.create(
       db,
@@ -83,11 +84,11 @@ export function registerApiTokenPages(
     }
     // A password reset during the first check could not revoke this token, which did not exist yet.
     db.requireFreshRead()
-    const reconfirmed = await accountService.confirmPassword(db, account.id, current)
-    if (reconfirmed !== 'right') {
+    const recheck = await accountService.confirmPassword(db, account.id, current)
+    if (recheck.status !== 'confirmed') {
       await tokenService.revoke(db, account.id, created.id)
       form.operation = ''
-      return rejectFailedPasswordCheck(request, reply, reconfirmed, { error: 'account', page })
+      return rejectFailedPasswordCheck(request, reply, recheck, { error: 'account', page })
     }
     logSecurityEvent(request, 'token.made', { token: created.id, scope })
     // Only this response shows the token. A redirect would have to carry it along.

@@ -1,7 +1,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { LoginFailure } from '../../accounts/login/service.ts'
-import type { ThrottledResult } from '../../accounts/login/throttle.ts'
-import { formatDuration, type MessageKey } from '../../i18n/index.ts'
+import type { PasswordCheckFailure } from '../../accounts/login/throttle.ts'
+import { formatDuration } from '../../i18n/index.ts'
 import { logSecurityEvent } from '../logging/security-log.ts'
 import { getRequestLanguage, getRequestTranslator } from '../request/language.ts'
 import { type FormErrors, type RejectedOutcome, sendRouteOutcome } from '../response/respond.ts'
@@ -13,18 +13,26 @@ interface RejectedForm {
   page: (errors: FormErrors) => Promise<unknown>
 }
 
-/**
- * Rejects a form with 429 after too many attempts. `key` is the message to show, with a `{wait}` placeholder for the
- * duration.
- */
+/** The message to show for each security event, with a `{wait}` placeholder for the duration. */
+const THROTTLE_MESSAGE_KEYS = {
+  'login.throttled': 'login.throttled',
+  'password.throttled': 'login.throttled',
+  'signup.throttled': 'signup.throttled',
+  'email.throttled': 'account.identity.throttled',
+  'reset.throttled': 'forgotten.throttled'
+} as const
+
+/** Rejects a form with 429 after too many attempts, and logs `event`, by default for the signed-in account. */
 export function rejectThrottledForm(
   request: FastifyRequest,
   reply: FastifyReply,
-  { waitSeconds }: ThrottledResult,
-  key: MessageKey,
+  { waitSeconds, account = request.account?.id ?? null }: { waitSeconds: number; account?: number | null },
+  event: keyof typeof THROTTLE_MESSAGE_KEYS,
   form: RejectedForm
 ): unknown {
-  const message = getRequestTranslator(request)(key, { wait: formatDuration(getRequestLanguage(request), waitSeconds) })
+  logSecurityEvent(request, event, { account, waitSeconds })
+  const wait = formatDuration(getRequestLanguage(request), waitSeconds)
+  const message = getRequestTranslator(request)(THROTTLE_MESSAGE_KEYS[event], { wait })
   return sendRouteOutcome(request, reply, { ...form, status: 429, retryAfterSeconds: waitSeconds, message })
 }
 
@@ -37,29 +45,31 @@ export function rejectFailedLogin(
   whenWrong: Pick<RejectedOutcome, 'message' | 'errors'>
 ): unknown {
   const account = failure.accountId ?? null
-  if ('waitSeconds' in failure) {
-    logSecurityEvent(request, 'login.throttled', { account, waitSeconds: failure.waitSeconds })
-    return rejectThrottledForm(request, reply, failure, 'login.throttled', form)
+  switch (failure.status) {
+    case 'throttled':
+      return rejectThrottledForm(request, reply, { ...failure, account }, 'login.throttled', form)
+    case 'wrongPassword':
+      logSecurityEvent(request, 'login.failed', { account })
+      return sendRouteOutcome(request, reply, { ...form, status: 401, ...whenWrong })
   }
-  logSecurityEvent(request, 'login.failed', { account })
-  return sendRouteOutcome(request, reply, { ...form, status: 401, ...whenWrong })
 }
 
 /** Rejects a form whose password confirmation was wrong (400) or throttled (429), and logs the attempt. */
 export function rejectFailedPasswordCheck(
   request: FastifyRequest,
   reply: FastifyReply,
-  result: 'wrong' | ThrottledResult,
+  failure: PasswordCheckFailure,
   form: RejectedForm
 ): unknown {
-  if (result === 'wrong') {
-    logSecurityEvent(request, 'password.wrong')
-    return sendRouteOutcome(request, reply, {
-      ...form,
-      status: 400,
-      errors: { password: { key: 'field.passwordWrong' } }
-    })
+  switch (failure.status) {
+    case 'throttled':
+      return rejectThrottledForm(request, reply, failure, 'password.throttled', form)
+    case 'wrongPassword':
+      logSecurityEvent(request, 'password.wrong')
+      return sendRouteOutcome(request, reply, {
+        ...form,
+        status: 400,
+        errors: { password: { key: 'field.passwordWrong' } }
+      })
   }
-  logSecurityEvent(request, 'password.throttled', result)
-  return rejectThrottledForm(request, reply, result, 'login.throttled', form)
 }

@@ -135,6 +135,17 @@ forEachEngine('the security log', engine => {
     const throttled = getEvents(site.server).findLast(({ event }) => event === 'login.throttled')
     assert.deepEqual([throttled?.account, throttled?.address], [id, otherClient.address])
     assert.ok((throttled?.waitSeconds ?? 0) > 0)
+    assert.deepEqual(Object.keys(throttled ?? {}).sort(), [
+      'account',
+      'address',
+      'event',
+      'level',
+      'msg',
+      'reqId',
+      'server',
+      'time',
+      'waitSeconds'
+    ])
 
     const signupClient = new TestClient(t, site.server)
     await signupClient.get('/signup')
