@@ -83,7 +83,7 @@ export const integerField = <M extends FieldMetadata & { minimum: number; maximu
   metadata: M
 ) => withMetadata(Type.Integer(), metadata)
 
-/** Defines a text field whose validator is supplied by the form. */
+/** Defines a text field without built-in validation. The form that uses it supplies the validator. */
 export const customTextField = (metadata: FieldMetadata & { maxLength?: number; multiline?: boolean }) =>
   withMetadata(Type.String(), metadata)
 

@@ -5,7 +5,7 @@ import type { AccountDeps } from '../deps.ts'
 import { backfillAccountLoginKey, findAccountByEmail } from '../find-account.ts'
 import type { LoginInput } from '../schema.ts'
 import { type Authenticated, type AuthRequestSource, getPasswordFingerprint } from './device-token.ts'
-import { type PasswordCheckFailure, type ThrottleSubjectTuple, throttleSubjectBuilders } from './throttle.ts'
+import { type AttemptCounters, type PasswordCheckFailure, throttleSubjectBuilders } from './throttle.ts'
 
 /** On failure, `accountId` is the account that was tried, or undefined if no account has that e-mail address. */
 export type LoginFailure = PasswordCheckFailure & { accountId: number | undefined }
@@ -34,7 +34,7 @@ export function createLoginOperations({ store, passwords, throttle, limits, queu
     account: { id: number; password: string } | undefined,
     key: string,
     { network, deviceTokens }: AuthRequestSource
-  ): ThrottleSubjectTuple => {
+  ): AttemptCounters => {
     const deviceToken = deviceTokens.find(({ accountId }) => accountId === account?.id)
     if (!deviceToken || !account)
       return [throttleSubjectBuilders.account(key), throttleSubjectBuilders.network(network, limits)]

@@ -35,7 +35,7 @@ interface ThrottleSubject {
 }
 
 /** The one or two counters that a failure is charged to, such as an account and a network. */
-export type ThrottleSubjectTuple = readonly [ThrottleSubject] | readonly [ThrottleSubject, ThrottleSubject]
+export type AttemptCounters = readonly [ThrottleSubject] | readonly [ThrottleSubject, ThrottleSubject]
 
 export interface LoginAndSignupLimits {
   /** Failed logins allowed per network before throttling. A whole classroom may share one IP address. */
@@ -120,7 +120,7 @@ export function createLoginThrottle({ loginFailures }: AccountStore) {
   /** Returns the milliseconds to wait before an attempt, or 0 if it may proceed. Ignores the rows in `ownFailures`. */
   const getWaitMs = async (
     db: DbSession,
-    subjects: ThrottleSubjectTuple,
+    subjects: AttemptCounters,
     ownFailures: LoginFailure[] = []
   ): Promise<number> => {
     const now = Date.now()
@@ -140,7 +140,7 @@ export function createLoginThrottle({ loginFailures }: AccountStore) {
     return Math.max(...waits)
   }
 
-  const record = (db: DbSession, subjects: ThrottleSubjectTuple): Promise<LoginFailure[]> =>
+  const record = (db: DbSession, subjects: AttemptCounters): Promise<LoginFailure[]> =>
     Promise.all(
       subjects.map(async ({ id: subject }) => {
         const row = { id: generateRandomId(), subject, failedAt: Date.now() }
@@ -156,7 +156,7 @@ export function createLoginThrottle({ loginFailures }: AccountStore) {
     )
 
   return {
-    getWaitMs: (db: DbSession, subjects: ThrottleSubjectTuple): Promise<number> => getWaitMs(db, subjects),
+    getWaitMs: (db: DbSession, subjects: AttemptCounters): Promise<number> => getWaitMs(db, subjects),
     record,
 
     /**
@@ -167,7 +167,7 @@ export function createLoginThrottle({ loginFailures }: AccountStore) {
      */
     async attempt(
       db: DbSession,
-      subjects: ThrottleSubjectTuple,
+      subjects: AttemptCounters,
       verify: () => Promise<boolean>
     ): Promise<PasswordCheckResult> {
       const waitBeforeMs = await getWaitMs(db, subjects)

@@ -19,7 +19,7 @@ export interface XmlElement {
 }
 
 export interface XmlArchive {
-  /** The sum of the declared sizes. Reading a file fails as soon as it exceeds its own. */
+  /** The total size that the archive declares for its files. `read` throws if a file is larger than declared. */
   uncompressedBytes: number
   has(path: string): boolean
   /** Yields the elements that end in each chunk of a file, so children come before their parent. */
