@@ -15,13 +15,12 @@ import { registerHomeRoutes } from './features/home/pages.ts'
 import { registerImportExportApiRoutes } from './features/import-export/api.ts'
 import { registerAllListsExportRoute, registerListExportRoute } from './features/import-export/export-pages.ts'
 import { registerImportRoutes, registerImportUndoRoute } from './features/import-export/import-page.ts'
+import { registerLegacyRemoveItemRoute, registerListActionRoutes } from './features/items/actions/routes.ts'
 import { registerItemApiRoutes } from './features/items/api.ts'
 import { registerBulkItemApiRoutes } from './features/items/api-bulk.ts'
-import { registerItemButtonRoutes } from './features/items/pages/actions.ts'
 import { registerEditItemRoutes } from './features/items/pages/edit.ts'
 import { registerGuestLinkRoutes } from './features/items/pages/guest.ts'
 import { registerLegacyLanguageLogoutRoutes } from './features/items/pages/legacy-navigation.ts'
-import { registerLegacyRemoveItemRoute } from './features/items/pages/legacy-remove.ts'
 import { registerListPageRoutes } from './features/items/pages/list.ts'
 import { registerPreLoginTicksPage } from './features/items/pages/pending-ticks.ts'
 import { registerShareTargetRoute } from './features/items/pages/share-target.ts'
@@ -133,7 +132,7 @@ export async function registerAuthenticatedPageRoutes(scope: FastifyInstance, se
 /** Registers the pages of one list. Called for `/carrinho` and for `/listas/:list`, in a scope that checks access. */
 async function registerListRoutes(scope: FastifyInstance, services: Services): Promise<void> {
   registerListPageRoutes(scope, services)
-  registerItemButtonRoutes(scope, services)
+  registerListActionRoutes(scope, services)
   registerLegacyLanguageLogoutRoutes(scope, services)
   registerPreLoginTicksPage(scope, services)
   registerEditItemRoutes(scope, services)

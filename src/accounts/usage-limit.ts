@@ -26,7 +26,7 @@ export async function countUse(
   tx: Db,
   { subject: parts, max, windowMs = LOGIN_FAILURE_WINDOW_MS }: UsageLimit,
   key: string = generateRandomId()
-): Promise<{ status: 'counted' | 'already' } | RateLimited> {
+): Promise<{ status: 'counted' | 'replayed' } | RateLimited> {
   const subject = computeSha256Digest('usage limit', ...parts)
   const id = key.slice(0, ID_LENGTH)
   const now = Date.now()
@@ -37,5 +37,5 @@ export async function countUse(
     return { status: 'rateLimited', retryAfterSeconds: Math.ceil((oldest.failedAt - window.since) / 1000) }
   }
   const isNew = await loginFailureQueries.addIfAbsent(tx, { id, subject, failedAt: now })
-  return { status: isNew ? 'counted' : 'already' }
+  return { status: isNew ? 'counted' : 'replayed' }
 }

@@ -124,6 +124,12 @@ export const getTranslatorForLanguage = (language: Language): TranslateFunction 
 export const translateMessage = (t: TranslateFunction, { key, params, also = [] }: MessageDescriptor): string =>
   [t(key, params), ...also.map(message => translateMessage(t, message))].join(' ')
 
+/** Returns a message with further sentences at its end. */
+export const appendMessages = (message: MessageDescriptor, more: readonly MessageDescriptor[]): MessageDescriptor => ({
+  ...message,
+  also: [...(message.also ?? []), ...more]
+})
+
 /**
  * The number of characters of an Accept-Language header that are read. No browser sends more, so the rest is ignored.
  */

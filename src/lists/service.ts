@@ -3,16 +3,14 @@ import { Rollback } from '../store/errors.ts'
 import type { ListChangeKind } from '../store/tables.ts'
 import { isFirstListId, type ListAccess, type ListRole } from './access.ts'
 import {
-  type ChangeApplied,
-  type ChangeRejected,
   createChangeRequest,
   failsVersionPrecondition,
   type Precondition,
-  toChangeResult,
   toPreconditionDigestInput
 } from './changes/change-log.ts'
 import { invertItemChanges, type ListSettings } from './changes/diff.ts'
 import { type LockedList, listWriter, placeholderFirstList, toListSettings } from './changes/list-writer.ts'
+import { type ChangeApplied, type ChangeRejected, toChangeResult } from './changes/results.ts'
 import { UNDO_WINDOW_MS } from './history/service.ts'
 import { type ListInfo, toListInfo } from './items/service.ts'
 import { dropConflictingUids } from './items/uids.ts'
@@ -254,18 +252,18 @@ export function createListService({ lists, changes, history, members }: ListStor
       key?: string
     ): Promise<ChangeResult | { status: 'tooOld' }> {
       const changeRequest = createChangeRequest(actorId, key, 'restore', id)
-      const outcome = await changes.applyToLists<{ status: 'tooOld' | 'noList' }>(
+      const outcome = await changes.applyToLists<{ status: 'tooOld' | 'listNotFound' }>(
         db,
         changeRequest,
         async (tx, recordChange) => {
           const list = id === 'first' ? undefined : await lists.lockRemoved(tx, accountId, id)
-          if (!list?.removedAt) throw new Rollback({ status: 'noList' })
+          if (!list?.removedAt) throw new Rollback({ status: 'listNotFound' })
           const { removedAt, version } = list
           if (removedAt < changeRequest.at - UNDO_WINDOW_MS) throw new Rollback({ status: 'tooOld' })
           // A deleted list cannot be changed, so its latest change is the deletion.
           const latest = await history.findEarlierVersion(tx, list.id, version, 0)
           const removal = await history.findWhole(tx, list.id, latest)
-          if (removal?.detail.list?.after.removedAt !== removedAt) throw new Rollback({ status: 'noList' })
+          if (removal?.detail.list?.after.removedAt !== removedAt) throw new Rollback({ status: 'listNotFound' })
           await tx.expectRows(removal.detail.items.length)
           const restored = await dropConflictingUids(tx, list, invertItemChanges(removal.detail.items))
           await listWriter.restore(tx, list, restored)

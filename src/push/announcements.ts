@@ -1,6 +1,7 @@
 import { countUse, type RateLimited } from '../accounts/usage-limit.ts'
 import type { ListAccess } from '../lists/access.ts'
 import { listWriter } from '../lists/changes/list-writer.ts'
+import { isSuccess } from '../lists/changes/results.ts'
 import { computeSha256Digest, generateRandomId } from '../shared/crypto.ts'
 import type { Db, DbSession } from '../store/db-session.ts'
 import { Rollback } from '../store/errors.ts'
@@ -11,7 +12,10 @@ import type { PushStore } from './store.ts'
 const ANNOUNCEMENT_INTERVAL_MS = 10 * 60_000
 
 /** `recipients` is the number of users whose devices are told. */
-type AnnouncementResult = { status: 'done' | 'already'; recipients: number } | RateLimited | { status: 'noList' }
+type AnnouncementResult =
+  | { status: 'applied' | 'replayed'; recipients: number }
+  | RateLimited
+  | { status: 'listNotFound' }
 
 export type AnnouncementService = ReturnType<typeof createAnnouncementService>
 
@@ -28,14 +32,14 @@ export function createAnnouncementService(store: PushStore, onQueued: () => void
     const subscriptions = await findRecipients(store, tx, listId, senderId)
     const recipients = new Set(subscriptions.map(({ accountId }) => accountId)).size
     // Not counted, so that it can be repeated as soon as a member has turned notifications on.
-    if (recipients === 0) return { status: 'done', recipients }
+    if (recipients === 0) return { status: 'applied', recipients }
     const limit = { subject: ['shopping', senderId, listId], max: 1, windowMs: ANNOUNCEMENT_INTERVAL_MS }
     const use = await countUse(tx, limit, computeSha256Digest(senderId, listId, key))
     if (use.status === 'rateLimited') return use
-    if (use.status === 'already') return { status: 'already', recipients }
+    if (use.status === 'replayed') return { status: 'replayed', recipients }
     const event = { listId, kind: 'shopping', senderId, afterVersion: 0, lastVersion: 0, at } as const
     await enqueue(store, tx, event, subscriptions)
-    return { status: 'done', recipients }
+    return { status: 'applied', recipients }
   }
 
   return {
@@ -43,10 +47,10 @@ export function createAnnouncementService(store: PushStore, onQueued: () => void
     async announceShopping(db: DbSession, list: ListAccess, key = generateRandomId()): Promise<AnnouncementResult> {
       try {
         const result = await db.withRetry(() => db.transaction(tx => announce(tx, list, key)))
-        if ('recipients' in result && result.recipients > 0) onQueued()
+        if (isSuccess(result) && result.recipients > 0) onQueued()
         return result
       } catch (error) {
-        if (error instanceof Rollback) return { status: 'noList' }
+        if (error instanceof Rollback) return { status: 'listNotFound' }
         throw error
       }
     }

@@ -77,9 +77,9 @@ async function writeRandomly(
           : chance < 0.9
             ? await itemService.adjust(db, list, pickRandom(ids), 1000, key)
             : await itemService.removeItems(db, list, [pickRandom(ids)], key)
-    if (outcome.status === 'done') onAcknowledged(key, (outcome as { version: number }).version)
+    if (outcome.status === 'applied') onAcknowledged(key, (outcome as { version: number }).version)
     // Another writer has removed the item, or its quantity is at the maximum.
-    else assert.match(outcome.status, /^(notThere|outOfBounds)$/)
+    else assert.match(outcome.status, /^(notFound|outOfBounds)$/)
   }
 }
 
@@ -174,6 +174,6 @@ test('concurrent changes to a list through two Galera nodes are atomic', async t
       [buildTestItemContent()],
       { merge: true }
     )
-    assert.equal(next.status, 'done', 'the list accepts another change')
+    assert.equal(next.status, 'applied', 'the list accepts another change')
   }
 })

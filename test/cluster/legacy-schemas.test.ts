@@ -41,7 +41,7 @@ async function assertSchemaWorks(store: Store, emails: string[]) {
     const created = await accountService.create(db, { email, name: 'x'.repeat(140), password: TEST_PASSWORD })
     assert.ok(created, `${email} is taken`)
     const { account } = created
-    for (const type of ['🥖 baguete', 'Ελιές']) assert.equal(await add(account.id, type), 'done')
+    for (const type of ['🥖 baguete', 'Ελιές']) assert.equal(await add(account.id, type), 'applied')
     const items = await listItems(account.id)
     assert.deepEqual(items.map(item => item.name).sort(), ['Ελιές', '🥖 baguete'])
     assert.equal(items[0]?.quantity, 9999)
@@ -58,7 +58,7 @@ async function assertSchemaWorks(store: Store, emails: string[]) {
     )
     assert.ok(login.status === 'authenticated', email)
     const before = await listItems(login.account.id)
-    assert.equal(await add(login.account.id, 'Mais um'), 'done')
+    assert.equal(await add(login.account.id, 'Mais um'), 'applied')
     assert.equal((await listItems(login.account.id)).length, before.length + 1)
   }
 }

@@ -46,7 +46,7 @@ export function createListHelpers(site: TestSiteWith<{ server: 'none' }>) {
   const add = async (access: ListAccess, ...items: NewItem[]): Promise<number[]> => {
     const outcome = await deviceA.itemService.addItems(deviceA.db, access, items)
     assert.ok('items' in outcome, JSON.stringify(outcome))
-    return outcome.items.map(({ id }) => id)
+    return outcome.items.map(({ id }) => id ?? assert.fail())
   }
   return {
     deviceA,

@@ -46,7 +46,7 @@ forEachEngine('a full list', engine => {
     const merged = await deviceA.itemService.addItems(deviceA.db, where, [buildItem('X', { shop: '' })], {
       merge: true
     })
-    assert.equal(merged.status, 'done', 'merging needs no new row')
+    assert.equal(merged.status, 'applied', 'merging needs no new row')
     assert.equal(await countItems(where), MAX_ITEMS_PER_LIST)
   })
 
@@ -57,7 +57,7 @@ forEachEngine('a full list', engine => {
         itemService.addItems(db, where, buildItems(200))
       )
     )
-    assert.deepEqual(bulkResults.map(({ status }) => status).sort(), ['done', 'full', 'full', 'full'])
+    assert.deepEqual(bulkResults.map(({ status }) => status).sort(), ['applied', 'full', 'full', 'full'])
     await add(where, ...buildItems(98))
     const singleResults = await Promise.all(
       Array.from({ length: 8 }, (_, n) => {
@@ -65,7 +65,7 @@ forEachEngine('a full list', engine => {
         return itemService.addItems(db, where, [buildItem(`um ${n}`)])
       })
     )
-    assert.deepEqual(singleResults.map(({ status }) => status).sort(), ['done', 'done', ...Array(6).fill('full')])
+    assert.deepEqual(singleResults.map(({ status }) => status).sort(), ['applied', 'applied', ...Array(6).fill('full')])
     assert.equal(await countItems(where), MAX_ITEMS_PER_LIST)
   })
 
@@ -75,19 +75,19 @@ forEachEngine('a full list', engine => {
     const [first = 0, second = 0] = await add(where, buildItem('b'), buildItem('c'))
     const removal = assertAppliedAndGetVersion(await deviceA.itemService.removeItems(deviceA.db, where, [first]))
     await add(where, buildItem('d'))
-    assert.equal((await deviceA.history.undo(deviceA.db, where, removal)).status, 'done')
+    assert.equal((await deviceA.history.undo(deviceA.db, where, removal)).status, 'applied')
     assert.equal(await countItems(where), MAX_ITEMS_PER_LIST + 1)
 
     const move = assertAppliedAndGetVersion(
       await deviceA.itemService.move(deviceA.db, where, [first, second], other.id)
     )
     await add(where, buildItem('e'))
-    assert.equal((await deviceA.history.undo(deviceA.db, where, move)).status, 'done')
+    assert.equal((await deviceA.history.undo(deviceA.db, where, move)).status, 'applied')
     assert.equal(await countItems(where), MAX_ITEMS_PER_LIST + 2)
 
     const last = assertAppliedAndGetVersion(await deviceA.itemService.removeItems(deviceA.db, where, [first, second]))
     await deviceA.itemService.tick(deviceA.db, where, { done: [], open: [] })
-    assert.equal((await deviceA.history.undoSince(deviceA.db, where, last - 1)).status, 'done')
+    assert.equal((await deviceA.history.undoSince(deviceA.db, where, last - 1)).status, 'applied')
     assert.equal(await countItems(where), MAX_ITEMS_PER_LIST + 2)
     assert.deepEqual(await deviceA.itemService.addItems(deviceA.db, where, [buildItem('f')]), full)
   })
@@ -108,12 +108,12 @@ forEachEngine('a full list', engine => {
     assert.deepEqual(await history.undo(db, where, move), undoFull)
     assert.deepEqual(await history.undo(db, other, 2), undoFull, 'the move, from its other side')
     const tick = assertAppliedAndGetVersion(await itemService.tick(db, where, { done: [fourth] }))
-    assert.equal((await history.undo(db, where, tick)).status, 'done')
+    assert.equal((await history.undo(db, where, tick)).status, 'applied')
     assert.equal(await countItems(where), MAX_ITEMS_AFTER_UNDO)
 
     const redo = assertAppliedAndGetVersion(await history.undo(db, where, undo))
-    assert.equal((await history.undo(db, where, secondRemoval, 'key')).status, 'done')
-    assert.equal((await history.undoSince(db, where, redo - 1)).status, 'done', 'swaps one item for another')
+    assert.equal((await history.undo(db, where, secondRemoval, 'key')).status, 'applied')
+    assert.equal((await history.undoSince(db, where, redo - 1)).status, 'applied', 'swaps one item for another')
     const last = assertAppliedAndGetVersion(await itemService.removeItems(db, where, [fourth]))
     await insertItems(where, 1)
     assert.deepEqual(await history.undoSince(db, where, last - 1), undoFull)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import type { ChangeOutcome } from '../../src/lists/changes/change-log.ts'
+import type { ChangeOutcome } from '../../src/lists/changes/results.ts'
 import { parseChangeDetail } from '../../src/lists/frozen-formats.ts'
 import {
   addTestItemViaChangeLog,
@@ -41,8 +41,8 @@ forEachEngine('the change log', engine => {
 
   test('the first change creates the list, and versions start at 1', async () => {
     const account = await site.addAccount()
-    assert.deepEqual(await add(account, 'k1'), { status: 'done', found: true })
-    assert.deepEqual(await add(account, 'k2'), { status: 'done', found: true })
+    assert.deepEqual(await add(account, 'k1'), { status: 'applied', found: true })
+    assert.deepEqual(await add(account, 'k2'), { status: 'applied', found: true })
     const rows = await readChangeLog(account)
     assert.deepEqual(
       rows.map(row => row.version),
@@ -59,7 +59,7 @@ forEachEngine('the change log', engine => {
   test('a replay with the same key and content is applied once and reported as "already"', async () => {
     const account = await site.addAccount()
     await add(account, 'k')
-    assert.deepEqual(await add(account, 'k', milk, 1), { status: 'already', found: true })
+    assert.deepEqual(await add(account, 'k', milk, 1), { status: 'replayed', found: true })
     assert.equal((await listItems(account)).length, 1)
     assert.equal((await readChangeLog(account)).length, 1)
   })
@@ -73,14 +73,14 @@ forEachEngine('the change log', engine => {
       changeRequest(account, 'k', 'e'),
       milk
     )
-    assert.equal(other.status, 'reused')
+    assert.equal(other.status, 'keyReused')
     assert.equal((await listItems(account)).length, 1)
     assert.equal((await readChangeLog(account))[0]?.latest, 1)
   })
 
   test('two accounts may use the same idempotency key', async () => {
     const accounts = [await site.addAccount(), await site.addAccount()]
-    for (const account of accounts) assert.equal((await add(account, 'k')).status, 'done')
+    for (const account of accounts) assert.equal((await add(account, 'k')).status, 'applied')
   })
 
   test('a removal records the removed item and reports whether it existed', async () => {
@@ -96,9 +96,9 @@ forEachEngine('the change log', engine => {
     })
     await add(account, 'k', trickyItem)
     const [item] = await listItems(account)
-    assert.deepEqual(await remove(account, 'r', item?.id ?? 0), { status: 'done', found: true })
-    assert.deepEqual(await remove(account, 'r', item?.id ?? 0, 1), { status: 'already', found: true })
-    assert.deepEqual(await remove(account, 'again', item?.id ?? 0), { status: 'done', found: false })
+    assert.deepEqual(await remove(account, 'r', item?.id ?? 0), { status: 'applied', found: true })
+    assert.deepEqual(await remove(account, 'r', item?.id ?? 0, 1), { status: 'replayed', found: true })
+    assert.deepEqual(await remove(account, 'again', item?.id ?? 0), { status: 'applied', found: false })
     assert.deepEqual(await listItems(account), [])
     const rows = (await readChangeLog(account)) as unknown as {
       version: number
@@ -122,7 +122,7 @@ forEachEngine('the change log', engine => {
     const [owner, otherAccount] = [await site.addAccount(), await site.addAccount()]
     await add(owner, 'k')
     const [item] = await listItems(owner)
-    assert.deepEqual(await remove(otherAccount, 'r', item?.id ?? 0), { status: 'done', found: false })
+    assert.deepEqual(await remove(otherAccount, 'r', item?.id ?? 0), { status: 'applied', found: false })
     assert.equal((await listItems(owner)).length, 1)
   })
 
@@ -130,7 +130,7 @@ forEachEngine('the change log', engine => {
     const account = await site.addAccount()
     await add(account, 'before')
     await assert.rejects(add(account, 'k', { ...milk, name: null as never }))
-    assert.deepEqual(await add(account, 'k'), { status: 'done', found: true })
+    assert.deepEqual(await add(account, 'k'), { status: 'applied', found: true })
     assert.deepEqual(
       (await readChangeLog(account)).map(row => row.version),
       [1, 2]
@@ -186,7 +186,7 @@ forEachEngine('the change log', engine => {
       for (let round = 0; round < ROUNDS; round++) {
         const account = await site.addAccount()
         const outcomes = await Promise.all(([0, 1, 0, 1, 0, 1] as const).map(server => add(account, 'k', milk, server)))
-        assert.deepEqual(outcomes.map(outcome => outcome.status).sort(), [...Array(5).fill('already'), 'done'])
+        assert.deepEqual(outcomes.map(outcome => outcome.status).sort(), [...Array(5).fill('replayed'), 'applied'])
         assert.equal((await listItems(account)).length, 1)
         assert.equal((await readChangeLog(account)).length, 1)
       }

@@ -9,7 +9,7 @@ const actions = ['tick', 'untick', 'edit', 'plus', 'delete', 'undo', 'move', 'cl
 type Action = (typeof actions)[number]
 
 /**
- * `expected[first][second]` is the final state and the second device's result (default 'done'), when the second device
+ * `expected[first][second]` is the final state and the second device's result (default 'applied'), when the second device
  * acts without knowing of the first. ✓ marks a ticked item and → an item on the other list. A and B are the names that
  * the first and second device enter. Undo reverts the increment. If either action is untick or clear, the item starts
  * ticked.
@@ -124,7 +124,7 @@ forEachEngine('two devices acting on one item', engine => {
     return { id, incrementVersion, version: (await getItem(where, id)).version }
   }
 
-  /** Runs the action and returns its result: 'done', 'missing', 'kept' or the rejection status. */
+  /** Runs the action and returns its result: 'applied', 'missing', 'kept' or the rejection status. */
   const act = async (
     action: Action,
     device: typeof deviceA,
@@ -142,10 +142,10 @@ forEachEngine('two devices acting on one item', engine => {
       move: () => itemService.move(db, where, [id], other.id),
       clear: () => itemService.clear(db, where, [{ id, version }])
     }[action]()
-    if (result.status === 'notThere' || ('found' in result && !result.found)) return 'missing'
+    if (result.status === 'notFound' || ('found' in result && !result.found)) return 'missing'
     if ('missing' in result && result.missing.length > 0) return 'missing'
     if ('kept' in result && (result.kept as number[]).length > 0) return 'kept'
-    return result.status === 'done' ? 'done' : result.status
+    return result.status === 'applied' ? 'applied' : result.status
   }
 
   const readState = async () =>
@@ -162,9 +162,9 @@ forEachEngine('two devices acting on one item', engine => {
     test(`${first} followed by each other action gives the expected state`, async () => {
       for (const second of actions) {
         const snapshot = await addTestItem(needsTickedItem(first, second))
-        assert.equal(await act(first, deviceA, 'A', snapshot), 'done', `${first} before ${second}`)
+        assert.equal(await act(first, deviceA, 'A', snapshot), 'applied', `${first} before ${second}`)
         const secondResult = await act(second, deviceB, 'B', snapshot)
-        const [state, expectedResult = 'done'] = expected[first][second]
+        const [state, expectedResult = 'applied'] = expected[first][second]
         assert.deepEqual([await readState(), secondResult], [state, expectedResult], `${first}, then ${second}`)
         await cleanUp(snapshot)
       }
@@ -175,12 +175,12 @@ forEachEngine('two devices acting on one item', engine => {
         for (let round = 0; round < ROUNDS; round++) {
           const snapshot = await addTestItem(needsTickedItem(first, second))
           const [a, b] = await Promise.all([act(first, deviceA, 'A', snapshot), act(second, deviceB, 'B', snapshot)])
-          const [state, secondResult = 'done'] = expected[first][second]
-          const [otherState, firstResult = 'done'] = expected[second][first]
+          const [state, secondResult = 'applied'] = expected[first][second]
+          const [otherState, firstResult = 'applied'] = expected[second][first]
           const swapped = otherState.replace(/[AB]/, letter => (letter === 'A' ? 'B' : 'A'))
           const orders = [
-            [state, 'done', secondResult],
-            [swapped, firstResult, 'done']
+            [state, 'applied', secondResult],
+            [swapped, firstResult, 'applied']
           ].map(String)
           const actual = String([await readState(), a, b])
           assert.ok(orders.includes(actual), `${first} and ${second}: ${actual}, expected ${orders.join(' or ')}`)
@@ -208,8 +208,8 @@ forEachEngine('two devices acting on one item', engine => {
           deviceA.history.undo(deviceA.db, where, removal),
           act(action as Action, deviceB, 'B', snapshot)
         ])
-        assert.equal(undone.status, 'done')
-        const orders = [String([state, 'done']), String(['Leite 2', 'missing'])]
+        assert.equal(undone.status, 'applied')
+        const orders = [String([state, 'applied']), String(['Leite 2', 'missing'])]
         const actual = String([await readState(), secondResult])
         assert.ok(orders.includes(actual), `${action}: ${actual}, expected ${orders.join(' or ')}`)
         await cleanUp(snapshot)

@@ -320,8 +320,8 @@ forEachEngine(
         assert.ok(await store.sessions.findLive(db, 'kept', 0))
         const replay = async (key: string) =>
           (await addTestItemViaChangeLog(store, db, changeRequest(accountId, key), buildTestItemContent())).status
-        assert.equal(await replay('kept'), 'already')
-        assert.equal(await replay('old'), 'done')
+        assert.equal(await replay('kept'), 'replayed')
+        assert.equal(await replay('old'), 'applied')
         assert.equal(await store.tokens.findByHash(db, 'old-token'), undefined)
         assert.ok(await store.tokens.findByHash(db, 'kept-token'))
         const ids = (await store.servers.findSeenSince(db, limits.servers - 1)).map(({ id }) => id)
@@ -409,7 +409,7 @@ forEachEngine(
         await change(db, ana, async (tx, list) => {
           await touchAll(tx, list)
           const { status } = await change(store.createSession(Number(scaledTimeout(5000))), rui, touchAll)
-          assert.equal(status, 'done', 'while the other list is locked')
+          assert.equal(status, 'applied', 'while the other list is locked')
         })
       })
     })

@@ -15,17 +15,17 @@ forEachEngine('a guest', engine => {
     const sharing = createSharingService(site.stores[0], [TEST_SESSION_SECRET])
     const invitation = await sharing.invite(deviceA.db, where, { role, days: 1, isReusable: true, isGuest: true })
     assert.ok('token' in invitation)
-    const guest = await sharing.findGuestAccess(deviceA.db, invitation.token)
-    assert.ok(guest && 'id' in guest)
-    return { guest, revoke: () => sharing.revoke(deviceA.db, where, invitation.id) }
+    const link = await sharing.findGuestAccess(deviceA.db, invitation.token)
+    assert.ok(link.status === 'valid')
+    return { guest: link.access, revoke: () => sharing.revoke(deviceA.db, where, invitation.id) }
   }
 
   test('can write until the link is revoked, even with access granted before that', async () => {
     const { access } = await createAccountWithItems('Leite')
     const { guest, revoke } = await admitGuest(access, 'writer')
-    assert.equal((await deviceB.itemService.addItems(deviceB.db, guest, [buildItem('Pão')])).status, 'done')
+    assert.equal((await deviceB.itemService.addItems(deviceB.db, guest, [buildItem('Pão')])).status, 'applied')
     assert.equal(await revoke(), true)
-    assert.equal((await deviceB.itemService.addItems(deviceB.db, guest, [buildItem('Sal')])).status, 'noList')
+    assert.equal((await deviceB.itemService.addItems(deviceB.db, guest, [buildItem('Sal')])).status, 'listNotFound')
     assert.deepEqual(await describeItems(access), ['Pão 2', 'Leite 2'])
   })
 
@@ -35,10 +35,13 @@ forEachEngine('a guest', engine => {
       await createAccountWithItems('Sal')
     ]
     const { guest } = await admitGuest(access, 'reader')
-    assert.equal((await deviceB.itemService.tick(deviceB.db, guest, { done: ids })).status, 'noList')
+    assert.equal((await deviceB.itemService.tick(deviceB.db, guest, { done: ids })).status, 'listNotFound')
     const { guest: writer } = await admitGuest(access, 'writer')
     const onOtherList = { ...writer, ownerId: other.ownerId, id: other.id }
-    assert.equal((await deviceB.itemService.addItems(deviceB.db, onOtherList, [buildItem('Pão')])).status, 'noList')
+    assert.equal(
+      (await deviceB.itemService.addItems(deviceB.db, onOtherList, [buildItem('Pão')])).status,
+      'listNotFound'
+    )
   })
 
   test('reaches the change listeners as a guest’s change', async () => {

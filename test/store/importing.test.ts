@@ -67,16 +67,16 @@ forEachEngine('importing lists', engine => {
     const results = await Promise.all(
       [deviceA, deviceB, deviceA].map(device => importLists(owner, fileLists, 'k', device))
     )
-    assert.deepEqual(results.map(({ status }) => status).sort(), ['already', 'already', 'done'])
+    assert.deepEqual(results.map(({ status }) => status).sort(), ['replayed', 'replayed', 'applied'])
     assert.deepEqual(new Set(results.map(result => JSON.stringify('lists' in result && result.lists))).size, 1)
     assert.deepEqual(await listNames(owner), ['Casa', 'Festa'])
-    assert.deepEqual(await importLists(owner, [list('Outra')], 'k'), { status: 'reused' })
+    assert.deepEqual(await importLists(owner, [list('Outra')], 'k'), { status: 'keyReused' })
   })
 
   test('is atomic when the list limit would be exceeded', async () => {
     const owner = await site.addAccount()
     const buildLists = (count: number) => Array.from({ length: count }, (_, n) => list(`L${n}`))
-    assert.equal((await importLists(owner, buildLists(MAX_OWNED_LISTS - 1))).status, 'done')
+    assert.equal((await importLists(owner, buildLists(MAX_OWNED_LISTS - 1))).status, 'applied')
     assert.deepEqual(await importLists(owner, [list('Casa', [item('Pão')]), list('Festa')]), { status: 'tooManyLists' })
     assert.equal((await listNames(owner)).length, MAX_OWNED_LISTS - 1)
   })

@@ -24,7 +24,7 @@ forEachEngine('editing items', engine => {
     ])
     assert.deepEqual(
       outcomes.map(({ status }) => status),
-      Array(4).fill('done')
+      Array(4).fill('applied')
     )
     const { name, unit, shop, note, thousandths, doneAt } = await getItem(access, id)
     assert.deepEqual([name, unit, shop, note, thousandths], ['Leite magro', 'l', 'Mercado', 'frio', 3000])
@@ -57,7 +57,7 @@ forEachEngine('editing items', engine => {
     assert.equal('version' in conflictOnly && conflictOnly.version, undefined)
     assert.equal((await view(access)).list.version, 3, 'no change was recorded')
     const resolved = { name: { seen: 'Leite gordo', value: 'Leite magro' } }
-    assert.equal((await deviceA.itemService.edit(deviceA.db, access, id, resolved, 'k2')).status, 'done')
+    assert.equal((await deviceA.itemService.edit(deviceA.db, access, id, resolved, 'k2')).status, 'applied')
     assert.equal((await getItem(access, id)).name, 'Leite magro')
   })
 
@@ -65,8 +65,8 @@ forEachEngine('editing items', engine => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
     const edits = { name: { seen: 'Leite', value: 'Leite gordo' } }
-    assert.equal((await deviceA.itemService.edit(deviceA.db, access, id, edits)).status, 'done')
-    assert.equal((await deviceB.itemService.edit(deviceB.db, access, id, edits)).status, 'done')
+    assert.equal((await deviceA.itemService.edit(deviceA.db, access, id, edits)).status, 'applied')
+    assert.equal((await deviceB.itemService.edit(deviceB.db, access, id, edits)).status, 'applied')
   })
 
   test('a conditional edit or removal is rejected for a stale version or a missing item', async () => {
@@ -78,16 +78,16 @@ forEachEngine('editing items', engine => {
         ifVersions
       })
     assert.deepEqual(await edit(version + 1), { status: 'stale', item: await getItem(access, id) })
-    assert.equal((await edit(version)).status, 'done')
+    assert.equal((await edit(version)).status, 'applied')
     assert.ok((await getItem(access, id)).doneAt)
     assert.equal((await edit(version)).status, 'stale')
     const remove = (...ifVersions: number[]) =>
       deviceA.itemService.removeItems(deviceA.db, access, [id], undefined, { ifVersions })
     assert.equal((await remove(version)).status, 'stale')
-    assert.equal((await remove(version, version + 1)).status, 'done')
-    assert.deepEqual(await edit(version), { status: 'notThere' })
+    assert.equal((await remove(version, version + 1)).status, 'applied')
+    assert.deepEqual(await edit(version), { status: 'notFound' })
     assert.deepEqual(await deviceA.itemService.edit(deviceA.db, access, id, { thousandths: { value: 0 } }), {
-      status: 'notThere'
+      status: 'notFound'
     })
   })
 })
@@ -112,12 +112,11 @@ forEachEngine('adding items', engine => {
     const outcome = await deviceA.itemService.addItems(deviceA.db, access, added, { merge: true, key: 'k' })
     assert.ok('items' in outcome)
     assert.deepEqual(
-      outcome.items
-        .filter(({ merged }) => merged)
-        .map(({ id }) => id)
-        .sort(),
-      [milk, bread].sort()
+      outcome.items.map(({ status }) => status),
+      ['merged', 'created', 'merged', 'created', 'created', 'created']
     )
+    const rowIds = outcome.items.map(({ id }) => id)
+    assert.deepEqual([rowIds[0], rowIds[2], rowIds[3]], [milk, bread, rowIds[4]])
     const { items } = await view(access)
     assert.deepEqual(items.map(({ name, thousandths, unit }) => `${name} ${thousandths} ${unit}`).toSorted(), [
       'Arroz 2001 ',
@@ -127,14 +126,16 @@ forEachEngine('adding items', engine => {
       'Pão 1000 '
     ])
     assert.ok(items.every(({ doneAt }) => doneAt === null))
-    const { currency: _currency, ...recorded } = outcome
     assert.deepEqual(await deviceB.itemService.addItems(deviceB.db, access, added, { merge: true, key: 'k' }), {
-      ...recorded,
-      // Only the original result has the currency and the whole rows.
-      items: outcome.items.map(({ row: _, ...rest }) => rest),
-      status: 'already'
+      ...outcome,
+      // Only the original result has the whole rows.
+      items: outcome.items.map(item => ({ ...item, change: { ...item.change, row: undefined } })),
+      status: 'replayed'
     })
-    assert.equal((await deviceB.history.undo(deviceB.db, access, assertAppliedAndGetVersion(outcome))).status, 'done')
+    assert.equal(
+      (await deviceB.history.undo(deviceB.db, access, assertAppliedAndGetVersion(outcome))).status,
+      'applied'
+    )
     assert.deepEqual(await describeItems(access), before)
   })
 
@@ -153,7 +154,7 @@ forEachEngine('adding items', engine => {
     assert.deepEqual(await describeItems(access), ['Leite 2'])
     assert.equal(
       (await deviceA.itemService.addItems(deviceA.db, access, [buildItem('a')], { key: 'k' })).status,
-      'done',
+      'applied',
       'the key is unused'
     )
   })
@@ -169,7 +170,7 @@ forEachEngine('adding items', engine => {
     assert.equal(
       (await deviceB.itemService.addItems(deviceB.db, access, [{ ...buildItem('a'), uid: 'u-1' }], { key: 'k' }))
         .status,
-      'already'
+      'replayed'
     )
     const found = await deviceB.itemService.find(deviceB.db, access, 'u-1')
     assert.equal(found?.name, 'a')

@@ -13,7 +13,7 @@ forEachEngine('item operations', engine => {
     const [id = 0] = ids
     const open = await getItem(access, id)
     const done = await deviceA.itemService.tick(deviceA.db, access, { done: [id] })
-    assert.deepEqual({ ...done, listId: 0 }, { status: 'done', listId: 0, version: 2, missing: [], ticked: [open] })
+    assert.deepEqual({ ...done, listId: 0 }, { status: 'applied', listId: 0, version: 2, missing: [], ticked: [open] })
     const ticked = await getItem(access, id)
     assert.ok(ticked.doneAt)
     assert.equal(ticked.version, 2)
@@ -80,9 +80,9 @@ forEachEngine('item operations', engine => {
     const first = await deviceA.itemService.tick(deviceA.db, access, { done: [id] }, 'key')
     await deviceA.itemService.tick(deviceA.db, access, { open: [id] })
     const replay = await deviceB.itemService.tick(deviceB.db, access, { done: [id] }, 'key')
-    assert.deepEqual(replay, { ...first, status: 'already', ticked: [] })
+    assert.deepEqual(replay, { ...first, status: 'replayed', ticked: [] })
     assert.equal((await getItem(access, id)).doneAt, null)
-    assert.deepEqual(await deviceB.itemService.tick(deviceB.db, access, { open: [id] }, 'key'), { status: 'reused' })
+    assert.deepEqual(await deviceB.itemService.tick(deviceB.db, access, { open: [id] }, 'key'), { status: 'keyReused' })
   })
 
   test('concurrent increments and decrements are all applied', async () => {
@@ -111,11 +111,11 @@ forEachEngine('item operations', engine => {
     }
     assert.equal(
       (await deviceA.itemService.adjust(deviceA.db, access, id, -1999, 'k')).status,
-      'done',
+      'applied',
       'the key was not used up'
     )
     assert.equal((await getItem(access, id)).thousandths, 1)
-    assert.equal((await deviceA.itemService.adjust(deviceA.db, access, id, 9_998_999)).status, 'done')
+    assert.equal((await deviceA.itemService.adjust(deviceA.db, access, id, 9_998_999)).status, 'applied')
     assert.deepEqual(
       { ...(await getItem(access, id)), version: 0 },
       {
@@ -170,7 +170,7 @@ forEachEngine('item operations', engine => {
     assert.deepEqual((await view(access)).items.map(({ id }) => id).sort(), [b, c, e].sort())
     assert.deepEqual(await deviceB.itemService.clear(deviceB.db, access, snapshot, 'k'), {
       ...outcome,
-      status: 'already'
+      status: 'replayed'
     })
   })
 
@@ -184,13 +184,13 @@ forEachEngine('item operations', engine => {
     const { version } = (await view(access)).list
     for (const { itemService, db } of [deviceA, deviceB]) {
       assert.deepEqual(await itemService.clear(db, access, snapshot, 'k'), {
-        status: 'nothing',
+        status: 'nothingToDo',
         kept: [a],
         missing: [b]
       })
     }
     assert.deepEqual(await deviceA.itemService.clear(deviceA.db, access, [], 'none'), {
-      status: 'nothing',
+      status: 'nothingToDo',
       kept: [],
       missing: []
     })
@@ -198,10 +198,10 @@ forEachEngine('item operations', engine => {
     // The key is still unused. Once it has cleared items, a replay reports them although they are gone.
     const current = (await view(access)).items
     const cleared = await deviceA.itemService.clear(deviceA.db, access, current, 'k')
-    assert.equal(cleared.status, 'done')
+    assert.equal(cleared.status, 'applied')
     assert.deepEqual(await deviceB.itemService.clear(deviceB.db, access, current, 'k'), {
       ...cleared,
-      status: 'already'
+      status: 'replayed'
     })
     assert.equal((await view(access)).list.version, version + 1)
   })
@@ -222,7 +222,7 @@ forEachEngine('item operations', engine => {
       assert.equal(await deviceA.itemService.find(deviceA.db, access, id), undefined)
     }
     assert.deepEqual(await deviceA.itemService.tick(deviceA.db, { ...otherAccount, id: list.id }, { done: [id] }), {
-      status: 'noList'
+      status: 'listNotFound'
     })
     assert.equal(await deviceA.itemService.findListView(deviceA.db, { ...otherAccount, id: list.id }), undefined)
     assert.deepEqual(await getItem(access, id), before)

@@ -121,7 +121,7 @@ forEachEngine('a manual edit of the legacy quantity column', engine => {
       { field: 'thousandths', seen: 7000, theirs: 4000, yours: 8000 }
     ])
     const removal = assertAppliedAndGetVersion(await deviceA.itemService.removeItems(deviceA.db, where, [id]))
-    assert.equal((await deviceB.history.undo(deviceB.db, where, removal)).status, 'done')
+    assert.equal((await deviceB.history.undo(deviceB.db, where, removal)).status, 'applied')
     assert.deepEqual(await describeItems(where), ['Leite 4'])
   })
 
@@ -129,10 +129,10 @@ forEachEngine('a manual edit of the legacy quantity column', engine => {
     const { where, id, setLegacyQuantity } = await createItem(1500)
     const before = assertAppliedAndGetVersion(await deviceA.itemService.adjust(deviceA.db, where, id, 1000))
     await setLegacyQuantity(7)
-    assert.notEqual((await deviceA.history.undo(deviceA.db, where, before)).status, 'done')
+    assert.notEqual((await deviceA.history.undo(deviceA.db, where, before)).status, 'applied')
     assert.deepEqual(await describeItems(where), ['Leite 7'])
     const after = assertAppliedAndGetVersion(await deviceA.itemService.adjust(deviceA.db, where, id, 1000))
-    assert.equal((await deviceB.history.undo(deviceB.db, where, after)).status, 'done')
+    assert.equal((await deviceB.history.undo(deviceB.db, where, after)).status, 'applied')
     assert.deepEqual(await describeItems(where), ['Leite 7'])
   })
 })

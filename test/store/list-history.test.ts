@@ -21,7 +21,7 @@ forEachEngine('undo', engine => {
     const undone = await undo(access, assertAppliedAndGetVersion(removal), 'u')
     assert.equal('kind' in undone && undone.kind, 'remove')
     assert.deepEqual({ ...(await getItem(access, id)), version: 0 }, { ...original, version: 0 })
-    assert.deepEqual(await undo(access, assertAppliedAndGetVersion(removal), 'u'), { ...undone, status: 'already' })
+    assert.deepEqual(await undo(access, assertAppliedAndGetVersion(removal), 'u'), { ...undone, status: 'replayed' })
     assert.deepEqual(await undo(access, assertAppliedAndGetVersion(removal)), { status: 'undone' })
     assert.deepEqual(await describeItems(access), ['Pão 2', '✓Leite 2'])
   })
@@ -36,13 +36,13 @@ forEachEngine('undo', engine => {
     await tick([c])
     const undoTicks = (versionRange: typeof range, key?: string) =>
       deviceB.history.undoTicks(deviceB.db, access, versionRange, key)
-    assert.deepEqual(await undoTicks({ ...range, first: 1 }), { status: 'notThere' }, 'the range includes an addition')
-    assert.deepEqual(await undoTicks({ ...range, last: 99 }), { status: 'notThere' })
+    assert.deepEqual(await undoTicks({ ...range, first: 1 }), { status: 'notFound' }, 'the range includes an addition')
+    assert.deepEqual(await undoTicks({ ...range, last: 99 }), { status: 'notFound' })
     const undone = await undoTicks(range, 'k')
     assert.deepEqual(await describeItems(access), ['b 2', 'a 2', '✓c 2'])
-    assert.deepEqual(await undoTicks(range, 'k'), { ...undone, status: 'already' })
+    assert.deepEqual(await undoTicks(range, 'k'), { ...undone, status: 'replayed' })
     assert.deepEqual(await undoTicks(range), { status: 'undone' })
-    assert.equal((await undo(access, assertAppliedAndGetVersion(undone))).status, 'done')
+    assert.equal((await undo(access, assertAppliedAndGetVersion(undone))).status, 'applied')
     assert.deepEqual((await describeItems(access)).sort(), ['✓a 2', '✓b 2', '✓c 2'])
     await deviceB.itemService.tick(deviceB.db, access, { open: [a] })
     assert.deepEqual(await undoTicks(range), { status: 'overtaken' })
@@ -78,7 +78,7 @@ forEachEngine('undo', engine => {
     }
     for (const version of undos.reverse()) await undo(access, version)
     assert.deepEqual(await describeItems(access), finalNames)
-    assert.equal((await undo(access, versions.at(-1) ?? 0)).status, 'done', 'a redone change can be undone again')
+    assert.equal((await undo(access, versions.at(-1) ?? 0)).status, 'applied', 'a redone change can be undone again')
   })
 
   test('rejects a change that was overtaken, is too old or does not exist', async () => {
@@ -86,19 +86,19 @@ forEachEngine('undo', engine => {
     const [a = 0] = ids
     const increment = assertAppliedAndGetVersion(await deviceA.itemService.adjust(deviceA.db, access, a, 1000))
     await deviceA.itemService.tick(deviceA.db, access, { done: [a] })
-    assert.equal((await undo(access, increment)).status, 'done', 'a tick does not block undoing an adjustment')
+    assert.equal((await undo(access, increment)).status, 'applied', 'a tick does not block undoing an adjustment')
     const overtakenChange = assertAppliedAndGetVersion(await deviceA.itemService.adjust(deviceA.db, access, a, 1000))
     await deviceB.itemService.adjust(deviceB.db, access, a, 1000)
     const before = await view(access)
     assert.deepEqual(await undo(access, overtakenChange, 'k'), { status: 'overtaken' })
     assert.deepEqual(await undo(access, 1), { status: 'overtaken' })
-    for (const version of [0, 99, -1]) assert.deepEqual(await undo(access, version), { status: 'notThere' })
+    for (const version of [0, 99, -1]) assert.deepEqual(await undo(access, version), { status: 'notFound' })
     await site.database.query(`update changes set at = at - ${31 * 24 * 3600 * 1000} where list_id = ${before.list.id}`)
     assert.deepEqual(await undo(access, overtakenChange), { status: 'tooOld' })
     assert.deepEqual(await view(access), before)
     const otherAccount = createOwnerListAccess(await site.addAccount(), before.list.id)
-    assert.deepEqual(await undo(otherAccount, overtakenChange), { status: 'noList' })
-    assert.deepEqual(await undo({ ...otherAccount, id: 'first' }, overtakenChange), { status: 'notThere' })
+    assert.deepEqual(await undo(otherAccount, overtakenChange), { status: 'listNotFound' })
+    assert.deepEqual(await undo({ ...otherAccount, id: 'first' }, overtakenChange), { status: 'notFound' })
   })
 
   test('two concurrent undos of one change apply once, in 10 rounds', async () => {
@@ -107,7 +107,7 @@ forEachEngine('undo', engine => {
     for (let round = 0; round < 10; round++) {
       const removal = assertAppliedAndGetVersion(await deviceA.itemService.removeItems(deviceA.db, access, [a]))
       const outcomes = await Promise.all([deviceA, deviceB].map(({ history, db }) => history.undo(db, access, removal)))
-      assert.deepEqual(outcomes.map(({ status }) => status).sort(), ['done', 'undone'])
+      assert.deepEqual(outcomes.map(({ status }) => status).sort(), ['applied', 'undone'])
       assert.deepEqual(await describeItems(access), ['a 2'])
     }
   })
@@ -124,10 +124,10 @@ forEachEngine('undo', engine => {
     const after = await describeItems(access)
     const reverted = await deviceA.history.undoSince(deviceA.db, access, startVersion)
     assert.deepEqual((await describeItems(access)).sort(), before.sort())
-    assert.equal((await undo(access, assertAppliedAndGetVersion(reverted))).status, 'done')
+    assert.equal((await undo(access, assertAppliedAndGetVersion(reverted))).status, 'applied')
     assert.deepEqual(await describeItems(access), after)
     assert.deepEqual(await deviceA.history.undoSince(deviceA.db, access, (await view(access)).list.version), {
-      status: 'notThere'
+      status: 'notFound'
     })
   })
 
@@ -153,9 +153,9 @@ forEachEngine('undo', engine => {
       )
     }
     // Undo the changes after the move, then the move itself. After that undoSince can restore the original state.
-    assert.equal((await deviceA.history.undoSince(deviceA.db, other, targetVersion + 1)).status, 'done')
-    assert.equal((await undo(access, assertAppliedAndGetVersion(moved))).status, 'done')
-    assert.equal((await deviceA.history.undoSince(deviceA.db, access, sourceVersion)).status, 'done')
+    assert.equal((await deviceA.history.undoSince(deviceA.db, other, targetVersion + 1)).status, 'applied')
+    assert.equal((await undo(access, assertAppliedAndGetVersion(moved))).status, 'applied')
+    assert.equal((await deviceA.history.undoSince(deviceA.db, access, sourceVersion)).status, 'applied')
     assert.deepEqual(await describeItems(access), ['b 2', 'a 2'])
     assert.deepEqual(await describeItems(other), [])
   })
@@ -171,7 +171,7 @@ forEachEngine('undo', engine => {
       assert.deepEqual(await describeItems(access), [])
       const version =
         from === access ? assertAppliedAndGetVersion(moved) : (moved as { to: { version: number } }).to.version
-      assert.equal((await undo(from, version)).status, 'done')
+      assert.equal((await undo(from, version)).status, 'applied')
       assert.deepEqual(await describeItems(access), ['b 2', 'a 2'])
       assert.deepEqual(await describeItems(other), [])
       assert.deepEqual(await undo(from, version), { status: 'undone' })
@@ -251,7 +251,7 @@ forEachEngine('list history', engine => {
         ['a', 2]
       ]
     )
-    assert.equal((await deviceB.history.undo(deviceB.db, access, 3)).status, 'done')
+    assert.equal((await deviceB.history.undo(deviceB.db, access, 3)).status, 'applied')
     assert.equal((await getItem(access, id)).thousandths, 3000)
   })
 

@@ -21,9 +21,9 @@ forEachEngine('lists', engine => {
     const created = await deviceA.lists.create(deviceA.db, accountId, { name: 'Festa' }, 'm')
     assert.deepEqual(await deviceB.lists.create(deviceB.db, accountId, { name: 'Festa' }, 'm'), {
       ...created,
-      status: 'already'
+      status: 'replayed'
     })
-    assert.deepEqual(await deviceB.lists.create(deviceB.db, accountId, { name: 'Feira' }, 'm'), { status: 'reused' })
+    assert.deepEqual(await deviceB.lists.create(deviceB.db, accountId, { name: 'Feira' }, 'm'), { status: 'keyReused' })
     assert.ok('listId' in created)
     const party = createOwnerListAccess(accountId, created.listId)
     await deviceA.itemService.addItems(deviceA.db, party, [buildItem('bolo'), buildItem('velas')])
@@ -33,11 +33,11 @@ forEachEngine('lists', engine => {
     ])
 
     const renamed = await deviceA.lists.rename(deviceA.db, party, 'Anos')
-    assert.equal((await deviceB.history.undo(deviceB.db, party, assertAppliedAndGetVersion(renamed))).status, 'done')
+    assert.equal((await deviceB.history.undo(deviceB.db, party, assertAppliedAndGetVersion(renamed))).status, 'applied')
     assert.equal((await view(party)).list.name, 'Festa')
     await deviceA.lists.rename(deviceA.db, access, 'Casa')
     await deviceA.lists.archive(deviceA.db, party, 'away')
-    assert.equal((await deviceA.lists.archive(deviceA.db, party, 'away')).status, 'already')
+    assert.equal((await deviceA.lists.archive(deviceA.db, party, 'away')).status, 'replayed')
     assert.ok((await deviceB.lists.findAll(deviceB.db, accountId))[1]?.putAwayAt)
     await deviceB.lists.unarchive(deviceB.db, party)
     assert.deepEqual(await summariseLists(accountId), [
@@ -46,12 +46,14 @@ forEachEngine('lists', engine => {
     ])
 
     const before = await describeItems(party)
-    assert.equal((await deviceA.lists.remove(deviceA.db, party, 'r')).status, 'done')
-    assert.equal((await deviceB.lists.remove(deviceB.db, party, 'r')).status, 'already')
-    assert.deepEqual(await deviceB.lists.remove(deviceB.db, party), { status: 'noList' })
+    assert.equal((await deviceA.lists.remove(deviceA.db, party, 'r')).status, 'applied')
+    assert.equal((await deviceB.lists.remove(deviceB.db, party, 'r')).status, 'replayed')
+    assert.deepEqual(await deviceB.lists.remove(deviceB.db, party), { status: 'listNotFound' })
     assert.deepEqual(await summariseLists(accountId), [['Casa', true, 2, 1]])
     assert.equal(await deviceB.itemService.findListView(deviceB.db, party), undefined)
-    assert.deepEqual(await deviceA.itemService.addItems(deviceA.db, party, [buildItem('x')]), { status: 'noList' })
+    assert.deepEqual(await deviceA.itemService.addItems(deviceA.db, party, [buildItem('x')]), {
+      status: 'listNotFound'
+    })
     const rows = await site.database.query(`select count(*) as n from compras where id_cliente = ${accountId}`)
     assert.equal(Number(rows[0]?.n), 3, 'the legacy application does not see the deleted list’s items')
     assert.deepEqual(
@@ -59,10 +61,10 @@ forEachEngine('lists', engine => {
       ['Festa']
     )
 
-    assert.equal((await deviceB.lists.restore(deviceB.db, party, 'b')).status, 'done')
-    assert.equal((await deviceA.lists.restore(deviceA.db, party, 'b')).status, 'already')
+    assert.equal((await deviceB.lists.restore(deviceB.db, party, 'b')).status, 'applied')
+    assert.equal((await deviceA.lists.restore(deviceA.db, party, 'b')).status, 'replayed')
     assert.deepEqual(await describeItems(party), before)
-    assert.deepEqual(await deviceB.lists.restore(deviceB.db, party), { status: 'noList' })
+    assert.deepEqual(await deviceB.lists.restore(deviceB.db, party), { status: 'listNotFound' })
     assert.deepEqual(await deviceB.lists.findRecentlyRemoved(deviceB.db, accountId), [])
   })
 
@@ -73,7 +75,7 @@ forEachEngine('lists', engine => {
     for (const operation of [deviceA.lists.archive, deviceA.lists.unarchive, deviceA.lists.remove]) {
       assert.deepEqual(await operation(deviceA.db, first, 'k'), { status: 'firstList' })
     }
-    assert.equal((await deviceA.lists.create(deviceA.db, accountId, { name: 'b' })).status, 'done')
+    assert.equal((await deviceA.lists.create(deviceA.db, accountId, { name: 'b' })).status, 'applied')
     assert.deepEqual(await summariseLists(accountId), [
       ['', true, 0, 0],
       ['b', false, 0, 0]
@@ -86,31 +88,31 @@ forEachEngine('lists', engine => {
     const intruderAccess = createOwnerListAccess(await site.addAccount(), ownersList.id)
     const intrudersList = await createList(intruderAccess.ownerId, 'Minha')
     const [id = 0] = await add(intrudersList, buildItem('m'))
-    const noList = { status: 'noList' }
+    const listNotFound = { status: 'listNotFound' }
     for (const operation of [
       deviceA.lists.archive,
       deviceA.lists.unarchive,
       deviceA.lists.remove,
       deviceA.lists.restore
     ]) {
-      assert.deepEqual(await operation(deviceA.db, intruderAccess), noList)
+      assert.deepEqual(await operation(deviceA.db, intruderAccess), listNotFound)
     }
-    assert.deepEqual(await deviceA.lists.rename(deviceA.db, intruderAccess, 'x'), noList)
-    assert.deepEqual(await deviceA.lists.setTemplate(deviceA.db, intruderAccess, true), noList)
-    assert.deepEqual(await deviceA.itemService.move(deviceA.db, intrudersList, [id], ownersList.id), noList)
-    assert.deepEqual(await deviceA.itemService.copy(deviceA.db, intrudersList, [id], ownersList.id), noList)
-    assert.deepEqual(await deviceA.itemService.fill(deviceA.db, intrudersList, ownersList.id), noList)
-    assert.deepEqual(await deviceA.itemService.move(deviceA.db, intruderAccess, [id], intrudersList.id), noList)
-    assert.deepEqual(await deviceA.itemService.copy(deviceA.db, intruderAccess, [id], intrudersList.id), noList)
-    assert.deepEqual(await deviceA.history.undo(deviceA.db, intruderAccess, 1), noList)
-    assert.deepEqual(await deviceA.history.undoSince(deviceA.db, intruderAccess, 0), noList)
+    assert.deepEqual(await deviceA.lists.rename(deviceA.db, intruderAccess, 'x'), listNotFound)
+    assert.deepEqual(await deviceA.lists.setTemplate(deviceA.db, intruderAccess, true), listNotFound)
+    assert.deepEqual(await deviceA.itemService.move(deviceA.db, intrudersList, [id], ownersList.id), listNotFound)
+    assert.deepEqual(await deviceA.itemService.copy(deviceA.db, intrudersList, [id], ownersList.id), listNotFound)
+    assert.deepEqual(await deviceA.itemService.fill(deviceA.db, intrudersList, ownersList.id), listNotFound)
+    assert.deepEqual(await deviceA.itemService.move(deviceA.db, intruderAccess, [id], intrudersList.id), listNotFound)
+    assert.deepEqual(await deviceA.itemService.copy(deviceA.db, intruderAccess, [id], intrudersList.id), listNotFound)
+    assert.deepEqual(await deviceA.history.undo(deviceA.db, intruderAccess, 1), listNotFound)
+    assert.deepEqual(await deviceA.history.undoSince(deviceA.db, intruderAccess, 0), listNotFound)
     assert.equal(await deviceA.history.findSnapshot(deviceA.db, intruderAccess, 1), undefined)
     assert.equal(await deviceA.history.findChangesSince(deviceA.db, intruderAccess, 0), undefined)
     assert.deepEqual((await deviceA.history.getPage(deviceA.db, intruderAccess)).entries, [])
     assert.equal((await view(ownersList)).list.version, 1)
     assert.deepEqual(await describeItems(intrudersList), ['m 2'])
     await deviceA.lists.remove(deviceA.db, ownersList)
-    assert.deepEqual(await deviceA.lists.restore(deviceA.db, intruderAccess), noList)
+    assert.deepEqual(await deviceA.lists.restore(deviceA.db, intruderAccess), listNotFound)
   })
 
   test('filling from an empty list records no change, except in strict mode, which stores the key', async () => {
@@ -119,19 +121,19 @@ forEachEngine('lists', engine => {
     const target = await createList(access.ownerId, 'Outra')
     const currentVersion = async () => (await view(access)).list.version
     const before = await currentVersion()
-    assert.deepEqual(await deviceA.itemService.fill(deviceA.db, access, target.id, 'k'), { status: 'nothing' })
-    assert.deepEqual(await deviceB.itemService.fill(deviceB.db, access, target.id, 'k'), { status: 'nothing' })
+    assert.deepEqual(await deviceA.itemService.fill(deviceA.db, access, target.id, 'k'), { status: 'nothingToDo' })
+    assert.deepEqual(await deviceB.itemService.fill(deviceB.db, access, target.id, 'k'), { status: 'nothingToDo' })
     // Copying missing items, or another account's, records no change either.
     assert.deepEqual(await deviceB.itemService.copy(deviceB.db, target, [...ids, 999_999], access.id, 'c'), {
-      status: 'nothing'
+      status: 'nothingToDo'
     })
     assert.equal(await currentVersion(), before)
     const recorded = await deviceA.itemService.fill(deviceA.db, access, target.id, 'p', { strict: true })
-    assert.equal(recorded.status, 'done')
+    assert.equal(recorded.status, 'applied')
     await deviceA.itemService.addItems(deviceA.db, target, [buildItem('sal')])
     const replay = await deviceB.itemService.fill(deviceB.db, access, target.id, 'p', { strict: true })
-    assert.deepEqual(replay, { ...recorded, status: 'already' })
-    assert.equal((await deviceB.itemService.fill(deviceB.db, access, target.id, 'k')).status, 'done')
+    assert.deepEqual(replay, { ...recorded, status: 'replayed' })
+    assert.equal((await deviceB.itemService.fill(deviceB.db, access, target.id, 'k')).status, 'applied')
   })
 
   test('filling from a template merges with existing items and can be undone', async () => {
@@ -146,9 +148,9 @@ forEachEngine('lists', engine => {
     assert.deepEqual(await describeItems(access), ['Ovos 12', 'Leite 4'])
     assert.deepEqual(await deviceB.itemService.fill(deviceB.db, access, template.id, 'k'), {
       ...filled,
-      status: 'already'
+      status: 'replayed'
     })
-    assert.equal((await deviceB.history.undo(deviceB.db, access, assertAppliedAndGetVersion(filled))).status, 'done')
+    assert.equal((await deviceB.history.undo(deviceB.db, access, assertAppliedAndGetVersion(filled))).status, 'applied')
     assert.deepEqual(await describeItems(access), ['Leite 2'])
     assert.deepEqual(await describeItems(template), ['Ovos 12', 'leite 2'])
     assert.deepEqual(await deviceA.itemService.fill(deviceA.db, template, template.id), { status: 'sameList' })
@@ -181,10 +183,10 @@ forEachEngine('lists', engine => {
     assert.deepEqual(await deviceA.lists.create(deviceA.db, accountId, { name: 'x' }, 'k'), { status: 'tooManyLists' })
     const anyList = (await deviceB.lists.findAll(deviceB.db, accountId)).find(({ isFirst }) => !isFirst)
     await deviceA.lists.remove(deviceA.db, createOwnerListAccess(accountId, anyList?.id ?? 0))
-    assert.equal((await deviceA.lists.create(deviceA.db, accountId, { name: 'x' }, 'k')).status, 'done')
+    assert.equal((await deviceA.lists.create(deviceA.db, accountId, { name: 'x' }, 'k')).status, 'applied')
     assert.equal(
       (await deviceA.lists.restore(deviceA.db, createOwnerListAccess(accountId, anyList?.id ?? 0))).status,
-      'done',
+      'applied',
       'restoring ignores the limit'
     )
     assert.deepEqual(await deviceA.lists.create(deviceA.db, accountId, { name: 'y' }), { status: 'tooManyLists' })

@@ -62,7 +62,7 @@ forEachEngine(
       const addTickedItem = async (): Promise<TickedItem> => {
         const added = await itemService.addItems(db(), where, [buildItem('Leite')])
         assert.ok('items' in added)
-        const [{ id } = assert.fail()] = added.items
+        const id = added.items[0]?.id ?? assert.fail()
         return { id, tickVersion: assertAppliedAndGetVersion(await itemService.tick(db(), where, { done: [id] })) }
       }
       const simpleChanges: Record<string, (item: TickedItem, key: string) => Promise<{ status: string }>> = {
@@ -81,7 +81,7 @@ forEachEngine(
       // Warm up without losses, so that every statement is prepared. The key and the statement after it then arrive as
       // one chunk each.
       for (const [name, applyChange] of Object.entries({ ...simpleChanges, ...complexChanges })) {
-        assert.equal((await applyChange(await addTickedItem(), `warm ${name}`)).status, 'done')
+        assert.equal((await applyChange(await addTickedItem(), `warm ${name}`)).status, 'applied')
       }
       const notifiedNames: string[] = []
       store.changes.listen(({ added }) => notifiedNames.push(...added.map(({ name }) => name)))
@@ -108,10 +108,10 @@ forEachEngine(
           key = changeKey
           const outcome = await applyChange(item, changeKey)
           assert.equal(key, '', `${name}: the response ${phase} was really lost`)
-          assert.equal(outcome.status, 'done', `${name}, the response ${phase} lost`)
+          assert.equal(outcome.status, 'applied', `${name}, the response ${phase} lost`)
           assert.equal((await view()).list.version, version + 1, `${name}, the response ${phase} lost: one change`)
           const replay = await applyChange(item, changeKey)
-          assert.equal(replay.status, 'already', `${name}: replay`)
+          assert.equal(replay.status, 'replayed', `${name}: replay`)
         }
       }
       assert.equal(lostCount, count)

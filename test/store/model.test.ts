@@ -136,14 +136,14 @@ forEachEngine('random operations by two devices on two servers', engine => {
       assert.equal(result.status, expected, `${action} ${id}`)
       if (!step.isRepeated) return result
       const replay = await send(devices[device === 0 ? 1 : 0])
-      assert.deepEqual(replay.status, expected === 'done' ? 'already' : expected, `${action} again`)
+      assert.deepEqual(replay.status, expected === 'applied' ? 'replayed' : expected, `${action} again`)
       return result
     }
     switch (action) {
       case 'refresh':
         return
       case 'add': {
-        const result = (await sendAndCheck('done', ({ itemService, db }) =>
+        const result = (await sendAndCheck('applied', ({ itemService, db }) =>
           itemService.addItems(db, where, [buildItem('x', { thousandths: amount })], { key })
         )) as unknown as { items: { id: number }[] }
         next.set(result.items[0]?.id as number, { name: 'x', thousandths: amount, note: '', isDone: false })
@@ -153,7 +153,7 @@ forEachEngine('random operations by two devices on two servers', engine => {
       case 'tick':
       case 'untick': {
         const isDone = action === 'tick'
-        await sendAndCheck('done', ({ itemService, db }) =>
+        await sendAndCheck('applied', ({ itemService, db }) =>
           itemService.tick(db, where, isDone ? { done: [id] } : { open: [id] }, key)
         )
         if (currentItem) next.set(id, { ...currentItem, isDone })
@@ -165,7 +165,7 @@ forEachEngine('random operations by two devices on two servers', engine => {
         const delta = amount - 1500 || 1
         const thousandths = (currentItem?.thousandths ?? 1) + delta
         const isOutOfBounds = thousandths < 1 || thousandths > 9_999_000
-        const expected = currentItem === undefined ? 'notThere' : isOutOfBounds ? 'outOfBounds' : 'done'
+        const expected = currentItem === undefined ? 'notFound' : isOutOfBounds ? 'outOfBounds' : 'applied'
         await sendAndCheck(expected, ({ itemService, db }) => itemService.adjust(db, where, id, delta, key))
         if (currentItem === undefined || isOutOfBounds) return
         next.set(id, { ...currentItem, thousandths })
@@ -188,14 +188,14 @@ forEachEngine('random operations by two devices on two servers', engine => {
           { name: { seen: viewedItem?.name ?? '', value: name }, note: { value: note } },
           key
         )
-        assert.equal(result.status, currentItem === undefined ? 'notThere' : isConflict ? 'conflict' : 'done')
+        assert.equal(result.status, currentItem === undefined ? 'notFound' : isConflict ? 'conflict' : 'applied')
         if (currentItem === undefined || isNoOp) return
         next.set(id, { ...currentItem, note, ...(!isConflict && { name }) })
         modelList.record(next)
         return
       }
       case 'remove':
-        await sendAndCheck(currentItem ? 'done' : 'notThere', ({ itemService, db }) =>
+        await sendAndCheck(currentItem ? 'applied' : 'notFound', ({ itemService, db }) =>
           itemService.removeItems(db, where, [id], key)
         )
         if (!currentItem) return
@@ -209,7 +209,7 @@ forEachEngine('random operations by two devices on two servers', engine => {
           if (modelItem?.isDone && modelList.touchedAt.get(itemId) === version) next.delete(itemId)
         }
         const isNoOp = next.size === modelList.current.size
-        await sendAndCheck(isNoOp ? 'nothing' : 'done', ({ itemService, db }) =>
+        await sendAndCheck(isNoOp ? 'nothingToDo' : 'applied', ({ itemService, db }) =>
           itemService.clear(db, where, toClear, key)
         )
         // A no-op uses no list version.
@@ -219,7 +219,9 @@ forEachEngine('random operations by two devices on two servers', engine => {
       }
       case 'move': {
         const to = list === 0 ? 1 : 0
-        await sendAndCheck('done', ({ itemService, db }) => itemService.move(db, where, [id], real.lists[to].id, key))
+        await sendAndCheck('applied', ({ itemService, db }) =>
+          itemService.move(db, where, [id], real.lists[to].id, key)
+        )
         const target = new Map(model[to].current)
         if (currentItem) target.set(id, currentItem)
         next.delete(id)
@@ -240,9 +242,9 @@ forEachEngine('random operations by two devices on two servers', engine => {
     const change = modelList.changes[version]
     const [before, after] = [modelList.states[version - 1], modelList.states[version]]
     // Version 1 created the list.
-    if (version < 2 || !change || !before || !after) return 'notThere'
+    if (version < 2 || !change || !before || !after) return 'notFound'
     const isNoOp = [...new Set([...before.keys(), ...after.keys()])].every(id => isSame(before.get(id), after.get(id)))
-    if (isNoOp) return 'notThere'
+    if (isNoOp) return 'notFound'
     if (change.undoneBy !== undefined) return 'undone'
     const halves = [{ modelList, version, before, after }]
     const { pair } = change
@@ -265,7 +267,7 @@ forEachEngine('random operations by two devices on two servers', engine => {
       })
       undoneChange.undoneBy = half.modelList.version
     }
-    return 'done'
+    return 'applied'
   }
 
   const toComparable = (

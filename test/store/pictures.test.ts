@@ -89,7 +89,7 @@ forEachEngine('pictures and their files', engine => {
     await sweepOn(1)
     assert.equal((await rows()).length, 1)
     const undone = await deviceB.history.undo(deviceB.db, access, assertAppliedAndGetVersion(removed))
-    assert.equal(undone.status, 'done')
+    assert.equal(undone.status, 'applied')
     assert.deepEqual(parsePictureHashes((await getItem(access, id)).pictures), [hash])
     await sweepOn(1)
     assert.equal((await rows())[0]?.unnamed_since, null)
@@ -145,7 +145,7 @@ forEachEngine('pictures and their files', engine => {
     const outcomes = await Promise.all(
       jpegs.map((bytes, n) => pictureServiceOn(n as 0 | 1).add(site.dbSessions[n as 0 | 1], access, id, bytes))
     )
-    assert.deepEqual(outcomes.map(({ status }) => status).sort(), ['done', 'tooManyPictures'])
+    assert.deepEqual(outcomes.map(({ status }) => status).sort(), ['applied', 'tooManyPictures'])
     assert.equal(parsePictureHashes((await getItem(access, id)).pictures).length, 3)
   })
 
@@ -156,7 +156,7 @@ forEachEngine('pictures and their files', engine => {
     const created = await deviceA.lists.create(deviceA.db, access.ownerId, { name: 'Outra' })
     assert.ok('listId' in created)
     const other = createOwnerListAccess(access.ownerId, created.listId)
-    assert.equal((await deviceA.itemService.copy(deviceA.db, access, [id], other.id)).status, 'done')
+    assert.equal((await deviceA.itemService.copy(deviceA.db, access, [id], other.id)).status, 'applied')
     const copied = (await deviceB.itemService.findListView(deviceB.db, other))?.items[0]
     assert.deepEqual(parsePictureHashes(copied?.pictures), [hash])
     assert.ok(await pictureServiceOn(1).findFileName(deviceB.db, other, hash, false))
@@ -169,11 +169,11 @@ forEachEngine('pictures and their files', engine => {
       otherHash,
       second
     ])
-    assert.equal((await deviceB.history.undo(deviceB.db, other, assertAppliedAndGetVersion(merged))).status, 'done')
+    assert.equal((await deviceB.history.undo(deviceB.db, other, assertAppliedAndGetVersion(merged))).status, 'applied')
     assert.deepEqual(parsePictureHashes((await getItem(other, copied?.id as number)).pictures), [hash, otherHash])
     const otherAccount = createOwnerListAccess(await site.addAccount(), created.listId)
     assert.equal(await pictureServiceOn(1).findFileName(deviceB.db, otherAccount, hash, false), undefined)
-    assert.equal((await deviceA.itemService.move(deviceA.db, access, [id], other.id)).status, 'done')
+    assert.equal((await deviceA.itemService.move(deviceA.db, access, [id], other.id)).status, 'applied')
     assert.deepEqual(parsePictureHashes((await getItem(other, id)).pictures), [hash, second])
   })
 
@@ -187,7 +187,7 @@ forEachEngine('pictures and their files', engine => {
     await deviceA.store.members.add(deviceA.db, { listId, accountId, role: 'writer', joinedAt: 1 })
     await createSharingService(deviceA.store, [TEST_SESSION_SECRET]).handOver(deviceA.db, access, accountId)
     const newOwnerAccess = createOwnerListAccess(accountId, listId)
-    assert.equal((await deviceA.history.undo(deviceA.db, newOwnerAccess, version)).status, 'done')
+    assert.equal((await deviceA.history.undo(deviceA.db, newOwnerAccess, version)).status, 'applied')
     assert.equal(await pictureServiceOn(0).findFileName(deviceA.db, newOwnerAccess, hash, false), hash)
   })
 })

@@ -29,8 +29,8 @@ forEachEngine('a shared list', engine => {
     const list = await newList()
     for (const role of ['reader', null] as const) {
       const writer = await addWriter(list)
-      assert.equal((await sharing().setRole(deviceA.db, list, writer.actorId, role)).status, 'done')
-      assert.equal((await deviceB.itemService.addItems(deviceB.db, writer, [buildItem('Sal')])).status, 'noList')
+      assert.equal((await sharing().setRole(deviceA.db, list, writer.actorId, role)).status, 'applied')
+      assert.equal((await deviceB.itemService.addItems(deviceB.db, writer, [buildItem('Sal')])).status, 'listNotFound')
     }
     assert.deepEqual(await describeItems(list), [])
   })
@@ -44,9 +44,9 @@ forEachEngine('a shared list', engine => {
       () => deviceA.lists.archive(deviceA.db, list)
     ]) {
       const version = assertAppliedAndGetVersion(await change())
-      assert.equal((await deviceB.history.undo(deviceB.db, writer, version)).status, 'notThere')
+      assert.equal((await deviceB.history.undo(deviceB.db, writer, version)).status, 'notFound')
       assert.equal((await readHistory(writer))[0]?.canUndo, false)
-      assert.equal((await deviceA.history.undo(deviceA.db, list, version)).status, 'done')
+      assert.equal((await deviceA.history.undo(deviceA.db, list, version)).status, 'applied')
     }
   })
 
@@ -56,9 +56,9 @@ forEachEngine('a shared list', engine => {
     await add(list, buildItem('Bolo'))
     await deviceA.lists.remove(deviceA.db, list)
     const restored = assertAppliedAndGetVersion(await deviceA.lists.restore(deviceA.db, list))
-    assert.equal((await deviceA.history.undo(deviceA.db, writer, restored)).status, 'notThere')
-    assert.equal((await deviceA.history.undo(deviceA.db, list, restored)).status, 'done')
-    assert.equal((await deviceA.lists.restore(deviceA.db, list)).status, 'done')
+    assert.equal((await deviceA.history.undo(deviceA.db, writer, restored)).status, 'notFound')
+    assert.equal((await deviceA.history.undo(deviceA.db, list, restored)).status, 'applied')
+    assert.equal((await deviceA.lists.restore(deviceA.db, list)).status, 'applied')
     assert.deepEqual(await describeItems(list), ['Bolo 2'])
   })
 
@@ -71,7 +71,7 @@ forEachEngine('a shared list', engine => {
     assert.equal((await view(list)).list.name, 'Natal')
     const undone = (await readHistory(list)).filter(({ undoneBy }) => undoneBy !== null).map(({ kind }) => kind)
     assert.deepEqual(undone, ['add'])
-    assert.equal((await deviceA.history.undo(deviceA.db, list, renamed)).status, 'done')
+    assert.equal((await deviceA.history.undo(deviceA.db, list, renamed)).status, 'applied')
   })
 
   test('revokes writer links when a member is demoted, so that they cannot rejoin as a writer', async () => {
@@ -99,10 +99,10 @@ forEachEngine('a shared list', engine => {
     const list = await newList()
     const first = await sharing().invite(deviceA.db, list, terms, 'key')
     for (const other of [{ role: 'reader' }, { days: 1 }, { isReusable: true }] as const) {
-      assert.equal((await sharing().invite(deviceA.db, list, { ...terms, ...other }, 'key')).status, 'reused')
+      assert.equal((await sharing().invite(deviceA.db, list, { ...terms, ...other }, 'key')).status, 'keyReused')
     }
     const replay = await sharing().invite(deviceA.db, list, terms, 'key')
-    assert.deepEqual({ ...replay, token: '' }, { ...first, status: 'already', token: '' })
+    assert.deepEqual({ ...replay, token: '' }, { ...first, status: 'replayed', token: '' })
   })
 
   test('is joined once by a user who accepts on two devices concurrently', async () => {
@@ -114,7 +114,7 @@ forEachEngine('a shared list', engine => {
           createSharingService(store, [TEST_SESSION_SECRET]).accept(db, accountId, token)
         )
       )
-      assert.deepEqual(outcomes.map(({ status }) => status).sort(), ['done', 'member'])
+      assert.deepEqual(outcomes.map(({ status }) => status).sort(), ['applied', 'member'])
     }
   })
 

@@ -73,14 +73,17 @@ forEachEngine('stored shop order', engine => {
     assert.equal(await getItemOrder(account, 'Lidl'), 'peppers bananas milk pepper')
     const items = ['milk', 'banana'].map(name => ({ name, shop: 'Lidl' }))
     assert.deepEqual(groupItemsByShop(items, await getOrdering(account))[0]?.items, items.toReversed())
-    assert.deepEqual(await move(account, 'Lidl', 'banana', 'pepper'), ['peppers', 'milk', 'bananas', 'pepper'])
+    assert.deepEqual(await move(account, 'Lidl', 'banana', 'pepper'), {
+      status: 'moved',
+      order: ['peppers', 'milk', 'bananas', 'pepper']
+    })
   })
 
   test('within a shop is stored by item name, and outlives the items', async () => {
     const account = await site.addAccount()
     await add(account, 'Pão Leite Ovos', 'Lidl')
     assert.equal(await getItemOrder(account, 'lidl'), 'Leite Ovos Pão')
-    assert.deepEqual(await move(account, 'LIDL', 'pao', 'ovos'), ['Leite', 'Pão'])
+    assert.deepEqual(await move(account, 'LIDL', 'pao', 'ovos'), { status: 'moved', order: ['Leite', 'Pão'] })
     assert.equal(await getItemOrder(account, 'Lidl'), 'Leite Pão Ovos')
     const where = createOwnerListAccess(account)
     const ids = (await itemService.findListView(store.createSession(), where))?.items.map(({ id }) => id) ?? []
@@ -120,7 +123,7 @@ forEachEngine('stored shop order', engine => {
     await move(owner, 'Segredo', 'b', 'a')
     assert.equal(await getShopOrder(otherAccount), '')
     assert.equal(await getItemOrder(otherAccount, 'Segredo'), undefined)
-    assert.equal(await move(otherAccount, 'Segredo', 'a', 'b'), 'notThere')
+    assert.deepEqual(await move(otherAccount, 'Segredo', 'a', 'b'), { status: 'notFound' })
     assert.equal(await shops.removeOrder(store.createSession(), otherAccount, 'Segredo'), false)
     assert.deepEqual([...(await getOrdering(otherAccount)).names], [])
     assert.equal(await getItemOrder(owner, 'Segredo'), 'b a')

@@ -93,7 +93,7 @@ forEachEngine('an undo', engine => {
   test('of each change in turn restores the items and all that the list remembers', () =>
     checkSteps(anyStep, async (list, earlier) => {
       for (const { version, state } of earlier.toReversed()) {
-        assert.equal((await deviceA.history.undo(deviceA.db, list, version + 1)).status, 'done')
+        assert.equal((await deviceA.history.undo(deviceA.db, list, version + 1)).status, 'applied')
         assert.deepEqual(await readState(list), state)
       }
     }))

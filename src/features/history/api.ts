@@ -8,6 +8,7 @@ import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { GUEST_ACTOR_ID } from '../../lists/access.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import type { ChangeWithUndoFlag, HistoryService } from '../../lists/history/service.ts'
 import { parseListVersion } from '../../lists/ids.ts'
 import { itemFieldsToApiJson } from '../../lists/items/fields.ts'
@@ -152,7 +153,7 @@ export function registerHistoryApiRoutes(
       const version = parseListVersion((request.params as Static<typeof listChangePathParamsSchema>).version)
       if (!version) throw new ApiProblem('not_found')
       const outcome = await historyService.undo(request.db, request.list, version, getIdempotencyKey(request))
-      if (!('listId' in outcome)) throw problemForReason(outcome.status)
+      if (!isSuccess(outcome)) throw problemForReason(outcome.status)
       return setHeaderIfReplayed(reply, outcome.status).send(toListIdAndVersionJson(outcome))
     }
   )
@@ -176,8 +177,8 @@ export function registerHistoryApiRoutes(
         request.body.since,
         getIdempotencyKey(request)
       )
-      if (outcome.status === 'notThere') throw new ApiProblem('nothing_to_undo')
-      if (!('listId' in outcome)) throw problemForReason(outcome.status)
+      if (outcome.status === 'notFound') throw new ApiProblem('nothing_to_undo')
+      if (!isSuccess(outcome)) throw problemForReason(outcome.status)
       return setHeaderIfReplayed(reply, outcome.status).send(toListIdAndVersionJson(outcome))
     }
   )

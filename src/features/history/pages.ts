@@ -9,6 +9,7 @@ import { formatDateTime, formatLongDate } from '../../i18n/index.ts'
 import { GUEST_ACTOR_ID, hasRole } from '../../lists/access.ts'
 import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import { renameItemNameToType } from '../../lists/frozen-formats.ts'
 import type { ChangeWithUndoFlag, HistoryService } from '../../lists/history/service.ts'
 import { findListById, parseListVersion } from '../../lists/ids.ts'
@@ -226,7 +227,7 @@ export function registerHistoryRoutes(
           ? await historyService[kind](db, list, version, operation)
           : await historyService.undoTicks(db, list, { first, last: version }, operation)
       const redirectTo = `${list.base}/historico`
-      if (!('listId' in result)) return rejectAction(request, reply, result.status, { redirectTo })
+      if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo })
       return sendRouteOutcome(request, reply, {
         redirectTo,
         flash: {

@@ -13,6 +13,7 @@ import { type ReceivedUpload, registerRawUploads, type UploadLimiter } from '../
 import { problemForReason } from '../../http/response/error-map.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
 import { createOwnerListAccess, type ListAccess } from '../../lists/access.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import { TOO_LARGE_FAILURE } from '../../lists/import-export/parsers/own-exports.ts'
 import { readImportQueued } from '../../lists/import-export/parsers/queue.ts'
 import { computeImportTextDigest } from '../../lists/import-export/replay.ts'
@@ -133,7 +134,7 @@ export function registerImportExportApiRoutes(
           const replay = error instanceof ApiProblem && (await findReplay(request, target, textDigest))
           if (!replay) throw error
           // Remarks are not stored, and those of another parse do not describe what was imported.
-          return { status: 'already' as const, lists: replay, remarks: { unread: [], doubts: [] } }
+          return { status: 'replayed' as const, lists: replay, remarks: { unread: [], doubts: [] } }
         })
         return setHeaderIfReplayed(reply, status)
           .status(201)
@@ -204,7 +205,7 @@ export function registerImportExportApiRoutes(
     if (!items?.length) throw invalidBodyProblem({ key: items ? 'file.nothing' : 'file.tooLargeToAdd' })
     const options = { key: getIdempotencyKey(request), merge: true, source: 'copy', textDigest } as const
     const outcome = await itemService.addItems(request.db, access, items, options)
-    if (!('items' in outcome)) throw problemForReason(outcome.status)
+    if (!isSuccess(outcome)) throw problemForReason(outcome.status)
     return { status: outcome.status, lists: [await listService.findAtVersion(request.db, access, outcome)] }
   }
 
@@ -224,7 +225,7 @@ export function registerImportExportApiRoutes(
       getRequestCurrency(request),
       textDigest
     )
-    if (!('lists' in outcome)) throw problemForReason(outcome.status)
+    if (!isSuccess(outcome)) throw problemForReason(outcome.status)
     return { status: outcome.status, lists: await loadCreatedLists(request, outcome.lists) }
   }
 }

@@ -10,9 +10,11 @@ import {
   UPLOAD_LOST_QUERY_PARAM,
   type UploadLimiter
 } from '../../http/request/uploads.ts'
+import { sendConfirmation } from '../../http/response/confirmation.ts'
 import type { ServiceRejectionReason } from '../../http/response/error-map.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import { parseListVersion } from '../../lists/ids.ts'
 import { normalizeLineEndings } from '../../lists/import-export/parsers/line-endings.ts'
 import { TOO_LARGE_FAILURE } from '../../lists/import-export/parsers/own-exports.ts'
@@ -41,12 +43,12 @@ import {
   toImportRequest
 } from './import-form.ts'
 import {
+  buildAddedConfirmation,
+  buildCreatedConfirmation,
   countItems,
   EMPTY_INPUT,
   type ImportInput,
   renderImportPage,
-  toAddedOutcome,
-  toCreatedOutcome,
   toPreviewJson
 } from './import-presenter.ts'
 import { getExpectedCurrency, type ImportTarget, loadImportTargets } from './import-targets.ts'
@@ -86,8 +88,8 @@ export async function registerImportRoutes(
       if (hasTooMuchText(fields)) throw tooLargeError()
       const importRequest = rawValue(fields, 'do') === 'import' ? toImportRequest(fields) : undefined
       // This comes before parsing, because the first request may have reached a release that read the text differently.
-      const replay = importRequest && (await findReplayOutcome(request, importRequest))
-      if (replay) return sendRouteOutcome(request, reply, replay)
+      const replay = importRequest && (await findReplayConfirmation(request, importRequest))
+      if (replay) return sendConfirmation(reply, replay)
       const input: ImportInput = {
         text: normalizeLineEndings(rawValue(fields, TEXT_FIELD)),
         name: rawValue(fields, 'name'),
@@ -167,17 +169,17 @@ export async function registerImportRoutes(
         getRequestCurrency(request),
         importRequest.textDigest
       )
-      if (!('lists' in result)) return rejectOrReplay(reply, result.status, importRequest, page)
-      return sendRouteOutcome(request, reply, toCreatedOutcome({ ...result, name: lists[0]?.name ?? '' }))
+      if (!isSuccess(result)) return rejectOrReplay(reply, result.status, importRequest, page)
+      return sendConfirmation(reply, buildCreatedConfirmation({ ...result, name: lists[0]?.name ?? '' }))
     })
   })
 
   /** Returns the response to an earlier, identical request, or undefined if there was none. */
-  async function findReplayOutcome(request: FastifyRequest, importRequest: ImportRequest) {
+  async function findReplayConfirmation(request: FastifyRequest, importRequest: ImportRequest) {
     const to = rawValue(getFormBody(request), 'to')
     if (to === '') {
       const replay = await importService.findReplay(request.db, getSignedInAccount(request).id, importRequest)
-      return replay && toCreatedOutcome(replay)
+      return replay && buildCreatedConfirmation(replay)
     }
     const target = (await loadImportTargets(request, listService)).find(({ id }) => String(id) === to)
     if (!target) return undefined
@@ -186,7 +188,7 @@ export async function registerImportRoutes(
       await checkListAccess(request, target.id),
       importRequest
     )
-    return replay && toAddedOutcome(target, replay)
+    return replay && buildAddedConfirmation(target, replay)
   }
 
   /** Rejects the form, unless an identical request was committed while this one was being parsed. */
@@ -197,8 +199,8 @@ export async function registerImportRoutes(
     page: (formErrors: FormErrors) => Promise<unknown>
   ) {
     const { request } = reply
-    const replay = reason === 'reused' && (await findReplayOutcome(request, importRequest))
-    return replay ? sendRouteOutcome(request, reply, replay) : rejectForm(request, reply, reason, { page })
+    const replay = reason === 'keyReused' && (await findReplayConfirmation(request, importRequest))
+    return replay ? sendConfirmation(reply, replay) : rejectForm(request, reply, reason, { page })
   }
 
   /** Merges the items of all parsed lists into an existing list, as one change that the list's undo route reverts. */
@@ -224,8 +226,8 @@ export async function registerImportRoutes(
       const key = another ? 'import.severalCurrencies' : 'import.otherCurrency'
       return rejectTarget({ key, params: { currency } }, 'other_currency')
     }
-    if (!('items' in result)) return rejectOrReplay(reply, result.status, importRequest, page)
-    return sendRouteOutcome(request, reply, toAddedOutcome(target, { ...result, count: items.length }))
+    if (!isSuccess(result)) return rejectOrReplay(reply, result.status, importRequest, page)
+    return sendConfirmation(reply, buildAddedConfirmation(target, { ...result, count: items.length }))
   }
 
   /**
@@ -265,7 +267,7 @@ export function registerImportUndoRoute(
       return sendRouteOutcome(request, reply, {
         redirectTo: '/listas/',
         flash: { kind: 'success', key: 'flash.importUndone', params: { count: lists.length } },
-        json: { status: 'done', lists }
+        json: { status: 'applied', lists }
       })
     }
   )

@@ -1,11 +1,12 @@
 import type { FastifyReply } from 'fastify'
 import { type ColumnChoices, isLayoutDoubt, presentColumnChooser } from '../../http/request/column-choices.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
+import type { Confirmation } from '../../http/response/confirmation.ts'
 import type { FormErrors } from '../../http/response/respond.ts'
 import type { Language } from '../../i18n/index.ts'
 import { formatAisle } from '../../lists/aisles/labels.ts'
 import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
-import type { ChangeApplied } from '../../lists/changes/change-log.ts'
+import type { ChangeApplied } from '../../lists/changes/results.ts'
 import { toFrozenImportFormat } from '../../lists/frozen-formats.ts'
 import { listBasePath } from '../../lists/ids.ts'
 import { isSheetRemark, toSheetRemark } from '../../lists/import-export/parsers/sheet-notes.ts'
@@ -109,36 +110,22 @@ export const toPreviewJson = ({ lists, unread, doubts, decimal }: ParsedFile) =>
 })
 
 /** Builds the response to an import that created lists. It shows `name` only if there is a single list. */
-export const toCreatedOutcome = ({
-  status,
-  listId,
-  version,
-  lists,
-  name
-}: ChangeApplied<{ lists: number[]; name: string }>) =>
-  ({
-    redirectTo: lists.length === 1 ? `/listas/${listId}/` : '/listas/',
-    flash: {
-      kind: 'success',
-      key: 'flash.imported',
-      params: { count: lists.length, name },
-      undo: { path: `${IMPORT_PATH}/${listId}/anular`, version }
-    },
-    json: { status, lists }
-  }) as const
+export const buildCreatedConfirmation = (result: ChangeApplied<{ lists: number[]; name: string }>): Confirmation => ({
+  message: { key: 'flash.imported', params: { count: result.lists.length, name: result.name } },
+  undoVersion: result.version,
+  undoBase: `${IMPORT_PATH}/${result.listId}`,
+  redirectTo: result.lists.length === 1 ? `/listas/${result.listId}/` : '/listas/',
+  json: () => ({ status: result.status, lists: result.lists })
+})
 
 /** Builds the response to an import into an existing list. */
-export const toAddedOutcome = (
+export const buildAddedConfirmation = (
   { id, name }: ImportTarget,
   { status, listId, version, count }: ChangeApplied<{ count: number }>
-) =>
-  ({
-    redirectTo: `${listBasePath(id)}/`,
-    flash: {
-      kind: 'success',
-      key: 'flash.importedInto',
-      params: { count, name },
-      undo: { path: `${listBasePath(id)}/anular`, version }
-    },
-    json: { status, lists: [listId], version }
-  }) as const
+): Confirmation => ({
+  message: { key: 'flash.importedInto', params: { count, name } },
+  undoVersion: version,
+  undoBase: listBasePath(id),
+  redirectTo: `${listBasePath(id)}/`,
+  json: () => ({ status, lists: [listId], version })
+})

@@ -15,9 +15,10 @@ import { parseListId } from '../../http/auth/list-access.ts'
 import { problemForReason, type ServiceRejectionReason } from '../../http/response/error-map.ts'
 import type { ListId } from '../../lists/access.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import type { ItemRef } from '../../lists/ids.ts'
-import type { AddItemsResult, ChangeApplied } from '../../lists/items/service.ts'
+import type { ChangeApplied, ItemOutcome } from '../../lists/items/service.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
 import type {
   AddedItemJson,
@@ -63,9 +64,9 @@ export function registerBulkItemApiRoutes(
     refs: readonly ItemRef[]
   ): Promise<ApiProblem> => {
     const { status, missing = refs } = outcome
-    if (status !== 'notThere' && status !== 'noList') return problemForReason(status)
+    if (status !== 'notFound' && status !== 'listNotFound') return problemForReason(status)
     const { options } = await createItemNotFoundProblem(request, itemService, missing)
-    if (status === 'noList') return new ApiProblem('not_found', options)
+    if (status === 'listNotFound') return new ApiProblem('not_found', options)
     const fields = missing.map(ref => ({
       field: 'items',
       in: 'body' as const,
@@ -78,7 +79,7 @@ export function registerBulkItemApiRoutes(
   const sendAdditions = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    outcome: ChangeApplied<AddItemsResult>,
+    outcome: ChangeApplied<{ items: ItemOutcome[] }>,
     merge: boolean,
     remarks?: TextRemarksJson
   ): Promise<FastifyReply> => {
@@ -111,8 +112,8 @@ export function registerBulkItemApiRoutes(
         return parseNewItemBody({ ...item, id }, `/items/${index}`)
       })
       const outcome = await itemService.addItems(request.db, request.list, newItems, { key, merge })
-      if (outcome.status === 'uidTwice') throw duplicateIdProblem(items)
-      if (!('items' in outcome)) throw problemForReason(outcome.status)
+      if (outcome.status === 'duplicateUid') throw duplicateIdProblem(items)
+      if (!isSuccess(outcome)) throw problemForReason(outcome.status)
       return sendAdditions(request, reply, outcome, merge)
     }
   )
@@ -138,7 +139,7 @@ export function registerBulkItemApiRoutes(
       const outcome = await itemService.clear(request.db, request.list, seenItems, getIdempotencyKey(request), {
         strict: true
       })
-      if (!('listId' in outcome)) {
+      if (!isSuccess(outcome)) {
         throw await toProblem(
           request,
           outcome,
@@ -171,7 +172,7 @@ export function registerBulkItemApiRoutes(
       const outcome = await itemService.move(request.db, request.list, refs, to, getIdempotencyKey(request), {
         strict: true
       })
-      if (!('to' in outcome)) throw await toProblem(request, outcome, refs)
+      if (!isSuccess(outcome)) throw await toProblem(request, outcome, refs)
       if (!outcome.to) throw new Error('move result has no target list')
       return setHeaderIfReplayed(reply, outcome.status).send({
         ...toListIdAndVersionJson(outcome),
@@ -201,7 +202,7 @@ export function registerBulkItemApiRoutes(
         getIdempotencyKey(request),
         copyOptions
       )
-      if (!('items' in outcome)) throw await toProblem(request, outcome, refs)
+      if (!isSuccess(outcome)) throw await toProblem(request, outcome, refs)
       return sendAdditions(request, reply, outcome, merge)
     }
   )
@@ -221,7 +222,7 @@ export function registerBulkItemApiRoutes(
         merge,
         strict: true
       })
-      if (!('items' in outcome)) throw problemForReason(outcome.status)
+      if (!isSuccess(outcome)) throw problemForReason(outcome.status)
       return sendAdditions(request, reply, outcome, merge)
     }
   )
@@ -231,22 +232,20 @@ export function registerBulkItemApiRoutes(
 export async function toAddedItemsJson(
   request: FastifyRequest,
   history: HistoryService,
-  { items, each, again = [], listId, version }: ChangeApplied<AddItemsResult>,
+  { items, listId, version }: ChangeApplied<{ items: ItemOutcome[] }>,
   merge: boolean
 ): Promise<AddedItemJson[]> {
-  const duplicateIds = new Map(again.map(({ index, item }) => [index, item.id]))
-  const existingIds = [...items.filter(({ merged }) => merged).map(({ id }) => id), ...duplicateIds.values()]
-  const change = { accountId: request.list.ownerId, listId, version }
-  const existing = await history.getItemsAtVersion(request.db, change, [...new Set(existingIds)])
-  return each.map((itemIndex, index) => {
-    // An item that was already on the list has no entry in the change, unless it gained a shop, a note or a price.
-    const { id, after, merged } = items[itemIndex] ?? { id: duplicateIds.get(index) as number, merged: true }
-    const item = merged ? existing.get(id) : { ...(after as ItemContent), id, version }
+  const recorded = items.filter(item => item.status !== 'unknown')
+  const existingIds = new Set(recorded.flatMap(({ status, id }) => (status === 'created' ? [] : id)))
+  const atChange = { accountId: request.list.ownerId, listId, version }
+  const existing = await history.getItemsAtVersion(request.db, atChange, [...existingIds])
+  return recorded.map(({ status, id, change }) => {
+    const item = status === 'created' ? { ...(change.after as ItemContent), id, version } : existing.get(id)
     if (!item) throw new ApiProblem('not_found')
     return {
       ...toItemJson(item, listId),
-      ...(merge && { merged }),
-      ...(duplicateIds.has(index) && { wasListed: true })
+      ...(merge && { merged: status !== 'created' }),
+      ...(status === 'duplicate' && { wasListed: true })
     }
   })
 }

@@ -6,6 +6,7 @@ import { createInvalidFieldsProblem, getApiLanguage } from '../../http/api/probl
 import { toRemarkListJson } from '../../http/api/resources/remark.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import type { AddItemsResult, ChangeApplied } from '../../lists/items/service.ts'
 import {
   type EntryTextDeps,
@@ -50,8 +51,8 @@ export async function addItemsFromText(
     throw createInvalidFieldsProblem({ field: 'text', in: 'body', pointer: '/text', error })
   }
   // With `alwaysUsesKey`, an addition of nothing but duplicates is recorded too.
-  const change = result.status === 'again' ? (result.change as ChangeApplied<AddItemsResult>) : result
-  if (!('items' in change)) throw problemForReason(change.status)
+  const change = result.status === 'allDuplicates' ? (result.emptyChange as ChangeApplied<AddItemsResult>) : result
+  if (!isSuccess(change)) throw problemForReason(change.status)
   const { ignored = [], doubts = [] } = parsed.ok ? parsed : {}
   return { change, remarks: { ignored, doubts: toRemarkListJson(request, doubts) } }
 }

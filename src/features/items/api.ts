@@ -26,6 +26,7 @@ import {
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { MAX_QUANTITY, toThousandths } from '../../lists/amounts/quantity.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import { MAX_DATABASE_ID } from '../../lists/ids.ts'
 import type { ChangeApplied, ChangeRejected, Item, ItemEditRejection, ItemService } from '../../lists/items/service.ts'
@@ -73,7 +74,7 @@ export function registerItemApiRoutes(
     reply: FastifyReply,
     outcome: ChangeRejected | ItemEditRejection
   ) => {
-    if (outcome.status === 'noList' || outcome.status === 'notThere') {
+    if (outcome.status === 'listNotFound' || outcome.status === 'notFound') {
       return createItemNotFoundProblem(request, itemService, [parseItemPathParam(request)])
     }
     if (outcome.status !== 'stale') return problemForReason(outcome.status)
@@ -131,7 +132,7 @@ export function registerItemApiRoutes(
         key: getIdempotencyKey(request),
         merge
       })
-      if (!('items' in outcome)) throw problemForReason(outcome.status)
+      if (!isSuccess(outcome)) throw problemForReason(outcome.status)
       const [added] = await toAddedItemsJson(request, historyService, outcome, merge)
       if (!added) throw new Error('the added item is missing from its change')
       reply
@@ -179,7 +180,7 @@ export function registerItemApiRoutes(
         parseIfMatch(request)
       )
       if (outcome.status === 'conflict') throw new Error('unexpected conflict: the edit had no previous values')
-      if (!('listId' in outcome)) throw await toProblem(request, reply, outcome)
+      if (!isSuccess(outcome)) throw await toProblem(request, reply, outcome)
       return sendItem(request, reply, outcome)
     }
   )
@@ -212,7 +213,7 @@ export function registerItemApiRoutes(
           error: { key: 'field.amount', params: { max: MAX_QUANTITY } }
         })
       }
-      if (!('listId' in outcome)) throw await toProblem(request, reply, outcome)
+      if (!isSuccess(outcome)) throw await toProblem(request, reply, outcome)
       return sendItem(request, reply, outcome)
     }
   )
@@ -236,7 +237,7 @@ export function registerItemApiRoutes(
           verb: 'remove one'
         }
       )
-      if (!('listId' in outcome)) throw await toProblem(request, reply, outcome)
+      if (!isSuccess(outcome)) throw await toProblem(request, reply, outcome)
       return setHeaderIfReplayed(reply, outcome.status).send(toListIdAndVersionJson(outcome))
     }
   )

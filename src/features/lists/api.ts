@@ -15,6 +15,7 @@ import { toListIdAndVersionJson } from '../../http/api/resources/item.ts'
 import { toBaseListJson, toIsoTimestampOrNull, toListJson } from '../../http/api/resources/list.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason, type ServiceRejectionReason } from '../../http/response/error-map.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import type { ChangeApplied } from '../../lists/items/service.ts'
 import { isCurrencyCode } from '../../lists/prices/locale-currency.ts'
 import { listNameForm } from '../../lists/schema.ts'
@@ -59,7 +60,7 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
       reply.header('etag', formatVersionEtag(current.version))
       throw problemForReason(outcome.status, toListJson(request, current))
     }
-    if (!('listId' in outcome)) throw problemForReason(outcome.status)
+    if (!isSuccess(outcome)) throw problemForReason(outcome.status)
     const { version, status } = outcome
     const list = await listService.findAtVersion(request.db, request.list, outcome)
     if (!list) throw new ApiProblem('not_found')
@@ -117,7 +118,7 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
       const { id: accountId } = getApiCaller(request).account
       const newList = { name: validateName(request.body.name), isTemplate }
       const outcome = await listService.create(request.db, accountId, newList, getIdempotencyKey(request))
-      if (!('listId' in outcome)) throw problemForReason(outcome.status)
+      if (!isSuccess(outcome)) throw problemForReason(outcome.status)
       reply.status(201).header('location', `${API_PREFIX}/lists/${outcome.listId}`)
       return sendOutcome(request, reply, outcome)
     }
@@ -179,7 +180,7 @@ export function registerListApiRoutes(api: FastifyInstance, { listService }: { l
         getIdempotencyKey(request),
         parseIfMatch(request)
       )
-      if (!('listId' in outcome)) return sendOutcome(request, reply, outcome)
+      if (!isSuccess(outcome)) return sendOutcome(request, reply, outcome)
       return setHeaderIfReplayed(reply, outcome.status).send(toListIdAndVersionJson(outcome))
     }
   )

@@ -4,6 +4,7 @@ import { checkListAccess, listDisplayName } from '../../http/auth/list-access.ts
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { searchForm } from '../../http/request/search-form.ts'
+import { sendConfirmation } from '../../http/response/confirmation.ts'
 import { getPendingFlashKey } from '../../http/response/flash.ts'
 import {
   formIdempotencyKey,
@@ -12,8 +13,10 @@ import {
   rejectForm
 } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import { findListById, listBasePath, toListIdOrFirst } from '../../lists/ids.ts'
 import type { ItemService, ListInfo } from '../../lists/items/service.ts'
+import { listRowChanges } from '../../lists/items/service.ts'
 import type { LastListService } from '../../lists/last-used/service.ts'
 import { listActionForm, listNameForm, parseListIdField } from '../../lists/schema.ts'
 import type { ListOverviewEntry, ListService } from '../../lists/service.ts'
@@ -97,17 +100,17 @@ export function registerListOverviewRoutes(
       const { name } = checked.value
       const key = getRawFormIdempotencyKey(request)
       const result = await listService.create(request.db, getSignedInAccount(request).id, { name, isTemplate }, key)
-      if (result.status === 'reused') {
+      if (result.status === 'keyReused') {
         // The browser resubmitted an old page. Its current input needs a new idempotency key.
-        return rejectForm(request, reply, 'reused', pageWith({ ...fields, operation: generateRandomId() }))
+        return rejectForm(request, reply, 'keyReused', pageWith({ ...fields, operation: generateRandomId() }))
       }
-      if (!('listId' in result)) {
+      if (!isSuccess(result)) {
         return rejectForm(request, reply, result.status, { ...pageWith(fields), field: listNameForm.fields.name.name })
       }
       return sendRouteOutcome(request, reply, {
         redirectTo: `/listas/${result.listId}/`,
         flash: { kind: 'success', key: isTemplate ? 'flash.templateMade' : 'flash.listMade', params: { name } },
-        status: result.status === 'done' ? 201 : 200,
+        status: result.status === 'applied' ? 201 : 200,
         json: { status: result.status, id: result.listId, version: result.version }
       })
     }
@@ -123,26 +126,24 @@ export function registerListOverviewRoutes(
       const redirectTo = `${listBasePath(to)}/`
       const list = await checkListAccess(request, to)
       const result = await itemService.fill(request.db, list, from, formIdempotencyKey(fields, 'fill', from, to))
-      if (result.status === 'nothing') {
+      if (result.status === 'nothingToDo') {
         return sendRouteOutcome(request, reply, {
           redirectTo,
           flash: { kind: 'info', key: 'flash.filled', params: { count: 0 } },
-          json: { status: 'done', count: 0 }
+          json: { status: 'applied', count: 0 }
         })
       }
-      if (!('items' in result)) return rejectAction(request, reply, result.status, { redirectTo })
-      const { status, version, items } = result
+      if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo })
+      const { status, version } = result
+      const count = listRowChanges(result.items).length
       const all = await listService.findAll(request.db, list.actorId)
-      return sendRouteOutcome(request, reply, {
+      const also = buildCurrencyNotice(findListById(all, from), findListById(all, to))
+      return sendConfirmation(reply, {
+        message: { key: 'flash.filled', params: { count }, also },
+        undoVersion: version,
+        undoBase: listBasePath(to),
         redirectTo,
-        flash: {
-          kind: 'success',
-          key: 'flash.filled',
-          params: { count: items.length },
-          ...buildCurrencyNotice(findListById(all, from), findListById(all, to)),
-          undo: { path: `${redirectTo}anular`, version }
-        },
-        json: { status, version, count: items.length }
+        json: () => ({ status, version, count })
       })
     }
   )

@@ -2,13 +2,15 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
+import { sendConfirmation } from '../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
 import { buildMergeButton } from '../../http/response/merge-button.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
-import { hasRole } from '../../lists/access.ts'
+import { hasRole, type ListId } from '../../lists/access.ts'
 import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
+import { isSuccess, type SuccessStatus } from '../../lists/changes/results.ts'
 import { findListById, listBasePath, parseNumericId, parseNumericIds, toListIdOrFirst } from '../../lists/ids.ts'
-import type { ItemService } from '../../lists/items/service.ts'
+import { type ItemService, listRowChanges } from '../../lists/items/service.ts'
 import { parseListIdField } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
 import { omitUnusedFirstList } from '../../lists/unused-first-list.ts'
@@ -83,6 +85,16 @@ export function registerMoveItemsRoutes(
     })
   }
 
+  const move = async ({ db, list }: FastifyRequest, ids: number[], to: ListId, key: string | undefined) => {
+    const result = await itemService.move(db, list, ids, to, key)
+    return isSuccess(result) ? { ...result, count: ids.length - result.missing.length } : result
+  }
+
+  const copy = async ({ db, list }: FastifyRequest, ids: number[], to: ListId, key: string | undefined) => {
+    const result = await itemService.copy(db, list, ids, to, key, { merge: true })
+    return isSuccess(result) ? { ...result, count: listRowChanges(result.items).length, mergeableIds: [] } : result
+  }
+
   scope.get<{ Querystring: RawFormValues }>('/mover', { config: { requiredRole: 'writer' } }, (request, reply) => {
     const ids = parseNumericIds(request.query.artigo) ?? []
     return renderPage(request, reply, { ids, to: '' }, NO_ERRORS)
@@ -106,38 +118,25 @@ export function registerMoveItemsRoutes(
       return sendRouteOutcome(request, reply, { status: 400, error: 'invalid', message, page })
     }
     const key = formIdempotencyKey(fields, action, ids.join(), to)
-    const result =
-      action === 'mover'
-        ? await itemService.move(db, list, ids, to, key)
-        : await itemService.copy(db, list, ids, to, key, { merge: true })
-    const respondNothing = (status: string) =>
-      sendRouteOutcome(request, reply, {
-        redirectTo: `${list.base}/`,
-        flash: { kind: 'info', key: 'move.gone' },
-        json: { status, count: 0 }
-      })
-    if (result.status === 'nothing') return respondNothing('done')
-    if (!('listId' in result)) return rejectForm(request, reply, result.status, { page })
-    const count = 'items' in result ? result.items.length : ids.length - result.missing.length
-    if (count === 0) return respondNothing(result.status)
+    const result = await (action === 'mover' ? move : copy)(request, ids, to, key)
+    const respondNothing = (status: SuccessStatus) =>
+      sendConfirmation(reply, { message: { key: 'move.gone' }, json: () => ({ status, count: 0 }) })
+    if (result.status === 'nothingToDo') return respondNothing('applied')
+    if (!isSuccess(result)) return rejectForm(request, reply, result.status, { page })
+    const { status, version, count, mergeableIds = [] } = result
+    if (count === 0) return respondNothing(status)
     const all = await listService.findAll(db, list.actorId)
     const target = findListById(all, to)
     const name = target ? listDisplayName(request, target) : t('list.title')
-    const { also = [] } = buildCurrencyNotice(findListById(all, list.id), target)
-    const mergeableIds = ('missing' in result && result.mergeableIds) || []
+    const also = buildCurrencyNotice(findListById(all, list.id), target)
     if (mergeableIds.length > 0) also.push({ key: 'flash.movedTwins', params: { count: mergeableIds.length } })
-    return sendRouteOutcome(request, reply, {
-      redirectTo: `${list.base}/`,
-      flash: {
-        kind: 'success',
-        key: action === 'mover' ? 'flash.moved' : 'flash.copied',
-        params: { count, name },
-        also,
-        ...(mergeableIds.length > 0 && { action: buildMergeButton(listBasePath(to), mergeableIds) }),
-        // A move is undone on the source list, a copy on the target list.
-        undo: { path: `${action === 'mover' ? list.base : listBasePath(to)}/anular`, version: result.version }
-      },
-      json: { status: result.status, version: result.version, count }
+    return sendConfirmation(reply, {
+      message: { key: action === 'mover' ? 'flash.moved' : 'flash.copied', params: { count, name }, also },
+      buttons: mergeableIds.length > 0 ? [buildMergeButton(listBasePath(to), mergeableIds)] : [],
+      undoVersion: version,
+      // A move is undone on the source list, a copy on the target list.
+      undoBase: action === 'mover' ? list.base : listBasePath(to),
+      json: () => ({ status, version, count })
     })
   })
 }

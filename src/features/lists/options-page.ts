@@ -8,6 +8,7 @@ import { formIdempotencyKey, rejectAction } from '../../http/response/form-actio
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import { getTranslatorForLanguage, type Language, type MessageKey, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
 import { hasRole } from '../../lists/access.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import { findListById, listBasePath, toListIdOrFirst } from '../../lists/ids.ts'
 import { LOCALES } from '../../lists/prices/currency.ts'
 import { COMMON_CURRENCIES, isCurrencyCode } from '../../lists/prices/locale-currency.ts'
@@ -33,7 +34,7 @@ async function respondChanged(
   { key, page }: { key: MessageKey; page?: string }
 ) {
   const { request } = reply
-  if (!('listId' in result)) {
+  if (!isSuccess(result)) {
     const isTooOld = result.status === 'tooOld'
     return rejectAction(request, reply, result.status, {
       redirectTo: isTooOld ? LISTS_PATH : `${request.list.base}/opcoes`,
@@ -120,7 +121,7 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
       return sendRouteOutcome(request, reply, {
         redirectTo: `${listBasePath(toListIdOrFirst(current))}/`,
         flash: { kind: 'info', key: 'flash.nameKept' },
-        json: { status: 'done', id: current.id, version: current.version }
+        json: { status: 'applied', id: current.id, version: current.version }
       })
     }
     const checked = listNameForm.check(fields)

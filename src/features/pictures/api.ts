@@ -26,6 +26,7 @@ import { type ReceivedUpload, registerRawUploads, type UploadLimiter } from '../
 import { ERROR_MAP, getProblemMessageParams, problemForReason } from '../../http/response/error-map.ts'
 import { matchesIfNoneMatch } from '../../http/response/etags.ts'
 import { formatPictureEtag, sendJpeg, sendPictureNotModified } from '../../http/response/send-picture.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import type { Item, ItemService } from '../../lists/items/service.ts'
 import { MAX_PICTURES_PER_ACCOUNT, MAX_PICTURES_PER_ITEM, MAX_UPLOAD_MB } from '../../lists/limits.ts'
@@ -193,10 +194,10 @@ export function registerPictureApiRoutes(
         removeOptions
       )
       if (outcome.status === 'stale') throw staleProblem(reply, request.list, outcome.item)
-      if (outcome.status === 'notThere' || outcome.status === 'noList') {
+      if (outcome.status === 'notFound' || outcome.status === 'listNotFound') {
         throw await createItemNotFoundProblem(request, itemService, [parseItemPathParam(request)])
       }
-      if (!('listId' in outcome)) throw problemForReason(outcome.status)
+      if (!isSuccess(outcome)) throw problemForReason(outcome.status)
       reply.header('etag', formatVersionEtag(outcome.version))
       return setHeaderIfReplayed(reply, outcome.status).send(toListIdAndVersionJson(outcome))
     }
@@ -236,14 +237,14 @@ export function registerPictureApiRoutes(
             throw error instanceof FileStoreError ? toPictureStorageError(error) : error
           })
         switch (outcome.status) {
-          case 'notThere':
-          case 'noList':
+          case 'notFound':
+          case 'listNotFound':
             throw await createItemNotFoundProblem(request, itemService, [parseItemPathParam(request)])
           case 'stale':
             throw staleProblem(reply, request.list, outcome.item)
-          case 'reused':
+          case 'keyReused':
             throw problemForReason(outcome.status)
-          case 'notTaken':
+          case 'invalidPicture':
             throw rejectedPictureProblem(outcome.why)
           case 'tooManyPictures':
           case 'ownerFull':

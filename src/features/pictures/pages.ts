@@ -5,7 +5,6 @@ import { loadAuthorizedList } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
-import { getRequestTranslator } from '../../http/request/language.ts'
 import {
   isReceivedUpload,
   type ReceivedUpload,
@@ -13,11 +12,13 @@ import {
   UPLOAD_LOST_QUERY_PARAM,
   type UploadLimiter
 } from '../../http/request/uploads.ts'
+import { sendConfirmation } from '../../http/response/confirmation.ts'
 import { matchesIfNoneMatch } from '../../http/response/etags.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import { formatPictureEtag, sendJpeg, sendPictureNotModified } from '../../http/response/send-picture.ts'
 import { hasRole } from '../../lists/access.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import { parseNumericId } from '../../lists/ids.ts'
 import type { Item, ItemService } from '../../lists/items/service.ts'
 import { MAX_PICTURES_PER_ITEM, MAX_UPLOAD_MB } from '../../lists/limits.ts'
@@ -102,14 +103,13 @@ export async function registerPictureRoutes(
       if (id === undefined) throw notFoundError()
       const result = await pictureService.remove(db, list, id, hash, formIdempotencyKey(fields, 'no picture', id, hash))
       const redirectTo = `${list.base}/artigo/${id}/fotografias`
-      if (!('listId' in result)) return rejectAction(request, reply, result.status, { redirectTo })
+      if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo })
       const { status, version, found } = result
-      return sendRouteOutcome(request, reply, {
+      return sendConfirmation(reply, {
+        message: { key: found ? 'flash.pictureRemoved' : 'flash.pictureGone' },
+        undoVersion: found ? version : undefined,
         redirectTo,
-        flash: found
-          ? { kind: 'success', key: 'flash.pictureRemoved', undo: { path: `${list.base}/anular`, version } }
-          : { kind: 'info', key: 'flash.pictureGone' },
-        json: { status, version, removed: found }
+        json: () => ({ status, version, removed: found })
       })
     }
   )
@@ -172,27 +172,25 @@ export async function registerPictureRoutes(
             key: getPictureStorageMessageKey(error.problem)
           })
         }
-        if (result.status === 'notTaken') {
+        if (result.status === 'invalidPicture') {
           return rejectFile(reply, 400, 'invalid', {
             key: `picture.${result.why === 'empty' ? 'none' : result.why}`
           })
         }
-        if (!('listId' in result)) {
+        if (!isSuccess(result)) {
           const item = await getItem(request)
           return rejectForm(request, reply, result.status, {
             field: FILE_FIELD,
             page: formErrors => renderPage(reply, item, formErrors),
-            ...(result.status === 'reused' && { key: 'picture.reused' })
+            ...(result.status === 'keyReused' && { key: 'picture.reused' })
           })
         }
         const { status, version, isNew } = result
-        const key = isNew ? 'flash.pictureAdded' : 'flash.pictureThere'
-        return sendRouteOutcome(request, reply, {
+        return sendConfirmation(reply, {
+          message: { key: isNew ? 'flash.pictureAdded' : 'flash.pictureThere' },
+          undoVersion: isNew ? version : undefined,
           redirectTo: `${list.base}/artigo/${id}/fotografias`,
-          flash: isNew
-            ? { kind: 'success', key, undo: { path: `${list.base}/anular`, version } }
-            : { kind: 'info', key },
-          json: { status: isNew ? 'added' : status, version, message: getRequestTranslator(request)(key) }
+          json: message => ({ status: isNew ? 'added' : status, version, message })
         })
       }
     )

@@ -8,6 +8,7 @@ import { ApiProblem, createInvalidFieldsProblem, getApiLanguage } from '../../ht
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { formatDuration } from '../../i18n/index.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import type { OutboundClient } from '../../outbound/client.ts'
 import type { AnnouncementService } from '../../push/announcements.ts'
 import { checkSubscription } from '../../push/subscriptions/schema.ts'
@@ -79,7 +80,7 @@ export function registerPushApiRoutes(
       if (result.status === 'subscriptionGone') {
         throw createInvalidFieldsProblem({ field: 'endpoint', in: 'body', error: { key: 'push.goneEndpoint' } })
       }
-      if (!('id' in result)) throw problemForReason(result.status)
+      if (!isSuccess(result)) throw problemForReason(result.status)
       return setHeaderIfReplayed(reply, result.status).status(201).send({ id: result.id })
     }
   )
@@ -96,7 +97,7 @@ export function registerPushApiRoutes(
     async (request, reply) => {
       const ref = { accountId: getApiCaller(request).account.id, id: request.params.id }
       const status = await subscriptions.unsubscribe(request.db, ref, getIdempotencyKey(request))
-      if (status === 'notThere') throw problemForReason(status)
+      if (status === 'notFound') throw problemForReason(status)
       return setHeaderIfReplayed(reply, status).status(204).send()
     }
   )
@@ -112,7 +113,7 @@ export function registerPushApiRoutes(
     },
     async (request, reply) => {
       const result = await announcementService.announceShopping(request.db, request.list, getIdempotencyKey(request))
-      if (result.status === 'noList') throw problemForReason(result.status)
+      if (result.status === 'listNotFound') throw problemForReason(result.status)
       if (result.status === 'rateLimited') {
         const { retryAfterSeconds } = result
         throw new ApiProblem('rate_limited', {

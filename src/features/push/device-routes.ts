@@ -7,6 +7,7 @@ import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { rejectAction } from '../../http/response/form-actions.ts'
 import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import type { OutboundClient } from '../../outbound/client.ts'
 import { checkSubscription } from '../../push/subscriptions/schema.ts'
 import type { PushSubscriptionService } from '../../push/subscriptions/service.ts'
@@ -53,12 +54,12 @@ export function registerPushDeviceRoutes(
       origin: getSubscriberOrigin(config, request)
     }
     const result = await subscriptions.subscribe(request.db, subscription, { isSession: true })
-    if (!('id' in result)) return rejectAction(request, reply, result.status, { redirectTo: ACCOUNT_PATH })
+    if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo: ACCOUNT_PATH })
     return sendRouteOutcome(request, reply, { redirectTo: ACCOUNT_PATH, json: result })
   })
 
   scope.post('/notificacoes/desligar', options, async (request, reply) => {
     await subscriptions.unsubscribeSession(request.db, getSignedInAccount(request).id, getCurrentSessionHash(request))
-    return sendRouteOutcome(request, reply, { redirectTo: ACCOUNT_PATH, json: { status: 'done' } })
+    return sendRouteOutcome(request, reply, { redirectTo: ACCOUNT_PATH, json: { status: 'applied' } })
   })
 }

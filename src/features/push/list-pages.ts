@@ -45,7 +45,7 @@ export function registerListNotificationRoutes(
     const { muted } = getFormBody(request)
     if (muted !== '1' && muted !== '0') throw badRequestError('bad_field')
     const { status } = await subscriptions.setMuted(request.db, request.list, muted === '1')
-    if (status === 'noList') throw notFoundError()
+    if (status === 'listNotFound') throw notFoundError()
     return sendRouteOutcome(request, reply, {
       redirectTo: `${request.list.base}/notificacoes`,
       flash: { kind: 'success', key: muted === '1' ? 'push.flash.muted' : 'push.flash.unmuted' },
@@ -57,7 +57,7 @@ export function registerListNotificationRoutes(
     const { db, list } = request
     const key = formIdempotencyKey(getFormBody(request), 'shopping')
     const result = await announcementService.announceShopping(db, list, key)
-    if (result.status === 'noList') throw notFoundError()
+    if (result.status === 'listNotFound') throw notFoundError()
 
     const t = getRequestTranslator(request)
     const redirectTo = `${list.base}/`

@@ -11,6 +11,7 @@ import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getPublicBaseUrl } from '../../http/request/public-url.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import { parseNumericId } from '../../lists/ids.ts'
 import type { ListService } from '../../lists/service.ts'
 import {
@@ -127,7 +128,7 @@ export function registerSharingApiRoutes(
 
   const sendNewLink = async (request: FastifyRequest, reply: FastifyReply, invitation: NewInvitationOptions) => {
     const created = await sharingService.invite(request.db, request.list, invitation, getIdempotencyKey(request))
-    if (!('token' in created)) throw problemForReason(created.status)
+    if (!isSuccess(created)) throw problemForReason(created.status)
     logSecurityEvent(request, invitation.isGuest ? 'guest.linked' : 'invitation.made', { role: invitation.role })
     const { id, token, expiresAt } = created
     const url = `${getPublicBaseUrl(config, request)}/${invitation.isGuest ? 'p' : 'convite'}/${token}`
@@ -165,7 +166,7 @@ export function registerSharingApiRoutes(
       if (member === undefined) throw new ApiProblem('not_found')
       if (list.role !== 'owner' && member !== list.actorId) throw new ApiProblem('not_allowed')
       const outcome = await sharingService.setRole(db, list, member, null, getIdempotencyKey(request))
-      if (!('listId' in outcome)) throw problemForReason(outcome.status)
+      if (!isSuccess(outcome)) throw problemForReason(outcome.status)
       logSecurityEvent(request, 'member.changed', { list: outcome.listId, member, role: 'none' })
       return setHeaderIfReplayed(reply, outcome.status).send(toListIdAndVersionJson(outcome))
     }
@@ -214,15 +215,15 @@ export function registerSharingApiRoutes(
       const { token } = request.params as Static<typeof tokenParams>
       const { id: accountId } = getApiCaller(request).account
       const outcome = await sharingService.accept(request.db, accountId, token, getIdempotencyKey(request))
-      if (!('listId' in outcome)) throw problemForReason(outcome.status)
-      if (outcome.status === 'done') logSecurityEvent(request, 'invitation.accepted', { list: outcome.listId })
+      if (outcome.status !== 'member' && !isSuccess(outcome)) throw problemForReason(outcome.status)
+      if (outcome.status === 'applied') logSecurityEvent(request, 'invitation.accepted', { list: outcome.listId })
       const joined = await listService.find(
         request.db,
         await sharingService.resolveAccess(request.db, accountId, outcome.listId)
       )
       if (!joined) throw new ApiProblem('not_found')
-      const isRetry = outcome.status === 'member' ? outcome.isRetry : outcome.status === 'already'
-      return setHeaderIfReplayed(reply, isRetry ? 'already' : 'done').send(toListJson(request, joined))
+      const isRetry = outcome.status === 'member' ? outcome.isRetry : outcome.status === 'replayed'
+      return setHeaderIfReplayed(reply, isRetry ? 'replayed' : 'applied').send(toListJson(request, joined))
     }
   )
 }

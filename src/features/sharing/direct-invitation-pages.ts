@@ -6,6 +6,7 @@ import { getFormBody } from '../../http/request/body-parser.ts'
 import { toSafeLocalPath } from '../../http/request/local-path.ts'
 import { getRawFormIdempotencyKey, rejectAction } from '../../http/response/form-actions.ts'
 import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import { parseNumericId } from '../../lists/ids.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
 import { badRequestError } from '../../shared/errors.ts'
@@ -38,8 +39,8 @@ export function registerDirectInviteRoutes(
       if (id === undefined || !isWriterOrReaderRole(role)) throw badRequestError()
       const redirectTo = `${list.base}/partilhar`
       const result = await sharingService.inviteDirectly(db, list, id, role, getRawFormIdempotencyKey(request))
-      if (!('name' in result)) return rejectAction(request, reply, result.status, { redirectTo })
-      if (result.status === 'done') logSecurityEvent(request, 'invitation.made', { member: id, role })
+      if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo })
+      if (result.status === 'applied') logSecurityEvent(request, 'invitation.made', { member: id, role })
       return sendRouteOutcome(request, reply, {
         redirectTo,
         flash: { kind: 'success', key: 'flash.invited', params: { name: result.name } },
@@ -77,10 +78,9 @@ export function registerDirectInvitationReplyRoutes(
   scope.post('/convites/aceitar', options, async (request, reply) => {
     const { id } = getSignedInAccount(request)
     const result = await sharingService.acceptReceivedInvitation(request.db, id, readInvitationId(request, 'id'))
-    if (!('listId' in result))
-      return rejectAction(request, reply, result.status, { redirectTo: getReturnPath(request) })
+    if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo: getReturnPath(request) })
     const { status, listId, owner } = result
-    if (status === 'done') logSecurityEvent(request, 'invitation.accepted', { list: listId })
+    if (status === 'applied') logSecurityEvent(request, 'invitation.accepted', { list: listId })
     return sendRouteOutcome(request, reply, {
       redirectTo: `/listas/${listId}/`,
       flash: { kind: 'success', key: 'flash.joined', params: { owner } },

@@ -6,6 +6,7 @@ import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import type { InvitationWithStatus } from '../../lists/sharing/invitations.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
@@ -63,10 +64,10 @@ export async function registerInvitationRoutes(
         token,
         formIdempotencyKey(getFormBody(request), 'accept')
       )
-      if (!('listId' in result)) {
+      if (!isSuccess(result) && result.status !== 'member') {
         return rejectForm(request, reply, result.status, { page: formErrors => renderPage(request, reply, formErrors) })
       }
-      if (result.status === 'done') logSecurityEvent(request, 'invitation.accepted', { list: result.listId })
+      if (result.status === 'applied') logSecurityEvent(request, 'invitation.accepted', { list: result.listId })
       const { listId } = result
       return sendRouteOutcome(request, reply, {
         redirectTo: `/listas/${listId}/`,

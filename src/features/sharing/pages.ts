@@ -15,6 +15,7 @@ import {
   rejectForm
 } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import { parseNumericId } from '../../lists/ids.ts'
 import type { ListService } from '../../lists/service.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
@@ -100,7 +101,7 @@ export function registerSharingRoutes(
       const invitation = { role, days, isReusable: rawValue(fields, 'many') === '1', isGuest }
       const { db, list } = request
       const created = await sharingService.invite(db, list, invitation, getRawFormIdempotencyKey(request))
-      if (!('token' in created)) {
+      if (!isSuccess(created)) {
         const field = isGuest ? 'guest' : 'invite'
         return rejectForm(request, reply, created.status, {
           field,
@@ -148,8 +149,7 @@ export function registerSharingRoutes(
       role === 'owner'
         ? await sharingService.handOver(db, list, id, { key })
         : await sharingService.setRole(db, list, id, role === 'none' ? null : role, key)
-    if (!('listId' in result))
-      return rejectAction(request, reply, result.status, { redirectTo: `${list.base}/partilhar` })
+    if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo: `${list.base}/partilhar` })
     logSecurityEvent(request, 'member.changed', { list: result.listId, member: id, role })
     const cancelled = linksBefore > 0 ? linksBefore - (await countLinks()) : 0
     return sendRouteOutcome(request, reply, {
@@ -179,7 +179,7 @@ export function registerSharingRoutes(
         null,
         formIdempotencyKey(getFormBody(request), 'leave')
       )
-      if (!('listId' in result)) {
+      if (!isSuccess(result)) {
         return rejectAction(request, reply, result.status, { redirectTo: `${list.base}/partilhar` })
       }
       logSecurityEvent(request, 'member.changed', { list: result.listId, member: accountId, role: 'none' })

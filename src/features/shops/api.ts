@@ -12,6 +12,7 @@ import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.t
 import { getPublicItemId } from '../../http/api/resources/item.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { groupItemsByShop } from '../../lists/shops/groups.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
@@ -76,7 +77,7 @@ function registerOrderRoutes(api: FastifyInstance, shopService: ShopService): vo
       reply.header('etag', formatVersionEtag(current.version))
       throw problemForReason('stale', current)
     }
-    if (!('version' in outcome)) throw problemForReason(outcome.status)
+    if (!isSuccess(outcome)) throw problemForReason(outcome.status)
     const { status, version } = outcome
     return setHeaderIfReplayed(reply.header('etag', formatVersionEtag(version)), status).send({ version, order: names })
   }

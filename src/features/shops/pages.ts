@@ -77,12 +77,13 @@ export function registerShopSortOrderRoutes(app: FastifyInstance, { shopService 
       if (!move) throw badRequestError('bad_field')
       const { shop, name, target } = move
       const { id } = getSignedInAccount(request)
-      const order =
+      const result =
         shop === ''
           ? await shopService.moveShop(request.db, id, name, target)
           : await shopService.moveName(request.db, id, shop, name, target)
-      if (order === 'notThere') throw notFoundError()
-      if (typeof order === 'string') return rejectAction(request, reply, order, { redirectTo: buildShopUrl(shop) })
+      if (result.status !== 'moved')
+        return rejectAction(request, reply, result.status, { redirectTo: buildShopUrl(shop) })
+      const { order } = result
       const index = order.findIndex(other => foldCaseAndAccents(other) === foldCaseAndAccents(name))
       return sendRouteOutcome(request, reply, {
         // The fragment scrolls to the name's new position.

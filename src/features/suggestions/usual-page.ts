@@ -2,12 +2,14 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { requireExistingList } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
+import { sendConfirmation } from '../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
 import { toProductKey } from '../../lists/aisles/product-key.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import { parseListVersion } from '../../lists/ids.ts'
-import { type NewItem, type TypedRequest, toNewItem } from '../../lists/items/service.ts'
+import { listRowChanges, type NewItem, type TypedRequest, toNewItem } from '../../lists/items/service.ts'
 import { MAX_QUICK_ENTRY_LINES, parseQuickEntryText } from '../../lists/quick-entry/entries.ts'
 import type { ParsedLine } from '../../lists/quick-entry/line.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
@@ -69,36 +71,29 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     { key, typed }: { key: string | undefined; typed?: TypedRequest }
   ) => {
     const { db, list } = request
-    const t = getRequestTranslator(request)
-    const redirectTo = `${list.base}/`
     if (items?.length === 0) return rejectEmptySelection(request, reply)
     // A regular brings its own shop, or none. The account's usual shop may come from a private list.
     const result = items
       ? await itemService.add(db, list, { items, ifListed: 'report', shop: '' }, { key, typed })
       : typed && (await itemService.replayTypedAddition(db, list, key, typed))
     if (!result) throw badRequestError('bad_field')
-    if (result.status === 'again') {
-      // Another user added them first, or the page was out of date.
-      return sendRouteOutcome(request, reply, {
-        redirectTo,
-        flash: { kind: 'info', key: 'flash.usualThere' },
-        json: { status: result.status, message: t('flash.usualThere') }
-      })
+    switch (result.status) {
+      case 'applied':
+      case 'replayed':
+        return sendConfirmation(reply, {
+          message: { key: 'flash.filled', params: { count: listRowChanges(result.items).length } },
+          undoVersion: result.version,
+          json: message => ({ status: result.status, version: result.version, message })
+        })
+      case 'allDuplicates':
+        // Another user added them first, or the page was out of date.
+        return sendConfirmation(reply, {
+          message: { key: 'flash.usualThere' },
+          json: message => ({ status: result.status, message })
+        })
+      default:
+        return rejectForm(request, reply, result.status, { page: renderWithErrors(request, reply) })
     }
-    if (!('items' in result))
-      return rejectForm(request, reply, result.status, { page: renderWithErrors(request, reply) })
-    const { status, version } = result
-    const params = { count: result.items.length }
-    return sendRouteOutcome(request, reply, {
-      redirectTo,
-      flash: {
-        kind: 'success',
-        key: 'flash.filled',
-        params,
-        undo: { path: `${list.base}/anular`, version }
-      },
-      json: { status, version, message: t('flash.filled', params) }
-    })
   }
 
   /** Adds a tile's product, unless it is on the list in any amount or for any shop, and returns to the tile. */
@@ -114,15 +109,14 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
       ? await itemService.replayTypedAddition(db, list, identity.key, identity.typed)
       : await itemService.add(db, list, { items: [item], ifListed: 'report', shop: state.shop ?? '' }, identity)
     const params = { type: item.name }
-    if (!result || result.status === 'again') {
+    if (!result || result.status === 'allDuplicates') {
       return sendRouteOutcome(request, reply, {
         redirectTo: buildSheetUrl(list, state, item.name),
         flash: { kind: 'info', key: 'flash.again', params },
-        json: { status: 'again' }
+        json: { status: 'allDuplicates' }
       })
     }
-    if (!('items' in result))
-      return rejectForm(request, reply, result.status, { page: renderWithErrors(request, reply) })
+    if (!isSuccess(result)) return rejectForm(request, reply, result.status, { page: renderWithErrors(request, reply) })
     const { status, version } = result
     return sendRouteOutcome(request, reply, {
       redirectTo: buildSheetUrl(list, withAddedVersion(state, version), item.name),
@@ -156,9 +150,9 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const version = parseListVersion(versionText)
     if (version === undefined) throw badRequestError('bad_field')
     const result = await historyService.undo(db, list, version, formIdempotencyKey(fields, 'undo', version))
-    if (result.status === 'notThere') throw nothingToUndoError()
+    if (result.status === 'notFound') throw nothingToUndoError()
     const redirectTo = buildSheetUrl(list, state, name)
-    if (!('version' in result)) return rejectAction(request, reply, result.status, { redirectTo })
+    if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo })
     return sendRouteOutcome(request, reply, {
       redirectTo,
       flash: { kind: 'success', key: 'undo.done' },

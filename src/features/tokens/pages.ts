@@ -80,7 +80,7 @@ export function registerApiTokenPages(
     if (created === 'full') return rejectForm(request, reply, 'tooManyTokens', { page })
     if (created === 'used') {
       form.operation = ''
-      return rejectForm(request, reply, 'reused', { page, key: 'tokens.again' })
+      return rejectForm(request, reply, 'keyReused', { page, key: 'tokens.again' })
     }
     // A password reset during the first check could not revoke this token, which did not exist yet.
     db.requireFreshRead()

@@ -67,8 +67,8 @@ export function sendWithEtag(
 }
 
 /** Sets the `Idempotency-Replayed` header if the request had already been applied. */
-export function setHeaderIfReplayed(reply: FastifyReply, status: 'done' | 'already'): FastifyReply {
-  return status === 'already' ? reply.header('idempotency-replayed', 'true') : reply
+export function setHeaderIfReplayed(reply: FastifyReply, status: 'applied' | 'replayed'): FastifyReply {
+  return status === 'replayed' ? reply.header('idempotency-replayed', 'true') : reply
 }
 
 /** How long a retry waits for the original request to finish. */

@@ -111,9 +111,10 @@ export function requireGuestAccess(
   scope.decorateRequest('list')
   scope.addHook('preHandler', async request => {
     const { token } = request.params as { token: string }
-    const access = await findGuestAccess(request.db, token)
-    if (!access) throw notFoundError()
-    if ('closed' in access) throw guestLinkExpiredOrRevokedError()
+    const link = await findGuestAccess(request.db, token)
+    if (link.status === 'notFound') throw notFoundError()
+    if (link.status !== 'valid') throw guestLinkExpiredOrRevokedError()
+    const { access } = link
     if (request.method === 'POST' && access.role === 'reader') throw guestLinkReadOnlyError()
     request.list = { ...access, base: `/p/${token}`, ...getActorLocale(request) }
   })

@@ -34,14 +34,14 @@ export interface ErrorMapEntry {
  * `error`, pages return 404.
  */
 export const ERROR_MAP = {
-  noList: { problem: 'not_found' },
-  notThere: { problem: 'not_found' },
-  nothing: { problem: 'not_found' },
-  reused: { problem: 'key_reused', error: 'operation_reused', key: 'lists.reused' },
+  listNotFound: { problem: 'not_found' },
+  notFound: { problem: 'not_found' },
+  nothingToDo: { problem: 'not_found' },
+  keyReused: { problem: 'key_reused', error: 'operation_reused', key: 'lists.reused' },
   stale: { problem: 'precondition_failed' },
   conflict: { problem: 'precondition_failed', error: 'conflict', key: 'item.conflict' },
   uidTaken: { problem: 'id_taken' },
-  uidTwice: { problem: 'id_taken' },
+  duplicateUid: { problem: 'id_taken' },
   full: { problem: 'list_full', error: 'list_full', key: 'list.full', params: { max: MAX_ITEMS_PER_LIST } },
   outOfBounds: {
     problem: 'out_of_bounds',

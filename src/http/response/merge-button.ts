@@ -4,12 +4,12 @@ import { parseNumericIds } from '../../lists/ids.ts'
 import { MAX_MERGED_ROWS } from '../../lists/items/merge-rows.ts'
 import type { FlashActionButton } from './flash.ts'
 
-export const MERGE_BUTTON_TARGET = { page: 'juntar', field: 'artigos' }
+export const MERGE_BUTTON_TARGET = { path: 'juntar', field: 'artigos' }
 
 /** @param base the path of the list that the items are on */
 export const buildMergeButton = (base: string, ids: readonly number[]): FlashActionButton => ({
   key: 'offer.merge',
-  path: `${base}/${MERGE_BUTTON_TARGET.page}`,
+  path: `${base}/${MERGE_BUTTON_TARGET.path}`,
   name: MERGE_BUTTON_TARGET.field,
   value: ids.join()
 })

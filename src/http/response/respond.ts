@@ -12,6 +12,19 @@ export interface FormErrors {
 
 export const NO_ERRORS: FormErrors = { errors: {}, formError: null }
 
+/** The spelling of each status in the JSON of page routes. Clients depend on it, so it must not change. */
+const JSON_STATUSES = {
+  applied: 'done',
+  replayed: 'already',
+  allDuplicates: 'again',
+  added: 'added',
+  deleted: 'deleted',
+  member: 'member'
+} as const
+
+/** The JSON body after a successful action. Its `status` is sent as `JSON_STATUSES` spells it. */
+export type ActionJson = { status?: keyof typeof JSON_STATUSES; [member: string]: unknown }
+
 /** A page to show. Without `json`, JSON clients get the page too. */
 interface PageOutcome {
   page: () => Promise<unknown>
@@ -22,8 +35,8 @@ interface PageOutcome {
 interface RedirectOutcome {
   redirectTo: string
   flash?: FlashMessage
-  /** The body of the JSON response. Its `status` defaults to 200. */
-  json?: object
+  json?: ActionJson
+  /** The HTTP status of the JSON response. The default is 200. */
   status?: number
 }
 
@@ -50,18 +63,31 @@ type RouteOutcome = PageOutcome | RedirectOutcome | RejectedOutcome
 export function sendRouteOutcome(request: FastifyRequest, reply: FastifyReply, outcome: RouteOutcome): unknown {
   const isJson = wantsJson(request)
   if ('error' in outcome) return sendRejection(request, reply, outcome, isJson)
-  if (isJson && outcome.json !== undefined) {
-    reply.header('cache-control', 'no-store')
-    if (!('redirectTo' in outcome)) return outcome.json()
-    const buttons = outcome.flash ? getFlashButtons(outcome.flash) : []
-    const [action, ...moreActions] = buttons.map(button => translateFlashButton(getRequestTranslator(request), button))
-    return reply
-      .status(outcome.status ?? 200)
-      .send({ ...outcome.json, ...(action && { action }), ...(moreActions.length > 0 && { moreActions }) })
+  if ('redirectTo' in outcome) return sendRedirect(request, reply, outcome, isJson)
+  if (!isJson || !outcome.json) return outcome.page()
+  reply.header('cache-control', 'no-store')
+  return outcome.json()
+}
+
+function sendRedirect(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  { redirectTo, flash, json, status = 200 }: RedirectOutcome,
+  isJson: boolean
+): unknown {
+  if (!isJson || !json) {
+    if (flash) setFlashMessage(reply, flash)
+    return reply.redirect(redirectTo, 303)
   }
-  if (!('redirectTo' in outcome)) return outcome.page()
-  if (outcome.flash) setFlashMessage(reply, outcome.flash)
-  return reply.redirect(outcome.redirectTo, 303)
+  const buttons = flash ? getFlashButtons(flash) : []
+  const [action, ...moreActions] = buttons.map(button => translateFlashButton(getRequestTranslator(request), button))
+  reply.status(status).header('cache-control', 'no-store')
+  return reply.send({
+    ...json,
+    ...(json.status && { status: JSON_STATUSES[json.status] }),
+    ...(action && { action }),
+    ...(moreActions.length > 0 && { moreActions })
+  })
 }
 
 function sendRejection(

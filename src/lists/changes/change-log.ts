@@ -11,6 +11,7 @@ import type { ChangeDetail, ItemContent } from './diff.ts'
 import { createHistoryQuotaEnforcer, HistoryQuotaExceededError } from './history-limit.ts'
 import { type LockedList, listWriter } from './list-writer.ts'
 import { joinChangeDetail, splitChangeDetail } from './parts.ts'
+import type { ChangeOutcome, RecordedChange } from './results.ts'
 import { type SideEffects, toSideEffectColumns } from './side-effects.ts'
 
 export interface ChangeRequest {
@@ -24,25 +25,6 @@ export interface ChangeRequest {
   textDigest?: string
   at: number
 }
-
-/** A change that has been written to the change log. */
-export interface RecordedChange {
-  listId: number
-  /** The list's version after the change. */
-  version: number
-  detail: ChangeDetail
-}
-
-/**
- * The outcome of a change request. `done`: this request applied the change. `already`: an identical earlier request
- * applied it. `reused`: the idempotency key was used for a different request. `noList`: the list does not exist, or the
- * actor may not write to it. In the last two cases nothing changed.
- */
-export type ChangeOutcome<Rejection extends { status: string } = never, Report = never> =
-  | ({ status: 'done' | 'already'; report?: Report | undefined } & RecordedChange)
-  | { status: 'reused' }
-  | { status: 'noList' }
-  | Rejection
 
 /** Describes what an operation did to a list, before it is written to the change log. */
 export interface ChangeDraft<Report = never> {
@@ -116,30 +98,7 @@ export interface IdempotencyVerbOption {
   verb?: string
 }
 
-/**
- * The result of a change that this request or an identical earlier one applied. `version` identifies the change for an
- * undo.
- */
-export type ChangeApplied<Extra = object> = { status: 'done' | 'already'; listId: number; version: number } & Extra
-/** The result of a request that changed nothing and did not consume its idempotency key. */
-export type ChangeRejected = { status: 'reused' } | { status: 'noList' }
-/** The result of a request that had nothing to do. No change is recorded, and the idempotency key stays unused. */
-export type NothingToDoResult = { status: 'nothing' }
-
-/**
- * Converts a change outcome into a service result: the list id and version plus the fields from `getExtra`, or the
- * rejection unchanged.
- */
-export function toChangeResult<R extends { status: string }, Extra = object, Report = unknown>(
-  outcome: ChangeOutcome<R, Report>,
-  getExtra: (change: RecordedChange & { report?: Report | undefined }) => Extra = () => ({}) as Extra
-): ChangeApplied<Extra> | ChangeRejected | R {
-  if (!('detail' in outcome)) return outcome
-  const { status, listId, version } = outcome as { status: 'done' | 'already' } & RecordedChange
-  return { status, listId, version, ...getExtra(outcome as RecordedChange) }
-}
-
-const REUSED = { status: 'reused' } as const
+const REUSED = { status: 'keyReused' } as const
 const MAX_APPLY_ATTEMPTS = 5
 /** Rolls back a transaction that finds its idempotency key already recorded. */
 class KeyAlreadyUsed extends Rollback {}
@@ -221,7 +180,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
     }
     const outcome = await db.withRetry<ChangeOutcome<R>>(async maybeDone => {
       try {
-        return { status: 'done', ...(await applyWithRetry()) }
+        return { status: 'applied', ...(await applyWithRetry()) }
       } catch (error) {
         if (!(error instanceof Rollback) && !db.isDuplicate(error, 'change')) throw error
         const existing = await findByKey(db, actorId, key)
@@ -232,11 +191,11 @@ export function createChangeLogQueries(historyLimitBytes: number) {
         }
         if (existing.digest !== digest) return REUSED
         // If an earlier attempt of this request lost its response, then this request applied the change.
-        return { status: maybeDone ? 'done' : 'already', ...(await toRecordedChange(db, existing)) }
+        return { status: maybeDone ? 'applied' : 'replayed', ...(await toRecordedChange(db, existing)) }
       }
     })
     // This outcome depends on another request's commit, which must be as durable as our own before we report it.
-    if (outcome.status !== 'done') await db.awaitDurability()
+    if (outcome.status !== 'applied') await db.awaitDurability()
     return outcome
   }
 
@@ -248,12 +207,12 @@ export function createChangeLogQueries(historyLimitBytes: number) {
     db: DbSession,
     { actorId, key }: Pick<ChangeRequest, 'actorId' | 'key'>,
     getDigest: () => string
-  ): Promise<({ status: 'already' } & RecordedChange) | typeof REUSED | undefined> => {
+  ): Promise<({ status: 'replayed' } & RecordedChange) | typeof REUSED | undefined> => {
     const existing = await findByKey(db, actorId, key)
     if (existing === undefined) return undefined
     if (existing.digest !== getDigest()) return REUSED
     await db.awaitDurability()
-    return { status: 'already', ...(await toRecordedChange(db, existing)) }
+    return { status: 'replayed', ...(await toRecordedChange(db, existing)) }
   }
 
   /**
@@ -346,7 +305,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
         })
       )
     )
-    if (!draft || outcome.status !== 'done') return outcome
+    if (!draft || outcome.status !== 'applied') return outcome
     notifyListeners(changeRequest, outcome as RecordedChange, draft)
     return draft.report === undefined ? outcome : { ...outcome, report: draft.report }
   }

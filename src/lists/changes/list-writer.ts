@@ -203,7 +203,7 @@ export const listWriter = {
         await insertFirstList(tx, ref.ownerId, at)
         isLocked = await incrementVersion(tx, ref)
       }
-      if (!isLocked) throw new Rollback({ status: 'noList' })
+      if (!isLocked) throw new Rollback({ status: 'listNotFound' })
     }
     const locked: LockedList[] = []
     for (const ref of refs) {
@@ -237,7 +237,7 @@ export const listWriter = {
       if (!isFirstListId(ref.id)) break
       await insertFirstList(tx, ref.ownerId, at)
     }
-    throw new Rollback({ status: 'noList' })
+    throw new Rollback({ status: 'listNotFound' })
   },
 
   /**
@@ -247,7 +247,7 @@ export const listWriter = {
   async lockForWriter(tx: Db, ref: ListRef): Promise<void> {
     const isWritable = and(matchesListSql(ref), canWriteListSql(tx, ref))
     const [found] = await tx.forUpdate(tx.select({ id: lists.id }).from(lists).where(isWritable))
-    if (!found) throw new Rollback({ status: 'noList' })
+    if (!found) throw new Rollback({ status: 'listNotFound' })
   },
 
   /**

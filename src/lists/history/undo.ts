@@ -4,13 +4,7 @@ import { Rollback } from '../../store/errors.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
 import { hasRole, type ListAccess, type ListRole } from '../access.ts'
 import { type AisleCorrectionChange, aisleCorrectionQueries } from '../aisles/corrections.ts'
-import {
-  type ChangeApplied,
-  type ChangeDraft,
-  type ChangeRejected,
-  createChangeRequest,
-  toChangeResult
-} from '../changes/change-log.ts'
+import { type ChangeDraft, createChangeRequest } from '../changes/change-log.ts'
 import {
   type ChangeDetail,
   diffItemContent,
@@ -21,6 +15,7 @@ import {
   revertChanges
 } from '../changes/diff.ts'
 import { indexItemContentsById, type LockedList, listWriter, toListSettings } from '../changes/list-writer.ts'
+import { type ChangeApplied, type ChangeRejected, toChangeResult } from '../changes/results.ts'
 import { hasAnyPrice } from '../prices/price.ts'
 import type { ListStore } from '../store.ts'
 import type { ChangeWithAuthor, HistoryChange } from './queries.ts'
@@ -31,12 +26,12 @@ import { revertSideEffects } from './undo-side-effects.ts'
 export const UNDO_WINDOW_MS = 30 * DAY_MS
 
 /**
- * The reasons why an undo is rejected. `notThere`: there is no such change that the caller may undo. `undone`: it was
+ * The reasons why an undo is rejected. `notFound`: there is no such change that the caller may undo. `undone`: it was
  * already undone. `tooOld`: it is older than 30 days. `overtaken`: the same items were changed since. `moved`:
  * reverting to a version would undo only one side of a move between two lists. `undoFull`: a list would exceed
  * MAX_ITEMS_AFTER_UNDO.
  */
-type UndoRejection = { status: 'notThere' | 'undone' | 'tooOld' | 'overtaken' | 'moved' | 'undoFull' }
+type UndoRejection = { status: 'notFound' | 'undone' | 'tooOld' | 'overtaken' | 'moved' | 'undoFull' }
 
 /** The result of an undo. `who` names the author of the undone change, unless that is the caller. */
 type UndoOutcome =
@@ -194,12 +189,12 @@ export function createUndoOperations({ accounts, changes, history, items, member
           LockedList | undefined
         ]
         const change = await history.findWhole(tx, list.id, version)
-        if (!change || version >= list.version || !isUndoable(change, listAccess.role)) throw undoError('notThere')
+        if (!change || version >= list.version || !isUndoable(change, listAccess.role)) throw undoError('notFound')
         await checkAndMarkUndone(tx, list, change, changeRequest.at)
         const { pair } = change.detail
         if (pair && otherList) {
           const pairedChange = await history.findWhole(tx, otherList.id, pair.version)
-          if (!pairedChange) throw undoError('notThere')
+          if (!pairedChange) throw undoError('notFound')
           await checkAndMarkUndone(tx, otherList, pairedChange, changeRequest.at)
           const [thisSide, otherSide] = [
             { list, items: change.detail.items },
@@ -244,19 +239,19 @@ export function createUndoOperations({ accounts, changes, history, items, member
       const changeRequest = createChangeRequest(listAccess.actorId, key, 'undo ticks', listAccess.id, first, last)
       let authorId = listAccess.actorId
       const outcome = await changes.applyToList<UndoRejection>(db, changeRequest, listAccess, async (tx, list) => {
-        if (last >= list.version || last - first >= MAX_TICK_CHANGES_PER_UNDO) throw undoError('notThere')
+        if (last >= list.version || last - first >= MAX_TICK_CHANGES_PER_UNDO) throw undoError('notFound')
         const range = { after: first - 1, before: last + 1 }
         // Keyed by item, so that memory use does not grow with the number of changes.
         const byItem = new Map<number, ItemChange>()
         for await (const change of history.iterateBackwards(tx, list.id, range)) {
           if (!change.detail.list && !change.detail.items.some(isEffectiveChange)) continue
-          if (change.kind !== 'tick') throw undoError('notThere')
+          if (change.kind !== 'tick') throw undoError('notFound')
           assertUndoable(change, changeRequest.at)
           if (byItem.size === 0) authorId = change.accountId
           for (const inverse of invertItemChanges(change.detail.items))
             byItem.set(inverse.id, { ...inverse, before: (byItem.get(inverse.id) ?? inverse).before })
         }
-        if (byItem.size === 0) throw undoError('notThere')
+        if (byItem.size === 0) throw undoError('notFound')
         const reverted = await applyItemChanges(tx, list, [...byItem.values()])
         await history.markUndone(tx, list, range, NON_ITEM_KINDS)
         return { kind: 'undo', detail: { items: reverted, undoes: last, since: first - 1 }, isExempt: true }
@@ -276,7 +271,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
     async undoSince(db: DbSession, listAccess: ListAccess, since: number, key?: string): Promise<UndoOutcome> {
       const changeRequest = createChangeRequest(listAccess.actorId, key, 'undo since', listAccess.id, since)
       const outcome = await changes.applyToList<UndoRejection>(db, changeRequest, listAccess, async (tx, list) => {
-        if (since >= list.version - 1) throw undoError('notThere')
+        if (since >= list.version - 1) throw undoError('notFound')
         const current = indexItemContentsById(await listWriter.findAll(tx, list))
         // The list never had the state between two parts of a change, so all parts are undone.
         const parts = (await history.find(tx, list.id, since))?.detail.parts
@@ -302,7 +297,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
         }
         // After a backup is restored, the next change has a much higher version.
         const isComplete = oldest?.version === version + 1 || (await history.exists(tx, list.id, version))
-        if (!oldest) throw undoError(isComplete ? 'notThere' : 'tooOld')
+        if (!oldest) throw undoError(isComplete ? 'notFound' : 'tooOld')
         if (!isComplete || oldest.at < changeRequest.at - UNDO_WINDOW_MS) throw undoError('tooOld')
         const otherListIds = [...moved].flatMap(([id, listId]) =>
           snapshot.has(id) === current.has(id) ? [] : (listId ?? [])

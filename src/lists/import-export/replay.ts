@@ -5,7 +5,7 @@ import { hash } from 'node:crypto'
 import { computeSha256Digest } from '../../shared/crypto.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { isFirstListId, type ListAccess } from '../access.ts'
-import type { ChangeApplied } from '../changes/change-log.ts'
+import type { ChangeApplied } from '../changes/results.ts'
 import type { ListStore } from '../store.ts'
 
 /** Identifies an import without parsing its file. */
@@ -45,7 +45,7 @@ export function createImportReplayOperations({ changes, items }: ListStore) {
       if (!change?.detail.imported) return undefined
       await db.awaitDurability()
       const { listId, version, detail } = change
-      return { status: 'already', listId, version, lists: change.detail.imported, name: detail.list?.after.name ?? '' }
+      return { status: 'replayed', listId, version, lists: change.detail.imported, name: detail.list?.after.name ?? '' }
     },
 
     /** Finds the change with which an earlier, identical request added `count` items to an existing list. */
@@ -61,7 +61,7 @@ export function createImportReplayOperations({ changes, items }: ListStore) {
       if (detail.items.some(({ after }) => after?.uid)) return undefined
       if (listId !== (isFirstListId(list.id) ? (await items.findList(db, list))?.id : list.id)) return undefined
       await db.awaitDurability()
-      return { status: 'already', listId, version, count: (detail.each ?? detail.items).length }
+      return { status: 'replayed', listId, version, count: (detail.each ?? detail.items).length }
     },
 
     /** Returns the version that the nth list had at the end of the import with this idempotency key. */

@@ -4,15 +4,10 @@ import { computeSha256Digest } from '../../shared/crypto.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { createOwnerListAccess } from '../access.ts'
 import { withGuessedAisle } from '../aisles/assign.ts'
-import {
-  type ChangeApplied,
-  type ChangeRejected,
-  createChangeRequest,
-  type RecordedChange,
-  toChangeResult
-} from '../changes/change-log.ts'
+import { createChangeRequest } from '../changes/change-log.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { listWriter } from '../changes/list-writer.ts'
+import { type ChangeApplied, type ChangeRejected, type RecordedChange, toChangeResult } from '../changes/results.ts'
 import { toFrozenImportFormat } from '../frozen-formats.ts'
 import type { NewItem } from '../items/add/types.ts'
 import { withItemFieldDefaults } from '../items/fields.ts'

@@ -2,14 +2,10 @@ import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import {
-  type ChangeApplied,
-  type ChangeRejected,
   createChangeRequest,
   failsVersionPrecondition,
   type IdempotencyVerbOption,
-  type NothingToDoResult,
   type Precondition,
-  toChangeResult,
   toPreconditionDigestInput
 } from '../changes/change-log.ts'
 import {
@@ -19,6 +15,7 @@ import {
   type ItemChange
 } from '../changes/diff.ts'
 import { type Item, listWriter } from '../changes/list-writer.ts'
+import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
 import type { ItemRef } from '../ids.ts'
 import { storeLastPrices } from '../prices/last-price-queries.ts'
 import type { ListStore } from '../store.ts'
@@ -26,7 +23,7 @@ import type { StaleItemRejection } from './edit.ts'
 
 /** The rejection when requested items are not on the list; `missing` names them. Nothing was changed. */
 export interface ItemsNotFound {
-  status: 'notThere'
+  status: 'notFound'
   missing: readonly ItemRef[]
 }
 export interface StrictBulkChangeOption {
@@ -88,7 +85,7 @@ export function createBulkItemOperations({ changes }: ListStore) {
         list,
         async (tx, list) => {
           const found = dedupeItemsById((await listWriter.find(tx, list, refs)).values())
-          if (found.length === 0) throw new Rollback<ItemsNotFound>({ status: 'notThere', missing: refs })
+          if (found.length === 0) throw new Rollback<ItemsNotFound>({ status: 'notFound', missing: refs })
           const staleItem = found.find(({ version }) => failsVersionPrecondition(precondition, version))
           if (staleItem) throw new Rollback<StaleItemRejection>({ status: 'stale', item: staleItem })
           const sideEffects = { lastPrices: await storeLastPrices(tx, list, found) }
@@ -101,7 +98,7 @@ export function createBulkItemOperations({ changes }: ListStore) {
     /**
      * Removes ticked items, except those that are no longer at the expected version. If none qualifies, no change is
      * recorded: a retry could never succeed, because an item never returns to an old version. With `strict`, a change
-     * is recorded as long as one of the items exists, and otherwise the status is `notThere`.
+     * is recorded as long as one of the items exists, and otherwise the status is `notFound`.
      */
     async clear<R extends ItemRef>(
       db: DbSession,
@@ -129,7 +126,7 @@ export function createBulkItemOperations({ changes }: ListStore) {
         list,
         async (tx, list) => {
           const found = await listWriter.find(tx, list, refs)
-          if (strict && found.size === 0) throw new Rollback<ItemsNotFound>({ status: 'notThere', missing: refs })
+          if (strict && found.size === 0) throw new Rollback<ItemsNotFound>({ status: 'notFound', missing: refs })
           const unchangedIds = new Set<number>()
           for (const { id: ref, version } of expected) {
             const item = found.get(ref)
@@ -137,7 +134,7 @@ export function createBulkItemOperations({ changes }: ListStore) {
           }
           if (!strict && unchangedIds.size === 0) {
             const [kept, missing] = [true, false].map(isFound => refs.filter(ref => found.has(ref) === isFound))
-            throw new Rollback({ status: 'nothing', kept, missing })
+            throw new Rollback({ status: 'nothingToDo', kept, missing })
           }
           const existing = dedupeItemsById(found.values())
           const cleared = existing.filter(({ id }) => unchangedIds.has(id))

@@ -9,20 +9,23 @@ import { toProductKey } from '../aisles/product-key.ts'
 import { isValidQuantity, toUnitComparisonKey } from '../amounts/quantity.ts'
 import { convertQuantity } from '../amounts/units.ts'
 import {
-  type ChangeApplied,
   type ChangeDraft,
-  type ChangeOutcome,
-  type ChangeRejected,
   type ChangeRequest,
   createChangeRequest,
   failsVersionPrecondition,
   type IdempotencyVerbOption,
   type Precondition,
-  toChangeResult,
   toPreconditionDigestInput
 } from '../changes/change-log.ts'
 import { diffItemContent, type FieldEditConflict, getChangedItemId, type ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import {
+  type ChangeApplied,
+  type ChangeOutcome,
+  type ChangeRejected,
+  isSuccess,
+  toChangeResult
+} from '../changes/results.ts'
 import { toItemEditDigestInput } from '../frozen-formats.ts'
 import type { ItemRef } from '../ids.ts'
 import { findPriceBasis, hasBasisChoice, type PriceBasis } from '../prices/basis.ts'
@@ -63,7 +66,7 @@ export interface EditReport {
   canMerge: boolean
 }
 
-export type ItemNotFound = { status: 'notThere' }
+export type ItemNotFound = { status: 'notFound' }
 /** The rejection when an item is not at the version that the precondition requires. */
 export type StaleItemRejection = { status: 'stale'; item: Item }
 type OutOfBounds = { status: 'outOfBounds' }
@@ -85,7 +88,7 @@ export const createItemChangeRunner =
   ) =>
     changes.applyToList<R | ItemNotFound | StaleItemRejection, Report>(db, changeRequest, list, async (tx, locked) => {
       const item = (await listWriter.find(tx, locked, [ref])).get(ref)
-      if (!item) throw new Rollback<ItemNotFound>({ status: 'notThere' })
+      if (!item) throw new Rollback<ItemNotFound>({ status: 'notFound' })
       if (failsVersionPrecondition(precondition, item.version))
         throw new Rollback<StaleItemRejection>({ status: 'stale', item })
       return apply(tx, locked, item)
@@ -187,19 +190,14 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
           }
         }
       )
-      const isRecorded = 'detail' in outcome
-      if (!isRecorded && outcome.status !== 'conflict') return outcome as ItemEditRejection | ChangeRejected
+      if (outcome.status === 'conflict')
+        return { ...outcome, version: undefined, item: await items.find(db, list, ref) }
+      if (!isSuccess(outcome)) return outcome
+      const { status, listId, version, detail, report } = outcome
       const item = await items.find(db, list, ref)
-      const conflicts =
-        'detail' in outcome ? (outcome.detail.conflicts ?? []) : (outcome as ConflictRejection).conflicts
-      if (conflicts.length > 0) {
-        return { status: 'conflict', version: isRecorded ? outcome.version : undefined, item, conflicts }
-      }
-      return toChangeResult(outcome as ChangeOutcome<never, EditReport>, change => ({
-        item,
-        id: getChangedItemId(change),
-        ...(change.report && { report: change.report })
-      }))
+      // The fields without a conflict were saved.
+      if (detail.conflicts?.length) return { status: 'conflict', version, item, conflicts: detail.conflicts }
+      return { status, listId, version, item, id: getChangedItemId(outcome), ...(report && { report }) }
     }
   }
 }

@@ -4,15 +4,10 @@ import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import { isValidQuantity } from '../amounts/quantity.ts'
-import {
-  type ChangeApplied,
-  type ChangeRejected,
-  createChangeRequest,
-  type NothingToDoResult,
-  toChangeResult
-} from '../changes/change-log.ts'
+import { createChangeRequest } from '../changes/change-log.ts'
 import { diffItemContent, type ItemChange, type ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
 import { findPriceForTotal } from '../prices/conversion.ts'
 import { computeRowTotal } from '../prices/price.ts'
 import type { ListStore } from '../store.ts'
@@ -106,7 +101,7 @@ export function createRowMergeOperations({ changes }: ListStore) {
         list,
         async (tx, list) => {
           const targets = await planRowMerges(tx, list, ids)
-          if (targets.size === 0) throw new Rollback<NothingToDoResult>({ status: 'nothing' })
+          if (targets.size === 0) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
           const earlier = await readEarlierValues(tx, list, {
             ...press,
             actorId: changeRequest.actorId,

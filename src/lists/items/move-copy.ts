@@ -1,28 +1,23 @@
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess, ListId } from '../access.ts'
-import {
-  type ChangeApplied,
-  type ChangeRejected,
-  type ChangeRequest,
-  createChangeRequest,
-  type NothingToDoResult,
-  toChangeResult
-} from '../changes/change-log.ts'
+import { type ChangeRequest, createChangeRequest } from '../changes/change-log.ts'
 import { filterItemRefsNotInChange, type ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent, toLockedList } from '../changes/list-writer.ts'
+import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
 import type { ItemRef } from '../ids.ts'
 import { collectPictureHashes, copyPicturesToAccount, type PictureQuotaExceeded } from '../pictures/quota.ts'
 import { storeLastPrices } from '../prices/last-price-queries.ts'
 import { chooseListCurrency, writeListCurrency } from '../prices/list-currency.ts'
 import type { ListStore } from '../store.ts'
-import { type AddItemsResult, toAddItemsResult } from './add/result.ts'
+import { type ItemOutcome, toItemOutcomes } from './add/result.ts'
 import { addToLockedList } from './add/service.ts'
 import type { Addition, NewItem } from './add/types.ts'
 import { dedupeItemsById, type ItemsNotFound, type StrictBulkChangeOption } from './bulk.ts'
 import { assertCapacity } from './capacity.ts'
 import { findMergeableIds } from './merge-rows.ts'
 
+type CopyApplied = ChangeApplied<{ items: ItemOutcome[] }>
 type CopyRejection = { status: 'full' | 'sameList' | 'outOfBounds' } | PictureQuotaExceeded
 type MoveRejection = { status: 'full' | 'sameList' | 'uidTaken' } | PictureQuotaExceeded | ItemsNotFound
 
@@ -100,7 +95,7 @@ export function createItemMoveCopyOperations(store: ListStore) {
     },
 
     /**
-     * Copies items to another list, unticked. With `strict`, copies all or none. Returns `nothing` if none of the items
+     * Copies items to another list, unticked. With `strict`, copies all or none. Returns `nothingToDo` if none of the items
      * exists.
      */
     async copy(
@@ -110,7 +105,7 @@ export function createItemMoveCopyOperations(store: ListStore) {
       to: ListId,
       key?: string,
       { merge = false, strict = false }: StrictBulkChangeOption & { merge?: boolean } = {}
-    ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | ItemsNotFound | CopyRejection | NothingToDoResult> {
+    ): Promise<CopyApplied | ChangeRejected | ItemsNotFound | CopyRejection | NothingToDoResult> {
       const changeRequest = createChangeRequest(list.actorId, key, 'copy', list.id, to, refs.join(), String(merge))
       const targetAccess = await members.resolveAccess(db, list.actorId, to)
       return copyItems(db, changeRequest, list, targetAccess, { merge, strict }, (tx, from) =>
@@ -119,7 +114,7 @@ export function createItemMoveCopyOperations(store: ListStore) {
     },
 
     /**
-     * Copies all items of `from`, often a template, to a list, unticked. Returns `nothing` if `from` is empty. With
+     * Copies all items of `from`, often a template, to a list, unticked. Returns `nothingToDo` if `from` is empty. With
      * `strict`, an empty change is recorded instead, so that a retry gets the same result even if `from` has items by
      * then.
      */
@@ -129,7 +124,7 @@ export function createItemMoveCopyOperations(store: ListStore) {
       from: ListId,
       key?: string,
       { merge = true, strict = false }: StrictBulkChangeOption & { merge?: boolean } = {}
-    ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | CopyRejection | NothingToDoResult> {
+    ): Promise<CopyApplied | ChangeRejected | CopyRejection | NothingToDoResult> {
       const changeRequest = createChangeRequest(list.actorId, key, 'fill', list.id, from, String(merge))
       const source = await members.resolveAccess(db, list.actorId, from)
       return copyItems(db, changeRequest, source, list, { merge, strict, isFill: true }, (tx, sourceList) =>
@@ -150,7 +145,7 @@ export function createItemMoveCopyOperations(store: ListStore) {
   ): Promise<Item[]> {
     const found = await listWriter.find(tx, list, refs)
     const missing = refs.filter(ref => !found.has(ref))
-    if (strict && missing.length > 0) throw new Rollback<ItemsNotFound>({ status: 'notThere', missing })
+    if (strict && missing.length > 0) throw new Rollback<ItemsNotFound>({ status: 'notFound', missing })
     return dedupeItemsById(found.values())
   }
 
@@ -161,7 +156,7 @@ export function createItemMoveCopyOperations(store: ListStore) {
     target: ListAccess,
     { merge, strict, isFill }: { merge: boolean; strict: boolean; isFill?: boolean },
     readItems: (tx: Db, from: LockedList) => Promise<readonly Item[]>
-  ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | CopyRejection | NothingToDoResult | R> {
+  ): Promise<CopyApplied | ChangeRejected | CopyRejection | NothingToDoResult | R> {
     // The source list does not change, so its row in `lists` is read without a lock.
     const from = await items.findList(db, source)
     const outcome = await changes.applyToList<CopyRejection | NothingToDoResult | R>(
@@ -169,10 +164,10 @@ export function createItemMoveCopyOperations(store: ListStore) {
       changeRequest,
       target,
       async (tx, list) => {
-        if (!from) throw new Rollback({ status: 'noList' })
+        if (!from) throw new Rollback({ status: 'listNotFound' })
         if (list.id === from.id) throw new Rollback<CopyRejection>({ status: 'sameList' })
         const found = await readItems(tx, toLockedList(from))
-        if (found.length === 0 && !strict) throw new Rollback<NothingToDoResult>({ status: 'nothing' })
+        if (found.length === 0 && !strict) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
         const addition: Addition = {
           items: found.map(toCopy),
           ifListed: merge ? 'sum' : 'separate',
@@ -190,6 +185,6 @@ export function createItemMoveCopyOperations(store: ListStore) {
         return { kind: 'copy', detail: { ...detail, items: entries, from: from.id }, added, sideEffects }
       }
     )
-    return toChangeResult(outcome, toAddItemsResult)
+    return toChangeResult(outcome, ({ detail }) => ({ items: toItemOutcomes(detail) }))
   }
 }

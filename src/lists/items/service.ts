@@ -9,11 +9,18 @@ import { createRowMergeOperations } from './merge-rows.ts'
 import { createItemMoveCopyOperations } from './move-copy.ts'
 import { createItemReadOperations } from './read.ts'
 
-export type { ChangeApplied, ChangeRejected } from '../changes/change-log.ts'
 export type { Item } from '../changes/list-writer.ts'
-export type { AddedItem, AddItemsResult, DuplicateItem } from './add/result.ts'
+export type { ChangeApplied, ChangeRejected } from '../changes/results.ts'
+export {
+  type AddedItem,
+  type AddItemsResult,
+  type DuplicateItem,
+  type ItemOutcome,
+  listRowChanges,
+  type RowChange
+} from './add/result.ts'
 export type { TypedRequest } from './add/retries.ts'
-export { toNewItem } from './add/service.ts'
+export { type AcceptedAddition, toNewItem } from './add/service.ts'
 export type { NewItem } from './add/types.ts'
 export type { ButtonPress, OutdatedButton } from './buttons/offer.ts'
 export type { EditReport, ItemEditRejection, ItemEdits } from './edit.ts'

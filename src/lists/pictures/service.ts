@@ -5,19 +5,21 @@ import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import {
-  type ChangeApplied,
-  type ChangeOutcome,
-  type ChangeRejected,
   type ChangeRequest,
   createChangeRequest,
   failsVersionPrecondition,
   type Precondition,
-  type RecordedChange,
-  toChangeResult,
   toPreconditionDigestInput
 } from '../changes/change-log.ts'
 import { getChangedItemId } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import {
+  type ChangeApplied,
+  type ChangeOutcome,
+  type ChangeRejected,
+  type RecordedChange,
+  toChangeResult
+} from '../changes/results.ts'
 import type { ItemRef } from '../ids.ts'
 import { createItemChangeRunner, type ItemNotFound, type StaleItemRejection } from '../items/edit.ts'
 import { MAX_PICTURES_PER_ITEM } from '../limits.ts'
@@ -31,13 +33,13 @@ const DB_TIMEOUT_MS = 8000
 const BATCH_SIZE = 100
 
 /**
- * The reasons why an upload is rejected. `notTaken`: the file is not a usable picture. `tooManyPictures`: the item
+ * The reasons why an upload is rejected. `invalidPicture`: the file is not a usable picture. `tooManyPictures`: the item
  * already has the maximum.
  */
 type AddPictureRejection =
   | ItemNotFound
   | StaleItemRejection
-  | { status: 'notTaken'; why: PictureRejectionReason }
+  | { status: 'invalidPicture'; why: PictureRejectionReason }
   | { status: 'tooManyPictures' }
   | PictureQuotaExceeded
 
@@ -106,16 +108,16 @@ export function createPictureService({ changes, items, pictures }: ListStore, fi
         key === undefined
           ? undefined
           : await changes.findEarlierOutcome(db, createRequest(''), () => createRequest(hashFileContent(upload)).digest)
-      if (earlier?.status === 'reused') return earlier
+      if (earlier?.status === 'keyReused') return earlier
       const earlierPicture = earlier && findAddedPicture(earlier)
       if (earlier && earlierPicture) return toChangeResult(earlier as ChangeOutcome, () => earlierPicture)
       if (!earlier) {
         const item = await items.find(db, list, ref)
-        if (!item) return { status: 'notThere' }
+        if (!item) return { status: 'notFound' }
         if (failsVersionPrecondition(precondition, item.version)) return { status: 'stale', item }
       }
       const scaled = await files.scale(upload)
-      if (scaled.status === 'rejected') return { status: 'notTaken', why: scaled.reason }
+      if (scaled.status === 'rejected') return { status: 'invalidPicture', why: scaled.reason }
       const { picture, thumbnail, width, height, uploadHash } = scaled
       const [hash, smallHash] = (await files.write([picture, thumbnail])) as [string, string]
       const changeRequest = createRequest(uploadHash)
@@ -145,7 +147,7 @@ export function createPictureService({ changes, items, pictures }: ListStore, fi
 
     /**
      * Removes a picture from an item, which can be undone. With `strict`, a picture that the item does not have gives
-     * `notThere`, and no change is recorded.
+     * `notFound`, and no change is recorded.
      */
     async remove(
       db: DbSession,
@@ -166,7 +168,7 @@ export function createPictureService({ changes, items, pictures }: ListStore, fi
       )
       const outcome = await changePictures(db, changeRequest, list, ref, precondition, async (_tx, _list, current) => {
         if (current.includes(hash)) return current.filter(other => other !== hash)
-        if (strict) throw new Rollback<ItemNotFound>({ status: 'notThere' })
+        if (strict) throw new Rollback<ItemNotFound>({ status: 'notFound' })
         return undefined
       })
       return toChangeResult(outcome, ({ detail }) => ({ found: detail.items[0]?.before?.pictures !== undefined }))

@@ -4,8 +4,9 @@ import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { MemberRole } from '../../store/tables.ts'
 import type { ListAccess } from '../access.ts'
-import { type ChangeRejected, createChangeRequest } from '../changes/change-log.ts'
+import { createChangeRequest } from '../changes/change-log.ts'
 import { listWriter } from '../changes/list-writer.ts'
+import type { ChangeRejected } from '../changes/results.ts'
 import { MAX_MEMBERS_PER_LIST } from '../limits.ts'
 import type { ListStore } from '../store.ts'
 import type { Contact, DirectInvitationRow, ReceivedInvitation } from './direct-queries.ts'
@@ -44,7 +45,7 @@ export function createDirectInvitationOperations(store: ListStore) {
 
     /**
      * Invites a user, in place of any open invitation. A user who declined cannot be invited again until that
-     * invitation expires. Returns `reused` for the retry of an invitation that has since been closed.
+     * invitation expires. Returns `keyReused` for the retry of an invitation that has since been closed.
      */
     async inviteDirectly(
       db: DbSession,
@@ -52,7 +53,7 @@ export function createDirectInvitationOperations(store: ListStore) {
       accountId: number,
       role: MemberRole,
       key: string = generateRandomId()
-    ): Promise<{ status: 'done' | 'already'; name: string } | InviteRejection> {
+    ): Promise<{ status: 'applied' | 'replayed'; name: string } | InviteRejection> {
       const now = Date.now()
       const work = async (tx: Db): Promise<{ name: string; isNew: boolean }> => {
         const listId = await listWriter.lockWithoutChange(tx, list, now)
@@ -65,7 +66,7 @@ export function createDirectInvitationOperations(store: ListStore) {
         const earlier = invitations.find(invitation => invitation.accountId === accountId)
         if (earlier?.status === 'declined') throw new Rollback({ status: 'declined' })
         if (earlier?.id === id) {
-          if (earlier.status === 'closed') throw new Rollback({ status: 'reused' })
+          if (earlier.status === 'closed') throw new Rollback({ status: 'keyReused' })
           return { name, isNew: false }
         }
         const otherOpen = invitations.filter(invitation => invitation.status === 'open' && invitation !== earlier)
@@ -78,7 +79,7 @@ export function createDirectInvitationOperations(store: ListStore) {
       try {
         return await db.withRetry(async maybeDone => {
           const { name, isNew } = await db.transaction(work)
-          return { status: isNew || maybeDone ? 'done' : 'already', name } as const
+          return { status: isNew || maybeDone ? 'applied' : 'replayed', name } as const
         })
       } catch (error) {
         if (error instanceof Rollback) return error.outcome as InviteRejection
@@ -100,12 +101,12 @@ export function createDirectInvitationOperations(store: ListStore) {
     findReceivedInvitations: (db: DbSession, accountId: number): Promise<ReceivedInvitation[]> =>
       directInvitations.findOpenReceived(db, accountId, Date.now(), MAX_SHOWN_INVITATIONS),
 
-    /** Adds an account to the list that it was invited to. Returns `already` if it is on that list. */
+    /** Adds an account to the list that it was invited to. Returns `replayed` if it is on that list. */
     async acceptReceivedInvitation(
       db: DbSession,
       accountId: number,
       id: string
-    ): Promise<{ status: 'done' | 'already'; listId: number; owner: string } | AcceptRejection> {
+    ): Promise<{ status: 'applied' | 'replayed'; listId: number; owner: string } | AcceptRejection> {
       const invitation = await directInvitations.findReceived(db, accountId, id)
       if (!invitation) return { status: 'invitationGone' }
       const { listId, ownerId, owner, role } = invitation
@@ -117,9 +118,9 @@ export function createDirectInvitationOperations(store: ListStore) {
           throw new Rollback({ status: 'invitationGone' })
         return joinList(store, tx, { listId, accountId, role, joinedAt: changeRequest.at })
       })
-      if (status === 'done') return { status, listId, owner }
+      if (status === 'applied') return { status, listId, owner }
       db.requireFreshRead()
-      if (await members.findAccess(db, listId, accountId)) return { status: 'already', listId, owner }
+      if (await members.findAccess(db, listId, accountId)) return { status: 'replayed', listId, owner }
       return { status: status === 'tooManyMembers' || status === 'tooManyJoined' ? status : 'invitationGone' }
     },
 

@@ -1,9 +1,10 @@
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import { createOwnerListAccess, type ListAccess } from '../access.ts'
-import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
+import { createChangeRequest } from '../changes/change-log.ts'
 import { buildMemberChangeDetail } from '../changes/diff.ts'
 import { type LockedList, listWriter } from '../changes/list-writer.ts'
+import { type ChangeApplied, type ChangeRejected, toChangeResult } from '../changes/results.ts'
 import type { HistoryScanLimits } from '../history/queries.ts'
 import { UNDO_WINDOW_MS } from '../history/undo.ts'
 import { assertCanJoinList, assertCanOwnMoreLists, type JoinedListLimitExceeded } from '../list-quota.ts'
@@ -14,7 +15,7 @@ import type { ListStore } from '../store.ts'
 const PICTURE_SEARCH_LIMITS: HistoryScanLimits = { maxRows: 20_000, maxSize: 32 * 1024 * 1024 }
 
 /** The reasons why a hand-over is rejected. `heirFull`: the new owner has reached the limit of lists. */
-type HandOverRejection = { status: 'notThere' | 'heirFull' } | JoinedListLimitExceeded | PictureQuotaExceeded
+type HandOverRejection = { status: 'notFound' | 'heirFull' } | JoinedListLimitExceeded | PictureQuotaExceeded
 
 interface HandOverOptions {
   key?: string | undefined
@@ -48,7 +49,7 @@ export function createListHandOverOperations({ changes, members, directInvitatio
     const { at } = changeRequest
     const outcome = await changes.applyToList<HandOverRejection>(db, changeRequest, list, async (tx, locked) => {
       const previousRole = await members.findMemberRole(tx, locked.id, newOwnerId)
-      if (previousRole === undefined) throw new Rollback({ status: 'notThere' })
+      if (previousRole === undefined) throw new Rollback({ status: 'notFound' })
       if (!isLeaving) {
         await assertCanOwnMoreLists(tx, newOwnerId, 1, at).catch(error => {
           throw error instanceof Rollback ? new Rollback({ status: 'heirFull' }) : error

@@ -4,8 +4,9 @@ import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { MemberRole } from '../../store/tables.ts'
 import { GUEST_ACTOR_ID, type ListAccess } from '../access.ts'
-import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
+import { createChangeRequest } from '../changes/change-log.ts'
 import { listWriter } from '../changes/list-writer.ts'
+import { type ChangeApplied, type ChangeRejected, toChangeResult } from '../changes/results.ts'
 import { MAX_MEMBERS_PER_LIST, MAX_VALID_LINKS_PER_LIST } from '../limits.ts'
 import type { ListStore } from '../store.ts'
 import { type JoinLimitExceeded, joinList } from './join.ts'
@@ -69,7 +70,7 @@ export function createInvitationOperations(store: ListStore, secrets: readonly s
 
     /**
      * Creates a link, storing only a hash of its token. The token is derived from the idempotency key, so a retry, such
-     * as a reload, gets the same link. Returns `reused` if that link is no longer valid or had different terms.
+     * as a reload, gets the same link. Returns `keyReused` if that link is no longer valid or had different terms.
      */
     async invite(
       db: DbSession,
@@ -77,7 +78,7 @@ export function createInvitationOperations(store: ListStore, secrets: readonly s
       { role, days, isReusable, isGuest = false }: NewInvitationOptions,
       key: string = generateRandomId()
     ): Promise<
-      | { status: 'done' | 'already'; id: string; token: string; expiresAt: number }
+      | { status: 'applied' | 'replayed'; id: string; token: string; expiresAt: number }
       | ChangeRejected
       | { status: 'tooManyInvitations' | 'tooManyMembers' }
     > {
@@ -115,7 +116,7 @@ export function createInvitationOperations(store: ListStore, secrets: readonly s
           )
           if (hasSameTerms && existingToken)
             return { token: existingToken, expiresAt: existing.expiresAt, isNew: false }
-          throw new Rollback({ status: 'reused' })
+          throw new Rollback({ status: 'keyReused' })
         }
         if (validLinks.length >= MAX_VALID_LINKS_PER_LIST) throw new Rollback({ status: 'tooManyInvitations' })
         if (!isGuest && (await members.count(tx, listId)) >= MAX_MEMBERS_PER_LIST) {
@@ -127,12 +128,12 @@ export function createInvitationOperations(store: ListStore, secrets: readonly s
       try {
         return await db.withRetry(async maybeDone => {
           const { isNew, token, expiresAt } = await db.transaction(work)
-          return { status: isNew || maybeDone ? 'done' : 'already', id, token, expiresAt } as const
+          return { status: isNew || maybeDone ? 'applied' : 'replayed', id, token, expiresAt } as const
         })
       } catch (error) {
         if (error instanceof Rollback)
           return error.outcome as ChangeRejected | { status: 'tooManyInvitations' | 'tooManyMembers' }
-        if (db.isDuplicate(error)) return { status: 'reused' }
+        if (db.isDuplicate(error)) return { status: 'keyReused' }
         throw error
       }
     },
@@ -147,17 +148,17 @@ export function createInvitationOperations(store: ListStore, secrets: readonly s
     /** Finds an invitation by its token. Returns undefined if the token is unknown or the list was deleted. */
     findInvitation,
 
-    /**
-     * Returns the list access that a guest link grants, or the reason why it is no longer valid. Returns undefined if
-     * the token is unknown or the list was deleted.
-     */
-    async findGuestAccess(db: DbSession, token: string): Promise<ListAccess | { closed: ClosedReason } | undefined> {
+    /** Returns the list access that a guest link grants. `notFound` means an unknown token or a deleted list. */
+    async findGuestAccess(
+      db: DbSession,
+      token: string
+    ): Promise<{ status: 'valid'; access: ListAccess } | { status: 'notFound' | ClosedReason }> {
       const found = await members.findInvitation(db, computeSha256Digest(token), 1)
-      if (!found?.listExists) return undefined
+      if (!found?.listExists) return { status: 'notFound' }
       const closed = findClosedReason(found, Date.now())
-      if (closed) return { closed }
+      if (closed) return { status: closed }
       const { id, listId, ownerId, role } = found
-      return { ownerId, id: listId, actorId: GUEST_ACTOR_ID, role, guestLink: id }
+      return { status: 'valid', access: { ownerId, id: listId, actorId: GUEST_ACTOR_ID, role, guestLink: id } }
     },
 
     /** Returns whether an account is already the owner or a member of the invitation's list. */
@@ -172,12 +173,12 @@ export function createInvitationOperations(store: ListStore, secrets: readonly s
       key?: string
     ): Promise<ChangeApplied | ChangeRejected | JoinRejection> {
       const invitation = await findInvitation(db, token)
-      if (!invitation) return { status: 'noList' }
+      if (!invitation) return { status: 'listNotFound' }
       const { id, listId, ownerId, role } = invitation
       const changeRequest = createChangeRequest(accountId, key, 'join', id)
       if (await members.findAccess(db, listId, accountId)) {
         const earlier = await changes.findEarlierOutcome(db, changeRequest, () => changeRequest.digest)
-        return { status: 'member', listId, isRetry: earlier?.status === 'already' }
+        return { status: 'member', listId, isRetry: earlier?.status === 'replayed' }
       }
       const outcome = await changes.applyToList<JoinRejection>(db, changeRequest, { ownerId, id: listId }, async tx => {
         // A concurrent request from the same user may have joined first.

@@ -2,8 +2,9 @@ import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { MemberRole } from '../../store/tables.ts'
 import { isFirstListId, type ListAccess } from '../access.ts'
-import { type ChangeApplied, type ChangeRejected, createChangeRequest, toChangeResult } from '../changes/change-log.ts'
+import { createChangeRequest } from '../changes/change-log.ts'
 import { buildMemberChangeDetail } from '../changes/diff.ts'
+import { type ChangeApplied, type ChangeRejected, toChangeResult } from '../changes/results.ts'
 import type { ListStore } from '../store.ts'
 import { createDirectInvitationOperations } from './direct-invitations.ts'
 import { createListHandOverOperations } from './hand-over.ts'
@@ -48,18 +49,18 @@ export function createSharingService(store: ListStore, secrets: readonly string[
       memberId: number,
       role: MemberRole | null,
       key?: string
-    ): Promise<ChangeApplied | ChangeRejected | { status: 'notThere' | 'lastOwner' }> {
+    ): Promise<ChangeApplied | ChangeRejected | { status: 'notFound' | 'lastOwner' }> {
       const changeRequest = createChangeRequest(actorId, key, 'role', id, memberId, role ?? '')
       // Lock the list without an actor, because readers may leave although they may not write.
       const listRef = { ownerId, id }
-      const outcome = await changes.applyToList<{ status: 'notThere' | 'lastOwner' }>(
+      const outcome = await changes.applyToList<{ status: 'notFound' | 'lastOwner' }>(
         db,
         changeRequest,
         listRef,
         async (tx, locked) => {
           if (memberId === locked.ownerId) throw new Rollback({ status: 'lastOwner' })
           const previousRole = await members.findMemberRole(tx, locked.id, memberId)
-          if (previousRole === undefined) throw new Rollback({ status: 'notThere' })
+          if (previousRole === undefined) throw new Rollback({ status: 'notFound' })
           if (role === null) await members.remove(tx, locked.id, memberId)
           else await members.setRole(tx, locked.id, memberId, role)
           if (role === null && actorId !== memberId) await members.revokeAll(tx, locked.id, changeRequest.at)

@@ -53,10 +53,12 @@ interface ShopView {
  * reached MAX_SHOPS_WITH_SORT_ORDER.
  */
 type SetOrderResult =
-  | { status: 'done' | 'already'; version: number }
-  | { status: 'reused' }
+  | { status: 'applied' | 'replayed'; version: number }
+  | { status: 'keyReused' }
   | { status: 'stale' }
   | { status: 'tooManyShops' }
+
+type MoveResult = { status: 'moved'; order: string[] } | { status: 'notFound' | 'tooManyShops' | 'orderFull' }
 
 export type ShopService = ReturnType<typeof createShopService>
 
@@ -134,12 +136,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
      * Moves a shop before another one or to the end, and returns the resulting order. Concurrent moves are preserved.
      * Idempotent. Returns `orderFull` for a position beyond MAX_ITEM_NAMES_PER_SHOP_ORDER, as `moveName` does.
      */
-    async moveShop(
-      db: DbSession,
-      accountId: number,
-      shop: string,
-      target: ReorderTarget
-    ): Promise<string[] | 'orderFull'> {
+    async moveShop(db: DbSession, accountId: number, shop: string, target: ReorderTarget): Promise<MoveResult> {
       const { groups } = await loadShopData(db, accountId)
       let order: string[] | undefined
       await updateOrder(db, accountId, ORDER_OF_SHOPS_ROW_KEY, row => {
@@ -157,11 +154,11 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
         )
         return order && { ...row, ordered: serializeShopSortOrder(row.shop, order) }
       })
-      return order ?? 'orderFull'
+      return order ? { status: 'moved', order } : { status: 'orderFull' }
     },
 
     /**
-     * Moves an item name within a shop's order, and discards the shop's recorded trips. Returns `notThere` for an
+     * Moves an item name within a shop's order, and discards the shop's recorded trips. Returns `notFound` for an
      * unknown shop, and `tooManyShops` if it has no stored order and the account is at MAX_SHOPS_WITH_SORT_ORDER.
      */
     async moveName(
@@ -170,10 +167,10 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
       shop: string,
       name: string,
       target: ReorderTarget
-    ): Promise<string[] | 'notThere' | 'tooManyShops' | 'orderFull'> {
+    ): Promise<MoveResult> {
       const shopData = await loadShopData(db, accountId)
       const found = toShopView(shopData, shop)
-      if (!found) return 'notThere'
+      if (!found) return { status: 'notFound' }
       const key = foldCaseAndAccents(shop)
       if (
         !canStoreShopSortOrder(
@@ -181,7 +178,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
           shopData.rows.map(row => row.shop)
         )
       )
-        return 'tooManyShops'
+        return { status: 'tooManyShops' }
       let order: string[] | undefined
       await updateOrder(db, accountId, key, row => {
         const names = new Map([[key, parseShopSortOrderNames(row.ordered)]])
@@ -191,7 +188,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
         // The user has corrected the order learned so far, so learning restarts.
         return { ...row, name: found.shop, ordered: serializeShopSortOrder(row.shop, order), byHand: 1, trips: '[]' }
       })
-      return order ?? 'orderFull'
+      return order ? { status: 'moved', order } : { status: 'orderFull' }
     },
 
     /**
@@ -216,11 +213,11 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
         ...names
       )
       // An idempotency key that was used to change a list cannot set an order.
-      if (await changes.findEarlierOutcome(db, changeRequest, () => '')) return { status: 'reused' }
+      if (await changes.findEarlierOutcome(db, changeRequest, () => '')) return { status: 'keyReused' }
       const rows = await shopOrders.findAll(db, accountId)
       const isKeyUsedElsewhere = ({ shop, ordered }: (typeof rows)[number]) =>
         shop !== shopKey && parseAppliedReorderRequests(ordered).some(({ key }) => key === changeRequest.key)
-      if (rows.some(isKeyUsedElsewhere)) return { status: 'reused' }
+      if (rows.some(isKeyUsedElsewhere)) return { status: 'keyReused' }
       if (
         !canStoreShopSortOrder(
           shopKey,
@@ -235,7 +232,9 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
         if (earlier) {
           const { digest, version } = earlier
           outcome =
-            digest === changeRequest.digest ? { status: maybeDone ? 'done' : 'already', version } : { status: 'reused' }
+            digest === changeRequest.digest
+              ? { status: maybeDone ? 'applied' : 'replayed', version }
+              : { status: 'keyReused' }
           return undefined
         }
         if (failsVersionPrecondition(precondition, row.version)) {
@@ -243,7 +242,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
           return undefined
         }
         const version = row.version + 1
-        outcome = { status: 'done', version }
+        outcome = { status: 'applied', version }
         const latest = [{ key: changeRequest.key, digest: changeRequest.digest, version }, ...requests].slice(
           0,
           MAX_REQUESTS
@@ -259,7 +258,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
           trips: '[]'
         }
       })
-      if ((outcome as SetOrderResult).status === 'already') await db.awaitDurability()
+      if ((outcome as SetOrderResult).status === 'replayed') await db.awaitDurability()
       return outcome
     },
 

@@ -14,7 +14,7 @@ const ID_LENGTH = 22
 
 type NewSubscription = Omit<SubscriptionRow, 'id' | 'createdAt'>
 type SubscribeResult =
-  | { status: 'done' | 'already'; id: string }
+  | { status: 'applied' | 'replayed'; id: string }
   | { status: 'tooManySubscriptions' | 'subscriptionGone' }
 
 export type PushSubscriptionService = ReturnType<typeof createPushSubscriptionService>
@@ -40,7 +40,7 @@ export function createPushSubscriptionService(store: PushStore) {
       const isUnchanged =
         stored && Object.entries(input).every(([key, value]) => stored[key as keyof NewSubscription] === value)
       if (isUnchanged && (await subscriptions.listByDevice(db, input)).length === 1)
-        return { status: 'already', id: ref.id }
+        return { status: 'replayed', id: ref.id }
       return db.withRetry(() =>
         db.transaction(async (tx): Promise<SubscribeResult> => {
           await lockAccountRow(tx, accountId)
@@ -51,7 +51,7 @@ export function createPushSubscriptionService(store: PushStore) {
           if (!stored && others.length >= MAX_SUBSCRIPTIONS_PER_ACCOUNT) return { status: 'tooManySubscriptions' }
           for (const previous of await subscriptions.listByDevice(tx, input)) await subscriptions.remove(tx, previous)
           await subscriptions.add(tx, { ...input, ...ref, createdAt: stored?.createdAt ?? now })
-          return { status: 'done', id: ref.id }
+          return { status: 'applied', id: ref.id }
         })
       )
     },
@@ -60,14 +60,14 @@ export function createPushSubscriptionService(store: PushStore) {
      * Ends a subscription by replacing its credential with a digest of the idempotency key. A retry is recognised by
      * that, until the row is pruned.
      */
-    async unsubscribe(db: DbSession, ref: SubscriptionRef, key: string): Promise<'done' | 'already' | 'notThere'> {
+    async unsubscribe(db: DbSession, ref: SubscriptionRef, key: string): Promise<'applied' | 'replayed' | 'notFound'> {
       const endedBy = computeSha256Digest('unsubscribe', key)
       if (await subscriptions.findLive(db, ref, Date.now())) {
         await db.withRetry(() => subscriptions.setCredential(db, ref, endedBy))
-        return 'done'
+        return 'applied'
       }
       const all = await subscriptions.listByAccount(db, ref.accountId)
-      return all.some(({ id, credential }) => id === ref.id && credential === endedBy) ? 'already' : 'notThere'
+      return all.some(({ id, credential }) => id === ref.id && credential === endedBy) ? 'replayed' : 'notFound'
     },
 
     unsubscribeSession: (db: DbSession, accountId: number, sessionHash: string): Promise<void> =>
@@ -77,18 +77,18 @@ export function createPushSubscriptionService(store: PushStore) {
       subscriptions.isMuted(db, { accountId, listId }),
 
     /** Mutes or unmutes a list on all devices of the actor, who may have any role. */
-    async setMuted(db: DbSession, list: ListAccess, isMuted: boolean): Promise<{ status: 'done' | 'noList' }> {
+    async setMuted(db: DbSession, list: ListAccess, isMuted: boolean): Promise<{ status: 'applied' | 'listNotFound' }> {
       const mute = () =>
         db.transaction(async tx => {
           const listId = await listWriter.lockWithoutChange(tx, list, Date.now())
-          if (!(await members.findAccess(tx, listId, list.actorId))) throw new Rollback({ status: 'noList' })
+          if (!(await members.findAccess(tx, listId, list.actorId))) throw new Rollback({ status: 'listNotFound' })
           await subscriptions.setMuted(tx, { accountId: list.actorId, listId }, isMuted)
         })
       try {
         await db.withRetry(mute)
-        return { status: 'done' }
+        return { status: 'applied' }
       } catch (error) {
-        if (error instanceof Rollback) return { status: 'noList' }
+        if (error instanceof Rollback) return { status: 'listNotFound' }
         throw error
       }
     }

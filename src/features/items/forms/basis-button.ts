@@ -7,7 +7,7 @@ import { formatMoney } from '../../../lists/prices/currency.ts'
 import { formatPriceWithBasis, type PriceFormat } from '../../../lists/prices/labels.ts'
 import type { PricedAmount } from '../../../lists/prices/price.ts'
 
-export const BASIS_BUTTON_TARGET = { page: 'preco', field: 'base' }
+export const BASIS_BUTTON_TARGET = { path: 'preco', field: 'base' }
 
 /**
  * Builds the button, if the item's total depends on the choice.
@@ -28,7 +28,7 @@ export function buildPriceBasisButton(
   return {
     key: name ? `offer.basisOfItem.${basis}` : `offer.basis.${basis}`,
     params: { price, ...(name && { type: name }) },
-    path: `${base}/${BASIS_BUTTON_TARGET.page}`,
+    path: `${base}/${BASIS_BUTTON_TARGET.path}`,
     name: BASIS_BUTTON_TARGET.field,
     value: `${item.id}:${basis}`
   }

@@ -1,7 +1,8 @@
 import type { FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { wantsJson } from '../../../http/request/language.ts'
-import type { MessageDescriptor } from '../../../i18n/index.ts'
+import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
+import { isSuccess, type NothingToDoResult } from '../../../lists/changes/results.ts'
 import type { ChangeApplied, ChangeRejected, Item, ItemService } from '../../../lists/items/service.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 import { getRowButtonIdempotencyKey, parseTickedAndUntickedIds } from './row-forms.ts'
@@ -9,29 +10,27 @@ import { getRowButtonIdempotencyKey, parseTickedAndUntickedIds } from './row-for
 type SaveTicksResult =
   | ChangeApplied<{ missing: number[]; ticked: Item[]; requestedIds: number[]; message: MessageDescriptor }>
   | ChangeRejected
+  | NothingToDoResult
 
 /**
  * Ticks and unticks items according to a request's checkboxes, under a separate idempotency key. Without scripts every
- * button of the list submits the checkboxes, so each button saves them first. Returns undefined if no checkbox changed.
+ * button of the list submits the checkboxes, so each button saves them first.
  */
-export async function saveSubmittedTicks(
-  itemService: ItemService,
-  request: FastifyRequest
-): Promise<SaveTicksResult | undefined> {
+export async function saveSubmittedTicks(itemService: ItemService, request: FastifyRequest): Promise<SaveTicksResult> {
   const { db, list } = request
   const fields = getFormBody(request)
   const ticks = parseTickedAndUntickedIds(fields)
   if (!ticks) throw badRequestError()
   const { done, open } = ticks
   const requestedIds = [...done, ...open]
-  if (requestedIds.length === 0) return undefined
+  if (requestedIds.length === 0) return { status: 'nothingToDo' }
   const result = await itemService.tick(
     db,
     list,
     ticks,
     getRowButtonIdempotencyKey(fields, 'tick', ...done, '|', ...open)
   )
-  if (result.status === 'reused' || result.status === 'noList') return result
+  if (!isSuccess(result)) return result
   const { missing } = result
   const count = missing.length
   if (count === requestedIds.length) {
@@ -44,11 +43,7 @@ export async function saveSubmittedTicks(
   const missingIds = new Set(missing)
   const exists = (id: number) => !missingIds.has(id)
   const message = await describeTicks(itemService, request, done.filter(exists), open.filter(exists))
-  return {
-    ...result,
-    requestedIds,
-    message: { ...message, also: [...(message.also ?? []), ...(describeMissingItems(missing) ?? [])] }
-  }
+  return { ...result, requestedIds, message: appendMessages(message, describeMissingItems(missing)) }
 }
 
 /** Names a single item, and counts several. Scripts know the names, so JSON requests skip the lookup. */
@@ -73,12 +68,12 @@ async function describeTicks(
 export async function saveTicksSentWithOtherAction(
   itemService: ItemService,
   request: FastifyRequest
-): Promise<MessageDescriptor[] | undefined> {
-  if (getFormBody(request).boxes === undefined) return undefined
+): Promise<MessageDescriptor[]> {
+  if (getFormBody(request).boxes === undefined) return []
   const saved = await saveSubmittedTicks(itemService, request)
-  return saved && 'missing' in saved ? describeMissingItems(saved.missing) : undefined
+  return isSuccess(saved) ? describeMissingItems(saved.missing) : []
 }
 
 /** Builds the notice of how many of the ticked items are no longer on the list. */
-const describeMissingItems = (missing: readonly number[]): MessageDescriptor[] | undefined =>
-  missing.length > 0 ? [{ key: 'flash.goneToo', params: { count: missing.length } }] : undefined
+const describeMissingItems = (missing: readonly number[]): MessageDescriptor[] =>
+  missing.length > 0 ? [{ key: 'flash.goneToo', params: { count: missing.length } }] : []

@@ -5,7 +5,7 @@ import { parseNumericIds } from '../../../lists/ids.ts'
 import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import { MAX_QUICK_ENTRY_LINES } from '../../../lists/quick-entry/entries.ts'
 
-export const LABEL_BUTTON_TARGET = { page: 'tornar-loja', field: 'titulos' }
+export const LABEL_BUTTON_TARGET = { path: 'tornar-loja', field: 'titulos' }
 
 function formatGroup({ label, ids }: LabelledItems): string {
   const sorted = [...new Set(ids)].sort((a, b) => a - b)

@@ -121,18 +121,16 @@ export function parsePreLoginTicks(query: RawFormValues): { done: number[]; open
   return { done, open, at: Number(at) }
 }
 
-/** Parses `7=12000` or `7=1500 kg` as an item id, its new quantity in thousandths, and any new unit. */
-export function parseItemIdAndQuantity(raw: unknown): { id: number; value: number; unit?: string } | undefined {
-  const [, id, value, unitText] = /^(\d{1,10})=(\d{1,8})(?: (.{0,40}))?$/.exec(typeof raw === 'string' ? raw : '') ?? []
-  const itemId = parseNumericId(id)
-  const { value: unit } = parseUnitField(unitText)
-  if (itemId === undefined || unit === undefined) return undefined
-  return { id: itemId, value: Number(value), ...(unitText !== undefined && { unit }) }
-}
+/** A change of an item's quantity, by or to a number of thousandths. */
+export type QuantityStep = { id: number; thousandths: number } & ({ kind: 'add' } | { kind: 'set'; unit?: string })
 
-/** Parses `7:-1000` as an item id and the change of its quantity in thousandths. */
-export function parseItemIdAndQuantityDelta(raw: unknown): { id: number; delta: number } | undefined {
-  const [, id, delta] = /^(\d{1,10}):(-?\d{1,8})$/.exec(typeof raw === 'string' ? raw : '') ?? []
-  const itemId = parseNumericId(id)
-  return itemId === undefined || Number(delta) === 0 ? undefined : { id: itemId, delta: Number(delta) }
+/** Parses `7:-1000`, which adds to the quantity of item 7, or `7=12000` and `7=1500 kg`, which set it. */
+export function parseQuantityStep(raw: unknown): QuantityStep | undefined {
+  const [, idText, delta, value, unitText] =
+    /^(\d{1,10})(?::(-?\d{1,8})|=(\d{1,8})(?: (.{0,40}))?)$/.exec(typeof raw === 'string' ? raw : '') ?? []
+  const id = parseNumericId(idText)
+  const { value: unit } = parseUnitField(unitText)
+  if (id === undefined || unit === undefined || Number(delta) === 0) return undefined
+  if (delta !== undefined) return { kind: 'add', id, thousandths: Number(delta) }
+  return { kind: 'set', id, thousandths: Number(value), ...(unitText !== undefined && { unit }) }
 }

@@ -3,7 +3,8 @@ import type { Config } from '../../../config/config.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { runWithHistoryReadLimit } from '../../../http/request/history-concurrency.ts'
 import { getRequestLanguage, getRequestTranslator, wantsJson } from '../../../http/request/language.ts'
-import { formIdempotencyKey, rejectForm } from '../../../http/response/form-actions.ts'
+import { sendConfirmation } from '../../../http/response/confirmation.ts'
+import { formIdempotencyKey, rejectAction, rejectForm } from '../../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
 import { hasRole } from '../../../lists/access.ts'
 import { formatQuantityWithUnit, getQuantityStep } from '../../../lists/amounts/quantity.ts'
@@ -34,7 +35,7 @@ import { type AnyFormDefinition, type FieldErrors, type RawFormValues, rawValue 
 import { getFirstName } from '../../../shared/text.ts'
 import { PRICE_KEYS, resolvePriceChoice } from '../forms/price-choice.ts'
 import { readItemFormValues } from '../forms/price-input.ts'
-import { buildEditResponse } from '../presenters/edit-response.ts'
+import { buildEditConfirmation } from '../presenters/edit-response.ts'
 import { presentItemInputs } from '../presenters/item-inputs.ts'
 import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
 
@@ -148,7 +149,7 @@ export function registerEditItemRoutes(
       request,
       reply,
       [parseItemIdParam(request) ?? 0],
-      request.method === 'POST' ? { status: 'done', found: false } : undefined
+      request.method === 'POST' ? { status: 'applied', found: false } : undefined
     )
 
   // Input from before a login arrives in the query string, as far as it fitted.
@@ -205,13 +206,9 @@ export function registerEditItemRoutes(
       const before = itemFieldsForm.check(getSeenValues(fields))
       const changed = findChangedFields(fields)
       if (changed.length === 0 && !currency) {
-        return sendRouteOutcome(request, reply, {
-          redirectTo: `${list.base}/`,
-          flash: { kind: 'info', key: 'flash.unchanged', params: { type: checked.value.name } },
-          json: {
-            status: 'done',
-            message: getRequestTranslator(request)('flash.unchanged', { type: checked.value.name })
-          }
+        return sendConfirmation(reply, {
+          message: { key: 'flash.unchanged', params: { type: checked.value.name } },
+          json: message => ({ status: 'applied', message })
         })
       }
       const edits = Object.fromEntries(
@@ -223,43 +220,45 @@ export function registerEditItemRoutes(
       const result = await itemService.edit(request.db, list, id, edits, getEditIdempotencyKey(request, fields), {
         currency
       })
-      if (result.status === 'otherCurrency')
-        return rejectFields({ price: { key: 'currency.otherThan', params: { currency: result.currency } } })
-      if (result.status === 'notThere') return respondItemRemoved(request, reply)
-      if (result.status === 'reused') {
-        const item = await findItem(request)
-        if (!item) return respondItemRemoved(request, reply)
-        return rejectForm(request, reply, 'reused', pageWith({ item, form, seen, choices: [] }))
+      switch (result.status) {
+        case 'applied':
+        case 'replayed': {
+          const name = result.item?.name ?? checked.value.name
+          const correctedAisle = changed.join() === 'aisle' ? checked.value.aisle : undefined
+          return sendConfirmation(reply, buildEditConfirmation(request, result, name, correctedAisle))
+        }
+        case 'otherCurrency':
+          return rejectFields({ price: { key: 'currency.otherThan', params: { currency: result.currency } } })
+        case 'notFound':
+          return respondItemRemoved(request, reply)
+        case 'keyReused': {
+          const item = await findItem(request)
+          if (!item) return respondItemRemoved(request, reply)
+          return rejectForm(request, reply, 'keyReused', pageWith({ item, form, seen, choices: [] }))
+        }
+        case 'conflict': {
+          const { item } = result
+          if (!item) return respondItemRemoved(request, reply)
+          const savedValues = toFormValues(request, item)
+          const choices = result.conflicts.map(conflict => {
+            const field = conflict.field as ItemFieldKey
+            const format = (value: ItemFieldValue) => formatItemFieldValue(field, value, getRequestLanguage(request))
+            return { field, theirs: format(item[field]), yours: format(checked.value[field]) }
+          })
+          // All other fields show the item as it is now, or the next save would put their old values back.
+          const yours = Object.fromEntries(
+            choices.map(({ field }) => itemFieldsForm.fields[field]).map(({ name }) => [name, rawValue(fields, name)])
+          )
+          // The price input shows a shelf price only in the absence of a price.
+          if (yours.shelf_price) yours.price = ''
+          return rejectForm(request, reply, 'conflict', {
+            ...pageWith({ item, form: { ...savedValues, ...yours }, choices }),
+            ...(wantsJson(request) && { json: { conflicts: await toConflictsJson(request, item, choices) } })
+          })
+        }
+        default:
+          return rejectAction(request, reply, result.status, { redirectTo: `${list.base}/` })
       }
-      if (result.status === 'conflict') {
-        const { item } = result
-        if (!item) return respondItemRemoved(request, reply)
-        const savedValues = toFormValues(request, item)
-        const choices = result.conflicts.map(conflict => {
-          const field = conflict.field as ItemFieldKey
-          const format = (value: ItemFieldValue) => formatItemFieldValue(field, value, getRequestLanguage(request))
-          return { field, theirs: format(item[field]), yours: format(checked.value[field]) }
-        })
-        // All other fields show the item as it is now, or the next save would put their old values back.
-        const yours = Object.fromEntries(
-          choices.map(({ field }) => itemFieldsForm.fields[field]).map(({ name }) => [name, rawValue(fields, name)])
-        )
-        // The price input shows a shelf price only in the absence of a price.
-        if (yours.shelf_price) yours.price = ''
-        return rejectForm(request, reply, 'conflict', {
-          ...pageWith({ item, form: { ...savedValues, ...yours }, choices }),
-          ...(wantsJson(request) && { json: { conflicts: await toConflictsJson(request, item, choices) } })
-        })
-      }
-      if (!('listId' in result)) {
-        if (result.status === 'noList') throw notFoundError()
-        throw new Error(`unexpected result of a validated edit: ${result.status}`)
-      }
-      const correctedAisle = changed.join() === 'aisle' ? checked.value.aisle : undefined
-      return sendRouteOutcome(request, reply, {
-        redirectTo: `${list.base}/`,
-        ...buildEditResponse(request, result, result.item?.name ?? checked.value.name, correctedAisle)
-      })
     }
   )
 }

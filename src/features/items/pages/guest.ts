@@ -4,25 +4,22 @@ import { registerPublicLinkGuards } from '../../../http/auth/public-links.ts'
 import { type AccountRateLimits, registerAccountRateLimits } from '../../../http/request/account-limits.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../../http/request/language.ts'
+import { sendConfirmation } from '../../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../../http/response/form-actions.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
-import { type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
+import type { MessageDescriptor } from '../../../i18n/index.ts'
+import { isSuccess } from '../../../lists/changes/results.ts'
 import { quickEntryForm } from '../../../lists/items/schema.ts'
 import type { SharingService } from '../../../lists/sharing/service.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../../shared/errors.ts'
-import type { FieldError } from '../../../shared/field-error.ts'
-import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
+import { type AnyFormDefinition, type FieldErrors, rawValue } from '../../../shared/form-schema.ts'
+import { parseAddText, replayOrRejectForm } from '../forms/add-form.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
-import {
-  type EntryTextDeps,
-  parseEntryText,
-  quickEntryErrorsToFieldError,
-  quickEntryToNewItems
-} from '../forms/entry-text.ts'
+import type { EntryTextDeps } from '../forms/entry-text.ts'
 import { parsePageAndShopFilter } from '../forms/filter.ts'
-import { describeAddItemsResult } from '../presenters/add-response.ts'
+import { describeAddition } from '../presenters/add-response.ts'
 import { presentListRows } from '../presenters/list-rows.ts'
 import { buildListPageView, presentPriceSum } from '../presenters/list-view.ts'
 
@@ -36,13 +33,9 @@ const guestForm: AnyFormDefinition = {
 /** Registers the pages of a guest link, which show a list without a login and may also allow ticking and adding. */
 export async function registerGuestLinkRoutes(
   scope: FastifyInstance,
-  {
-    itemService,
-    shopService,
-    sharingService,
-    rateLimits
-  }: EntryTextDeps & { sharingService: SharingService; rateLimits: AccountRateLimits }
+  deps: EntryTextDeps & { sharingService: SharingService; rateLimits: AccountRateLimits }
 ): Promise<void> {
+  const { itemService, sharingService, rateLimits } = deps
   const buildPageUrl = ({ list }: FastifyRequest, page: number) =>
     page === 1 ? list.base : `${list.base}?pagina=${page}`
 
@@ -73,39 +66,15 @@ export async function registerGuestLinkRoutes(
     })
   }
 
-  /**
-   * Adds the items that a guest entered. The idempotency key includes the text, so another text from the same page is a
-   * new addition.
-   */
-  const add = async (
-    request: FastifyRequest,
-    reply: FastifyReply,
-    fields: RawFormValues,
-    entry: string
-  ): Promise<{ rejection?: unknown; message?: MessageDescriptor }> => {
-    const page = (formErrors: FormErrors) => renderPage(request, reply, entry, formErrors)
-    const reject = (error: FieldError) => ({
-      rejection: sendRouteOutcome(request, reply, { status: 400, error: 'invalid', errors: { entry: error }, page })
-    })
-    const parsed = await parseEntryText(request, { itemService, shopService }, entry)
-    const key = formIdempotencyKey(fields, 'add', entry)
-    if (!parsed.ok) {
-      // An earlier release may have accepted this text.
-      const replay = await itemService.replayTypedAddition(request.db, request.list, key, { text: entry })
-      if (!replay) return reject(quickEntryErrorsToFieldError(parsed.errors, getRequestTranslator(request)))
-      const items = ('items' in replay ? replay : replay.change)?.recorded ?? []
-      return { message: describeAddItemsResult(request, replay, { items, isQuick: true }) }
-    }
-    const items = quickEntryToNewItems(parsed)
-    const typed = { text: entry }
-    const result = await itemService.add(request.db, request.list, { items, ifListed: 'report' }, { key, typed })
-    if (result.status === 'otherCurrency')
-      return reject({ key: 'currency.guest', params: { currency: result.currency } })
-    if (!('items' in result || 'again' in result)) {
-      return { rejection: rejectForm(request, reply, result.status, { page, field: 'entry' }) }
-    }
-    const recorded = ('items' in result ? result : result.change)?.recorded
-    return { message: describeAddItemsResult(request, result, { items: recorded ?? items, isQuick: true, parsed }) }
+  /** Adds a guest's text. The idempotency key includes it, so another text from the same page is a new addition. */
+  const add = async (request: FastifyRequest, entry: string) => {
+    const form = await parseAddText(request, deps, entry)
+    const key = formIdempotencyKey(getFormBody(request), 'add', entry)
+    const { db, list } = request
+    const result = form.ok
+      ? await itemService.add(db, list, { items: form.items, ifListed: 'report' }, { key, typed: form.typed })
+      : await replayOrRejectForm(request, deps, form, key)
+    return { form, result }
   }
 
   await scope.register(async guestScope => {
@@ -120,33 +89,44 @@ export async function registerGuestLinkRoutes(
     guestScope.post('/p/:token/marcar', options, async (request, reply) => {
       const redirectTo = request.list.base
       const saved = await saveSubmittedTicks(itemService, request)
-      if (!saved) throw badRequestError()
-      if (!('message' in saved)) return rejectAction(request, reply, saved.status, { redirectTo })
-      const { status, version, missing, message } = saved
-      return sendRouteOutcome(request, reply, {
-        redirectTo,
-        flash: { kind: 'success', ...message },
-        json: { status, version, missing, message: translateMessage(getRequestTranslator(request), message) }
-      })
+      if (saved.status === 'nothingToDo') throw badRequestError()
+      if (!isSuccess(saved)) return rejectAction(request, reply, saved.status, { redirectTo })
+      const { status, version, missing } = saved
+      const json = (message: string) => ({ status, version, missing, message })
+      return sendConfirmation(reply, { kind: 'success', message: saved.message, redirectTo, json })
     })
 
     guestScope.post('/p/:token', options, async (request, reply) => {
       const fields = getFormBody(request)
       const entry = rawValue(fields, 'entry')
-      const saved = await saveSubmittedTicks(itemService, request)
-      if (saved && !('message' in saved)) {
-        return rejectForm(request, reply, saved.status, {
-          page: formErrors => renderPage(request, reply, entry, formErrors)
+      const page = (formErrors: FormErrors) => renderPage(request, reply, entry, formErrors)
+      const rejectFields = (errors: FieldErrors) =>
+        sendRouteOutcome(request, reply, { status: 400, error: 'invalid', errors, page })
+      const confirm = (messages: MessageDescriptor[]) => {
+        const [first, ...others] = messages.flatMap(({ also = [], ...message }) => [message, ...also])
+        return sendRouteOutcome(request, reply, {
+          redirectTo: buildPageUrl(request, parsePageAndShopFilter(fields).page),
+          flash: first ? { kind: 'success', ...first, also: others } : { kind: 'info', key: 'flash.nothingTicked' }
         })
       }
-      const added = entry === '' ? undefined : await add(request, reply, fields, entry)
-      if (added?.rejection) return added.rejection
-      const messages = [...(added?.message ? [added.message] : []), ...(saved ? [saved.message] : [])]
-      const [first, ...others] = messages.flatMap(({ also = [], ...message }) => [message, ...also])
-      return sendRouteOutcome(request, reply, {
-        redirectTo: buildPageUrl(request, parsePageAndShopFilter(fields).page),
-        flash: first ? { kind: 'success', ...first, also: others } : { kind: 'info', key: 'flash.nothingTicked' }
-      })
+
+      const saved = await saveSubmittedTicks(itemService, request)
+      if (!isSuccess(saved) && saved.status !== 'nothingToDo') return rejectForm(request, reply, saved.status, { page })
+      const tickMessages = isSuccess(saved) ? [saved.message] : []
+      if (entry === '') return confirm(tickMessages)
+      const { form, result } = await add(request, entry)
+      switch (result.status) {
+        case 'applied':
+        case 'replayed':
+        case 'allDuplicates':
+          return confirm([describeAddition(request, result, form), ...tickMessages])
+        case 'invalid':
+          return rejectFields(result.errors)
+        case 'otherCurrency':
+          return rejectFields({ entry: { key: 'currency.guest', params: { currency: result.currency } } })
+        default:
+          return rejectForm(request, reply, result.status, { page, field: 'entry' })
+      }
     })
   })
 }

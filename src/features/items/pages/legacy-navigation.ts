@@ -25,7 +25,7 @@ export function registerLegacyLanguageLogoutRoutes(
   const page = `${scope.prefix}/`
 
   const saveCheckboxes = async (request: FastifyRequest, reply: FastifyReply): Promise<void> => {
-    const [removedNotice] = (await saveTicksSentWithOtherAction(itemService, request)) ?? []
+    const [removedNotice] = await saveTicksSentWithOtherAction(itemService, request)
     if (removedNotice) setFlashMessage(reply, { kind: 'info', ...removedNotice })
   }
 

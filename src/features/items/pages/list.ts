@@ -22,8 +22,6 @@ import {
 } from '../presenters/list-html.ts'
 import { renderNewItemPage } from '../presenters/new-item-html.ts'
 import { registerAddItemRoute } from './add.ts'
-import { registerFollowUpButtonRoute } from './follow-up.ts'
-import { registerMessageButtonRoutes } from './message-buttons.ts'
 import { registerEntryPreviewRoute } from './preview.ts'
 import { registerRecipeRoutes } from './recipe.ts'
 
@@ -88,7 +86,5 @@ export function registerListPageRoutes(scope: FastifyInstance, deps: ListPageDep
 
   registerAddItemRoute(scope, { itemService, shopService, legacyListJson, renderList, recipeLinks })
   if (recipeLinks) registerRecipeRoutes(scope, { itemService, recipeService, renderList })
-  registerFollowUpButtonRoute(scope, { itemService, legacyListJson })
-  registerMessageButtonRoutes(scope, deps)
   registerEntryPreviewRoute(scope, deps)
 }

@@ -1,7 +1,8 @@
 import { isLayoutDoubt } from '../../../http/request/column-choices.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
 import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../lists/amounts/quantity.ts'
-import type { AddedItem, AddItemsResult, DuplicateItem, NewItem } from '../../../lists/items/service.ts'
+import type { Amount } from '../../../lists/amounts/units.ts'
+import { type AddedItem, type DuplicateItem, listRowChanges, type RowChange } from '../../../lists/items/service.ts'
 import type { QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
 import type { LineRemark } from '../../../lists/quick-entry/remarks.ts'
 import { isolateBidi, truncate } from '../../../shared/text.ts'
@@ -13,10 +14,14 @@ import { isolateBidi, truncate } from '../../../shared/text.ts'
 const MAX_NAMED_ITEMS = 3
 const MAX_NAME_LENGTH = 30
 
+type AppliedItem = Extract<AddedItem, { status: 'created' | 'merged' }>
+
 export const truncateName = (name: string): string => truncate(name, MAX_NAME_LENGTH)
 
-const hasGainedShop = ({ before, after }: AddedItem): boolean => before?.shop === '' && Boolean(after?.shop)
-const wasUnticked = ({ before, after }: AddedItem): boolean =>
+export const hasStatedAmount = ({ thousandths, unit }: Amount): boolean => thousandths !== QUANTITY_SCALE || unit !== ''
+
+const hasGainedShop = ({ before, after }: RowChange): boolean => before?.shop === '' && Boolean(after?.shop)
+const wasUnticked = ({ before, after }: RowChange): boolean =>
   before !== null && typeof before.doneAt === 'number' && after?.doneAt === null
 
 export interface QuickEntryParseInfo {
@@ -28,26 +33,18 @@ export interface QuickEntryParseInfo {
 
 /** Builds the message after an addition, which reports what happened to each requested item. */
 export function buildItemsAddedMessage(
-  requested: readonly NewItem[],
-  added: AddItemsResult,
+  items: readonly AddedItem[],
   language: Language,
   { isQuick, parsed }: QuickEntryParseInfo
 ): MessageDescriptor {
-  const { again: duplicates = [] } = added
-  const duplicateIndexes = new Set(duplicates.map(({ index }) => index))
-  const applied = requested.filter((_, index) => !duplicateIndexes.has(index))
-  const appliedAdditions = filterAdditions(added, index => !duplicateIndexes.has(index))
-  const [only] = applied
-  const [addition] = appliedAdditions.items
+  const duplicates = items.filter(item => item.status === 'duplicate')
+  const applied = items.filter(item => item.status === 'created' || item.status === 'merged')
+  const [only, another] = applied
   const messages: MessageDescriptor[] = []
-  if (applied.length === 1 && only && addition) messages.push(describeSingleAddition(only, addition, language, isQuick))
-  else if (applied.length > 0) messages.push(describeMultipleAdditions(applied, appliedAdditions))
-  if (duplicates.length > 0) {
-    messages.push(
-      describeDuplicates(duplicates, filterAdditions(added, index => duplicateIndexes.has(index)).items, language)
-    )
-  }
-  const note = isQuick && requested.length === 1 && added.items[0]?.after?.note
+  if (only)
+    messages.push(another ? describeMultipleAdditions(applied) : describeSingleAddition(only, language, isQuick))
+  if (duplicates.length > 0) messages.push(describeDuplicates(duplicates, language))
+  const note = isQuick && items.length === 1 && items[0]?.change?.after?.note
   if (note) messages.push({ key: 'flash.note', params: { note: joinFirstFew(note.split('\n')) } })
   if (parsed?.ignored.length) messages.push({ key: 'flash.left', params: { texts: joinFirstFew(parsed.ignored) } })
   const [first, ...others] = messages.flatMap(({ also = [], ...message }) => [message, ...also]) as [
@@ -73,42 +70,25 @@ export function describeDoubts(doubts: readonly LineRemark[]): MessageDescriptor
   return texts ? [...messages, { key: 'flash.moreDoubts', params: { texts } }] : messages
 }
 
-/** Keeps only the additions whose index passes `shouldKeep`. */
-function filterAdditions({ items, each }: AddItemsResult, shouldKeep: (index: number) => boolean): AddItemsResult {
-  const itemIndexes = each.filter((_, index) => shouldKeep(index))
-  const changed = [...new Set(itemIndexes)].filter(itemIndex => itemIndex >= 0)
-  return {
-    items: changed.map(itemIndex => items[itemIndex] as AddedItem),
-    each: itemIndexes.map(itemIndex => changed.indexOf(itemIndex))
-  }
-}
-
-/**
- * Builds the message for items that were already on the list.
- * @param changed those of them that gained a shop or a note
- */
-function describeDuplicates(
-  duplicates: readonly DuplicateItem[],
-  changed: readonly AddedItem[],
-  language: Language
-): MessageDescriptor {
+/** Builds the message for items that were already on the list. */
+function describeDuplicates(duplicates: readonly DuplicateItem[], language: Language): MessageDescriptor {
   const [only] = duplicates
-  const also = describeGainedShops(changed)
+  const also = describeGainedShops(listRowChanges(duplicates))
   if (duplicates.length > 1 || !only) {
-    return { key: 'flash.againMany', params: { names: joinFirstFew(duplicates.map(({ item }) => item.name)) }, also }
+    const names = joinFirstFew(duplicates.map(({ listed }) => listed.name))
+    return { key: 'flash.againMany', params: { names }, also }
   }
-  const { item, requested } = only
-  if (also.length === 0 && requested.shop === '' && item.shop !== '') {
-    also.push({ key: 'flash.keptShop', params: { shop: item.shop } })
+  const { listed, completed } = only
+  if (also.length === 0 && completed.shop === '' && listed.shop !== '') {
+    also.push({ key: 'flash.keptShop', params: { shop: listed.shop } })
   }
-  if (requested.thousandths === QUANTITY_SCALE && requested.unit === '')
-    return { key: 'flash.again', params: { type: item.name }, also }
-  const amount = formatQuantityWithUnit(item.thousandths, item.unit, language)
-  return { key: 'flash.againAmount', params: { type: item.name, amount }, also }
+  if (!hasStatedAmount(completed)) return { key: 'flash.again', params: { type: listed.name }, also }
+  const amount = formatQuantityWithUnit(listed.thousandths, listed.unit, language)
+  return { key: 'flash.againAmount', params: { type: listed.name, amount }, also }
 }
 
 /** Builds the sentence for items that had no shop and have one now. */
-function describeGainedShops(changed: readonly AddedItem[]): MessageDescriptor[] {
+function describeGainedShops(changed: readonly RowChange[]): MessageDescriptor[] {
   const shops = changed.filter(hasGainedShop).map(({ after }) => after?.shop ?? '')
   const [shop] = shops
   if (shop === undefined) return []
@@ -124,8 +104,8 @@ const describeManyGainedShops = (shops: readonly string[]): MessageDescriptor =>
  * Returns the shop of the existing item that an addition without a shop was merged into; otherwise an empty string. The
  * message names that shop, because the user would not expect the addition there.
  */
-const getMergedShop = (requested: NewItem | undefined, addition: AddedItem): string =>
-  requested?.shop === '' && addition.merged && !hasGainedShop(addition) ? (addition.row?.shop ?? '') : ''
+const getMergedShop = ({ status, completed, change }: AppliedItem): string =>
+  status === 'merged' && completed.shop === '' && !hasGainedShop(change) ? (change.row?.shop ?? '') : ''
 
 /** Joins the first few distinct texts with middle dots, because they may contain commas. */
 export function joinFirstFew(texts: readonly string[]): string {
@@ -134,50 +114,38 @@ export function joinFirstFew(texts: readonly string[]): string {
   return named.join(' · ') + (unique.length > MAX_NAMED_ITEMS ? ' …' : '')
 }
 
-function describeSingleAddition(
-  requested: NewItem,
-  addition: AddedItem,
-  language: Language,
-  isQuick: boolean
-): MessageDescriptor {
-  const { shop, done } = requested
-  const { name, thousandths, unit } = { ...requested, ...addition.after, ...addition.row }
-  if (!isQuick && !addition.merged) return { key: 'flash.added', params: { type: name } }
+function describeSingleAddition(item: AppliedItem, language: Language, isQuick: boolean): MessageDescriptor {
+  const { status, completed, change } = item
+  const { shop, done } = completed
+  const { name, thousandths, unit } = { ...completed, ...change.after, ...change.row }
+  if (!isQuick && status === 'created') return { key: 'flash.added', params: { type: name } }
   const amount = formatQuantityWithUnit(thousandths, unit, language)
   const params = { type: name, amount, shop }
-  const mergedShop = getMergedShop(requested, addition)
+  const mergedShop = getMergedShop(item)
   const shopNotice: MessageDescriptor[] = mergedShop ? [{ key: 'flash.keptShop', params: { shop: mergedShop } }] : []
   if (done) return { key: 'flash.quickDone', params, also: shopNotice }
-  if (!addition.merged) {
-    const isOne = thousandths === QUANTITY_SCALE && unit === ''
+  if (status === 'created') {
+    const isOne = !hasStatedAmount({ thousandths, unit })
     if (shop === '') return { key: isOne ? 'flash.added' : 'flash.quick', params }
     return { key: isOne ? 'flash.addedAt' : 'flash.quickAt', params }
   }
-  const also: MessageDescriptor[] = hasGainedShop(addition)
+  const also: MessageDescriptor[] = hasGainedShop(change)
     ? [{ key: 'flash.gotShop', params: { type: name, shop } }]
     : shopNotice
-  return { key: wasUnticked(addition) ? 'flash.cameBack' : 'flash.merged', params, also }
+  return { key: wasUnticked(change) ? 'flash.cameBack' : 'flash.merged', params, also }
 }
 
-function describeMultipleAdditions(
-  requested: readonly NewItem[],
-  { items: added, each }: AddItemsResult
-): MessageDescriptor {
+function describeMultipleAdditions(items: readonly AppliedItem[]): MessageDescriptor {
   const also: MessageDescriptor[] = []
-  const ticked = requested.filter(({ done }) => done).length
+  const ticked = items.filter(({ requested }) => requested.done).length
   if (ticked > 0) also.push({ key: 'flash.manyDone', params: { count: ticked } })
-  const merged = added.filter(addition => addition.merged)
+  const merged = listRowChanges(items.filter(({ status }) => status === 'merged'))
   if (merged.length > 0) also.push({ key: 'flash.manyMerged', params: { count: merged.length } })
   const shops = merged.filter(hasGainedShop).map(({ after }) => after?.shop ?? '')
   if (shops.length > 0) also.push(describeManyGainedShops(shops))
-  const mergedShops = added.flatMap((addition, itemIndex) => {
-    const [shop] = requested.flatMap((item, index) =>
-      each[index] === itemIndex ? getMergedShop(item, addition) || [] : []
-    )
-    return shop ?? []
-  })
+  const mergedShops = listRowChanges(items.filter(getMergedShop)).map(({ row }) => row?.shop ?? '')
   if (mergedShops.length > 0) {
     also.push({ key: 'flash.manyKeptShop', params: { count: mergedShops.length, shops: joinFirstFew(mergedShops) } })
   }
-  return { key: 'flash.quickMany', params: { count: requested.length }, ...(also.length > 0 && { also }) }
+  return { key: 'flash.quickMany', params: { count: items.length }, ...(also.length > 0 && { also }) }
 }

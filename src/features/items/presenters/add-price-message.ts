@@ -1,6 +1,6 @@
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
-import type { AddedItem, AddItemsResult, NewItem } from '../../../lists/items/service.ts'
+import { type AddedItem, listRowChanges, type RowChange } from '../../../lists/items/service.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../lists/prices/labels.ts'
 import { computeRowTotal, hasAnyPrice } from '../../../lists/prices/price.ts'
 import { buildPriceBasisButton } from '../forms/basis-button.ts'
@@ -10,32 +10,30 @@ import { truncateName } from './add-message.ts'
  * Builds the sentence about the prices of an addition: the price of a single item, or how many items got their last
  * price, which the user would not notice otherwise.
  */
-export function describeAddedPrices(
-  requested: readonly NewItem[],
-  { items, each }: AddItemsResult,
-  format: PriceFormat
-): MessageDescriptor[] {
-  const withTypedPrice = new Set(requested.flatMap((item, index) => (hasAnyPrice(item) ? each[index] : [])))
-  const hasLastPrice = ({ merged, after }: AddedItem, index: number) =>
-    !merged && hasAnyPrice(after ?? {}) && !withTypedPrice.has(index)
-  const count = items.filter(hasLastPrice).length
-  if (requested.length > 1) return count > 0 ? [{ key: 'flash.lastPrices', params: { count } }] : []
-  const row = items[0]?.row
+export function describeAddedPrices(items: readonly AddedItem[], format: PriceFormat): MessageDescriptor[] {
+  const withTypedPrice = new Set(items.filter(({ requested }) => hasAnyPrice(requested)).map(({ id }) => id))
+  const hasLastPrice = ({ id, before, after }: RowChange) =>
+    !before && hasAnyPrice(after ?? {}) && !withTypedPrice.has(id)
+  const count = listRowChanges(items).filter(hasLastPrice).length
+  if (items.length > 1) return count > 0 ? [{ key: 'flash.lastPrices', params: { count } }] : []
+  const row = items[0]?.change?.row
   const price = row && formatItemPriceLabel(row, format)
   return price ? [{ key: count > 0 ? 'flash.lastPrice' : 'flash.price', params: { price } }] : []
 }
 
-/** Builds a button for each row whose total depends on what its price buys. The dearest comes first. */
+/**
+ * Builds a button for each row whose total depends on what its price buys. The dearest comes first, and among equals
+ * the newest of the rows that were already listed.
+ */
 export function buildPriceBasisButtons(
   base: string,
-  requested: readonly NewItem[],
-  { items }: AddItemsResult,
+  items: readonly AddedItem[],
   format: PriceFormat
 ): FlashActionButton[] {
-  return items
-    .flatMap(({ id, row }) => (row ? { ...row, id } : []))
-    .sort((a, b) => (computeRowTotal(b) ?? 0) - (computeRowTotal(a) ?? 0))
+  return listRowChanges(items)
+    .flatMap(({ id, row, before }) => (row ? { ...row, id, rank: before ? id : 0 } : []))
+    .sort((a, b) => (computeRowTotal(b) ?? 0) - (computeRowTotal(a) ?? 0) || b.rank - a.rank)
     .flatMap(
-      row => buildPriceBasisButton(base, row, format, requested.length > 1 ? truncateName(row.name) : undefined) ?? []
+      row => buildPriceBasisButton(base, row, format, items.length > 1 ? truncateName(row.name) : undefined) ?? []
     )
 }

@@ -1,9 +1,9 @@
 import type { FastifyRequest } from 'fastify'
-import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
-import type { FlashMessage } from '../../../http/response/flash.ts'
+import { getRequestLanguage } from '../../../http/request/language.ts'
+import type { Confirmation } from '../../../http/response/confirmation.ts'
 import { buildMergeButton } from '../../../http/response/merge-button.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
-import { type MessageDescriptor, translateMessage } from '../../../i18n/index.ts'
+import type { MessageDescriptor } from '../../../i18n/index.ts'
 import { formatAisle } from '../../../lists/aisles/labels.ts'
 import { areUnitsRelated, toCanonicalUnit } from '../../../lists/amounts/units.ts'
 import type { ChangeApplied, EditReport } from '../../../lists/items/service.ts'
@@ -32,17 +32,15 @@ export function describeNewTotal(request: FastifyRequest, id: number, report: Ed
 }
 
 /**
- * Builds the flash message and the JSON body after an edit. The JSON has a message only if there is more to say than the
- * script's own text.
+ * Builds the confirmation of an edit. The JSON has a message only if there is more to say than the script's own text.
  * @param correctedAisle the new aisle, if the edit changed nothing else
  */
-export function buildEditResponse(
+export function buildEditConfirmation(
   request: FastifyRequest,
   { status, version, id, report }: ChangeApplied<{ id: number; report?: EditReport }>,
   name: string,
   correctedAisle: string | undefined
-): { flash: FlashMessage; json: object } {
-  const { base } = request.list
+): Confirmation {
   const also = report ? describePriceInNewUnit(request, report) : []
   if (report?.canMerge) also.push({ key: 'flash.listedTwice' })
   const message: MessageDescriptor = correctedAisle
@@ -53,12 +51,9 @@ export function buildEditResponse(
     : { key: 'flash.edited', params: { type: name }, also }
   const hasNews = Boolean(correctedAisle) || also.length > 0
   return {
-    flash: {
-      kind: 'success',
-      ...message,
-      undo: { path: `${base}/anular`, version },
-      ...(report?.canMerge && { action: buildMergeButton(base, [id]) })
-    },
-    json: { status, version, ...(hasNews && { message: translateMessage(getRequestTranslator(request), message) }) }
+    message,
+    undoVersion: version,
+    buttons: report?.canMerge ? [buildMergeButton(request.list.base, [id])] : [],
+    json: text => ({ status, version, ...(hasNews && { message: text }) })
   }
 }

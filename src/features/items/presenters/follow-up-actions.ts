@@ -9,7 +9,7 @@ import { formatListAsText, type ItemToFormatAsText } from '../../../lists/quick-
 import { formatLabelButtonValue, LABEL_BUTTON_TARGET } from '../forms/label-button.ts'
 
 /** The route and the field to which a flash message's follow-up button posts the items that it adds. */
-export const FOLLOW_UP_BUTTON_TARGET = { page: 'mais', field: 'linhas' }
+export const FOLLOW_UP_BUTTON_TARGET = { path: 'mais', field: 'linhas' }
 
 type FollowUpItem = Pick<ItemToFormatAsText, 'name' | 'thousandths' | 'unit' | 'shop'> &
   Partial<ItemPrice> &
@@ -39,7 +39,7 @@ export function buildAddItemsButton(
     done: false
   }))
   const value = `${replacedIds.join()}:${formatListAsText(lines, language)}`
-  return { ...label, path: `${base}/${FOLLOW_UP_BUTTON_TARGET.page}`, name: FOLLOW_UP_BUTTON_TARGET.field, value }
+  return { ...label, path: `${base}/${FOLLOW_UP_BUTTON_TARGET.path}`, name: FOLLOW_UP_BUTTON_TARGET.field, value }
 }
 
 /**
@@ -54,11 +54,11 @@ export function parseFollowUpButtonValue(value: string): { ids: string[]; text: 
 /** Builds the button that gives a listed item the amount that was entered. */
 function buildSetAmountButton(
   { base, language }: FollowUpButtonContext,
-  { requested, item }: DuplicateItem
+  { completed, listed }: DuplicateItem
 ): FlashActionButton {
-  const { thousandths, unit } = requested
+  const { thousandths, unit } = completed
   // Adding up may change the item's unit before the button is pressed.
-  const value = `${item.id}=${thousandths}${unit || item.unit ? ` ${unit}` : ''}`
+  const value = `${listed.id}=${thousandths}${unit || listed.unit ? ` ${unit}` : ''}`
   const params = { amount: formatQuantityWithUnit(thousandths, unit, language) }
   return { key: 'offer.quantity', params, path: `${base}/quantidade`, name: 'step', value }
 }
@@ -69,10 +69,10 @@ export function buildDuplicateButtons(
   allDuplicates: readonly DuplicateItem[]
 ): FlashActionButton[] {
   // A line with only a shelf price has no amount to add.
-  const duplicates = allDuplicates.filter(({ requested, item }) => areUnitsRelated(requested.unit, item.unit))
+  const duplicates = allDuplicates.filter(({ completed, listed }) => areUnitsRelated(completed.unit, listed.unit))
   const [only, second] = duplicates
   if (!only) return []
-  const items = duplicates.map(({ requested: { thousandths, unit }, item: { name, shop } }) => ({
+  const items = duplicates.map(({ completed: { thousandths, unit }, listed: { name, shop } }) => ({
     name,
     thousandths,
     unit,
@@ -82,9 +82,9 @@ export function buildDuplicateButtons(
   const format = ({ thousandths, unit }: Amount) => formatItemQuantityLabel(thousandths, unit, context.language)
   if (items.every(item => format(item) === '')) return [addUp({ key: second ? 'offer.each' : 'offer.one' })]
   if (second) return [addUp({ key: 'offer.sums' })]
-  if (format(only.requested) === format(only.item))
-    return [addUp({ key: 'offer.amount', params: { amount: format(only.item) } })]
-  const sum = addAmounts(only.item, only.requested)
+  if (format(only.completed) === format(only.listed))
+    return [addUp({ key: 'offer.amount', params: { amount: format(only.listed) } })]
+  const sum = addAmounts(only.listed, only.completed)
   const amount = formatQuantityWithUnit(sum.thousandths, sum.unit, context.language)
   return [
     buildSetAmountButton(context, only),
@@ -113,9 +113,9 @@ export function buildLabelsToShopsButton(
   groups: readonly LabelledItems[]
 ): FlashActionButton | undefined {
   if (groups.length === 0) return undefined
-  const { page, field } = LABEL_BUTTON_TARGET
+  const { path, field } = LABEL_BUTTON_TARGET
   const value = formatLabelButtonValue(groups)
-  return { key: 'offer.shop', params: { count: groups.length }, path: `${base}/${page}`, name: field, value }
+  return { key: 'offer.shop', params: { count: groups.length }, path: `${base}/${path}`, name: field, value }
 }
 
 /** Builds the button that removes the automatically filled-in shop from a new item. */

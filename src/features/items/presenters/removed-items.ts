@@ -1,8 +1,8 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { runWithHistoryReadLimit } from '../../../http/request/history-concurrency.ts'
-import { getRequestTranslator } from '../../../http/request/language.ts'
-import { sendRouteOutcome } from '../../../http/response/respond.ts'
+import { sendConfirmation } from '../../../http/response/confirmation.ts'
+import type { ActionJson } from '../../../http/response/respond.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
 import { hasRole } from '../../../lists/access.ts'
 import type { HistoryService, ItemRemovalSummary } from '../../../lists/history/service.ts'
@@ -28,21 +28,15 @@ export async function respondItemsAlreadyRemoved(
   request: FastifyRequest,
   reply: FastifyReply,
   ids: readonly number[],
-  json?: object
+  json?: ActionJson
 ): Promise<unknown> {
   const { db, list } = request
   const removal = await runWithHistoryReadLimit(request, () => historyService.findRemoval(db, list, ids))
-  const message = describeRemoval(removal, ids.length)
-  const undo = removal && hasRole(list.role, 'writer') && { path: `${list.base}/anular`, version: removal.version }
-  return sendRouteOutcome(request, reply, {
+  return sendConfirmation(reply, {
+    message: describeRemoval(removal, ids.length),
+    kind: 'info',
+    undoVersion: hasRole(list.role, 'writer') ? removal?.version : undefined,
     redirectTo: buildFilteredListUrl(list, parsePageAndShopFilter(getFormBody(request))),
-    flash: { kind: 'info', ...message, ...(undo ? { undo } : {}) },
-    ...(json && {
-      json: {
-        ...json,
-        message: getRequestTranslator(request)(message.key, message.params),
-        ...(removal && { removedBy: removal.version })
-      }
-    })
+    json: json && (message => ({ ...json, message, removedBy: removal?.version }))
   })
 }

@@ -4,66 +4,83 @@ import type { AlreadyListedItem, ChangeDetail, ItemChange, ItemContent } from '.
 import { applyKnownNames, toContent } from './complete.ts'
 import type { AdditionReport, NewItem } from './types.ts'
 
-/** The effect of an addition on one row, which was created or merged into. */
-export type AddedItem = ItemChange & {
-  merged: boolean
+/** The effect of an addition on a row. Items that went into the same row share it. */
+export interface RowChange extends ItemChange {
   /** The whole row afterwards. The result of a retry lacks it. */
-  row?: ItemContent
+  row: ItemContent | undefined
 }
 
-/** A requested item that is already on the list, so its amount was left unchanged. */
-export interface DuplicateItem extends AlreadyListedItem {
-  requested: ItemContent
+/** What became of one requested item. `id` is that of its row. */
+export type ItemOutcome =
+  | { status: 'created'; id: number; change: RowChange }
+  | { status: 'merged'; id: number; change: RowChange }
+  // The product was already to buy, and keeps its amount. Its row changes only by gaining a shop, a note or a price.
+  | { status: 'duplicate'; id: number; change: RowChange | undefined; listed: AlreadyListedItem['item'] }
+  // The retry of an addition by release 0.1, which did not record its row.
+  | { status: 'unknown'; id?: undefined; change?: undefined }
+
+export type AddedItem = ItemOutcome & {
+  /** The item as it was sent. If the text of a retry is now parsed differently, it is the item as first recorded. */
+  requested: NewItem
+  /** That item with what the server filled in, such as a known name and its usual shop. */
+  completed: NewItem
 }
+
+export type DuplicateItem = Extract<AddedItem, { status: 'duplicate' }>
 
 export interface AddItemsResult extends Pick<AdditionReport, 'isShopCleared'> {
-  /** Each created or changed row, once. */
+  /** One result for each requested item, in the order of the request. */
   items: AddedItem[]
-  /** For each requested item, the index of its row in `items`, or −1 if it changed nothing. */
-  each: number[]
-  /** Set if the addition neither changed nor replaced any row. */
-  isEmpty?: true
-  again?: readonly DuplicateItem[]
-  /** The requested items, completed with known names and usual shops. */
-  completed?: readonly ItemContent[]
-  /** The list's currency afterwards. The result of a retry lacks it. */
-  currency?: string
-  /** Set for the retry of a text that is parsed differently: its items as the first request recorded them. */
-  recorded?: readonly NewItem[]
+  /** Whether the addition changed or replaced any row. */
+  hasChanges: boolean
+  /** The list's currency afterwards. It is empty for a retry. */
+  currency: string
 }
 
+/** Reads the stored form of an addition or a copy. `rows` are the changed rows afterwards, if they are known. */
+export function toItemOutcomes(detail: ChangeDetail, rows: readonly ItemContent[] = []): ItemOutcome[] {
+  // The items removed by `insteadOf` come last, so dropping them leaves the indexes in `each` right.
+  const changes = detail.items
+    .filter(({ after }) => after !== null)
+    .map((change, index) => ({ ...change, row: rows[index] }))
+  const duplicates = new Map(detail.present?.map(({ index, item }) => [index, item]))
+  return (detail.each ?? [...changes.keys()]).map((changeIndex, index) => {
+    const change = changes[changeIndex]
+    const listed = duplicates.get(index)
+    if (listed) return { status: 'duplicate', id: listed.id, change, listed }
+    return change ? { status: change.before ? 'merged' : 'created', id: change.id, change } : { status: 'unknown' }
+  })
+}
+
+/** Returns the change of each created or changed row, once. */
+export const listRowChanges = (items: readonly ItemOutcome[]): RowChange[] => [
+  ...new Set(items.flatMap(({ change }) => change ?? []))
+]
+
 /** Completes the items of a retry from what the first request recorded. */
-function completeFromChange(requested: readonly NewItem[], { items, each, present = [] }: ChangeDetail): ItemContent[] {
-  const created = items.flatMap(({ before, after }) => (before ? [] : (after as ItemContent)))
-  return applyKnownNames(requested, [...created, ...present.map(({ item }) => item)]).map((item, index) =>
-    toContent({ ...item, shop: item.shop || (items[each?.[index] ?? index]?.after?.shop ?? '') })
+function completeFromOutcomes(requested: readonly NewItem[], outcomes: readonly ItemOutcome[]): ItemContent[] {
+  const created = outcomes.flatMap(({ status, change }) => (status === 'created' ? (change.after as ItemContent) : []))
+  const listed = outcomes.flatMap(outcome => (outcome.status === 'duplicate' ? outcome.listed : []))
+  return applyKnownNames(requested, [...created, ...listed]).map((item, index) =>
+    toContent({ ...item, shop: item.shop || (outcomes[index]?.change?.after?.shop ?? '') })
   )
 }
 
 export function toAddItemsResult(
   { detail, report }: { detail: ChangeDetail; report?: AdditionReport | undefined },
-  requested: readonly NewItem[] = []
+  requestedItems: readonly NewItem[]
 ): AddItemsResult {
-  const completed = report?.completed ?? completeFromChange(requested, detail)
-  // The items removed by `insteadOf` come last, so dropping them leaves the indexes in `each` right.
-  const items = detail.items
-    .filter(({ after }) => after !== null)
-    .map((item, index) => ({
-      ...item,
-      merged: item.before !== null,
-      ...(report && { row: report.rows[index] as ItemContent })
-    }))
-  const again = detail.present?.map(duplicate => ({
-    ...duplicate,
-    requested: completed[duplicate.index] as ItemContent
-  }))
+  const outcomes = toItemOutcomes(detail, report?.rows)
+  const contents = report?.completed ?? completeFromOutcomes(requestedItems, outcomes)
+  const items = requestedItems.map((requested, index): AddedItem => {
+    const { name, thousandths, unit, shop, pricePer } = contents[index] as ItemContent
+    const completed = { ...requested, name, thousandths, unit, shop, pricePer }
+    return { ...(outcomes[index] ?? { status: 'unknown' }), requested, completed }
+  })
   return {
     items,
-    each: detail.each ?? items.map((_, index) => index),
-    completed,
-    ...(detail.items.length === 0 && { isEmpty: true }),
-    ...(again && { again }),
-    ...(report && { currency: report.currency }),
+    hasChanges: detail.items.length > 0,
+    currency: report?.currency ?? '',
     ...(report?.isShopCleared && { isShopCleared: true })
   }
 }

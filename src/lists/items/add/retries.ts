@@ -9,20 +9,13 @@ import { foldCaseAndAccents } from '../../../shared/text.ts'
 import type { Db, DbSession } from '../../../store/db-session.ts'
 import { isFirstListId, type ListAccess } from '../../access.ts'
 import { QUANTITY_SCALE } from '../../amounts/quantity.ts'
-import {
-  type ChangeApplied,
-  type ChangeDraft,
-  type ChangeRejected,
-  type ChangeRequest,
-  createChangeRequest,
-  type RecordedChange,
-  toChangeResult
-} from '../../changes/change-log.ts'
+import { type ChangeDraft, type ChangeRequest, createChangeRequest } from '../../changes/change-log.ts'
 import type { LockedList } from '../../changes/list-writer.ts'
+import { type ChangeApplied, type ChangeRejected, type RecordedChange, toChangeResult } from '../../changes/results.ts'
 import { computeLegacyAddDigest, toAddItemsDigestInput } from '../../frozen-formats.ts'
 import type { ListStore } from '../../store.ts'
 import type { SubmittedItemFields } from '../fields.ts'
-import { type AddItemsResult, toAddItemsResult } from './result.ts'
+import { type AddItemsResult, listRowChanges, toAddItemsResult, toItemOutcomes } from './result.ts'
 import type { Addition, AdditionReport } from './types.ts'
 
 /** The text of a typed addition, and any other parameter of the request that changes what the text does. */
@@ -99,15 +92,15 @@ function wasParsedFromText(
 
 export function createRetryRecognizer({ changes, items }: ListStore) {
   async function readRecordedLines(db: DbSession, list: ListAccess, { detail }: RecordedChange) {
-    const changed = detail.items.filter(({ after }) => after !== null)
-    const mergedIds = changed.flatMap(({ id, before }) => (before ? id : []))
+    const outcomes = toItemOutcomes(detail)
+    const mergedIds = listRowChanges(outcomes).flatMap(({ id, before }) => (before ? id : []))
     const current = new Map((await items.findByIds(db, list, mergedIds)).map(item => [item.id, item]))
-    return (detail.each ?? changed.map((_, index) => index)).map((itemIndex, index): RecordedLine => {
-      const change = changed[itemIndex]
-      const duplicate = detail.present?.find(present => present.index === index)?.item
-      const content = { ...(change && current.get(change.id)), ...duplicate, ...change?.after }
+    return outcomes.map((outcome): RecordedLine => {
+      const { change } = outcome
+      const listed = outcome.status === 'duplicate' && outcome.listed
+      const content = { ...(change && current.get(change.id)), ...listed, ...change?.after }
       const { name = '', thousandths = QUANTITY_SCALE, unit = '', shop = '', note = '' } = content
-      return { name, thousandths, unit, shop, note, isNew: change?.before === null }
+      return { name, thousandths, unit, shop, note, isNew: outcome.status === 'created' }
     })
   }
 
@@ -130,7 +123,7 @@ export function createRetryRecognizer({ changes, items }: ListStore) {
     if (change.textDigest === null && !wasParsedFromText(lines, typed.text, parsed)) return undefined
     await db.awaitDurability()
     const { listId, version } = change
-    return { status: 'already', listId, version, ...toAddItemsResult(change, lines), recorded: lines }
+    return { status: 'replayed', listId, version, ...toAddItemsResult(change, lines) }
   }
 
   /** Runs `work` on the locked list. For a retry of any kind, returns the result of the first request instead. */
@@ -145,7 +138,7 @@ export function createRetryRecognizer({ changes, items }: ListStore) {
     const outcome = await changes.applyToList<Rejection, AdditionReport>(db, changeRequest, list, (tx, locked) =>
       work(tx, locked, changeRequest.at)
     )
-    const textRetry = outcome.status === 'reused' && (await findTextRetry(db, list, request, addition.items))
+    const textRetry = outcome.status === 'keyReused' && (await findTextRetry(db, list, request, addition.items))
     return textRetry || toChangeResult(outcome, change => toAddItemsResult(change, addition.items))
   }
 

@@ -3,15 +3,16 @@ import type { Db, DbSession } from '../../../store/db-session.ts'
 import { Rollback } from '../../../store/errors.ts'
 import type { ListAccess } from '../../access.ts'
 import { isValidQuantity } from '../../amounts/quantity.ts'
-import type { ChangeApplied, ChangeDraft, ChangeRejected } from '../../changes/change-log.ts'
+import type { ChangeDraft } from '../../changes/change-log.ts'
 import type { LockedList } from '../../changes/list-writer.ts'
+import { type ChangeApplied, type ChangeRejected, isSuccess } from '../../changes/results.ts'
 import type { OtherCurrencyRejection } from '../../prices/list-currency.ts'
 import type { TextEntry } from '../../quick-entry/text-reader.ts'
 import type { ListStore } from '../../store.ts'
 import { findItemIdsByUid } from '../uids.ts'
 import { planAddition } from './plan.ts'
 import { readListState } from './read.ts'
-import { type AddItemsResult, type DuplicateItem, toAddItemsResult } from './result.ts'
+import { type AddItemsResult, toAddItemsResult } from './result.ts'
 import { type AdditionRequest, createRetryRecognizer, type TypedRequest } from './retries.ts'
 import type { Addition, AdditionContext, AdditionReport, NewItem } from './types.ts'
 import { writeAddition } from './write.ts'
@@ -27,13 +28,17 @@ interface EnteredRequest extends AdditionRequest {
   alwaysUsesKey?: boolean
 }
 
-export type AddRejection = { status: 'full' | 'uidTaken' | 'uidTwice' | 'outOfBounds' } | OtherCurrencyRejection
+export type AddRejection = { status: 'full' | 'uidTaken' | 'duplicateUid' | 'outOfBounds' } | OtherCurrencyRejection
 type AddOutcome = ChangeApplied<AddItemsResult> | ChangeRejected | AddRejection
-/** Every requested item is already on the list and unticked. `change` is the empty change of `alwaysUsesKey`. */
-type AllDuplicates = { status: 'again'; again: readonly DuplicateItem[]; change?: ChangeApplied<AddItemsResult> }
+/** Every requested item is already on the list and unticked. `emptyChange` is what `alwaysUsesKey` recorded. */
+type AllDuplicates = AddItemsResult & { status: 'allDuplicates'; emptyChange?: ChangeApplied<AddItemsResult> }
+/** The result of an addition whose items are all on the list afterwards. */
+export type AcceptedAddition = ChangeApplied<AddItemsResult> | AllDuplicates
 
-const reportAllDuplicates = (change: ChangeApplied<AddItemsResult>): ChangeApplied<AddItemsResult> | AllDuplicates =>
-  change.isEmpty && change.again ? { status: 'again', again: change.again, change } : change
+const reportAllDuplicates = (result: ChangeApplied<AddItemsResult>): AcceptedAddition =>
+  !result.hasChanges && result.items.some(({ status }) => status === 'duplicate')
+    ? { ...result, status: 'allDuplicates', emptyChange: result }
+    : result
 
 /** Marks an API client's addition of items, which would otherwise look like an import that release 1.1 stored. */
 const NO_TEXT_DIGEST = computeSha256Digest('no text')
@@ -54,7 +59,7 @@ export async function addToLockedList(
 
 async function assertUidsAreFree(tx: Db, list: LockedList, items: readonly NewItem[]): Promise<void> {
   const uids = items.flatMap(({ uid }) => uid ?? [])
-  if (new Set(uids).size < uids.length) throw new Rollback({ status: 'uidTwice' })
+  if (new Set(uids).size < uids.length) throw new Rollback({ status: 'duplicateUid' })
   if ((await findItemIdsByUid(tx, list, uids)).size > 0) throw new Rollback({ status: 'uidTaken' })
 }
 
@@ -74,10 +79,10 @@ export function createAddItemOperations(store: ListStore) {
       await assertUidsAreFree(tx, locked, addition.items)
       const change = await addToLockedList(store, tx, locked, addition, { actorId, at, language, assumedCurrency })
       if (change.detail.items.length === 0 && !request.alwaysUsesKey)
-        throw new Rollback<AllDuplicates>({ status: 'again', again: toAddItemsResult(change).again ?? [] })
+        throw new Rollback<AllDuplicates>({ status: 'allDuplicates', ...toAddItemsResult(change, addition.items) })
       return change
     })
-    return 'items' in result ? reportAllDuplicates(result) : result
+    return isSuccess(result) ? reportAllDuplicates(result) : result
   }
 
   return {

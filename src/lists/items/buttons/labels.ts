@@ -4,15 +4,15 @@ import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/te
 import type { DbSession } from '../../../store/db-session.ts'
 import { Rollback } from '../../../store/errors.ts'
 import type { ListAccess } from '../../access.ts'
+import { createChangeRequest } from '../../changes/change-log.ts'
+import { diffItemContent, type ItemChange, type ItemContent } from '../../changes/diff.ts'
+import { listWriter, toItemContent } from '../../changes/list-writer.ts'
 import {
   type ChangeApplied,
   type ChangeRejected,
-  createChangeRequest,
   type NothingToDoResult,
   toChangeResult
-} from '../../changes/change-log.ts'
-import { diffItemContent, type ItemChange, type ItemContent } from '../../changes/diff.ts'
-import { listWriter, toItemContent } from '../../changes/list-writer.ts'
+} from '../../changes/results.ts'
 import { joinShopNames } from '../../shops/shop-names.ts'
 import type { ListStore } from '../../store.ts'
 import { type ButtonPress, type OutdatedButton, outdatedError, readEarlierValues, toOfferedItem } from './offer.ts'
@@ -76,7 +76,7 @@ export function createLabelOperations({ changes }: ListStore) {
             await listWriter.update(tx, list, item.id, after)
             items.push({ id: item.id, ...diff })
           }
-          if (items.length === 0) throw new Rollback<NothingToDoResult>({ status: 'nothing' })
+          if (items.length === 0) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
           return { kind: 'edit', detail: { items } }
         }
       )

@@ -1,0 +1,117 @@
+// The one handler of a list's actions. Without scripts, every button submits the form around the rows, so the handler
+// saves the submitted ticks too. It then confirms the action with an Undo, or reports why it was rejected.
+
+import type { FastifyContextConfig, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { getFormBody } from '../../../http/request/body-parser.ts'
+import { type Confirmation, sendConfirmation } from '../../../http/response/confirmation.ts'
+import type { ServiceRejectionReason } from '../../../http/response/error-map.ts'
+import { getRawFormIdempotencyKey, rejectAction } from '../../../http/response/form-actions.ts'
+import type { ActionJson } from '../../../http/response/respond.ts'
+import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
+import type { SuccessStatus } from '../../../lists/changes/results.ts'
+import type { HistoryService } from '../../../lists/history/service.ts'
+import { parseNumericId } from '../../../lists/ids.ts'
+import type { ItemService, OutdatedButton } from '../../../lists/items/service.ts'
+import { badRequestError } from '../../../shared/errors.ts'
+import type { RawFormValues } from '../../../shared/form-schema.ts'
+import { saveTicksSentWithOtherAction } from '../forms/checkboxes.ts'
+import { buildListUrlWithDraft } from '../forms/filter.ts'
+import { itemRowButtonsForm } from '../forms/row-forms.ts'
+import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
+import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
+
+export interface ListActionDeps {
+  itemService: ItemService
+  historyService: HistoryService
+  legacyListJson: LegacyListJsonPresenter
+}
+
+export interface ActionContext extends ListActionDeps, Pick<FastifyRequest, 'db' | 'list'> {
+  request: FastifyRequest
+  fields: RawFormValues
+}
+
+export type ActionResult =
+  // By default, Undo reverts `version`, and the JSON is `{ status, version, message }`.
+  | ({ status: SuccessStatus; version: number } & Confirmation)
+  // By default, the JSON is `{ status: 'already', message }`.
+  | ({ status: 'nothingToDo' } & Confirmation)
+  // Returns to the page without a message.
+  | { status: 'ignored' }
+  // Tells the user who removed these items meanwhile.
+  | { status: 'itemsRemoved'; ids: readonly number[]; json: ActionJson }
+  | OutdatedButton
+  | { status: Exclude<ServiceRejectionReason, 'nothingToDo'> }
+
+export interface ListAction<Input> {
+  /** The path below the list's, without a slash. */
+  path: string
+  /** The name of the button, if `itemRowButtonsForm` lacks it. */
+  field?: string
+  /** Set if the action saves the submitted ticks itself. Otherwise they are saved before it runs. */
+  savesTicks?: true
+  /** Overrides the route's configuration, such as its `requiredRole`. */
+  config?: FastifyContextConfig
+  /** Reads the action's input. Undefined means a malformed request, which gets status 400 and changes nothing. */
+  parse(context: ActionContext): Input | undefined | Promise<Input | undefined>
+  /** Calls the service. Returns its result with a message, or its rejection as it is. */
+  run(context: ActionContext, input: Input): Promise<ActionResult>
+}
+
+/** Infers the type of an action's input from its `parse`. */
+export const defineListAction = <Input>(action: ListAction<Input>): ListAction<Input> => action
+
+export function registerListAction(scope: FastifyInstance, deps: ListActionDeps, action: ListAction<unknown>): void {
+  const { itemService, historyService, legacyListJson } = deps
+  const { path, field, savesTicks } = action
+  const form = { ...itemRowButtonsForm, hidden: itemRowButtonsForm.hidden.concat(field ?? []) }
+  const config = { form, page: `${scope.prefix}/`, idempotencyKey: getRawFormIdempotencyKey, ...action.config }
+
+  // The responses are too short to be worth compressing.
+  scope.post(`/${path}`, { compress: false, config }, async (request, reply) => {
+    const { db, list } = request
+    const context = { itemService, historyService, legacyListJson, request, db, list, fields: getFormBody(request) }
+    const input = await action.parse(context)
+    if (input === undefined) throw badRequestError()
+    const tickNotices = savesTicks ? [] : await saveTicksSentWithOtherAction(itemService, request)
+    const result = await action.run(context, input)
+    return respond(context, reply, result, tickNotices)
+  })
+}
+
+/** Returns the URL of the page on which the button was pressed: the list with its filter, or the item's own page. */
+function getReturnUrl({ list, fields }: ActionContext): string {
+  const itemId = parseNumericId(fields.artigo)
+  return itemId === undefined ? buildListUrlWithDraft(list, fields) : `${list.base}/artigo/${itemId}`
+}
+
+function respond(
+  context: ActionContext,
+  reply: FastifyReply,
+  result: ActionResult,
+  tickNotices: readonly MessageDescriptor[]
+): unknown {
+  const { request, historyService } = context
+  const redirectTo = getReturnUrl(context)
+  const confirm = ({ message, ...confirmation }: Confirmation) =>
+    sendConfirmation(reply, { redirectTo, ...confirmation, message: appendMessages(message, tickNotices) })
+  switch (result.status) {
+    case 'applied':
+    case 'replayed': {
+      const { status, version } = result
+      return confirm({ undoVersion: version, json: message => ({ status, version, message }), ...result })
+    }
+    case 'nothingToDo':
+      return confirm({ json: message => ({ status: 'replayed', message }), ...result })
+    case 'ignored':
+      return reply.redirect(redirectTo, 303)
+    case 'itemsRemoved':
+      return respondItemsAlreadyRemoved(historyService, request, reply, result.ids, result.json)
+    case 'outdated': {
+      const params = { type: result.name }
+      return rejectAction(request, reply, 'overtaken', { redirectTo, key: `outdated.${result.reason}`, params })
+    }
+    default:
+      return rejectAction(request, reply, result.status, { redirectTo })
+  }
+}

@@ -1,0 +1,35 @@
+import { getRequestTranslator } from '../../../http/request/language.ts'
+import { appendMessages, translateMessage } from '../../../i18n/index.ts'
+import { isSuccess } from '../../../lists/changes/results.ts'
+import { saveSubmittedTicks } from '../forms/checkboxes.ts'
+import { hasTickFields } from '../forms/row-forms.ts'
+import { buildKeepRestOffer } from '../presenters/raised-quantities.ts'
+import { defineListAction } from './handler.ts'
+
+/** Saves the checkboxes. Without scripts, the button that opens an item's page posts here too. */
+export const tickAction = defineListAction({
+  path: 'marcar',
+  savesTicks: true,
+  parse: ({ fields }) => (hasTickFields(fields) ? { opensItem: fields.artigo !== undefined } : undefined),
+  async run({ itemService, historyService, request }, { opensItem }) {
+    const result = await saveSubmittedTicks(itemService, request)
+    if (result.status === 'nothingToDo') {
+      if (opensItem) return { status: 'ignored' }
+      return { ...result, message: { key: 'flash.nothingTicked' }, json: message => ({ status: 'applied', message }) }
+    }
+    if (!isSuccess(result)) return result
+    const { status, version, missing, requestedIds } = result
+    if (missing.length === requestedIds.length)
+      return { status: 'itemsRemoved', ids: missing, json: { status, missing } }
+    const offer = await buildKeepRestOffer(historyService, request, result)
+    if (!offer) return { ...result, json: () => ({ status, missing, version }) }
+    // The script has its own text for the tick.
+    const offerText = translateMessage(getRequestTranslator(request), offer.message)
+    return {
+      ...result,
+      message: appendMessages(result.message, [offer.message]),
+      buttons: [offer.action],
+      json: () => ({ status, missing, version, quantityRaised: true, message: offerText })
+    }
+  }
+})
