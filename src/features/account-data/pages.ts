@@ -12,7 +12,7 @@ import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { endLoginSession } from '../../http/auth/session.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import { isolateBidi } from '../../shared/text.ts'
 import { findListsPassedToNewOwners } from './inherited-lists.ts'
 
@@ -59,9 +59,7 @@ export function registerAccountExportDeleteRoutes(
     return reply.send(Readable.from(prependResult(first, chunks)))
   })
 
-  app.get(DELETE_ACCOUNT_PATH, (request, reply) =>
-    sendRouteOutcome(request, reply, { page: () => renderPage(request, reply, NO_ERRORS) })
-  )
+  app.get(DELETE_ACCOUNT_PATH, (request, reply) => renderPage(request, reply, NO_ERRORS))
 
   app.post(
     DELETE_ACCOUNT_PATH,
@@ -69,7 +67,7 @@ export function registerAccountExportDeleteRoutes(
     async (request, reply) => {
       const form = { error: 'account', page: (formErrors: FormErrors) => renderPage(request, reply, formErrors) }
       const checked = currentPasswordForm.check(getFormBody(request))
-      if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
+      if (!checked.ok) return sendRejection(reply, { ...form, status: 400, errors: checked.errors })
       const { id } = getSignedInAccount(request)
       const result = await accountService.close(request.db, id, checked.value.current, getAuthRequestSource(request))
       if (result.status !== 'closed') return rejectFailedPasswordCheck(request, reply, result, form)
@@ -81,7 +79,7 @@ export function registerAccountExportDeleteRoutes(
       await accountDataService.purge(request.db, id, error =>
         log.warn({ err: error }, 'account deletion is incomplete')
       )
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo: '/',
         flash: { kind: 'info', key: 'flash.accountDeleted' },
         json: { status: 'deleted' }

@@ -22,7 +22,7 @@ import {
   findEmailTypoToConfirm,
   toEmailTypoErrors
 } from '../../http/response/email-typo-prompt.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 const ACCOUNT_PATH = '/conta'
@@ -91,7 +91,7 @@ export function registerAccountSettingsRoutes(
     page: (formErrors: FormErrors) => renderPage(request, reply, { [name]: formErrors }, getFormBody(request))
   })
 
-  app.get('/conta', (request, reply) => sendRouteOutcome(request, reply, { page: () => renderPage(request, reply) }))
+  app.get('/conta', (request, reply) => renderPage(request, reply))
   // Password managers send users here: https://w3c.github.io/webappsec-change-password-url/
   app.get('/.well-known/change-password', (_request, reply) =>
     reply.redirect(`${ACCOUNT_PATH}?${OPEN_SECTION_PARAM}=password#password`, 302)
@@ -102,12 +102,12 @@ export function registerAccountSettingsRoutes(
     const fields = applyEmailTypoChoice(getFormBody(request))
     const form = formContext(request, reply, 'identity')
     const checked = validateNameAndEmailChange(fields, account)
-    if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
+    if (!checked.ok) return sendRejection(reply, { ...form, status: 400, errors: checked.errors })
     const { current, change } = checked.value
     const emailTypo = change.email === undefined ? undefined : findEmailTypoToConfirm(fields, change.email)
     if (emailTypo) {
       const page = (formErrors: FormErrors) => renderPage(request, reply, { identity: formErrors }, fields, emailTypo)
-      return sendRouteOutcome(request, reply, { ...form, status: 400, errors: toEmailTypoErrors(emailTypo), page })
+      return sendRejection(reply, { ...form, status: 400, errors: toEmailTypoErrors(emailTypo), page })
     }
     const result = await accountService.changeIdentity(
       request.db,
@@ -120,7 +120,7 @@ export function registerAccountSettingsRoutes(
       case 'emailTaken': {
         logSecurityEvent(request, 'email.taken')
         const errors = { email: { key: 'field.emailTakenByOther' } } as const
-        return sendRouteOutcome(request, reply, { ...form, status: 400, errors })
+        return sendRejection(reply, { ...form, status: 400, errors })
       }
       case 'emailThrottled':
         return rejectThrottledForm(request, reply, result, 'email.throttled', form)
@@ -130,7 +130,7 @@ export function registerAccountSettingsRoutes(
     }
     if (change.name !== undefined) logSecurityEvent(request, 'name.changed')
     if (result.isEmailChanged) logSecurityEvent(request, 'email.changed')
-    return sendRouteOutcome(request, reply, {
+    return sendRedirect(reply, {
       redirectTo: ACCOUNT_PATH,
       flash: { kind: 'success', key: 'flash.identityChanged' }
     })
@@ -140,7 +140,7 @@ export function registerAccountSettingsRoutes(
     const account = getSignedInAccount(request)
     const form = formContext(request, reply, 'password')
     const checked = validatePasswordChangeForm(getFormBody(request), account)
-    if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
+    if (!checked.ok) return sendRejection(reply, { ...form, status: 400, errors: checked.errors })
     const currentSessionHash = getCurrentSessionHash(request)
     const result = await accountService.changePassword(
       request.db,
@@ -154,7 +154,7 @@ export function registerAccountSettingsRoutes(
     await startLoginSession(request, account)
     addDeviceToken(request, reply, { account, passwordFingerprint: result.passwordFingerprint })
     logSecurityEvent(request, 'password.changed', { ended: result.ended })
-    return sendRouteOutcome(request, reply, {
+    return sendRedirect(reply, {
       redirectTo: ACCOUNT_PATH,
       flash: { kind: 'success', key: 'flash.passwordChanged' }
     })
@@ -163,13 +163,13 @@ export function registerAccountSettingsRoutes(
   app.post('/conta/sessoes', { config: { form: currentPasswordForm, page: ACCOUNT_PATH } }, async (request, reply) => {
     const form = formContext(request, reply, 'ending')
     const checked = currentPasswordForm.check(getFormBody(request))
-    if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
+    if (!checked.ok) return sendRejection(reply, { ...form, status: 400, errors: checked.errors })
     const currentSessionHash = getCurrentSessionHash(request)
     const { id } = getSignedInAccount(request)
     const result = await accountService.endOtherSessions(request.db, id, checked.value.current, currentSessionHash)
     if (result.status !== 'ended') return rejectFailedPasswordCheck(request, reply, result, form)
     logSecurityEvent(request, 'sessions.ended', { ended: result.ended })
-    return sendRouteOutcome(request, reply, {
+    return sendRedirect(reply, {
       redirectTo: ACCOUNT_PATH,
       flash: { kind: 'success', key: 'flash.sessionsEnded', params: { count: result.ended } }
     })

@@ -12,7 +12,7 @@ import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
 import { toSafeLocalPath } from '../../http/request/local-path.ts'
 import { setFlashMessage } from '../../http/response/flash.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import type { LastListService } from '../../lists/last-used/service.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
@@ -74,16 +74,14 @@ export function registerLoginRoutes(
       return reply.redirect(await getPostLoginPath(request, lastListService, request.account.id, next), 302)
     }
     const shared = request.isSharedComputer ? '1' : request.query.shared
-    return sendRouteOutcome(request, reply, {
-      page: () => renderPage(reply, { next, shared }, NO_ERRORS, unsavedChangesKey)
-    })
+    return renderPage(reply, { next, shared }, NO_ERRORS, unsavedChangesKey)
   })
 
   app.post('/login', { config: { form: withSharedComputerField(loginForm) } }, async (request, reply) => {
     const fields = getFormBody(request)
     const form = { error: 'login', page: (formErrors: FormErrors) => renderPage(reply, fields, formErrors) }
     const checked = loginForm.check(fields)
-    if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
+    if (!checked.ok) return sendRejection(reply, { ...form, status: 400, errors: checked.errors })
 
     const result = await accountService.logIn(request.db, checked.value, getAuthRequestSource(request))
     if (result.status !== 'authenticated')
@@ -92,6 +90,6 @@ export function registerLoginRoutes(
     await startLoginSession(request, result.account, isSharedComputerBoxChecked(fields))
     addDeviceToken(request, reply, result)
     logSecurityEvent(request, 'login')
-    return sendRouteOutcome(request, reply, { redirectTo })
+    return sendRedirect(reply, { redirectTo })
   })
 }

@@ -18,7 +18,7 @@ import {
   findEmailTypoToConfirm,
   toEmailTypoErrors
 } from '../../http/response/email-typo-prompt.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
 import type { FieldErrors, RawFormValues } from '../../shared/form-schema.ts'
 
@@ -51,7 +51,7 @@ export function registerSignupRoutes(
     })
 
   const rejectClosedSignup = (request: FastifyRequest, reply: FastifyReply, raw: RawFormValues) =>
-    sendRouteOutcome(request, reply, {
+    sendRejection(reply, {
       status: 403,
       error: 'signup',
       message: getRequestTranslator(request)('signup.closed'),
@@ -62,7 +62,7 @@ export function registerSignupRoutes(
     const next = toSafeLocalPath(request.query.next)
     if (request.account) return reply.redirect(next ?? '/', 302)
     if (!(await canSignUp(request, next))) return rejectClosedSignup(request, reply, { next })
-    return sendRouteOutcome(request, reply, { page: () => renderPage(reply, { next }, NO_ERRORS) })
+    return renderPage(reply, { next }, NO_ERRORS)
   })
 
   app.post('/signup', { config: { form: withSharedComputerField(signupForm) } }, async (request, reply) => {
@@ -76,7 +76,7 @@ export function registerSignupRoutes(
       page: (formErrors: FormErrors) => renderPage(reply, fields, formErrors, { emailTypo })
     })
     const reject = (errors: FieldErrors, emailTypo?: EmailTypo) =>
-      sendRouteOutcome(request, reply, { ...formContext(emailTypo), status: 400, errors })
+      sendRejection(reply, { ...formContext(emailTypo), status: 400, errors })
     const checked = signupForm.check(fields)
     if (!checked.ok) return reject(checked.errors)
     const emailTypo = findEmailTypoToConfirm(fields, checked.value.email)
@@ -94,7 +94,7 @@ export function registerSignupRoutes(
     await startLoginSession(request, account, isSharedComputerBoxChecked(fields))
     addDeviceToken(request, reply, result)
     logSecurityEvent(request, 'signup')
-    return sendRouteOutcome(request, reply, {
+    return sendRedirect(reply, {
       redirectTo: toSafeRedirectPath(fields.next),
       flash: { kind: 'success', key: 'flash.signedUp', params: { name: account.name } }
     })

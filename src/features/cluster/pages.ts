@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { createSlowDbNodeFinder } from '../../cluster/slow-nodes.ts'
 import type { Config } from '../../config/config.ts'
-import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { sendPage } from '../../http/response/respond.ts'
 import { identifyDatabaseNode, type ServerInfoRouteDeps } from './server-page.ts'
 
 const MAX_SLOW_NODE_REPORT_AGE_MS = 15_000
@@ -22,7 +22,7 @@ export function registerClusterDemoPage(
 
   app.get('/cluster', { config: { worksInOutage: true } }, async (request, reply) => {
     const session = describeSession(request)
-    return sendRouteOutcome(request, reply, {
+    return sendPage(reply, {
       json: () => {
         // Scripts must not mistake an outage for being signed out.
         if (request.outage) throw request.outage

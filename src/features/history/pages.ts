@@ -4,7 +4,7 @@ import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator, wantsJson } from '../../http/request/language.ts'
 import { formIdempotencyKey, rejectAction } from '../../http/response/form-actions.ts'
 import { getPriceFormat } from '../../http/response/price-format.ts'
-import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { sendPage, sendRedirect } from '../../http/response/respond.ts'
 import { formatDateTime, formatLongDate } from '../../i18n/index.ts'
 import { GUEST_ACTOR_ID, hasRole } from '../../lists/access.ts'
 import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
@@ -115,7 +115,7 @@ export function registerHistoryRoutes(
         before === undefined ? {} : { before }
       )
       const { base } = request.list
-      return sendRouteOutcome(request, reply, {
+      return sendPage(reply, {
         json: async () => ({
           version: loaded.list.version,
           changes: entries.map(await createEntryPresenter(request, loaded, entries)),
@@ -180,7 +180,7 @@ export function registerHistoryRoutes(
       const stored = hashes.filter(hash => storedHashes.has(hash))
       return { ...row, photos: problem === undefined ? stored : [], lost: hashes.length - stored.length }
     }
-    return sendRouteOutcome(request, reply, {
+    return sendPage(reply, {
       json: () => ({
         version: snapshot.version,
         items: rows.map(row => renameItemNameToType({ ...row, amount: row.amount || '1' }))
@@ -227,8 +227,8 @@ export function registerHistoryRoutes(
           ? await historyService[kind](db, list, version, operation)
           : await historyService.undoTicks(db, list, { first, last: version }, operation)
       const redirectTo = `${list.base}/historico`
-      if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo })
-      return sendRouteOutcome(request, reply, {
+      if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo })
+      return sendRedirect(reply, {
         redirectTo,
         flash: {
           kind: 'success',

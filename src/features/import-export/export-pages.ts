@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
-import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { sendRedirect } from '../../http/response/respond.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { MAX_ITEMS_PER_LIST } from '../../lists/limits.ts'
 import type { ListService } from '../../lists/service.ts'
@@ -27,7 +27,7 @@ export function registerAllListsExportRoute(
     if (!isExportFormat(type)) throw notFoundError()
     const all = await loadAllListsForExport(request, { itemService, listService }, getSignedInAccount(request).id)
     if (all) return sendListsAsFile(reply, 'carrinho', all, type)
-    return sendRouteOutcome(request, reply, {
+    return sendRedirect(reply, {
       redirectTo: '/listas/',
       flash: { kind: 'error', key: 'export.tooMany', params: { max: MAX_ITEMS_PER_LIST } }
     })

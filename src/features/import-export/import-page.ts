@@ -13,7 +13,7 @@ import {
 import { sendConfirmation } from '../../http/response/confirmation.ts'
 import type { ServiceRejectionReason } from '../../http/response/error-map.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendPage, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import { parseListVersion } from '../../lists/ids.ts'
 import { normalizeLineEndings } from '../../lists/import-export/parsers/line-endings.ts'
@@ -97,7 +97,7 @@ export async function registerImportRoutes(
       }
       const page = (formErrors: FormErrors) => renderImportPage(reply, input, formErrors)
       const rejectField = (field: string, fieldError: FieldError) =>
-        sendRouteOutcome(request, reply, {
+        sendRejection(reply, {
           ...(fieldError.key === 'file.tooLarge'
             ? { status: 413, error: 'too_large' }
             : { status: 400, error: 'invalid' }),
@@ -127,7 +127,7 @@ export async function registerImportRoutes(
       const reading = await readImportQueued(accountId, { source, options: parseOptions, isForPage: true })
       request.db.resetDeadline()
       if (reading.status === 'busy') {
-        return sendRouteOutcome(request, reply, {
+        return sendRejection(reply, {
           status: 503,
           error: 'busy',
           errors: { [sourceField]: { key: 'import.busy' } },
@@ -145,7 +145,7 @@ export async function registerImportRoutes(
       if (parsed.status === 'rejected') return rejectField(sourceField, parsed.why)
       input.parsed = parsed
       if (!importRequest) {
-        return sendRouteOutcome(request, reply, {
+        return sendPage(reply, {
           json: () => toPreviewJson(parsed),
           page: () => page(NO_ERRORS)
         })
@@ -200,7 +200,7 @@ export async function registerImportRoutes(
   ) {
     const { request } = reply
     const replay = reason === 'keyReused' && (await findReplayConfirmation(request, importRequest))
-    return replay ? sendConfirmation(reply, replay) : rejectForm(request, reply, reason, { page })
+    return replay ? sendConfirmation(reply, replay) : rejectForm(reply, reason, { page })
   }
 
   /** Merges the items of all parsed lists into an existing list, as one change that the list's undo route reverts. */
@@ -213,7 +213,7 @@ export async function registerImportRoutes(
   ) {
     const { request } = reply
     const rejectTarget = (fieldError: FieldError, error: string) =>
-      sendRouteOutcome(request, reply, { status: 409, error, errors: { to: fieldError }, page })
+      sendRejection(reply, { status: 409, error, errors: { to: fieldError }, page })
     const items = toItemsForExistingList(lists)
     if (!items) return rejectTarget({ key: 'file.tooLargeToAdd' }, 'too_large')
     const result = await itemService.addItems(request.db, await checkListAccess(request, target.id), items, {
@@ -239,7 +239,7 @@ export async function registerImportRoutes(
     if (error.code !== 'too_large' && error.code !== 'busy' && !hasTooMuchText(request.body)) throw error
     if (request.outage && !hasTooMuchText(request.body)) throw request.outage
     const isBusy = error.code === 'busy'
-    return sendRouteOutcome(request, reply, {
+    return sendRejection(reply, {
       status: isBusy ? 503 : 413,
       error: isBusy ? 'busy' : 'too_large',
       errors: { [FILE_FIELD]: isBusy ? { key: 'import.busy' } : TOO_LARGE_FAILURE.why },
@@ -264,7 +264,7 @@ export function registerImportUndoRoute(
       const key = formIdempotencyKey(fields, 'take back', id) ?? generateRandomId()
       const lists = await importService.undoImport(request.db, actorId, { listId: id, version }, key)
       if (!lists) throw notFoundError()
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo: '/listas/',
         flash: { kind: 'success', key: 'flash.importUndone', params: { count: lists.length } },
         json: { status: 'applied', lists }

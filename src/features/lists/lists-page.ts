@@ -12,7 +12,7 @@ import {
   rejectAction,
   rejectForm
 } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendPage, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import { findListById, listBasePath, toListIdOrFirst } from '../../lists/ids.ts'
 import type { ItemService, ListInfo } from '../../lists/items/service.ts'
@@ -68,7 +68,7 @@ export function registerListOverviewRoutes(
     })
 
   app.get<{ Querystring: RawFormValues }>(LISTS_PATH, (request, reply) =>
-    sendRouteOutcome(request, reply, {
+    sendPage(reply, {
       json: async () => loadOverview(request, await findAllLists(request)),
       page: () => renderPage(request, reply, request.query, NO_ERRORS)
     })
@@ -89,7 +89,7 @@ export function registerListOverviewRoutes(
       })
       const checked = listNameForm.check(fields)
       if (!checked.ok) {
-        return sendRouteOutcome(request, reply, {
+        return sendRejection(reply, {
           status: 400,
           error: 'invalid',
           errors: checked.errors,
@@ -102,12 +102,12 @@ export function registerListOverviewRoutes(
       const result = await listService.create(request.db, getSignedInAccount(request).id, { name, isTemplate }, key)
       if (result.status === 'keyReused') {
         // The browser resubmitted an old page. Its current input needs a new idempotency key.
-        return rejectForm(request, reply, 'keyReused', pageWith({ ...fields, operation: generateRandomId() }))
+        return rejectForm(reply, 'keyReused', pageWith({ ...fields, operation: generateRandomId() }))
       }
       if (!isSuccess(result)) {
-        return rejectForm(request, reply, result.status, { ...pageWith(fields), field: listNameForm.fields.name.name })
+        return rejectForm(reply, result.status, { ...pageWith(fields), field: listNameForm.fields.name.name })
       }
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo: `/listas/${result.listId}/`,
         flash: { kind: 'success', key: isTemplate ? 'flash.templateMade' : 'flash.listMade', params: { name } },
         status: result.status === 'applied' ? 201 : 200,
@@ -127,13 +127,13 @@ export function registerListOverviewRoutes(
       const list = await checkListAccess(request, to)
       const result = await itemService.fill(request.db, list, from, formIdempotencyKey(fields, 'fill', from, to))
       if (result.status === 'nothingToDo') {
-        return sendRouteOutcome(request, reply, {
+        return sendRedirect(reply, {
           redirectTo,
           flash: { kind: 'info', key: 'flash.filled', params: { count: 0 } },
           json: { status: 'applied', count: 0 }
         })
       }
-      if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo })
+      if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo })
       const { status, version } = result
       const count = listRowChanges(result.items).length
       const all = await listService.findAll(request.db, list.actorId)

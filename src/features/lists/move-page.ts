@@ -5,7 +5,7 @@ import { getRequestLanguage, getRequestTranslator } from '../../http/request/lan
 import { sendConfirmation } from '../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
 import { buildMergeButton } from '../../http/response/merge-button.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRejection } from '../../http/response/respond.ts'
 import { hasRole, type ListId } from '../../lists/access.ts'
 import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
 import { isSuccess, type SuccessStatus } from '../../lists/changes/results.ts'
@@ -115,14 +115,14 @@ export function registerMoveItemsRoutes(
     const t = getRequestTranslator(request)
     if (ids.length === 0 || to === undefined) {
       const message = t(ids.length === 0 ? 'move.none' : 'move.noTarget')
-      return sendRouteOutcome(request, reply, { status: 400, error: 'invalid', message, page })
+      return sendRejection(reply, { status: 400, error: 'invalid', message, page })
     }
     const key = formIdempotencyKey(fields, action, ids.join(), to)
     const result = await (action === 'mover' ? move : copy)(request, ids, to, key)
     const respondNothing = (status: SuccessStatus) =>
       sendConfirmation(reply, { message: { key: 'move.gone' }, json: () => ({ status, count: 0 }) })
     if (result.status === 'nothingToDo') return respondNothing('applied')
-    if (!isSuccess(result)) return rejectForm(request, reply, result.status, { page })
+    if (!isSuccess(result)) return rejectForm(reply, result.status, { page })
     const { status, version, count, mergeableIds = [] } = result
     if (count === 0) return respondNothing(status)
     const all = await listService.findAll(db, list.actorId)

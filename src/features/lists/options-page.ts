@@ -5,7 +5,7 @@ import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { getPendingFlashKey } from '../../http/response/flash.ts'
 import { formIdempotencyKey, rejectAction } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import { getTranslatorForLanguage, type Language, type MessageKey, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
 import { hasRole } from '../../lists/access.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
@@ -36,7 +36,7 @@ async function respondChanged(
   const { request } = reply
   if (!isSuccess(result)) {
     const isTooOld = result.status === 'tooOld'
-    return rejectAction(request, reply, result.status, {
+    return rejectAction(reply, result.status, {
       redirectTo: isTooOld ? LISTS_PATH : `${request.list.base}/opcoes`,
       ...(result.status === 'tooOld' && { key: 'lists.tooOld' })
     })
@@ -44,7 +44,7 @@ async function respondChanged(
   // Reads the list in its state right after the change, so that a resubmitted form gets the same response.
   const list = await listService.findAtVersion(request.db, request.list, result)
   if (!list) throw notFoundError()
-  return sendRouteOutcome(request, reply, {
+  return sendRedirect(reply, {
     redirectTo: page === undefined ? LISTS_PATH : listBasePath(toListIdOrFirst(list)) + page,
     flash: { kind: 'success', key, params: { name: listDisplayName(request, list), currency: list.currency } },
     json: { status: result.status, id: result.listId, version: result.version }
@@ -118,7 +118,7 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
     const current = await listService.find(request.db, request.list)
     if (current && isDefaultName(current, getSignedInAccount(request).name, rawValue(fields, 'name'))) {
       // Storing it would show "My list" to every member, in the owner's language.
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo: `${listBasePath(toListIdOrFirst(current))}/`,
         flash: { kind: 'info', key: 'flash.nameKept' },
         json: { status: 'applied', id: current.id, version: current.version }
@@ -126,7 +126,7 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
     }
     const checked = listNameForm.check(fields)
     if (!checked.ok) {
-      return sendRouteOutcome(request, reply, {
+      return sendRejection(reply, {
         status: 400,
         error: 'invalid',
         errors: checked.errors,

@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { getPriceFormat } from '../../http/response/price-format.ts'
-import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { sendPage } from '../../http/response/respond.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
 import { showsAisles, splitByAisle } from '../../lists/aisles/groups.ts'
 import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
@@ -82,7 +82,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
     if (request.headers.accept?.startsWith('text/plain')) {
       return reply.header('cache-control', 'no-store').type('text/plain; charset=utf-8').send(`${text}\n`)
     }
-    return sendRouteOutcome(request, reply, {
+    return sendPage(reply, {
       json: () => ({ name, text }),
       page: () => reply.page('lists/text', { base, name, text })
     })

@@ -7,7 +7,7 @@ import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getCurrentSessionHash, startLoginSession } from '../../http/auth/session.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import {
   OPENID_REAUTH_UNCONFIRMED_PARAM,
@@ -52,9 +52,7 @@ export function registerOpenIdSettingsRoutes(
     page: (formErrors: FormErrors) => renderPage(request, reply, formErrors)
   })
 
-  scope.get(OPENID_SETTINGS_PAGE_PATH, (request, reply) =>
-    sendRouteOutcome(request, reply, { page: () => renderPage(request, reply, NO_ERRORS) })
-  )
+  scope.get(OPENID_SETTINGS_PAGE_PATH, (request, reply) => renderPage(request, reply, NO_ERRORS))
 
   scope.get(`${OPENID_SETTINGS_PAGE_PATH}/entrar`, (request, reply) =>
     redirectToOpenIdProvider(request, reply, deps, {
@@ -70,13 +68,13 @@ export function registerOpenIdSettingsRoutes(
     async (request, reply) => {
       const form = formContext(request, reply)
       const checked = currentPasswordForm.check(getFormBody(request))
-      if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
+      if (!checked.ok) return sendRejection(reply, { ...form, status: 400, errors: checked.errors })
       const { id } = getSignedInAccount(request)
       const check = await accountService.confirmPassword(request.db, id, checked.value.current)
       if (check.status !== 'confirmed') return rejectFailedPasswordCheck(request, reply, check, form)
       await accountService.unlinkOpenId(request.db, id)
       logSecurityEvent(request, 'openid.parted')
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo: OPENID_SETTINGS_PAGE_PATH,
         flash: { kind: 'success', key: 'flash.openidParted', params: { name } }
       })
@@ -90,7 +88,7 @@ export function registerOpenIdSettingsRoutes(
     if (!canSetPassword(request)) return reply.redirect(OPENID_SETTINGS_PAGE_PATH, 303)
     const form = formContext(request, reply)
     const checked = validateNewPasswordForm(getFormBody(request), account)
-    if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
+    if (!checked.ok) return sendRejection(reply, { ...form, status: 400, errors: checked.errors })
     const result = await accountService.setFirstPassword(
       request.db,
       account.id,
@@ -103,7 +101,7 @@ export function registerOpenIdSettingsRoutes(
     addDeviceToken(request, reply, { account, passwordFingerprint: result.passwordFingerprint })
     cookie.clear(reply)
     logSecurityEvent(request, 'password.changed', { ended: result.ended })
-    return sendRouteOutcome(request, reply, {
+    return sendRedirect(reply, {
       redirectTo: OPENID_SETTINGS_PAGE_PATH,
       flash: { kind: 'success', key: 'flash.passwordChosen' }
     })

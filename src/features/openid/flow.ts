@@ -4,7 +4,7 @@ import type { Config } from '../../config/config.ts'
 import { isCrossSite } from '../../http/auth/csrf.ts'
 import { toSafeRedirectPath } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
-import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { sendRedirect } from '../../http/response/respond.ts'
 import type { I18nMessageParams, MessageKey } from '../../i18n/index.ts'
 import { createOpenIdFlowCookieStore, type OpenIdFlowCookieStore, type PostLoginOptions } from './flow-cookie.ts'
 
@@ -70,20 +70,19 @@ export function handleOpenIdProviderError(
 ): unknown {
   if (!(error instanceof OpenIdProviderError)) throw error
   logSecurityEvent(request, 'openid.failed', { why: error.message })
-  return redirectWithLoginError(request, reply, errorUrl, `openid.${error.outcome}`, { name })
+  return redirectWithLoginError(reply, errorUrl, `openid.${error.outcome}`, { name })
 }
 
 /** Responds to a step whose cookie is missing. A signed-in user has finished it already, perhaps in another tab. */
 export const rejectStaleOpenIdStep = (request: FastifyRequest, reply: FastifyReply, name: string): unknown =>
   request.account
     ? reply.redirect(toSafeRedirectPath(undefined), 302)
-    : redirectWithLoginError(request, reply, '/login', 'openid.stale', { name })
+    : redirectWithLoginError(reply, '/login', 'openid.stale', { name })
 
 /** Redirects to another page and shows a sign-in error there, because the current URL works only once. */
 export const redirectWithLoginError = (
-  request: FastifyRequest,
   reply: FastifyReply,
   redirectTo: string,
   key: MessageKey,
   params: I18nMessageParams
-): unknown => sendRouteOutcome(request, reply, { redirectTo, flash: { kind: 'error', key, params } })
+): unknown => sendRedirect(reply, { redirectTo, flash: { kind: 'error', key, params } })

@@ -15,7 +15,7 @@ import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { toSafeLocalPath } from '../../http/request/local-path.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import { formatDuration } from '../../i18n/index.ts'
 import type { LastListService } from '../../lists/last-used/service.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
@@ -97,11 +97,11 @@ export async function registerOpenIdLoginRoutes(
     switch (result.status) {
       case 'emailTaken':
         logSecurityEvent(request, 'signup.taken')
-        return redirectWithLoginError(request, reply, loginUrl, 'openid.unverified', { name })
+        return redirectWithLoginError(reply, loginUrl, 'openid.unverified', { name })
       case 'throttled': {
         logSecurityEvent(request, 'signup.throttled', { waitSeconds: result.waitSeconds })
         const wait = formatDuration(getRequestLanguage(request), result.waitSeconds)
-        return redirectWithLoginError(request, reply, loginUrl, 'signup.throttled', { wait })
+        return redirectWithLoginError(reply, loginUrl, 'signup.throttled', { wait })
       }
       case 'created':
         return finishOpenIdSignup(request, reply, result.account, options)
@@ -119,14 +119,13 @@ export async function registerOpenIdLoginRoutes(
     const { account } = request
     if (account?.id !== pending.accountId)
       return redirectWithLoginError(
-        request,
         reply,
         buildLoginPageUrl({ next: OPENID_SETTINGS_PAGE_PATH }),
         'openid.stale',
         { name }
       )
     if (linkedAccount && linkedAccount.id !== account.id) {
-      return redirectWithLoginError(request, reply, OPENID_SETTINGS_PAGE_PATH, 'openid.others', { name })
+      return redirectWithLoginError(reply, OPENID_SETTINGS_PAGE_PATH, 'openid.others', { name })
     }
     if (!linkedAccount) {
       cookie.set(reply, {
@@ -193,7 +192,7 @@ export async function registerOpenIdLoginRoutes(
         await startLoginSession(request, linkedAccount, isShared)
         logSecurityEvent(request, 'login', { by: 'openid' })
       }
-      return sendRouteOutcome(request, reply, { redirectTo })
+      return sendRedirect(reply, { redirectTo })
     })
 
     const renderLinkPage = (reply: FastifyReply, email: string, formErrors: FormErrors) =>
@@ -207,7 +206,7 @@ export async function registerOpenIdLoginRoutes(
     loginScope.get(LINK_ACCOUNT_PATH, async (request, reply) => {
       const linking = findLinkingState(request)
       if (!linking) return rejectStaleOpenIdStep(request, reply, name)
-      return sendRouteOutcome(request, reply, { page: () => renderLinkPage(reply, linking.email, NO_ERRORS) })
+      return renderLinkPage(reply, linking.email, NO_ERRORS)
     })
 
     loginScope.post(LINK_ACCOUNT_PATH, { config: { form: currentPasswordForm } }, async (request, reply) => {
@@ -216,7 +215,7 @@ export async function registerOpenIdLoginRoutes(
       const { login, email, next, isShared } = linking
       const form = { error: 'login', page: (formErrors: FormErrors) => renderLinkPage(reply, email, formErrors) }
       const checked = currentPasswordForm.check(getFormBody(request))
-      if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
+      if (!checked.ok) return sendRejection(reply, { ...form, status: 400, errors: checked.errors })
 
       const password = checked.value.current
       const result = await accountService.logIn(request.db, { email, password }, getAuthRequestSource(request))
@@ -226,13 +225,13 @@ export async function registerOpenIdLoginRoutes(
       const redirectTo = await getPostLoginPath(request, lastListService, account.id, next)
       cookie.clear(reply)
       if (!(await accountService.linkOpenId(request.db, account.id, login))) {
-        return redirectWithLoginError(request, reply, buildLoginPageUrl(linking), 'openid.others', { name })
+        return redirectWithLoginError(reply, buildLoginPageUrl(linking), 'openid.others', { name })
       }
       await startLoginSession(request, account, isShared)
       addDeviceToken(request, reply, result)
       logSecurityEvent(request, 'login')
       logSecurityEvent(request, 'openid.joined')
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo,
         flash: { kind: 'success', key: 'flash.openidJoined', params: { name } }
       })

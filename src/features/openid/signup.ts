@@ -14,7 +14,7 @@ import {
   findEmailTypoToConfirm,
   toEmailTypoErrors
 } from '../../http/response/email-typo-prompt.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import type { FieldErrors, RawFormValues } from '../../shared/form-schema.ts'
 import { buildLoginPageUrl, type OpenIdDeps, redirectWithLoginError, rejectStaleOpenIdStep } from './flow.ts'
 import type { PostLoginOptions } from './flow-cookie.ts'
@@ -34,7 +34,7 @@ export function rejectClosedOpenIdSignup(
   options: PostLoginOptions
 ): unknown {
   logSecurityEvent(request, 'signup.closed')
-  return redirectWithLoginError(request, reply, buildLoginPageUrl(options), 'openid.closed', {})
+  return redirectWithLoginError(reply, buildLoginPageUrl(options), 'openid.closed', {})
 }
 
 export async function finishOpenIdSignup(
@@ -45,7 +45,7 @@ export async function finishOpenIdSignup(
 ): Promise<unknown> {
   await startLoginSession(request, account, isShared)
   logSecurityEvent(request, 'signup', { by: 'openid' })
-  return sendRouteOutcome(request, reply, {
+  return sendRedirect(reply, {
     // A new account has only its first list.
     redirectTo: next === '/' ? '/carrinho/' : next,
     flash: { kind: 'success', key: 'flash.signedUp', params: { name: account.name } }
@@ -70,7 +70,7 @@ export function registerOpenIdEmailFormRoutes(
 
   scope.get(OPENID_EMAIL_FORM_PATH, async (request, reply) => {
     if (cookie.read(request)?.kept.step !== 'email') return rejectStaleOpenIdStep(request, reply, name)
-    return sendRouteOutcome(request, reply, { page: () => renderPage(reply, {}, NO_ERRORS) })
+    return renderPage(reply, {}, NO_ERRORS)
   })
 
   scope.post(OPENID_EMAIL_FORM_PATH, { config: { form: emailForm } }, async (request, reply) => {
@@ -84,7 +84,7 @@ export function registerOpenIdEmailFormRoutes(
       page: (errors: FormErrors) => renderPage(reply, fields, errors, emailTypo)
     })
     const reject = (errors: FieldErrors, emailTypo?: EmailTypo) =>
-      sendRouteOutcome(request, reply, { ...formContext(emailTypo), status: 400, errors })
+      sendRejection(reply, { ...formContext(emailTypo), status: 400, errors })
     const checked = emailForm.check(fields)
     if (!checked.ok) return reject(checked.errors)
     const identity = toValidNameAndEmail(flow.name, checked.value.email)
@@ -95,7 +95,7 @@ export function registerOpenIdEmailFormRoutes(
     // Only the provider signs a user in to an existing account, or a copy of this cookie would outlast the logout.
     if (await accountService.findByOpenId(request.db, flow.login, identity.email)) {
       cookie.clear(reply)
-      return redirectWithLoginError(request, reply, buildLoginPageUrl(flow), 'openid.stale', { name })
+      return redirectWithLoginError(reply, buildLoginPageUrl(flow), 'openid.stale', { name })
     }
     const result = await accountService.signUpWithOpenId(
       request.db,

@@ -9,7 +9,7 @@ import { registerPublicLinkGuards } from '../../http/auth/public-links.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 const RESET_PATH = '/recuperar'
@@ -41,9 +41,7 @@ export async function registerPasswordResetRoutes(
     })
 
   scope.get(RESET_PATH, (request, reply) =>
-    sendRouteOutcome(request, reply, {
-      page: () => renderRequestForm(reply, {}, NO_ERRORS, rawValue(request.query as RawFormValues, 'enviada') !== '')
-    })
+    renderRequestForm(reply, {}, NO_ERRORS, rawValue(request.query as RawFormValues, 'enviada') !== '')
   )
 
   if (hasMail) {
@@ -51,11 +49,11 @@ export async function registerPasswordResetRoutes(
       const fields = getFormBody(request)
       const form = { error: 'reset', page: (formErrors: FormErrors) => renderRequestForm(reply, fields, formErrors) }
       const checked = forgotPasswordForm.check(fields)
-      if (!checked.ok) return sendRouteOutcome(request, reply, { ...form, status: 400, errors: checked.errors })
+      if (!checked.ok) return sendRejection(reply, { ...form, status: 400, errors: checked.errors })
       const result = await accountService.requestReset(request.db, checked.value.email, getAuthRequestSource(request))
       if (result.status === 'throttled') return rejectThrottledForm(request, reply, result, 'reset.throttled', form)
       logSecurityEvent(request, 'reset.asked', { account: result.accountId ?? null })
-      return sendRouteOutcome(request, reply, { redirectTo: LINK_SENT_URL })
+      return sendRedirect(reply, { redirectTo: LINK_SENT_URL })
     })
   }
 
@@ -65,7 +63,7 @@ export async function registerPasswordResetRoutes(
     /** Responds with the reason why a reset link is invalid, and what to do instead. */
     const rejectLink = (request: FastifyRequest, reply: FastifyReply, reason: InvalidResetLinkReason) => {
       logSecurityEvent(request, 'reset.refused', { why: reason })
-      return sendRouteOutcome(request, reply, {
+      return sendRejection(reply, {
         status: reason === 'unknown' ? 404 : 410,
         error: `link_${reason}`,
         message: getRequestTranslator(request)(`reset.${reason}`),
@@ -78,9 +76,7 @@ export async function registerPasswordResetRoutes(
     resetLinkScope.get(`${RESET_PATH}/:token`, async (request, reply) => {
       const link = await accountService.findResetLink(request.db, getToken(request))
       if (link.status !== 'valid') return rejectLink(request, reply, link.status)
-      return sendRouteOutcome(request, reply, {
-        page: () => renderPasswordForm(request, reply, link.account.email, true, NO_ERRORS)
-      })
+      return renderPasswordForm(request, reply, link.account.email, true, NO_ERRORS)
     })
 
     const renderPasswordForm = (
@@ -109,7 +105,7 @@ export async function registerPasswordResetRoutes(
       if (!checked.ok) {
         const page = (formErrors: FormErrors) =>
           renderPasswordForm(request, reply, link.account.email, revokeTokens, formErrors)
-        return sendRouteOutcome(request, reply, { status: 400, error: 'reset', errors: checked.errors, page })
+        return sendRejection(reply, { status: 400, error: 'reset', errors: checked.errors, page })
       }
       const source = getAuthRequestSource(request)
       const result = await accountService.resetPassword(request.db, token, checked.value, source, { revokeTokens })
@@ -118,7 +114,7 @@ export async function registerPasswordResetRoutes(
       logSecurityEvent(request, 'password.reset', { account, ended })
       if (revoked > 0) logSecurityEvent(request, 'token.revoked', { account, ended: revoked })
       const key = revoked > 0 ? 'flash.passwordResetTokens' : 'flash.passwordReset'
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo: '/login',
         flash: { kind: 'success', key, params: { count: revoked } }
       })

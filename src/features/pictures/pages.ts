@@ -15,7 +15,7 @@ import {
 import { sendConfirmation } from '../../http/response/confirmation.ts'
 import { matchesIfNoneMatch } from '../../http/response/etags.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRejection } from '../../http/response/respond.ts'
 import { formatPictureEtag, sendJpeg, sendPictureNotModified } from '../../http/response/send-picture.ts'
 import { hasRole } from '../../lists/access.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
@@ -103,7 +103,7 @@ export async function registerPictureRoutes(
       if (id === undefined) throw notFoundError()
       const result = await pictureService.remove(db, list, id, hash, formIdempotencyKey(fields, 'no picture', id, hash))
       const redirectTo = `${list.base}/artigo/${id}/fotografias`
-      if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo })
+      if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo })
       const { status, version, found } = result
       return sendConfirmation(reply, {
         message: { key: found ? 'flash.pictureRemoved' : 'flash.pictureGone' },
@@ -129,7 +129,7 @@ export async function registerPictureRoutes(
   /** Renders the page again, with the reason why the file was rejected. */
   const rejectFile = async (reply: FastifyReply, status: number, error: string, fieldError: FieldError) => {
     const item = await getItem(reply.request)
-    return sendRouteOutcome(reply.request, reply, {
+    return sendRejection(reply, {
       status,
       error,
       errors: { [FILE_FIELD]: fieldError },
@@ -179,7 +179,7 @@ export async function registerPictureRoutes(
         }
         if (!isSuccess(result)) {
           const item = await getItem(request)
-          return rejectForm(request, reply, result.status, {
+          return rejectForm(reply, result.status, {
             field: FILE_FIELD,
             page: formErrors => renderPage(reply, item, formErrors),
             ...(result.status === 'keyReused' && { key: 'picture.reused' })

@@ -6,7 +6,7 @@ import { getCurrentSessionHash } from '../../http/auth/session.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { rejectAction } from '../../http/response/form-actions.ts'
-import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { sendRedirect } from '../../http/response/respond.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { OutboundClient } from '../../outbound/client.ts'
 import { checkSubscription } from '../../push/subscriptions/schema.ts'
@@ -38,14 +38,14 @@ export function registerPushDeviceRoutes(
   })
 
   scope.post('/notificacoes/ligar', options, async (request, reply) => {
-    if (request.isSharedComputer) return rejectAction(request, reply, 'sharedComputer', { redirectTo: ACCOUNT_PATH })
+    if (request.isSharedComputer) return rejectAction(reply, 'sharedComputer', { redirectTo: ACCOUNT_PATH })
     const fields = getFormBody(request)
     const checked = checkSubscription(outboundClient, {
       endpoint: rawValue(fields, 'endpoint'),
       p256dh: rawValue(fields, 'p256dh'),
       auth: rawValue(fields, 'auth')
     })
-    if (!checked.ok) return rejectAction(request, reply, 'unusableSubscription', { redirectTo: ACCOUNT_PATH })
+    if (!checked.ok) return rejectAction(reply, 'unusableSubscription', { redirectTo: ACCOUNT_PATH })
     const subscription = {
       ...checked.value,
       accountId: getSignedInAccount(request).id,
@@ -54,12 +54,12 @@ export function registerPushDeviceRoutes(
       origin: getSubscriberOrigin(config, request)
     }
     const result = await subscriptions.subscribe(request.db, subscription, { isSession: true })
-    if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo: ACCOUNT_PATH })
-    return sendRouteOutcome(request, reply, { redirectTo: ACCOUNT_PATH, json: result })
+    if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo: ACCOUNT_PATH })
+    return sendRedirect(reply, { redirectTo: ACCOUNT_PATH, json: result })
   })
 
   scope.post('/notificacoes/desligar', options, async (request, reply) => {
     await subscriptions.unsubscribeSession(request.db, getSignedInAccount(request).id, getCurrentSessionHash(request))
-    return sendRouteOutcome(request, reply, { redirectTo: ACCOUNT_PATH, json: { status: 'applied' } })
+    return sendRedirect(reply, { redirectTo: ACCOUNT_PATH, json: { status: 'applied' } })
   })
 }

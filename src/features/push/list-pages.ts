@@ -5,7 +5,7 @@ import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator, wantsJson } from '../../http/request/language.ts'
 import type { FlashMessage } from '../../http/response/flash.ts'
 import { formIdempotencyKey } from '../../http/response/form-actions.ts'
-import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import { formatDuration, translateMessage } from '../../i18n/index.ts'
 import type { ListService } from '../../lists/service.ts'
 import type { AnnouncementService } from '../../push/announcements.ts'
@@ -46,7 +46,7 @@ export function registerListNotificationRoutes(
     if (muted !== '1' && muted !== '0') throw badRequestError('bad_field')
     const { status } = await subscriptions.setMuted(request.db, request.list, muted === '1')
     if (status === 'listNotFound') throw notFoundError()
-    return sendRouteOutcome(request, reply, {
+    return sendRedirect(reply, {
       redirectTo: `${request.list.base}/notificacoes`,
       flash: { kind: 'success', key: muted === '1' ? 'push.flash.muted' : 'push.flash.unmuted' },
       json: { status }
@@ -66,16 +66,16 @@ export function registerListNotificationRoutes(
       // Whole minutes, as the seconds are of no use to a shopper.
       const wait = formatDuration(getRequestLanguage(request), Math.ceil(retryAfterSeconds / 60) * 60)
       const flash: FlashMessage = { kind: 'error', key: 'push.tooSoon', params: { wait } }
-      if (!wantsJson(request)) return sendRouteOutcome(request, reply, { redirectTo, flash })
+      if (!wantsJson(request)) return sendRedirect(reply, { redirectTo, flash })
       const message = translateMessage(t, flash)
       const rejection = { status: 429, error: 'rate_limited', message, retryAfterSeconds }
-      return sendRouteOutcome(request, reply, { ...rejection, page: async () => message })
+      return sendRejection(reply, { ...rejection, page: async () => message })
     }
     const flash: FlashMessage =
       result.recipients === 0
         ? { kind: 'info', key: 'push.toldNobody' }
         : { kind: 'success', key: 'push.told', params: { count: result.recipients } }
     const json = { ...result, message: translateMessage(t, flash) }
-    return sendRouteOutcome(request, reply, { redirectTo, flash, json })
+    return sendRedirect(reply, { redirectTo, flash, json })
   })
 }

@@ -3,7 +3,7 @@ import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { getSearchText, searchForm } from '../../http/request/search-form.ts'
-import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { sendPage } from '../../http/response/respond.ts'
 import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../lists/amounts/quantity.ts'
 import { listBasePath } from '../../lists/ids.ts'
 import type { SearchService } from '../../lists/search/service.ts'
@@ -21,7 +21,7 @@ export function registerSearchRoute(app: FastifyInstance, { searchService }: { s
       base: listBasePath(item.list.id),
       listName: listDisplayName(request, { ...item.list, isFirst: item.list.id === 'first' })
     }))
-    return sendRouteOutcome(request, reply, {
+    return sendPage(reply, {
       json: () => ({
         more,
         items: results.map(({ id, name, thousandths, unit, shop, note, isDone, list }) => ({

@@ -5,7 +5,7 @@ import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { toSafeLocalPath } from '../../http/request/local-path.ts'
 import { getRawFormIdempotencyKey, rejectAction } from '../../http/response/form-actions.ts'
-import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { sendRedirect } from '../../http/response/respond.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import { parseNumericId } from '../../lists/ids.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
@@ -39,9 +39,9 @@ export function registerDirectInviteRoutes(
       if (id === undefined || !isWriterOrReaderRole(role)) throw badRequestError()
       const redirectTo = `${list.base}/partilhar`
       const result = await sharingService.inviteDirectly(db, list, id, role, getRawFormIdempotencyKey(request))
-      if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo })
+      if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo })
       if (result.status === 'applied') logSecurityEvent(request, 'invitation.made', { member: id, role })
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo,
         flash: { kind: 'success', key: 'flash.invited', params: { name: result.name } },
         json: { status: result.status }
@@ -58,7 +58,7 @@ export function registerDirectInviteRoutes(
       if (id === undefined) throw badRequestError()
       await requireExistingList(request)
       const withdrawn = await sharingService.withdrawInvitation(db, list, id, readInvitationId(request, 'invitation'))
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo: `${list.base}/partilhar`,
         flash: withdrawn ? { kind: 'success', key: 'flash.withdrawn' } : { kind: 'info', key: 'received.gone' },
         json: { withdrawn }
@@ -78,10 +78,10 @@ export function registerDirectInvitationReplyRoutes(
   scope.post('/convites/aceitar', options, async (request, reply) => {
     const { id } = getSignedInAccount(request)
     const result = await sharingService.acceptReceivedInvitation(request.db, id, readInvitationId(request, 'id'))
-    if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo: getReturnPath(request) })
+    if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo: getReturnPath(request) })
     const { status, listId, owner } = result
     if (status === 'applied') logSecurityEvent(request, 'invitation.accepted', { list: listId })
-    return sendRouteOutcome(request, reply, {
+    return sendRedirect(reply, {
       redirectTo: `/listas/${listId}/`,
       flash: { kind: 'success', key: 'flash.joined', params: { owner } },
       json: { status, id: listId }
@@ -91,7 +91,7 @@ export function registerDirectInvitationReplyRoutes(
   scope.post('/convites/recusar', options, async (request, reply) => {
     const { id } = getSignedInAccount(request)
     const declined = await sharingService.declineReceivedInvitation(request.db, id, readInvitationId(request, 'id'))
-    return sendRouteOutcome(request, reply, {
+    return sendRedirect(reply, {
       redirectTo: getReturnPath(request),
       flash: { kind: 'info', key: declined ? 'flash.declined' : 'received.gone' },
       json: { declined }

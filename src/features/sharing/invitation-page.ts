@@ -5,7 +5,7 @@ import { sendLoginRequired } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRedirect } from '../../http/response/respond.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { InvitationWithStatus } from '../../lists/sharing/invitations.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
@@ -49,9 +49,7 @@ export async function registerInvitationRoutes(
       })
     }
 
-    invitationScope.get('/convite/:token', (request, reply) =>
-      sendRouteOutcome(request, reply, { page: () => renderPage(request, reply, NO_ERRORS) })
-    )
+    invitationScope.get('/convite/:token', (request, reply) => renderPage(request, reply, NO_ERRORS))
 
     const options = { compress: false, config: { form: sharingActionForm } } as const
     invitationScope.post('/convite/:token', options, async (request, reply) => {
@@ -65,11 +63,11 @@ export async function registerInvitationRoutes(
         formIdempotencyKey(getFormBody(request), 'accept')
       )
       if (!isSuccess(result) && result.status !== 'member') {
-        return rejectForm(request, reply, result.status, { page: formErrors => renderPage(request, reply, formErrors) })
+        return rejectForm(reply, result.status, { page: formErrors => renderPage(request, reply, formErrors) })
       }
       if (result.status === 'applied') logSecurityEvent(request, 'invitation.accepted', { list: result.listId })
       const { listId } = result
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo: `/listas/${listId}/`,
         flash: { kind: 'success', key: 'flash.joined', params: { owner: invitation.owner } },
         json: { status: result.status, id: listId }

@@ -14,7 +14,7 @@ import {
   rejectAction,
   rejectForm
 } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendPage, sendRedirect } from '../../http/response/respond.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import { parseNumericId } from '../../lists/ids.ts'
 import type { ListService } from '../../lists/service.ts'
@@ -80,7 +80,7 @@ export function registerSharingRoutes(
     })
 
   scope.get('/partilhar', (request, reply) =>
-    sendRouteOutcome(request, reply, {
+    sendPage(reply, {
       json: () => loadSharing(request),
       page: () => renderPage(request, reply, NO_ERRORS)
     })
@@ -103,7 +103,7 @@ export function registerSharingRoutes(
       const created = await sharingService.invite(db, list, invitation, getRawFormIdempotencyKey(request))
       if (!isSuccess(created)) {
         const field = isGuest ? 'guest' : 'invite'
-        return rejectForm(request, reply, created.status, {
+        return rejectForm(reply, created.status, {
           field,
           page: formErrors => renderPage(request, reply, formErrors)
         })
@@ -112,7 +112,7 @@ export function registerSharingRoutes(
       const url = `${getPublicBaseUrl(config, request)}/${isGuest ? 'p' : 'convite'}/${created.token}`
       const { name, base } = await loadSharing(request)
       // Only this response shows the link. A redirect would have to carry it along.
-      return sendRouteOutcome(request, reply, {
+      return sendPage(reply, {
         json: () => ({ id: created.id, url }),
         page: () => reply.page('sharing/invitation', { name, base, url, code: renderQrCode(url), ...invitation })
       })
@@ -125,7 +125,7 @@ export function registerSharingRoutes(
     const id = rawValue(getFormBody(request), 'id')
     // PostgreSQL rejects a query with a NUL.
     const revoked = !hasControlCharacters(id) && (await sharingService.revoke(db, list, id))
-    return sendRouteOutcome(request, reply, {
+    return sendRedirect(reply, {
       redirectTo: `${list.base}/partilhar`,
       flash: revoked
         ? { kind: 'success', key: 'flash.invitationRevoked' }
@@ -149,10 +149,10 @@ export function registerSharingRoutes(
       role === 'owner'
         ? await sharingService.handOver(db, list, id, { key })
         : await sharingService.setRole(db, list, id, role === 'none' ? null : role, key)
-    if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo: `${list.base}/partilhar` })
+    if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo: `${list.base}/partilhar` })
     logSecurityEvent(request, 'member.changed', { list: result.listId, member: id, role })
     const cancelled = linksBefore > 0 ? linksBefore - (await countLinks()) : 0
-    return sendRouteOutcome(request, reply, {
+    return sendRedirect(reply, {
       // After a transfer, the former owner's first list has the URL of an ordinary list.
       redirectTo: role === 'owner' ? `/listas/${result.listId}/partilhar` : `${list.base}/partilhar`,
       flash: {
@@ -180,10 +180,10 @@ export function registerSharingRoutes(
         formIdempotencyKey(getFormBody(request), 'leave')
       )
       if (!isSuccess(result)) {
-        return rejectAction(request, reply, result.status, { redirectTo: `${list.base}/partilhar` })
+        return rejectAction(reply, result.status, { redirectTo: `${list.base}/partilhar` })
       }
       logSecurityEvent(request, 'member.changed', { list: result.listId, member: accountId, role: 'none' })
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo: '/listas/',
         flash: { kind: 'success', key: 'flash.leftList', params: { name } },
         json: { status: result.status }

@@ -3,7 +3,7 @@ import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
 import { rejectAction } from '../../http/response/form-actions.ts'
-import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { sendPage, sendRedirect } from '../../http/response/respond.ts'
 import {
   parseShopName,
   parseShopReorderForm,
@@ -41,7 +41,7 @@ export function registerShopSortOrderRoutes(app: FastifyInstance, { shopService 
     const { id } = getSignedInAccount(request)
     if (request.query.loja === undefined) {
       const { shops: names, learns } = await shopService.getOverview(request.db, id)
-      return sendRouteOutcome(request, reply, {
+      return sendPage(reply, {
         json: () => ({ shops: names, learns }),
         page: () =>
           reply.page('items/shops', {
@@ -57,7 +57,7 @@ export function registerShopSortOrderRoutes(app: FastifyInstance, { shopService 
     const found = requestedShop === undefined ? undefined : await shopService.findShop(request.db, id, requestedShop)
     if (!found) throw notFoundError()
     const { shop, names } = found
-    return sendRouteOutcome(request, reply, {
+    return sendPage(reply, {
       json: () => ({ shop, names }),
       page: () =>
         reply.page('items/shops', {
@@ -81,11 +81,10 @@ export function registerShopSortOrderRoutes(app: FastifyInstance, { shopService 
         shop === ''
           ? await shopService.moveShop(request.db, id, name, target)
           : await shopService.moveName(request.db, id, shop, name, target)
-      if (result.status !== 'moved')
-        return rejectAction(request, reply, result.status, { redirectTo: buildShopUrl(shop) })
+      if (result.status !== 'moved') return rejectAction(reply, result.status, { redirectTo: buildShopUrl(shop) })
       const { order } = result
       const index = order.findIndex(other => foldCaseAndAccents(other) === foldCaseAndAccents(name))
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         // The fragment scrolls to the name's new position.
         redirectTo: `${buildShopUrl(shop)}#p-${index}`,
         flash: {
@@ -106,7 +105,7 @@ export function registerShopSortOrderRoutes(app: FastifyInstance, { shopService 
       if (value !== '1' && value !== '0') throw badRequestError('bad_field')
       const learns = value === '1'
       await shopService.setLearning(request.db, getSignedInAccount(request).id, learns)
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo: SHOPS_PATH,
         flash: { kind: 'success', key: learns ? 'flash.learns' : 'flash.learnsNot' },
         json: { learns }
@@ -124,7 +123,7 @@ export function registerShopSortOrderRoutes(app: FastifyInstance, { shopService 
       if (shop === undefined || (fields.name !== undefined && name === undefined)) throw badRequestError('bad_field')
       const forgotten = await shopService.removeOrder(request.db, getSignedInAccount(request).id, shop, name)
       const label = name ?? (shop === ANY_SHOP_ROW_KEY ? getRequestTranslator(request)('list.anywhere') : shop)
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo: name === undefined ? SHOPS_PATH : buildShopUrl(shop),
         flash: forgotten
           ? { kind: 'success', key: 'flash.placeForgotten', params: { name: label } }

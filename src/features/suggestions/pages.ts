@@ -3,7 +3,7 @@ import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { getSearchText } from '../../http/request/search-form.ts'
-import { sendRouteOutcome } from '../../http/response/respond.ts'
+import { sendPage, sendRedirect } from '../../http/response/respond.ts'
 import type { Language } from '../../i18n/index.ts'
 import { completeProductName } from '../../lists/aisles/completions.ts'
 import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../lists/amounts/quantity.ts'
@@ -27,7 +27,7 @@ export function registerSuggestionRoutes(app: FastifyInstance, deps: SuggestionR
   app.get<{ Querystring: RawFormValues }>(SUGGESTIONS_PATH, (request, reply) => {
     const query = getSearchText(request.query)
     const lang = getRequestLanguage(request)
-    return sendRouteOutcome(request, reply, {
+    return sendPage(reply, {
       json: async () => {
         const found = await deps.suggestionService.suggest(request.db, getSignedInAccount(request).id, query)
         return { suggestions: found.map(suggestion => toSuggestionJson(suggestion, lang)) }
@@ -48,7 +48,7 @@ export function registerSuggestionRoutes(app: FastifyInstance, deps: SuggestionR
       const forgotten =
         seenAt !== undefined &&
         (await removeSuggestedNames(deps, request.db, getSignedInAccount(request).id, [name], seenAt)) > 0
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo: USUAL_ITEMS_PATH,
         flash: forgotten
           ? { kind: 'success', key: 'flash.forgotten', params: { name } }
@@ -70,7 +70,7 @@ export function registerListSuggestionRoute(
     const language = getRequestLanguage(request)
     const found = await listSuggestionService.suggest(request.db, request.list, query, DEFAULT_SUGGESTION_COUNT)
     if (!found) throw notFoundError()
-    return sendRouteOutcome(request, reply, {
+    return sendPage(reply, {
       json: () => ({
         suggestions: found.map(suggestion => toSuggestionJson(suggestion, language)),
         completions: completeProductName(query, language, DEFAULT_SUGGESTION_COUNT, found)

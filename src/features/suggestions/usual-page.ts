@@ -4,7 +4,7 @@ import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
 import { sendConfirmation } from '../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import { toProductKey } from '../../lists/aisles/product-key.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
@@ -52,7 +52,7 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
 
   /** Renders the page with an error, because nothing was selected. */
   const rejectEmptySelection = (request: FastifyRequest, reply: FastifyReply) =>
-    sendRouteOutcome(request, reply, {
+    sendRejection(reply, {
       status: 400,
       error: 'invalid',
       message: getRequestTranslator(request)('move.none'),
@@ -92,7 +92,7 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
           json: message => ({ status: result.status, message })
         })
       default:
-        return rejectForm(request, reply, result.status, { page: renderWithErrors(request, reply) })
+        return rejectForm(reply, result.status, { page: renderWithErrors(request, reply) })
     }
   }
 
@@ -110,15 +110,15 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
       : await itemService.add(db, list, { items: [item], ifListed: 'report', shop: state.shop ?? '' }, identity)
     const params = { type: item.name }
     if (!result || result.status === 'allDuplicates') {
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo: buildSheetUrl(list, state, item.name),
         flash: { kind: 'info', key: 'flash.again', params },
         json: { status: 'allDuplicates' }
       })
     }
-    if (!isSuccess(result)) return rejectForm(request, reply, result.status, { page: renderWithErrors(request, reply) })
+    if (!isSuccess(result)) return rejectForm(reply, result.status, { page: renderWithErrors(request, reply) })
     const { status, version } = result
-    return sendRouteOutcome(request, reply, {
+    return sendRedirect(reply, {
       redirectTo: buildSheetUrl(list, withAddedVersion(state, version), item.name),
       flash: { kind: 'success', key: 'flash.added', params },
       json: { status, version }
@@ -152,8 +152,8 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const result = await historyService.undo(db, list, version, formIdempotencyKey(fields, 'undo', version))
     if (result.status === 'notFound') throw nothingToUndoError()
     const redirectTo = buildSheetUrl(list, state, name)
-    if (!isSuccess(result)) return rejectAction(request, reply, result.status, { redirectTo })
-    return sendRouteOutcome(request, reply, {
+    if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo })
+    return sendRedirect(reply, {
       redirectTo,
       flash: { kind: 'success', key: 'undo.done' },
       json: { status: result.status, version: result.version }
@@ -180,7 +180,7 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const forgotten =
       (await listSuggestionService.hide(db, list, names, seenAt)) ??
       (await removeSuggestedNames(deps, db, list.actorId, names, seenAt))
-    return sendRouteOutcome(request, reply, {
+    return sendRedirect(reply, {
       redirectTo: buildSheetUrl(list, parseSheetState(fields)),
       flash:
         forgotten > 0

@@ -14,7 +14,7 @@ import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendPage, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { rawValue } from '../../shared/form-schema.ts'
 
@@ -52,7 +52,7 @@ export function registerApiTokenPages(
   }
 
   app.get(TOKENS_PATH, (request, reply) =>
-    sendRouteOutcome(request, reply, { json: () => listTokens(request), page: () => renderPage(request, reply) })
+    sendPage(reply, { json: () => listTokens(request), page: () => renderPage(request, reply) })
   )
 
   app.post(TOKENS_PATH, { config: { form: newApiTokenForm, page: TOKENS_PATH } }, async (request, reply) => {
@@ -63,8 +63,7 @@ export function registerApiTokenPages(
     const page = (formErrors: FormErrors) => renderPage(request, reply, form, formErrors)
 
     const checked = newApiTokenForm.check(fields)
-    if (!checked.ok)
-      return sendRouteOutcome(request, reply, { status: 400, error: 'invalid', errors: checked.errors, page })
+    if (!checked.ok) return sendRejection(reply, { status: 400, error: 'invalid', errors: checked.errors, page })
     const { current, name, scope, days } = checked.value
     if (!isTokenScope(scope)) throw new Error('token scope was not validated')
     const check = await accountService.confirmPassword(db, account.id, current)
@@ -77,10 +76,10 @@ export function registerApiTokenPages(
       { name, scope, days },
       { operation: form.operation || generateRandomId(), secrets: config.sessionSecrets }
     )
-    if (created === 'full') return rejectForm(request, reply, 'tooManyTokens', { page })
+    if (created === 'full') return rejectForm(reply, 'tooManyTokens', { page })
     if (created === 'used') {
       form.operation = ''
-      return rejectForm(request, reply, 'keyReused', { page, key: 'tokens.again' })
+      return rejectForm(reply, 'keyReused', { page, key: 'tokens.again' })
     }
     // A password reset during the first check could not revoke this token, which did not exist yet.
     db.requireFreshRead()
@@ -92,7 +91,7 @@ export function registerApiTokenPages(
     }
     logSecurityEvent(request, 'token.made', { token: created.id, scope })
     // Only this response shows the token. A redirect would have to carry it along.
-    return sendRouteOutcome(request, reply, {
+    return sendPage(reply, {
       json: () => created,
       page: () => reply.page('account/token', { name, token: created.token })
     })
@@ -106,7 +105,7 @@ export function registerApiTokenPages(
       // Another account's token and a missing one get the same response.
       const revoked = await tokenService.revoke(request.db, getSignedInAccount(request).id, id)
       if (revoked) logSecurityEvent(request, 'token.revoked', { token: id })
-      return sendRouteOutcome(request, reply, {
+      return sendRedirect(reply, {
         redirectTo: TOKENS_PATH,
         flash: revoked ? { kind: 'success', key: 'flash.tokenRevoked' } : { kind: 'info', key: 'flash.tokenGone' },
         json: { revoked }

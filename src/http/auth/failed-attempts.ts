@@ -4,7 +4,7 @@ import type { PasswordCheckFailure } from '../../accounts/login/throttle.ts'
 import { formatDuration } from '../../i18n/index.ts'
 import { logSecurityEvent } from '../logging/security-log.ts'
 import { getRequestLanguage, getRequestTranslator } from '../request/language.ts'
-import { type FormErrors, type RejectedOutcome, sendRouteOutcome } from '../response/respond.ts'
+import { type FormErrors, type RejectedOutcome, sendRejection } from '../response/respond.ts'
 
 /** A form to render again after a failed attempt. */
 interface RejectedForm {
@@ -33,7 +33,7 @@ export function rejectThrottledForm(
   logSecurityEvent(request, event, { account, waitSeconds })
   const wait = formatDuration(getRequestLanguage(request), waitSeconds)
   const message = getRequestTranslator(request)(THROTTLE_MESSAGE_KEYS[event], { wait })
-  return sendRouteOutcome(request, reply, { ...form, status: 429, retryAfterSeconds: waitSeconds, message })
+  return sendRejection(reply, { ...form, status: 429, retryAfterSeconds: waitSeconds, message })
 }
 
 /** Rejects a login that was wrong (401) or throttled (429), and logs it. `whenWrong` is what the form then shows. */
@@ -50,7 +50,7 @@ export function rejectFailedLogin(
       return rejectThrottledForm(request, reply, { ...failure, account }, 'login.throttled', form)
     case 'wrongPassword':
       logSecurityEvent(request, 'login.failed', { account })
-      return sendRouteOutcome(request, reply, { ...form, status: 401, ...whenWrong })
+      return sendRejection(reply, { ...form, status: 401, ...whenWrong })
   }
 }
 
@@ -66,7 +66,7 @@ export function rejectFailedPasswordCheck(
       return rejectThrottledForm(request, reply, failure, 'password.throttled', form)
     case 'wrongPassword':
       logSecurityEvent(request, 'password.wrong')
-      return sendRouteOutcome(request, reply, {
+      return sendRejection(reply, {
         ...form,
         status: 400,
         errors: { password: { key: 'field.passwordWrong' } }

@@ -2,7 +2,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify'
 import { rawValue } from '../../shared/form-schema.ts'
 import { logSecurityEvent } from '../logging/security-log.ts'
 import { getFormBody } from '../request/body-parser.ts'
-import { sendRouteOutcome } from '../response/respond.ts'
+import { sendRedirect } from '../response/respond.ts'
 import { endLoginSession } from './session.ts'
 
 /**
@@ -22,7 +22,7 @@ export async function handleLogoutRequest(request: FastifyRequest, reply: Fastif
     await endLoginSession(request, reply)
     logSecurityEvent(request, 'logout', { account: account.id })
   }
-  return sendRouteOutcome(request, reply, {
+  return sendRedirect(reply, {
     redirectTo: '/',
     ...(account && { flash: { kind: 'info', key: 'flash.signedOut' } })
   })

@@ -2,7 +2,7 @@ import type { FastifyReply } from 'fastify'
 import { type MessageDescriptor, translateMessage } from '../../i18n/index.ts'
 import { getRequestTranslator } from '../request/language.ts'
 import type { FlashActionButton, FlashMessage } from './flash.ts'
-import { type ActionJson, sendRouteOutcome } from './respond.ts'
+import { type ActionJson, sendRedirect } from './respond.ts'
 
 /** More buttons would not fit beside Undo on a phone. */
 const MAX_BUTTONS = 3
@@ -32,7 +32,7 @@ export function sendConfirmation(reply: FastifyReply, confirmation: Confirmation
   const { message, undoVersion, undoBase, kind, buttons = [], redirectTo, json, isCreated } = confirmation
   const [action, ...moreActions] = buttons.filter(button => button !== undefined).slice(0, MAX_BUTTONS)
   const hasUndo = undoVersion !== undefined
-  return sendRouteOutcome(request, reply, {
+  return sendRedirect(reply, {
     redirectTo: redirectTo ?? `${request.list.base}/`,
     flash: {
       kind: kind ?? (hasUndo ? 'success' : 'info'),

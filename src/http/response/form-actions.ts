@@ -6,7 +6,7 @@ import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { getFormBody } from '../request/body-parser.ts'
 import { getRequestTranslator, wantsJson } from '../request/language.ts'
 import { ERROR_MAP, type ErrorMapEntry, type ServiceRejectionReason } from './error-map.ts'
-import { type FormErrors, sendRouteOutcome } from './respond.ts'
+import { type FormErrors, sendRedirect, sendRejection } from './respond.ts'
 
 /** Helpers shared by the handlers of page buttons and forms. */
 
@@ -50,17 +50,17 @@ function describeRejection(
  * @throws AppError not_found if the reason has no page message
  */
 export function rejectAction(
-  request: FastifyRequest,
   reply: FastifyReply,
   reason: ServiceRejectionReason,
   { redirectTo, ...override }: { redirectTo: string; key?: MessageKey; params?: I18nMessageParams }
 ): unknown {
+  const { request } = reply
   const { error, key, params = override.params } = describeRejection(reason, override.key)
   if (wantsJson(request)) {
     const message = getRequestTranslator(request)(key, params)
-    return sendRouteOutcome(request, reply, { status: 409, error, message, page: async () => message })
+    return sendRejection(reply, { status: 409, error, message, page: async () => message })
   }
-  return sendRouteOutcome(request, reply, { redirectTo, flash: { kind: 'error', key, ...(params && { params }) } })
+  return sendRedirect(reply, { redirectTo, flash: { kind: 'error', key, ...(params && { params }) } })
 }
 
 interface RejectFormOptions {
@@ -76,14 +76,14 @@ interface RejectFormOptions {
  * @throws AppError not_found if the reason has no page message
  */
 export function rejectForm(
-  request: FastifyRequest,
   reply: FastifyReply,
   reason: ServiceRejectionReason,
   { page, field, key: overrideKey, json }: RejectFormOptions
 ): unknown {
+  const { request } = reply
   const { error, key, params } = describeRejection(reason, overrideKey)
   const fieldError = { key, ...(params && { params }) }
-  return sendRouteOutcome(request, reply, {
+  return sendRejection(reply, {
     status: 409,
     error,
     page,

@@ -1,3 +1,6 @@
+// Sends a page route's response as HTML, a redirect or JSON, depending on what the client accepts. The handler must
+// return the result.
+
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { FieldErrors } from '../../shared/form-schema.ts'
 import { getRequestTranslator, wantsJson } from '../request/language.ts'
@@ -25,10 +28,10 @@ const JSON_STATUSES = {
 /** The JSON body after a successful action. Its `status` is sent as `JSON_STATUSES` spells it. */
 export type ActionJson = { status?: keyof typeof JSON_STATUSES; [member: string]: unknown }
 
-/** A page to show. Without `json`, JSON clients get the page too. */
+/** A page to show, and what JSON clients get instead. */
 interface PageOutcome {
   page: () => Promise<unknown>
-  json?: () => unknown
+  json: () => unknown
 }
 
 /** A successful action, after which browsers are redirected. Without `json`, JSON clients are redirected too. */
@@ -54,28 +57,15 @@ export interface RejectedOutcome {
   page: (errors: FormErrors) => Promise<unknown>
 }
 
-type RouteOutcome = PageOutcome | RedirectOutcome | RejectedOutcome
-
-/**
- * Sends a handler's outcome as HTML, a redirect or JSON, depending on what the client accepts. The handler must return
- * the result.
- */
-export function sendRouteOutcome(request: FastifyRequest, reply: FastifyReply, outcome: RouteOutcome): unknown {
-  const isJson = wantsJson(request)
-  if ('error' in outcome) return sendRejection(request, reply, outcome, isJson)
-  if ('redirectTo' in outcome) return sendRedirect(request, reply, outcome, isJson)
-  if (!isJson || !outcome.json) return outcome.page()
+export function sendPage(reply: FastifyReply, { page, json }: PageOutcome): unknown {
+  if (!wantsJson(reply.request)) return page()
   reply.header('cache-control', 'no-store')
-  return outcome.json()
+  return json()
 }
 
-function sendRedirect(
-  request: FastifyRequest,
-  reply: FastifyReply,
-  { redirectTo, flash, json, status = 200 }: RedirectOutcome,
-  isJson: boolean
-): unknown {
-  if (!isJson || !json) {
+export function sendRedirect(reply: FastifyReply, { redirectTo, flash, json, status = 200 }: RedirectOutcome): unknown {
+  const { request } = reply
+  if (!wantsJson(request) || !json) {
     if (flash) setFlashMessage(reply, flash)
     return reply.redirect(redirectTo, 303)
   }
@@ -90,17 +80,13 @@ function sendRedirect(
   })
 }
 
-function sendRejection(
-  request: FastifyRequest,
-  reply: FastifyReply,
-  outcome: RejectedOutcome,
-  isJson: boolean
-): unknown {
+export function sendRejection(reply: FastifyReply, outcome: RejectedOutcome): unknown {
+  const { request } = reply
   const { status, error, errors = {}, message = null, retryAfterSeconds, json, page } = outcome
   reply.status(status)
   if (retryAfterSeconds !== undefined) reply.header('retry-after', retryAfterSeconds)
   const fields = translateErrors(request, errors)
-  if (!isJson) return page({ errors: fields, formError: message })
+  if (!wantsJson(request)) return page({ errors: fields, formError: message })
   reply.header('cache-control', 'no-store')
   // Include a fresh CSRF token for the retry, as the re-rendered form would.
   return reply.send({

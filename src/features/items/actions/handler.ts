@@ -109,9 +109,9 @@ function respond(
       return respondItemsAlreadyRemoved(historyService, request, reply, result.ids, result.json)
     case 'outdated': {
       const params = { type: result.name }
-      return rejectAction(request, reply, 'overtaken', { redirectTo, key: `outdated.${result.reason}`, params })
+      return rejectAction(reply, 'overtaken', { redirectTo, key: `outdated.${result.reason}`, params })
     }
     default:
-      return rejectAction(request, reply, result.status, { redirectTo })
+      return rejectAction(reply, result.status, { redirectTo })
   }
 }

@@ -4,7 +4,7 @@ import { hasJsonBody, wantsJson } from '../../../http/request/language.ts'
 import { sendConfirmation } from '../../../http/response/confirmation.ts'
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import { getRawFormIdempotencyKey, isFromBrowserOutbox, rejectForm } from '../../../http/response/form-actions.ts'
-import { type FormErrors, sendRouteOutcome } from '../../../http/response/respond.ts'
+import { type FormErrors, sendRejection } from '../../../http/response/respond.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
 import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
@@ -67,7 +67,7 @@ function respond(
     return { page, json: { operation: submitted.form.operation } }
   }
   const rejectFields = (errors: FieldErrors) =>
-    sendRouteOutcome(request, reply, { status: 400, error: 'invalid', errors, ...withSubmittedForm() })
+    sendRejection(reply, { status: 400, error: 'invalid', errors, ...withSubmittedForm() })
 
   switch (result.status) {
     case 'applied':
@@ -87,11 +87,11 @@ function respond(
     case 'keyReused': {
       // The browser resubmitted an old page. Its current input has not been added, and needs a new idempotency key.
       const withNewKey = withSubmittedForm({ operation: generateRandomId() })
-      return rejectForm(request, reply, result.status, { ...withNewKey, key: 'operation.reused' })
+      return rejectForm(reply, result.status, { ...withNewKey, key: 'operation.reused' })
     }
     default: {
       const field = isQuick ? quickEntryForm.fields.entry : itemFieldsForm.fields.name
-      return rejectForm(request, reply, result.status, { ...withSubmittedForm(), field: field.name })
+      return rejectForm(reply, result.status, { ...withSubmittedForm(), field: field.name })
     }
   }
 }

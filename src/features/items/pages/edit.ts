@@ -5,7 +5,7 @@ import { runWithHistoryReadLimit } from '../../../http/request/history-concurren
 import { getRequestLanguage, getRequestTranslator, wantsJson } from '../../../http/request/language.ts'
 import { sendConfirmation } from '../../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRejection } from '../../../http/response/respond.ts'
 import { hasRole } from '../../../lists/access.ts'
 import { formatQuantityWithUnit, getQuantityStep } from '../../../lists/amounts/quantity.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
@@ -192,7 +192,7 @@ export function registerEditItemRoutes(
       const rejectFields = async (errors: FieldErrors) => {
         const item = await findItem(request)
         if (!item) return respondItemRemoved(request, reply)
-        return sendRouteOutcome(request, reply, {
+        return sendRejection(reply, {
           status: 400,
           error: 'invalid',
           errors,
@@ -234,7 +234,7 @@ export function registerEditItemRoutes(
         case 'keyReused': {
           const item = await findItem(request)
           if (!item) return respondItemRemoved(request, reply)
-          return rejectForm(request, reply, 'keyReused', pageWith({ item, form, seen, choices: [] }))
+          return rejectForm(reply, 'keyReused', pageWith({ item, form, seen, choices: [] }))
         }
         case 'conflict': {
           const { item } = result
@@ -251,13 +251,13 @@ export function registerEditItemRoutes(
           )
           // The price input shows a shelf price only in the absence of a price.
           if (yours.shelf_price) yours.price = ''
-          return rejectForm(request, reply, 'conflict', {
+          return rejectForm(reply, 'conflict', {
             ...pageWith({ item, form: { ...savedValues, ...yours }, choices }),
             ...(wantsJson(request) && { json: { conflicts: await toConflictsJson(request, item, choices) } })
           })
         }
         default:
-          return rejectAction(request, reply, result.status, { redirectTo: `${list.base}/` })
+          return rejectAction(reply, result.status, { redirectTo: `${list.base}/` })
       }
     }
   )

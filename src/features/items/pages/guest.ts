@@ -7,7 +7,7 @@ import { getRequestTranslator } from '../../../http/request/language.ts'
 import { sendConfirmation } from '../../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../../http/response/form-actions.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../../http/response/respond.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
 import { quickEntryForm } from '../../../lists/items/schema.ts'
@@ -90,7 +90,7 @@ export async function registerGuestLinkRoutes(
       const redirectTo = request.list.base
       const saved = await saveSubmittedTicks(itemService, request)
       if (saved.status === 'nothingToDo') throw badRequestError()
-      if (!isSuccess(saved)) return rejectAction(request, reply, saved.status, { redirectTo })
+      if (!isSuccess(saved)) return rejectAction(reply, saved.status, { redirectTo })
       const { status, version, missing } = saved
       const json = (message: string) => ({ status, version, missing, message })
       return sendConfirmation(reply, { kind: 'success', message: saved.message, redirectTo, json })
@@ -101,17 +101,17 @@ export async function registerGuestLinkRoutes(
       const entry = rawValue(fields, 'entry')
       const page = (formErrors: FormErrors) => renderPage(request, reply, entry, formErrors)
       const rejectFields = (errors: FieldErrors) =>
-        sendRouteOutcome(request, reply, { status: 400, error: 'invalid', errors, page })
+        sendRejection(reply, { status: 400, error: 'invalid', errors, page })
       const confirm = (messages: MessageDescriptor[]) => {
         const [first, ...others] = messages.flatMap(({ also = [], ...message }) => [message, ...also])
-        return sendRouteOutcome(request, reply, {
+        return sendRedirect(reply, {
           redirectTo: buildPageUrl(request, parsePageAndShopFilter(fields).page),
           flash: first ? { kind: 'success', ...first, also: others } : { kind: 'info', key: 'flash.nothingTicked' }
         })
       }
 
       const saved = await saveSubmittedTicks(itemService, request)
-      if (!isSuccess(saved) && saved.status !== 'nothingToDo') return rejectForm(request, reply, saved.status, { page })
+      if (!isSuccess(saved) && saved.status !== 'nothingToDo') return rejectForm(reply, saved.status, { page })
       const tickMessages = isSuccess(saved) ? [saved.message] : []
       if (entry === '') return confirm(tickMessages)
       const { form, result } = await add(request, entry)
@@ -125,7 +125,7 @@ export async function registerGuestLinkRoutes(
         case 'otherCurrency':
           return rejectFields({ entry: { key: 'currency.guest', params: { currency: result.currency } } })
         default:
-          return rejectForm(request, reply, result.status, { page, field: 'entry' })
+          return rejectForm(reply, result.status, { page, field: 'entry' })
       }
     })
   })

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Config } from '../../../config/config.ts'
 import { getRequestLanguage } from '../../../http/request/language.ts'
-import { NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
+import { NO_ERRORS, sendPage } from '../../../http/response/respond.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
 import { itemFieldsForm } from '../../../lists/items/schema.ts'
 import { findServings, MAX_SERVINGS } from '../../../lists/quick-entry/servings.ts'
@@ -72,7 +72,7 @@ export function registerListPageRoutes(scope: FastifyInstance, deps: ListPageDep
     const { query } = request
     // Input from before a login arrives in the query string.
     const isQuick = rawValue(query, itemFieldsForm.fields.name.name) === ''
-    return sendRouteOutcome(request, reply, {
+    return sendPage(reply, {
       json: () => legacyListJson.read(request, reply, parseNumericId(query.before)),
       page: () => renderList(request, reply, getAddItemFormState(query, isQuick), NO_ERRORS)
     })

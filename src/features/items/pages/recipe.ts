@@ -4,7 +4,7 @@ import { getFormBody } from '../../../http/request/body-parser.ts'
 import { createDisconnectSignal } from '../../../http/request/disconnect-signal.ts'
 import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
 import { rejectForm } from '../../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, sendRouteOutcome } from '../../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendPage, sendRejection } from '../../../http/response/respond.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
 import { quickEntryForm } from '../../../lists/items/schema.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
@@ -56,13 +56,13 @@ export function registerRecipeRoutes(
     const signal = createDisconnectSignal(reply)
     const result = await recipeService.read(db, list.actorId, url, signal, headers['accept-language'])
     if (result.status !== 'done') {
-      return rejectForm(request, reply, result.status, {
+      return rejectForm(reply, result.status, {
         field: quickEntryForm.fields.entry.name,
         page: errors => render(request, reply, `${entry}\n${offered}`.trim(), errors)
       })
     }
     const text = `${otherText}\n\n${formatRecipeAsText(result.recipe, getRequestTranslator(request))}`.trim()
-    return sendRouteOutcome(request, reply, {
+    return sendPage(reply, {
       json: () => ({ text }),
       page: () => render(request, reply, text, NO_ERRORS)
     })
@@ -78,7 +78,7 @@ export function registerRecipeRoutes(
     if (scaled) return render(request, reply, scaled.text, NO_ERRORS, scaled.originals)
     const parsed = parseQuickEntryText(recipe.text)
     const t = getRequestTranslator(request)
-    return sendRouteOutcome(request, reply, {
+    return sendRejection(reply, {
       status: 400,
       error: 'invalid',
       errors: { entry: parsed.ok ? { key: 'recipe.noServings' } : quickEntryErrorsToFieldError(parsed.errors, t) },

@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Config } from '../../../config/config.ts'
 import { checkListAccess } from '../../../http/auth/list-access.ts'
 import type { FlashMessage } from '../../../http/response/flash.ts'
-import { sendRouteOutcome } from '../../../http/response/respond.ts'
+import { sendRedirect } from '../../../http/response/respond.ts'
 import { hasRole } from '../../../lists/access.ts'
 import { listBasePath } from '../../../lists/ids.ts'
 import type { LastListService } from '../../../lists/last-used/service.ts'
@@ -43,7 +43,7 @@ export function registerShareTargetRoute(
 
   scope.get<{ Querystring: RawFormValues }>(SHARE_TARGET_PATH, async (request, reply) => {
     const redirect = (redirectTo: string, flash?: FlashMessage) =>
-      sendRouteOutcome(request, reply.header('cache-control', 'no-store'), { redirectTo, ...(flash && { flash }) })
+      sendRedirect(reply.header('cache-control', 'no-store'), { redirectTo, ...(flash && { flash }) })
     const shared = getSharedText(name => rawValue(request.query, name))
     // A site's own share button sends one line about the page, and the link apart from it.
     const withUrl = `${shared} ${rawValue(request.query, 'url')}`.trim()
