@@ -1,3 +1,3 @@
 // Loaded on the page of an item's pictures.
 
-import '../elements/picture-form.ts'
+import '../elements/editor/picture-form.ts'

@@ -1,3 +1,3 @@
 // Loaded with app.ts on the shop pages. Without it, everything still works with buttons.
 
-import '../elements/ordered-list.ts'
+import '../elements/pages/ordered-list.ts'

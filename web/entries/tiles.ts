@@ -1,8 +1,8 @@
 // Loaded by app.ts on a list's page. It shows the sheet of tiles on top of the list.
 
-import { TileAdditions } from '../elements/tile-additions.ts'
-import { TileDialog } from '../elements/tile-dialog.ts'
-import { TileSheetSource } from '../elements/tile-sheet-source.ts'
+import { TileAdditions } from '../elements/tiles/tile-additions.ts'
+import { TileDialog } from '../elements/tiles/tile-dialog.ts'
+import { TileSheetSource } from '../elements/tiles/tile-sheet-source.ts'
 
 let source: TileSheetSource | undefined
 let additions: TileAdditions | undefined

@@ -13,9 +13,11 @@ const read = (path: string) => readFileSync(join(REPO_ROOT, path), 'utf8')
  * prefix.
  */
 const findUsedKeys = (folder: string): string[] =>
-  readdirSync(join(REPO_ROOT, folder)).flatMap(name =>
-    [...read(`${folder}/${name}`).matchAll(/['`]((?:list|flash|resend|cluster)\.[\w.]+)/g)].map(([, key = '']) => key)
-  )
+  readdirSync(join(REPO_ROOT, folder), { recursive: true, encoding: 'utf8' })
+    .filter(name => name.endsWith('.ts'))
+    .flatMap(name =>
+      [...read(`${folder}/${name}`).matchAll(/['`]((?:list|flash|resend|cluster)\.[\w.]+)/g)].map(([, key = '']) => key)
+    )
 
 /** Returns the message keys that a page's template embeds for its scripts. */
 const findEmbeddedKeys = (view: string): string[] => {

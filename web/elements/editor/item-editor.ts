@@ -1,0 +1,303 @@
+// The editors and the aisle picker, which open in a row's panel.
+
+import { AISLES } from '../../../src/lists/aisles/aisle.ts'
+import {
+  formatQuantity,
+  MAX_QUANTITY,
+  MAX_UNIT_LENGTH,
+  parseQuantityField,
+  parseUnitField
+} from '../../../src/lists/amounts/quantity.ts'
+import { MAX_NOTE_LENGTH } from '../../../src/lists/limits.ts'
+import type { EnteredPrice } from '../../../src/lists/prices/entered-price.ts'
+import { buildPriceEditFields } from '../../../src/lists/prices/form-fields.ts'
+import { hasAnyPrice } from '../../../src/lists/prices/price.ts'
+import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../../src/shared/text.ts'
+import { type ItemRowTargetState, isTemporaryItemId } from '../../outbox/entry.ts'
+import { createElement, createNonSubmitButton, setElementTextIfChanged } from '../../shared/dom.ts'
+import { isImeComposing } from '../../shared/ime-composition.ts'
+import { ACCEPTED_IMAGE_TYPES, downscaleImageBeforeUpload } from '../../shared/resize-image.ts'
+import { getPageLanguage, type MessageKey, t } from '../../shared/texts.ts'
+import { type DisplayedItem, hasListPrices } from '../list/item-rows.ts'
+import { keepAboveKeyboard, scrollIntoViewWithFocus } from './above-keyboard.ts'
+import { PriceEditor, predictPrices } from './price-editor.ts'
+import { ShopEditor } from './shop-editor.ts'
+
+export interface ItemEditorHost {
+  item: DisplayedItem
+  /** The URL of the item's own page; undefined if it cannot be opened at present. */
+  pageUrl: string | undefined
+  hasAisles: boolean
+  /** Receives the fields of the item's form, and their effect on the row. */
+  save(fields: Record<string, string>, effect: ItemRowTargetState): void
+  addPicture(content: Blob): void
+  close(): void
+}
+
+type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
+
+/** The fields of a row that an edit sets one by one, unlike its quantity and unit. */
+const EDITED_KEYS = ['name', 'shop', 'note', 'aisle', 'price', 'pricePer', 'shelfPrice', 'shelfUnit'] as const
+
+/** Returns an item's form fields, apart from its prices. */
+const toFormFields = ({ name, thousandths, unit, shop, note, aisle }: DisplayedItem): Record<string, string> => ({
+  product_type: name,
+  quantity: formatQuantity(thousandths, getPageLanguage()),
+  unit,
+  local: shop,
+  note,
+  aisle
+})
+
+/** Returns the fields of an edit, each with the value that the user saw. The server leaves the unchanged ones alone. */
+function buildEditFields(item: DisplayedItem, edited: DisplayedItem, entered?: EnteredPrice): Record<string, string> {
+  const seen = Object.entries(toFormFields(item)).map(([name, value]) => [`seen_${name}`, value])
+  // An unsent item without a price may get its last one, which the user has not seen.
+  const isPriceUnknown = isTemporaryItemId(item.id) && !hasAnyPrice(item)
+  const prices = Object.entries(buildPriceEditFields(item, edited, entered, getPageLanguage())).filter(
+    ([name]) => !(isPriceUnknown && name.startsWith('seen_'))
+  )
+  return { ...toFormFields(edited), ...Object.fromEntries([...seen, ...prices]) }
+}
+
+function saveChanges({ item, save, close }: ItemEditorHost, edited: DisplayedItem, entered?: EnteredPrice): void {
+  const result = predictPrices(item, edited, entered)
+  const keys = EDITED_KEYS.filter(key => result[key] !== item[key])
+  const { thousandths, unit } = edited
+  const hasNewAmount = thousandths !== item.thousandths || unit !== item.unit
+  close()
+  if (keys.length === 0 && !hasNewAmount) return
+  save(buildEditFields(item, edited, entered), {
+    id: item.id,
+    ...Object.fromEntries(keys.map(key => [key, result[key]])),
+    ...(hasNewAmount && { thousandths, unit })
+  })
+}
+
+function setUpControl<C extends Control>(control: C, attributes: Record<string, string | number>): C {
+  for (const [name, value] of Object.entries({ dir: 'auto', autocomplete: 'off', ...attributes }))
+    control.setAttribute(name, String(value))
+  return control
+}
+
+function createParent(tag: 'div' | 'label' | 'summary' | 'details', className: string, ...children: (Node | string)[]) {
+  const parent = createElement(tag, className)
+  parent.append(...children)
+  return parent
+}
+
+const createField = (label: MessageKey, control: Control): HTMLElement => createParent('label', '', t(label), control)
+
+function createAisleSelect({ aisle }: DisplayedItem): HTMLSelectElement {
+  const select = createElement('select')
+  // An unsent item has no aisle yet.
+  if (aisle === '') select.append(Object.assign(createElement('option', '', t('aisles.automatic')), { value: '' }))
+  for (const value of AISLES) select.append(Object.assign(createElement('option', '', t(`aisle.${value}`)), { value }))
+  return select
+}
+
+/** Returns a link to the item's page, or else a control that queues a picture. */
+function createPageLinkOrPictureInput({ pageUrl, addPicture }: ItemEditorHost): HTMLElement {
+  if (pageUrl) return Object.assign(createElement('a', 'usual', t('list.js.itemPage')), { href: pageUrl })
+  const label = createElement('label', 'usual', t('pictures.add'))
+  const input = Object.assign(createElement('input', 'unseen'), { type: 'file', accept: ACCEPTED_IMAGE_TYPES.join() })
+  input.addEventListener('change', async () => {
+    const [file] = Array.from(input.files ?? [])
+    if (file) addPicture(await downscaleImageBeforeUpload(file))
+  })
+  label.append(input)
+  return label
+}
+
+/** Creates a control for each of an item's fields. The inputs for the price and for another shop start empty. */
+function createControls(item: DisplayedItem) {
+  const createInput = (attributes: Record<string, string | number>) => setUpControl(createElement('input'), attributes)
+  const filled = {
+    name: createInput({ name: 'product_type', maxlength: MAX_TEXT_FIELD_LENGTH }),
+    quantity: createInput({ name: 'quantity', inputmode: 'decimal' }),
+    unit: createInput({ name: 'unit', maxlength: MAX_UNIT_LENGTH, autocapitalize: 'none' }),
+    note: setUpControl(createElement('textarea'), { name: 'note', rows: 1, maxlength: MAX_NOTE_LENGTH }),
+    aisle: setUpControl(createAisleSelect(item), { name: 'aisle' })
+  }
+  const values = toFormFields(item)
+  for (const control of Object.values(filled)) control.value = values[control.name] ?? ''
+  return {
+    ...filled,
+    shop: createInput({ name: 'local', maxlength: MAX_TEXT_FIELD_LENGTH }),
+    price: createInput({ name: 'price', inputmode: 'decimal' })
+  }
+}
+
+/**
+ * The item's fields, arranged as on its page (views/partials/item-fields.njk). The element has the class `dirty` once
+ * something was entered.
+ */
+class ItemEditor {
+  readonly element = createElement('div', 'editor')
+  readonly controls: ReturnType<typeof createControls>
+  private readonly host: ItemEditorHost
+  private readonly prices: PriceEditor
+  private readonly shops: ShopEditor
+  private readonly pageControl: HTMLElement
+  private readonly summary = createElement('span')
+  private readonly error = Object.assign(createElement('p', 'wrong'), { id: 'e-editor' })
+
+  constructor(host: ItemEditorHost, isPriceOnly: boolean) {
+    this.host = host
+    this.controls = createControls(host.item)
+    this.prices = new PriceEditor(host.item, this.controls.price)
+    this.shops = new ShopEditor(host.item.shop, this.controls.shop)
+    this.pageControl = createPageLinkOrPictureInput(host)
+    this.error.setAttribute('role', 'alert')
+    const actions = createParent(
+      'div',
+      'editor-actions',
+      createNonSubmitButton('primary', t('item.save'), () => this.save()),
+      createNonSubmitButton('', t('list.js.cancel'), host.close)
+    )
+    const fields = isPriceOnly ? [this.prices.element] : [...this.createMainFields(), this.createDetails()]
+    this.element.append(...fields, this.error, actions)
+    this.element.addEventListener('input', this.onInput)
+    this.element.addEventListener('keydown', this.onKeyDown)
+    this.showSummary()
+  }
+
+  private createMainFields(): HTMLElement[] {
+    const { name, quantity, unit, note } = this.controls
+    for (const attribute of ['aria-label', 'placeholder']) unit.setAttribute(attribute, t('file.column.unit'))
+    return [
+      createField('file.column.name', name),
+      createParent('div', 'amount-fields', createField('file.column.quantity', quantity), unit),
+      createField('file.column.note', note)
+    ]
+  }
+
+  private createDetails(): HTMLElement {
+    const details = createParent(
+      'details',
+      'item-details',
+      createParent('summary', '', t('list.js.details'), ' ', this.summary),
+      this.shops.element,
+      ...(hasListPrices() ? [this.prices.element] : []),
+      createParent(
+        'div',
+        'editor-actions',
+        ...(this.host.hasAisles ? [createField('file.column.aisle', this.controls.aisle)] : []),
+        this.pageControl
+      )
+    )
+    details.addEventListener('toggle', () => void this.shops.loadOfferedShops(), { once: true })
+    details.addEventListener('toggle', () => scrollIntoViewWithFocus(this.element))
+    return details
+  }
+
+  /** Shows the value of each folded field, or its label if it has none. */
+  private showSummary(): void {
+    const aisle = AISLES.find(key => key === this.controls.aisle.value)
+    const parts = [
+      this.shops.value || t('file.column.shop'),
+      hasListPrices() && (this.prices.summary || t('file.column.price')),
+      this.host.hasAisles && t(aisle ? `aisle.${aisle}` : 'file.column.aisle')
+    ]
+    setElementTextIfChanged(this.summary, parts.filter(Boolean).join(' · '))
+  }
+
+  private readAmount() {
+    const { quantity, unit } = this.controls
+    return {
+      thousandths: parseQuantityField(quantity.value.trim()).value,
+      unit: parseUnitField(unit.value.trim()).value
+    }
+  }
+
+  private reject(control: Control, text: string): void {
+    this.error.textContent = text
+    control.setAttribute('aria-invalid', 'true')
+    control.setAttribute('aria-describedby', this.error.id)
+    control.closest('details')?.setAttribute('open', '')
+    control.focus()
+    this.error.scrollIntoView({ block: 'nearest' })
+  }
+
+  private save(): void {
+    const { controls, host } = this
+    for (const control of Object.values(controls))
+      for (const name of ['aria-invalid', 'aria-describedby']) control.removeAttribute(name)
+    const { thousandths, unit } = this.readAmount()
+    const price = this.prices.read()
+    const texts = {
+      name: controls.name.value.trim(),
+      note: controls.note.value.trim(),
+      shop: this.shops.value,
+      aisle: controls.aisle.value
+    }
+    if (!hasVisibleCharacters(texts.name)) this.reject(controls.name, t('field.required'))
+    else if (thousandths === undefined) this.reject(controls.quantity, t('field.amount', { max: MAX_QUANTITY }))
+    else if (unit === undefined) this.reject(controls.unit, t('field.unit'))
+    else if (Array.from(texts.shop).length > MAX_TEXT_FIELD_LENGTH)
+      this.reject(controls.shop, t('field.tooLong', { max: MAX_TEXT_FIELD_LENGTH }))
+    else if (price.error) this.reject(controls.price, price.error)
+    else saveChanges(host, { ...host.item, ...texts, thousandths, unit }, price.entered)
+  }
+
+  private readonly onInput = ({ target }: Event): void => {
+    if ((target as Control).type === 'file') return
+    this.element.classList.add('dirty')
+    const { thousandths, unit } = this.readAmount()
+    this.prices.update(thousandths === undefined || unit === undefined ? undefined : { thousandths, unit })
+    this.showSummary()
+    this.passInputToPageLink()
+  }
+
+  /** Lets the item's page take over what was entered. */
+  private passInputToPageLink(): void {
+    const { item, pageUrl } = this.host
+    if (!pageUrl) return
+    const { price: _, ...controls } = this.controls
+    const query = new URLSearchParams({
+      ...buildEditFields(item, item),
+      ...Object.fromEntries(Object.values(controls).map(({ name, value }) => [name, value])),
+      local: this.shops.value,
+      ...this.prices.pageFields
+    })
+    this.pageControl.setAttribute('href', `${pageUrl}?${query}`)
+  }
+
+  private readonly onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' || isImeComposing(event) || !(event.target as Element).matches('input[name]')) return
+    // Enter would otherwise press the first button of the list's form.
+    event.preventDefault()
+    this.save()
+  }
+}
+
+/** Replaces a panel's buttons with the item's fields. */
+function showFields(panel: Element, host: ItemEditorHost, isPriceOnly: boolean): void {
+  const { element, controls } = new ItemEditor(host, isPriceOnly)
+  panel.replaceChildren(element)
+  ;(isPriceOnly ? controls.price : controls.name).focus({ preventScroll: true })
+  // Typing then replaces the old price.
+  if (isPriceOnly) controls.price.select()
+  panel.scrollIntoView({ block: 'nearest' })
+  keepAboveKeyboard(element)
+}
+
+export const showEditor = (panel: Element, host: ItemEditorHost): void => showFields(panel, host, false)
+
+export const showPriceEditor = (panel: Element, host: ItemEditorHost): void => showFields(panel, host, true)
+
+/** Replaces a panel's buttons with one for each aisle, which saves at once. */
+export function showAislePicker(panel: Element, host: ItemEditorHost): void {
+  const picker = createElement('div', 'editor aisle-picker')
+  for (const aisle of AISLES) {
+    const button = createNonSubmitButton('', t(`aisle.${aisle}`), () => saveChanges(host, { ...host.item, aisle }))
+    button.dataset.aisle = aisle
+    button.setAttribute('aria-pressed', String(aisle === host.item.aisle))
+    picker.append(button)
+  }
+  panel.replaceChildren(picker)
+  ;(picker.querySelector<HTMLElement>('[aria-pressed="true"]') ?? picker.querySelector('button'))?.focus({
+    preventScroll: true
+  })
+  panel.scrollIntoView({ block: 'nearest' })
+}

@@ -1,0 +1,72 @@
+// Reads the text of the quick-entry field as the server will, as far as the page knows the account's shops and names.
+
+import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../../src/lists/amounts/quantity.ts'
+import type { PreviewResponse } from '../../../src/lists/items/preview-format.ts'
+import { toPricePer } from '../../../src/lists/prices/basis.ts'
+import { getDefaultPricePer } from '../../../src/lists/prices/price.ts'
+import { parseQuickEntryText, type QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
+import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
+import { findKnownNameWithNumber } from '../../../src/lists/quick-entry/numbered-names.ts'
+import { splitShopNames } from '../../../src/lists/shops/shop-names.ts'
+import { foldCaseAndAccents } from '../../../src/shared/text.ts'
+import type { EnteredNameAndAmount } from '../../outbox/entry.ts'
+import { querySelectorOrThrow } from '../../shared/dom.ts'
+import { getPageLanguage } from '../../shared/texts.ts'
+import { readExpectedCurrency } from '../list/price-rows.ts'
+import { getCurrencyOfLines } from './price-preview.ts'
+
+/** What the server's responses have told this page. */
+export const knownToAccount = {
+  shops: [] as readonly string[],
+  /** Folded names, so that the number in a name like `19 Crimes` is not read as a quantity. */
+  names: new Set<string>(),
+  priceBases: [] as PreviewResponse['priceBases']
+}
+
+/** Returns the shops of the rows, and those of the links to shops whose rows are filtered out. */
+export const readShopsOnPage = (): string[] =>
+  Array.from(document.querySelectorAll<HTMLElement>('item-list [data-shops], #ways [translate]')).flatMap(element =>
+    splitShopNames(element.dataset.shops ?? element.textContent ?? '')
+  )
+
+function applyPriceBasis<E extends ParsedLine>(entry: E): E {
+  const choice = knownToAccount.priceBases.find(({ name, unit }) => name === entry.name && unit === entry.unit)
+  if (!choice || !entry.isBasisAssumed) return entry
+  return { ...entry, pricePer: toPricePer(choice.basis, entry) ?? getDefaultPricePer(entry.unit) }
+}
+
+/** Puts a number back into an item's name if that name is known, and applies the list's choices of price basis. */
+export function applyKnownNames(parsed: QuickEntryParseResult): QuickEntryParseResult {
+  if (!parsed.ok) return parsed
+  const onList = Array.from(document.querySelectorAll('item-list .i'), element =>
+    foldCaseAndAccents(element.textContent ?? '')
+  )
+  const names = new Set([...onList, ...Array.from(knownToAccount.names)])
+  const entries = parsed.entries.map((entry, index) => {
+    const known = findKnownNameWithNumber(parsed.texts[index] ?? '', entry.name, names)
+    return known
+      ? { ...entry, ...known, explicit: { ...entry.explicit, quantity: known.thousandths !== QUANTITY_SCALE } }
+      : entry
+  })
+  return { ...parsed, entries: entries.map(applyPriceBasis) }
+}
+
+export function readEntryText(text: string): QuickEntryParseResult {
+  const shops = [...readShopsOnPage(), ...knownToAccount.shops]
+  const expectedCurrency = readExpectedCurrency(querySelectorOrThrow(document, 'item-list'))
+  return applyKnownNames(parseQuickEntryText(text, { shops, expectedCurrency }))
+}
+
+/** Converts items to the rows that the list shows until the server has responded. */
+export function toOptimisticRows(entries: readonly ParsedLine[]): EnteredNameAndAmount[] {
+  const currency = getCurrencyOfLines(entries)
+  return entries.map(({ name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit }) => ({
+    type: name,
+    shop,
+    note,
+    ...(price !== undefined && { price, currency }),
+    ...(pricePer !== undefined && { pricePer }),
+    ...(shelfPrice !== undefined && shelfUnit && { shelfPrice, shelfUnit, currency }),
+    amount: formatItemQuantityLabel(thousandths, unit, getPageLanguage())
+  }))
+}

@@ -1,0 +1,143 @@
+// Renders the lines of a preview.
+
+import { formatItemQuantityLabel } from '../../../src/lists/amounts/quantity.ts'
+import { formatItemPriceLabel, type PriceFormat } from '../../../src/lists/prices/labels.ts'
+import type { QuickEntryLineError, QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
+import { formatExplicitShopHeading } from '../../../src/lists/quick-entry/headings.ts'
+import type { LineRemark, OutlineLine } from '../../../src/lists/quick-entry/remarks.ts'
+import { MAX_SERVINGS, type Servings } from '../../../src/lists/quick-entry/servings.ts'
+import { createElement } from '../../shared/dom.ts'
+import { type MessageKey, t } from '../../shared/texts.ts'
+import { createPriceFormat } from '../list/price-rows.ts'
+import { isShownAtEntryField } from './entry-error.ts'
+import type { PreviewItem } from './preview-items.ts'
+import { getCurrencyOfLines } from './price-preview.ts'
+
+const MAX_QUOTED_LENGTH = 80
+
+const KIND_TEXTS: Record<OutlineLine['kind'], MessageKey> = {
+  title: 'preview.js.title',
+  shop: 'file.column.shop',
+  aisle: 'file.column.aisle',
+  section: 'preview.js.title',
+  label: 'file.column.note',
+  aside: 'preview.js.aside'
+}
+
+/** Returns the line at which a doubt is shown; undefined if it concerns the whole text. */
+export const findDoubtLine = ({ line, why }: LineRemark): number | undefined =>
+  why.key === 'import.layout' ? undefined : line
+
+function createUserText(text: string, className = ''): HTMLElement {
+  const element = createElement('bdi', className, text)
+  element.setAttribute('translate', 'no')
+  return element
+}
+
+/** Creates an element with the given children, and spaces between them for screen readers. */
+function createParent(tag: 'li' | 'label' | 'span', className: string, ...children: (Element | '' | false)[]) {
+  const parent = createElement(tag, className)
+  for (const child of children) if (child) parent.append(child, ' ')
+  return parent
+}
+
+function createItemRow({ entry, key, shop, isListed }: PreviewItem, format: PriceFormat): HTMLElement {
+  const amount = formatItemQuantityLabel(entry.thousandths, entry.unit, format.language)
+  const price = formatItemPriceLabel({ price: null, pricePer: null, ...entry }, format)
+  const details = [...entry.note.split('\n'), shop && `@${shop}`, price].filter(Boolean).join(' · ')
+  const text = createParent(
+    'span',
+    '',
+    amount && createUserText(amount, 'strong'),
+    createUserText(entry.name),
+    isListed && createElement('small', '', t('preview.js.listed')),
+    entry.done && createElement('small', '', t('list.basket')),
+    details && createUserText(details, 'hint')
+  )
+  const box = Object.assign(createElement('input'), { type: 'checkbox', value: key })
+  return createParent('li', '', createParent('label', '', box, text))
+}
+
+function createOutlineRow({ line, text, kind }: OutlineLine, isAloneOnLine: boolean): HTMLElement {
+  const name = createUserText(text, kind === 'aside' ? '' : 'strong')
+  const row = createParent('li', 'outline', name, createElement('small', '', t(KIND_TEXTS[kind])))
+  // The button replaces the whole line, which in a table may hold more.
+  const shopHeading = kind === 'label' && isAloneOnLine && formatExplicitShopHeading(text)
+  if (shopHeading) {
+    const label = t('offer.shop', { count: 1 })
+    const button = Object.assign(createElement('button', 'second', label), { name: 'shop', value: shopHeading })
+    button.dataset.line = String(line)
+    button.setAttribute('aria-label', `${label}: ${text}`)
+    row.append(button)
+  }
+  return row
+}
+
+function createServingsRow({ count, before, after }: Servings, text: string): HTMLElement {
+  const createButton = (sign: string, label: string, next: number) => {
+    const value = String(Math.min(Math.max(next, 1), MAX_SERVINGS))
+    const button = Object.assign(createElement('button', 'second', sign), { name: 'servings', value })
+    button.setAttribute('aria-label', `${label}: ${before}${value}${after}`)
+    return button
+  }
+  const buttons = [createButton('−', t('list.less'), count - 1), createButton('+', t('list.more'), count + 1)]
+  return createParent('li', 'servings', createUserText(text), ...buttons)
+}
+
+/**
+ * Creates a row for each item, heading and left-out line, in the order of the text. A doubt stands in a row of its
+ * line; those without a line are left to the caller.
+ * @param messages the explanation of each doubt
+ */
+export function createPreviewRows(
+  { entries, outline, doubts, ignored }: QuickEntryParseResult & { ok: true },
+  items: readonly PreviewItem[],
+  messages: readonly string[],
+  servings: Servings | undefined
+): HTMLElement[] {
+  const format = createPriceFormat(getCurrencyOfLines(entries))
+  const usedLines = [...entries, ...outline.filter(({ kind }) => kind !== 'aside')].map(({ line }) => line)
+  const isAlone = (line: number) => usedLines.indexOf(line) === usedLines.lastIndexOf(line)
+  const isUnused = ({ kind, text }: OutlineLine) => (kind === 'shop' || kind === 'label') && ignored.includes(text)
+  const rows = [
+    ...outline.map(heading => ({
+      line: heading.line,
+      text: heading.text,
+      row:
+        heading.line === servings?.line
+          ? createServingsRow(servings, heading.text)
+          : createOutlineRow(isUnused(heading) ? { ...heading, kind: 'aside' } : heading, isAlone(heading.line))
+    })),
+    ...items.map(item => ({ line: item.entry.line, text: item.entry.name, row: createItemRow(item, format) }))
+  ]
+  for (const [index, remark] of doubts.entries()) {
+    const line = findDoubtLine(remark)
+    if (line === undefined) continue
+    const doubt = Object.assign(createElement('p', 'note', messages[index]), { id: `doubt-${index}` })
+    const onLine = rows.filter(candidate => candidate.line === line)
+    const found = onLine.find(({ text }) => text === remark.text) ?? onLine.pop()
+    const row = found?.row ?? createParent('li', 'outline', createUserText(remark.text))
+    if (!found) rows.push({ line, text: remark.text, row })
+    row.append(doubt)
+    const describedBy = Array.from(row.querySelectorAll('.note'), ({ id }) => id).join(' ')
+    row.querySelector('input, button')?.setAttribute('aria-describedby', describedBy)
+  }
+  return rows.sort((a, b) => a.line - b.line).map(({ row }) => row)
+}
+
+/** Creates a row for each invalid line, with its number and the start of its text. */
+export const createErrorRows = (
+  errors: readonly QuickEntryLineError[],
+  messages: readonly string[],
+  lines: readonly string[]
+): HTMLElement[] =>
+  errors.map(({ line }, index) => {
+    const characters = Array.from(lines[line - 1] ?? '')
+    const start = characters.slice(0, MAX_QUOTED_LENGTH).join('') + (characters.length > MAX_QUOTED_LENGTH ? '…' : '')
+    const problem = messages[index] ?? ''
+    const message = t('quick.inLine', { line, problem })
+    // The server leaves out the number of a first line that is the only invalid one.
+    if (isShownAtEntryField(message) || (errors.length === 1 && isShownAtEntryField(problem)))
+      return createParent('li', 'outline', createUserText(start, 'wrong'))
+    return createParent('li', 'outline', createUserText(start), createElement('p', 'note error', message))
+  })

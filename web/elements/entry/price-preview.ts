@@ -1,0 +1,48 @@
+// The prices of the text in the quick-entry field, as the server will read them (src/lists/prices/list-currency.ts).
+
+import { formatMoney, resolveCurrency } from '../../../src/lists/prices/currency.ts'
+import { appendUnpricedCount, formatItemPriceLabel } from '../../../src/lists/prices/labels.ts'
+import type { PricedAmount } from '../../../src/lists/prices/price.ts'
+import { sumPrices } from '../../../src/lists/prices/sum.ts'
+import type { QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
+import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
+import { querySelectorOrThrow } from '../../shared/dom.ts'
+import { t } from '../../shared/texts.ts'
+import { createPriceFormat, readExpectedCurrency } from '../list/price-rows.ts'
+
+const toPricedAmount = (line: ParsedLine): PricedAmount => ({ price: null, pricePer: null, ...line })
+
+/** Returns the currency that the list has once these lines are added. */
+export function getCurrencyOfLines(lines: readonly ParsedLine[]): string {
+  const list = querySelectorOrThrow(document, 'item-list')
+  const expected = readExpectedCurrency(list)
+  const typed = lines.find(({ currency }) => currency)?.currency
+  return typed && !list.hasAttribute('data-currency') ? resolveCurrency(typed, expected) : expected
+}
+
+/** Returns the message for a price that the server will reject; undefined if there is none. */
+export function findPriceError(parsed: QuickEntryParseResult): string | undefined {
+  if (!parsed.ok) {
+    const error = parsed.errors.find(({ error: { key } }) => key === 'field.price')?.error
+    return error && t(error.key, error.params)
+  }
+  return findCurrencyError(parsed.entries)
+}
+
+/** Returns the message for a price in another currency than the list's; undefined if there is none. */
+export function findCurrencyError(lines: readonly ParsedLine[]): string | undefined {
+  const currency = getCurrencyOfLines(lines)
+  const hasOther = lines.some(line => line.currency && resolveCurrency(line.currency, currency) !== currency)
+  return hasOther ? t('currency.otherThan', { currency }) : undefined
+}
+
+/** Formats the total of the lines. Returns an empty string if none has a price. */
+export function formatTotalOfLines(lines: readonly ParsedLine[]): string {
+  const format = createPriceFormat(getCurrencyOfLines(lines))
+  const items = lines.map(toPricedAmount)
+  const [only, second] = items
+  if (only && !second) return formatItemPriceLabel(only, format)
+  const sum = sumPrices(items, () => false)
+  if (sum.pricedCount === 0n) return ''
+  return appendUnpricedCount(formatMoney(sum.total, format.currency, format.language), sum, format)
+}

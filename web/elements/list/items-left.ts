@@ -1,0 +1,17 @@
+// Shows how many items are left, or that all are done, as soon as the rows change.
+
+import { setElementTextIfChanged } from '../../shared/dom.ts'
+import { t } from '../../shared/texts.ts'
+
+/** Counts the items that are still to buy, also on other pages. Returns undefined for an empty list. */
+export function countItemsLeft(list: HTMLElement): number | undefined {
+  const boxes = Array.from(list.querySelectorAll<HTMLInputElement>('li:not(.going) input[name="done"]'))
+  const open = new Set(boxes.flatMap(({ checked, value }) => (checked ? [] : value)))
+  return boxes.length > 0 ? open.size + Number(list.dataset.elsewhere ?? 0) : undefined
+}
+
+document.addEventListener('rows-updated', ({ target }) => {
+  const count = countItemsLeft(target as HTMLElement)
+  const text = count === 0 ? t('list.js.allDone') : t('list.left', { count })
+  setElementTextIfChanged(document.getElementById('left'), count === undefined ? '' : text)
+})

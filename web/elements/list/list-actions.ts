@@ -1,0 +1,319 @@
+import { MAX_QUANTITY, QUANTITY_SCALE } from '../../../src/lists/amounts/quantity.ts'
+import {
+  createOutboxEntry,
+  getOutboxEntryListVersion,
+  isTemporaryItemId,
+  type OutboxEntry,
+  type OutboxEntryContent
+} from '../../outbox/entry.ts'
+import { getRowStatesToUndoEntry } from '../../outbox/optimistic-row-states.ts'
+import { hasMemoryOnlyOutboxEntries, pageOutbox, pageOutboxStore } from '../../outbox/page-outbox.ts'
+import type { JsonObject } from '../../shared/request.ts'
+import { t } from '../../shared/texts.ts'
+import type * as editor from '../editor/item-editor.ts'
+import { showToast, type ToastAction, type ToastKind } from '../messages/toast-region.ts'
+import {
+  findAdjacentRowCheckbox,
+  findFallbackFocusTarget,
+  findItemRowCheckbox,
+  findItemRowElements,
+  findRowQuantityButton,
+  readDisplayedItem,
+  restoreRowFocus
+} from './item-rows.ts'
+import { countItemsLeft } from './items-left.ts'
+
+/** An extra button that the server offers with its message. Pressing it posts one field. */
+interface ToastFollowUpButton {
+  text: string
+  path: string
+  name: string
+  value: string
+}
+
+const MAX_FOLLOW_UP_BUTTONS = 3
+
+export function getFollowUpButtons({ outcome }: OutboxEntry): ToastFollowUpButton[] {
+  const { action = [], moreActions = [] } = outcome?.json ?? {}
+  return [action, moreActions].flat().slice(0, MAX_FOLLOW_UP_BUTTONS) as ToastFollowUpButton[]
+}
+
+/** The list element that the actions are applied to: an `<item-list>`. */
+interface ActionTarget extends HTMLElement {
+  readonly isOffline: boolean
+  readonly entryTarget: Pick<OutboxEntry, 'account' | 'list'>
+  dismissPanel(): void
+  recordOwnChange(entry: OutboxEntry): void
+  redraw(): Promise<void>
+  refreshNow(): Promise<void>
+  refreshWhenQuiet(delayMs?: number): void
+  showOutbox(): void
+}
+
+type EntryDraft = Omit<OutboxEntryContent, 'account' | 'list'> & Partial<Pick<OutboxEntry, 'list'>>
+
+/** Whether an entry is one of several that are sent after a reconnect. Only the last of those gets a toast. */
+export const isAmidBacklog = ({ hasWaited }: OutboxEntry): boolean =>
+  hasWaited === true && pageOutbox.pending.some(entry => entry.hasWaited)
+
+/** The user's actions on a list. Each is shown at once, goes through the outbox, and ends with a toast. */
+export class ListUserActionHandler {
+  /** Loads the editor; app.ts sets this. */
+  static loadEditor: () => Promise<Partial<typeof editor>> = async () => ({})
+
+  private readonly list: ActionTarget
+  /** This page's actions that can be undone, by idempotency key, in the order in which the user took them. */
+  private readonly undoable = new Map<string, OutboxEntry>()
+
+  constructor(list: ActionTarget) {
+    this.list = list
+    list.addEventListener('rows-updated', () => {
+      if (countItemsLeft(list) !== 0) document.querySelector('toast-region')?.hideTitled()
+    })
+  }
+
+  tick(box: HTMLInputElement): void {
+    const { value: id, checked } = box
+    const item = this.readRow(id)
+    const { name } = item
+    const { thousandths, unit } = document.querySelector('unseen-changes')?.findLastSeen(id) ?? item
+    // An unsent addition may be merged into an item with another quantity, which is reported separately.
+    const saw: OutboxEntry['fields'] = isTemporaryItemId(id) ? {} : { saw: `${thousandths} ${unit}` }
+    const fields: OutboxEntry['fields'] = checked ? { done: id, ...saw } : { open: id }
+    const text = t(checked ? 'list.js.ticked' : 'list.js.unticked', { type: name })
+    void this.sendAndReport(
+      { action: 'marcar', fields, name, item, before: [{ id, name, isTicked: !checked }] },
+      () => text
+    )
+  }
+
+  adjustQuantity(id: string, delta: number): void {
+    const item = this.readRow(id)
+    const { name, thousandths } = item
+    const next = thousandths + delta
+    if (next <= 0 || next > MAX_QUANTITY * QUANTITY_SCALE) return
+    const [before, after] = [[{ id, name, thousandths }], [{ id, thousandths: next }]]
+    const text = ({ amount }: JsonObject) => t('list.js.counted', { type: name, amount: String(amount ?? '') })
+    void this.sendAndReport(
+      { action: 'quantidade', fields: { step: `${id}:${delta}`, step_unit: item.unit }, name, item, before, after },
+      text
+    )
+  }
+
+  remove(id: string): void {
+    const [row] = findItemRowElements(this.list, id)
+    const rowState = { ...this.readRow(id), isRemoved: false }
+    const { name } = rowState
+    const text = () => t('list.js.removed', { type: name })
+    void this.sendAndReport({ action: 'apagar', fields: { id }, name, before: [rowState] }, text).then(isDone => {
+      if (isDone)
+        for (const itemRow of findItemRowElements(this.list, id))
+          itemRow.classList.toggle('gone', itemRow.matches('.going'))
+    })
+    this.list.dismissPanel()
+    if (row) (findAdjacentRowCheckbox(row) ?? findRowQuantityButton(row))?.focus({ preventScroll: true })
+  }
+
+  async edit(id: string, panel: Element, tool: keyof typeof editor, pageUrl: string): Promise<void> {
+    const show = (await ListUserActionHandler.loadEditor())[tool]
+    // The user may have closed the panel while the editor was loading.
+    if (!panel.isConnected) return
+    if (!show) return location.assign(pageUrl)
+    const item = this.readRow(id)
+    const { name } = item
+    const sendEdit = (change: Pick<EntryDraft, 'action' | 'fields' | 'after' | 'file'>) => {
+      const text = () => t('flash.edited', { type: change.fields.product_type ?? name })
+      const { isTicked: _, ...before } = item
+      void this.sendAndReport({ ...change, name, item, before: [before] }, text)
+    }
+    show(panel, {
+      item,
+      // An unsent item has no page yet.
+      pageUrl: this.list.isOffline || !navigator.onLine || isTemporaryItemId(id) ? undefined : pageUrl,
+      hasAisles: panel.querySelector('.pick-aisle') !== null,
+      save: (fields, effect) => sendEdit({ action: `artigo/${id}`, fields, after: [effect] }),
+      addPicture: content => {
+        if (!panel.querySelector('.dirty')) this.list.dismissPanel()
+        sendEdit({ action: `artigo/${id}/fotografias`, fields: {}, file: { name: 'fotografia', content } })
+      },
+      close: () => this.list.dismissPanel()
+    })
+  }
+
+  /** Sends an edit again, with fields that overwrite what another user saved. */
+  async overwrite({ list, action, name, after }: OutboxEntry, fields: Record<string, string>): Promise<void> {
+    const text = () => t('flash.edited', { type: fields.product_type ?? name })
+    if (await this.sendAndReport({ list, action, fields, name, ...(after && { after }) }, text))
+      await this.list.refreshNow()
+  }
+
+  /** Removes the ticked items among the rows of `part`: by default those that have moved into the basket. */
+  async clearBasket(button: HTMLElement | null, part = '.done'): Promise<void> {
+    const ticked = Array.from(this.list.querySelectorAll(`${part} li:not(.going)`)).filter(
+      row => findItemRowCheckbox(row)?.checked
+    )
+    // An item with several shops has a row under each.
+    const rows = Array.from(new Map(ticked.map(row => [row.getAttribute('data-item'), row])).values())
+    const before = rows.map(row => ({ ...readDisplayedItem(row), isRemoved: false }))
+    const versionedIds = rows
+      .map(row => `${findItemRowCheckbox(row)?.value}:${row.getAttribute('data-version')}`)
+      .join()
+    const text = ({ removed }: JsonObject) => t('list.js.cleared', { count: (removed as unknown[]).length })
+    if (
+      !(await this.sendAndReport(
+        { action: 'limpar', fields: { was: versionedIds }, name: t('list.basket'), before },
+        text
+      ))
+    )
+      return
+    await this.list.refreshNow()
+    restoreRowFocus(this.list, button)
+  }
+
+  /** Runs the follow-up action that the server offered in its response to an entry. */
+  async runFollowUp(
+    { list }: OutboxEntry,
+    { text, path, name, value }: ToastFollowUpButton,
+    itemName: string
+  ): Promise<void> {
+    const action = path.replace(/.*\//, '')
+    if (await this.sendAndReport({ list, action, fields: { [name]: value }, name: itemName }, () => text))
+      await this.list.refreshNow()
+  }
+
+  /**
+   * Sends an entry, which can be undone from now on. Resolves like `OfflineOutbox.enqueue`, and shows a toast if the
+   * entry has to wait.
+   */
+  async enqueue(entry: OutboxEntry, onWait?: () => void): Promise<OutboxEntry | undefined> {
+    const { key } = entry
+    if (entry.action !== 'anular') this.undoable.set(key, entry)
+    const settled = await pageOutbox.enqueue(entry, () => {
+      onWait?.()
+      this.reportWaiting(entry)
+    })
+    if (settled) this.list.recordOwnChange(settled)
+    const hasChanged = settled?.outcome?.isAccepted && getOutboxEntryListVersion(settled) !== undefined
+    if (hasChanged && this.undoable.has(key)) this.undoable.set(key, settled)
+    else this.undoable.delete(key)
+    return settled
+  }
+
+  /** Returns a function that undoes an action, by default the latest. Undefined if it changed nothing or is undone. */
+  findUndo(action = Array.from(this.undoable.values()).pop()): (() => Promise<void>) | undefined {
+    if (!action || !this.undoable.has(action.key)) return undefined
+    return async () => {
+      const entry = this.undoable.get(action.key)
+      this.undoable.delete(action.key)
+      if (entry) await this.undo(entry)
+    }
+  }
+
+  /**
+   * Undoes an entry, whether or not it was sent. With `version`, undoes that change by another user to the entry's item
+   * instead.
+   */
+  async undo(entry: OutboxEntry, version = getOutboxEntryListVersion(entry)): Promise<void> {
+    const after = getRowStatesToUndoEntry(entry)
+    const fields = { version: String(version ?? entry.key) }
+    const name = `${t('undo.button')}: ${entry.name}`
+    const { list, rows } = entry
+    const undoing = this.send({ list, action: 'anular', fields, name, after, ...(rows && { rows }) })
+    if (version === undefined) await this.list.redraw()
+    const json = (await undoing)?.outcome?.json
+    if (!json) return
+    showToast(String(json.message ?? ''), 'success')
+    await this.list.refreshNow()
+    if (document.activeElement !== document.body) return
+    ;(
+      findItemRowCheckbox(findItemRowElements(this.list, entry.before?.[0]?.id ?? '')[0]) ??
+      findFallbackFocusTarget(this.list)
+    )?.focus({
+      preventScroll: true
+    })
+  }
+
+  /** Shows a toast that a change has not been sent, and whether the page must stay open for it. */
+  private reportWaiting(entry: OutboxEntry): void {
+    const isStored = !hasMemoryOnlyOutboxEntries() && !pageOutboxStore.isAdding(entry.key)
+    const text = pageOutbox.isPaused ? 'list.js.paused' : isStored ? 'list.js.waiting' : 'list.js.waitingHere'
+    this.showEntryToast(entry, t(text, { type: entry.name }), 'info')
+    this.list.refreshWhenQuiet()
+  }
+
+  /** Shows a toast about the notice above the list, which may be out of sight. */
+  reportNotice(entry: OutboxEntry): void {
+    const { key, name, refusal = '', outcome } = entry
+    const [offer] = getFollowUpButtons(entry)
+    if (outcome?.json.quantityRaised && offer) {
+      const onClick = async () =>
+        void (await Promise.all([this.runFollowUp(entry, offer, name), pageOutbox.discard([entry])]))
+      showToast(refusal, 'info', undefined, [{ text: offer.text, onClick }])
+      return
+    }
+    const show = async () => document.querySelector<HTMLElement>(`#questions [data-keys="${key}"] button`)?.focus()
+    showToast(t('list.js.seeNotice', { type: name }), 'info', undefined, [{ text: t('list.js.show'), onClick: show }])
+  }
+
+  /** Shows a toast for an accepted entry, with Undo and the buttons that the server offers. */
+  reportOutcome(entry: OutboxEntry, message: string, kind: 'success' | 'info'): void {
+    if (isAmidBacklog(entry)) return
+    const actions = getFollowUpButtons(entry).map(offer => ({
+      text: offer.text,
+      onClick: () => this.runFollowUp(entry, offer, entry.fields.product_type ?? entry.name)
+    }))
+    this.showEntryToast(entry, message, kind, actions)
+  }
+
+  /** Shows a toast with Undo. After the last tick it also says that all is done, with the total, and offers Clear. */
+  private showEntryToast(entry: OutboxEntry, message: string, kind: ToastKind, actions: ToastAction[] = []): void {
+    const undo = this.findUndo(entry)
+    if (entry.fields.done === undefined || countItemsLeft(this.list) !== 0) {
+      showToast(message, kind, undo, actions)
+      return
+    }
+    const total = document.querySelector('price-sum')?.basketText
+    const title = [t('list.js.allDone'), total].filter(Boolean).join(' · ')
+    const onClick = () => this.clearBasket(document.activeElement as HTMLElement | null, 'section')
+    showToast(message, kind, undo, [...actions, { text: t('list.js.clear'), onClick }], title)
+  }
+
+  private readRow(id: string) {
+    return readDisplayedItem(findItemRowElements(this.list, id)[0] as Element)
+  }
+
+  /** Sends a change, and shows the server's message or else `text`. Returns true if it succeeded. */
+  private async sendAndReport(change: EntryDraft, text: (json: JsonObject) => string): Promise<boolean> {
+    const entry = await this.send(change)
+    if (!entry?.outcome) return false
+    const { json } = entry.outcome
+    const hasChanged = getOutboxEntryListVersion(entry) !== undefined
+    const message = typeof json.message === 'string' ? json.message : text(json)
+    this.reportOutcome(entry, message, hasChanged ? 'success' : 'info')
+    return true
+  }
+
+  private send(change: EntryDraft): Promise<OutboxEntry | undefined> {
+    return this.submit(createOutboxEntry({ ...this.list.entryTarget, ...change }))
+  }
+
+  /**
+   * Shows an entry at once and sends it. Returns it with its outcome, or undefined if it was dropped or became a notice.
+   */
+  async submit(entry: OutboxEntry): Promise<OutboxEntry | undefined> {
+    if (!pageOutbox.hasCapacity(entry.file?.content)) {
+      showToast(t('list.js.tooMany'), 'error')
+      await this.list.redraw()
+      return undefined
+    }
+    for (const { id } of entry.before ?? []) document.querySelector('unseen-changes')?.markSeen(id)
+    const settling = this.enqueue(entry)
+    this.list.showOutbox()
+    const settled = await settling
+    if (settled?.refusal === undefined) return settled
+    this.reportNotice(settled)
+    // A tick was saved, and its neighbours must not move under the next tap.
+    if (!settled.outcome?.json.quantityRaised) await this.list.refreshNow()
+    return undefined
+  }
+}

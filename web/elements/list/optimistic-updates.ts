@@ -1,0 +1,123 @@
+// Optimistic updates: applies outbox entries to a list's HTML until the server's page includes them.
+
+import {
+  getOutboxEntryItemIds,
+  getOutboxEntryListVersion,
+  isPendingOutboxEntry,
+  isTemporaryItemId,
+  type OutboxEntry
+} from '../../outbox/entry.ts'
+import { getOptimisticRowUpdates, type OptimisticRowUpdate } from '../../outbox/optimistic-row-states.ts'
+import { createElement, setElementTextIfChanged, updateAttribute } from '../../shared/dom.ts'
+import { t } from '../../shared/texts.ts'
+import {
+  createItemRowElement,
+  findItemRowCheckbox,
+  findItemRowElements,
+  ITEM_ROW_CSS_CLASSES,
+  pinShopAndAisle,
+  readDisplayedQuantity,
+  readItemNameFromRow,
+  setDisplayedNote,
+  setDisplayedQuantity,
+  toggleRowDeletedStyle
+} from './item-rows.ts'
+import { countItemsLeft } from './items-left.ts'
+
+/** Returns the parent of the list's sections, which for a viewer is a disabled fieldset. */
+const getSectionContainer = (list: ParentNode): ParentNode =>
+  list.querySelector('section')?.parentElement ?? list.querySelector('#items') ?? list
+
+/** Inserts a row that the server's page lacks. It stays in a section at the top until a server sorts it by shop. */
+function insertRow(list: ParentNode, id: string): Element {
+  const [className, heading] = isTemporaryItemId(id)
+    ? (['unsent', 'list.js.unsent'] as const)
+    : (['latest', 'list.js.latest'] as const)
+  const container = getSectionContainer(list)
+  if (!container.querySelector(`.${className}`)) {
+    const section = createElement('section', className)
+    const items = createElement('ul', 'items')
+    items.setAttribute('translate', 'no')
+    section.append(createElement('h2', 'shop', t(heading)), items)
+    container.querySelector('#empty')?.remove()
+    container.insertBefore(section, container.querySelector('section'))
+  }
+  const row = createItemRowElement(id)
+  container.querySelector(`.${className} ul`)?.prepend(row)
+  return row
+}
+
+function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRowUpdate): void {
+  const { id, name, thousandths, unit, note, shop, aisle, price, pricePer, delta, isTicked, isRemoved } = effect
+  const found = findItemRowElements(list, id)
+  for (const row of found.length === 0 && isRemoved === false ? [insertRow(list, id)] : found) {
+    // Only the server knows the icon of another name.
+    if (name !== undefined && name !== readItemNameFromRow(row)) row.removeAttribute('data-icon')
+    if (name !== undefined) setElementTextIfChanged(row.querySelector(`.${ITEM_ROW_CSS_CLASSES.name}`), name)
+    if (delta !== undefined) setDisplayedQuantity(row, Math.max(readDisplayedQuantity(row).thousandths + delta, 1))
+    // This also updates the labels, which contain the name.
+    if (thousandths !== undefined || name !== undefined)
+      setDisplayedQuantity(row, thousandths ?? readDisplayedQuantity(row).thousandths, unit)
+    if (note !== undefined) setDisplayedNote(row, note)
+    updateAttribute(row, 'data-shops', shop)
+    updateAttribute(row, 'data-aisle', aisle)
+    // `<price-sum>` writes the price's text.
+    updateAttribute(row, 'data-price', price)
+    updateAttribute(row, 'data-price-per', pricePer)
+    updateAttribute(row, 'data-shelf-price', effect.shelfPrice)
+    updateAttribute(row, 'data-shelf-unit', effect.shelfUnit)
+    const box = findItemRowCheckbox(row)
+    if (box && isTicked !== undefined) box.checked = box.defaultChecked = isTicked
+    if (isRemoved !== undefined) {
+      toggleRowDeletedStyle(row, isRemoved)
+      row.classList.toggle('gone', isRemoved && !isPendingOutboxEntry(entry))
+    }
+    // Clearing the basket sends each row's version as a precondition, and every change gives the row a new one.
+    const version = isPendingOutboxEntry(entry) ? entry.key : getOutboxEntryListVersion(entry)
+    updateAttribute(row, 'data-version', version)
+  }
+}
+
+export function applyOutboxEntriesToListDom(list: ParentNode, entries: readonly OutboxEntry[]): void {
+  // New rows are inserted at the top, so the last line of an addition goes first.
+  for (const entry of entries)
+    for (const effect of [...getOptimisticRowUpdates(entry)].reverse()) applyEffect(list, entry, effect)
+}
+
+/** Moves rows that were ticked offline into the basket. */
+export function moveOfflineTickedRowsToBasket(list: HTMLElement, entries: readonly OutboxEntry[]): void {
+  const ticked = entries.flatMap(getOptimisticRowUpdates).filter(({ isTicked }) => isTicked)
+  const rows = ticked
+    .flatMap(({ id }) => findItemRowElements(list, id))
+    .filter(row => findItemRowCheckbox(row)?.checked && !row.closest('.done'))
+  const container = getSectionContainer(list)
+  if (rows.length === 0) return
+  if (!container.querySelector('.done')) {
+    const basket = createElement('section', 'basket')
+    const head = createElement('div', 'head')
+    head.append(createElement('h2', 'shop', t('list.basket')), createElement('button', 'second clear', t('list.clear')))
+    basket.append(head, createElement('ul', 'items done'))
+    container.append(basket)
+  }
+  for (const row of rows) pinShopAndAisle(row)
+  container.querySelector('.done')?.prepend(...rows)
+  for (const heading of container.querySelectorAll('h3'))
+    if (!heading.nextElementSibling?.querySelector('li')) heading.remove()
+  for (const group of container.querySelectorAll('ul')) if (!group.querySelector('li')) group.remove()
+  for (const section of container.querySelectorAll('section')) if (!section.querySelector('li')) section.remove()
+  if (countItemsLeft(list) === 0) {
+    container.querySelector('.basket .head')?.classList.add('all-done')
+    setElementTextIfChanged(container.querySelector('.basket h2'), t('list.js.allDone'))
+  }
+}
+
+/** Puts an arrow on the rows whose changes are still waiting to be sent. */
+export function markRowsWithUnsentChanges(list: ParentNode, entries: readonly OutboxEntry[]): void {
+  const waiting = new Set(
+    entries.filter(entry => entry.hasWaited && isPendingOutboxEntry(entry)).flatMap(getOutboxEntryItemIds)
+  )
+  for (const row of Array.from(list.querySelectorAll('[data-item]'))) {
+    const id = row.getAttribute('data-item') ?? ''
+    row.classList.toggle('waits', waiting.has(id) || isTemporaryItemId(id))
+  }
+}

@@ -1,0 +1,38 @@
+// Reads and shows the prices of a list's rows.
+
+import { formatItemPriceLabel, type PriceFormat } from '../../../src/lists/prices/labels.ts'
+import { type PriceSum, parsePriceSum, serializePriceSum, sumPrices } from '../../../src/lists/prices/sum.ts'
+import { createElement, setElementTextIfChanged } from '../../shared/dom.ts'
+import { getPageLanguage, t } from '../../shared/texts.ts'
+import { type DisplayedItem, ITEM_ROW_CSS_CLASSES, readDisplayedItem } from './item-rows.ts'
+
+/** The attribute of a list that holds the sum of its items without a row on this page. */
+const ELSEWHERE_ATTRIBUTE = 'data-sum-elsewhere'
+
+export const createPriceFormat = (currency: string): PriceFormat => ({ currency, language: getPageLanguage(), t })
+
+/** Returns the list's currency, or the one that the user's locale implies if it has none yet. */
+export const readExpectedCurrency = (list: Element): string =>
+  list.getAttribute('data-currency') || (list.getAttribute('data-locale-currency') as string)
+
+export const sumItems = (items: readonly DisplayedItem[]): PriceSum => sumPrices(items, ({ isTicked }) => isTicked)
+
+/** Sums the rows that are not being deleted. An item with a row under several shops counts once. */
+export function sumRows(list: ParentNode): PriceSum {
+  const items = Array.from(list.querySelectorAll('li[data-item]:not(.going)'), readDisplayedItem)
+  return sumItems(Array.from(new Map(items.map(item => [item.id, item])).values()))
+}
+
+export const readSumElsewhere = (list: Element): PriceSum => parsePriceSum(list.getAttribute(ELSEWHERE_ATTRIBUTE) ?? '')
+
+export const writeSumElsewhere = (list: Element, sum: PriceSum): void =>
+  list.setAttribute(ELSEWHERE_ATTRIBUTE, serializePriceSum(sum))
+
+/** Updates a row's price text to its amount and its `data-` attributes. */
+export function showRowPrice(row: Element, format: PriceFormat): void {
+  const text = formatItemPriceLabel(readDisplayedItem(row), format)
+  const shown = row.querySelector(`label > .${ITEM_ROW_CSS_CLASSES.price}`)
+  if (text === '') shown?.remove()
+  else if (shown) setElementTextIfChanged(shown, text)
+  else row.querySelector('label')?.append(' ', createElement('span', ITEM_ROW_CSS_CLASSES.price, text))
+}

@@ -1,0 +1,69 @@
+import { addPriceSums, subtractPriceSums } from '../../../src/lists/prices/sum.ts'
+import { splitShopNames } from '../../../src/lists/shops/shop-names.ts'
+import { mergeIntoOneWalk } from '../../../src/lists/shops/walk.ts'
+import { foldCaseAndAccents } from '../../../src/shared/text.ts'
+import { createElement, parseHtmlPage, querySelectorOrThrow } from '../../shared/dom.ts'
+import { t } from '../../shared/texts.ts'
+import { pinShopAndAisle, readDisplayedItem } from './item-rows.ts'
+import { readSumElsewhere, sumRows, writeSumElsewhere } from './price-rows.ts'
+
+const isSameShop = (name: string | null | undefined, other: string): boolean =>
+  foldCaseAndAccents(name ?? '') === foldCaseAndAccents(other)
+
+function createRowList(): HTMLElement {
+  const rows = createElement('ul', 'items')
+  rows.setAttribute('translate', 'no')
+  return rows
+}
+
+/** Replaces a list's sections with one walk through a shop. */
+function mergeSections(list: Element, shop: string): void {
+  const sections = Array.from(list.querySelectorAll<HTMLElement>('section[data-shop]'))
+  const readRows = (name: string) =>
+    sections
+      .filter(section => isSameShop(section.dataset.shop, name))
+      .flatMap(section => Array.from(section.querySelectorAll('li'), row => ({ row, ...readDisplayedItem(row) })))
+  const [ofShop, ofAnyShop] = [shop === '' ? [] : readRows(shop), readRows('')]
+  const headings = new Map(Array.from(list.querySelectorAll('h3'), heading => [heading.dataset.aisle, heading]))
+  const walk = headings.size > 0 ? mergeIntoOneWalk(ofShop, ofAnyShop) : [...ofShop, ...ofAnyShop]
+  for (const { row } of walk) pinShopAndAisle(row)
+
+  const merged = createElement('section')
+  merged.dataset.shop = shop
+  merged.append(createElement('h2', 'unseen', shop || t('list.anywhere')))
+  for (const [index, item] of walk.entries()) {
+    const heading = item.aisle !== walk[index - 1]?.aisle && headings.get(item.aisle)
+    if (heading) merged.append(heading)
+    if (heading || index === 0) merged.append(createRowList())
+    if (splitShopNames(item.shop).length === 1)
+      item.row.querySelector('.i')?.after(' ', createElement('span', 'here', t('list.js.onlyHere')))
+    merged.lastElementChild?.append(item.row)
+  }
+  if (walk.length > 0) sections[0]?.before(merged)
+  for (const section of sections) section.remove()
+}
+
+/** Turns a list's HTML into the view of one shop, as the server would (src/features/items/presenters/list-view.ts). */
+export function filterByShop(html: string, shop: string): string {
+  const page = parseHtmlPage(html)
+  const list = querySelectorOrThrow(page, 'item-list')
+  const wholeSum = addPriceSums(sumRows(list), readSumElsewhere(list))
+  const isChosen = (name: string | null) => isSameShop(name, shop)
+  mergeSections(list, shop)
+  for (const row of page.querySelectorAll('.done li')) {
+    const shops = splitShopNames(row.getAttribute('data-shops') ?? '')
+    if (shops.length > 0 && !shops.some(isChosen)) row.remove()
+  }
+  if (!page.querySelector('.done li')) page.querySelector('.basket')?.remove()
+  writeSumElsewhere(list, subtractPriceSums(wholeSum, sumRows(list)))
+
+  const withShop = (url: string | null) =>
+    `${url}${url?.includes('?') ? '&' : '?'}${new URLSearchParams({ loja: shop })}`
+  list.setAttribute('src', withShop(list.getAttribute('src')))
+  for (const link of page.querySelectorAll('.pages a')) link.setAttribute('href', withShop(link.getAttribute('href')))
+  const chosen = Array.from(page.querySelectorAll('#ways a')).filter(link => isChosen(link.textContent))
+  chosen[0]?.setAttribute('aria-current', 'page')
+  const allShops = Object.assign(createElement('a', '', t('list.allShops')), { href: `${list.getAttribute('base')}/` })
+  page.getElementById('ways')?.prepend(allShops, ...chosen)
+  return page.body.innerHTML
+}

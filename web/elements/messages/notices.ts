@@ -1,0 +1,193 @@
+// The notices above a list (`#questions`). Each stays until its cause is gone or the user has dealt with it.
+
+import { isPendingOutboxEntry, type OutboxEntry } from '../../outbox/entry.ts'
+import {
+  onOutboxChange,
+  pageOutbox,
+  pageOutboxStore,
+  redirectToLoginWithOutboxState
+} from '../../outbox/page-outbox.ts'
+import { isStuckOutboxEntry, isTooOldToSendUnconfirmed } from '../../outbox/send-order-and-retries.ts'
+import { isSharedComputer } from '../../shared/account.ts'
+import type { ConnectivityAndLoginState } from '../../shared/connectivity-check.ts'
+import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../../shared/dom.ts'
+import { getPageLocale, t } from '../../shared/texts.ts'
+import { getFollowUpButtons } from '../list/list-actions.ts'
+import { describeConflicts } from './conflict-card.ts'
+
+/** The number of notices from which one button dismisses them all. */
+const DISMISS_ALL_THRESHOLD = 3
+
+type Control = HTMLElement | false | undefined
+
+let siteState: ConnectivityAndLoginState = 'signedIn'
+let shownHtml = ''
+
+function createLine(
+  className: string,
+  text: string,
+  entries: readonly OutboxEntry[] = [],
+  ...controls: Control[]
+): HTMLElement {
+  const line = createElement('p', className)
+  line.append(createElement('span', '', text))
+  if (entries.length > 0) line.dataset.keys = entries.map(({ key }) => key).join(' ')
+  for (const control of controls) if (control) line.append(' ', control)
+  return line
+}
+
+const createButton = (text: string, onClick: () => unknown): HTMLElement =>
+  createNonSubmitButton('second', text, onClick)
+const createLink = (text: string, href: string): HTMLElement =>
+  Object.assign(createElement('a', 'button second', text), { href })
+
+function createPageNotices(): HTMLElement[] {
+  const lines: HTMLElement[] = []
+  const { saved } = document.body.dataset
+  if (saved) {
+    const time = new Date(Number(saved)).toLocaleString(getPageLocale(), { dateStyle: 'short', timeStyle: 'short' })
+    lines.push(createLine('hint', t('list.js.savedAt', { time })))
+  }
+  if (siteState === 'signedOut') {
+    const login = createLink(t('nav.login'), '/login')
+    login.addEventListener('click', event => {
+      event.preventDefault()
+      redirectToLoginWithOutboxState()
+    })
+    lines.push(createLine('wrong', t('list.js.signedOut'), [], login))
+  }
+  if (siteState === 'intercepted' || pageOutbox.isIntercepted) {
+    lines.push(
+      createLine(
+        'wrong',
+        t('list.js.intercepted'),
+        [],
+        createButton(t('list.js.reload'), () => location.reload())
+      )
+    )
+  }
+  // On a shared computer every change is volatile, which matters only when one has to wait.
+  const isAtRisk = (entry: OutboxEntry) => !isSharedComputer() || (isPendingOutboxEntry(entry) && entry.hasWaited)
+  if (pageOutboxStore.volatile.some(isAtRisk)) lines.push(createLine('wrong', t('list.js.notLasting')))
+  if (pageOutbox.isPaused) {
+    const { pending } = pageOutbox
+    const resume = pending.length > 0 && createButton(t('list.js.sendAnyway'), () => pageOutbox.resume())
+    lines.push(createLine('hint', t('list.js.unreadable'), pending, resume))
+  }
+  return lines
+}
+
+function createPendingNotices(): HTMLElement[] {
+  const held = pageOutbox.pending.filter(isTooOldToSendUnconfirmed)
+  const stuck = pageOutbox.pending.filter(entry => isStuckOutboxEntry(entry) && !isTooOldToSendUnconfirmed(entry))
+  const createChoice = (text: string, entries: readonly OutboxEntry[], retryLabel: string, discardLabel: string) =>
+    createLine(
+      '',
+      text,
+      entries,
+      createButton(retryLabel, () => pageOutbox.retry(entries)),
+      createButton(discardLabel, () => pageOutbox.discard(entries))
+    )
+  const lines = stuck.map(entry => {
+    const text = t('list.js.stuck', { type: entry.name, reason: entry.failures?.reason || t('list.js.blocked') })
+    return createChoice(text, [entry], t('list.js.retry'), t('list.js.discard'))
+  })
+  if (held.length === 0) return lines
+  return [
+    createChoice(t('list.js.old', { count: held.length }), held, t('list.js.send'), t('list.js.discard')),
+    ...lines
+  ]
+}
+
+function createRejectionNotice(entry: OutboxEntry): HTMLElement {
+  const { name, action, fields, list, refusal, outcome } = entry
+  const changes = document.querySelector('item-list')?.changes
+  const field = document.querySelector<HTMLTextAreaElement>('#quick textarea')
+  const { removedBy, error, rows } = (outcome?.json ?? {}) as {
+    removedBy?: number
+    error?: string
+    rows?: { name: string; outcome: string }[]
+  }
+  /** The new entry is stored before this one is dismissed. A second press does nothing. */
+  const createResolveButton = (text: string, onResolve: () => unknown) => {
+    const control = createButton(text, () => {
+      control.remove()
+      onResolve()
+      void pageOutbox.discard([entry])
+    })
+    return control
+  }
+  const createDismissButton = (text: string) => createButton(text, () => pageOutbox.discard([entry]))
+
+  const conflict = describeConflicts(entry)
+  if (conflict && changes) {
+    const overwrite = createResolveButton(t('list.js.keepYours'), () => changes.overwrite(entry, conflict.overwrite))
+    return createLine('wrong', conflict.text, [entry], createDismissButton(conflict.keepLabel), overwrite)
+  }
+  const isRaised = outcome?.json.quantityRaised === true
+  const offers = getFollowUpButtons(entry)
+  const isAddition = action === '' || action === 'mais'
+  if (outcome?.isAccepted && (isAddition || isRaised || offers.length > 0)) {
+    const itemName = rows?.find(row => row.outcome === 'present')?.name ?? fields.product_type ?? name
+    const buttons = offers.map(
+      offer => changes && createResolveButton(offer.text, () => changes.runFollowUp(entry, offer, itemName))
+    )
+    // A tick or an edit with an offer was saved in full.
+    const className = isAddition ? 'wrong' : ''
+    return createLine(className, refusal ?? '', [entry], ...buttons, createDismissButton(t('pending.leave')))
+  }
+  const rewrite = (input: HTMLTextAreaElement) => {
+    input.value = [input.value, fields.entry].filter(Boolean).join('\n')
+    input.dispatchEvent(new Event('input'))
+    input.focus()
+  }
+  const reason = refusal || t(outcome?.isAccepted ? 'list.js.partlyCleared' : 'list.js.noItem')
+  // The item's page shows both values, and lets the user choose or correct them.
+  const isEditable = /^artigo\/\d+$/.test(action) && (!outcome || error === 'conflict' || error === 'invalid')
+  return createLine(
+    'wrong',
+    // The message about a removed item already names it.
+    removedBy === undefined ? t('list.js.refused', { type: name, reason }) : reason,
+    [entry],
+    isEditable && createLink(t('list.edit'), `${list}/${action}?${new URLSearchParams(fields)}`),
+    action === '' && field !== null && createResolveButton(t('list.js.rewrite'), () => rewrite(field)),
+    removedBy !== undefined && changes && createResolveButton(t('undo.button'), () => changes.undo(entry, removedBy)),
+    createDismissButton(t('list.js.forget'))
+  )
+}
+
+function showNotices(): void {
+  const rejected = pageOutbox.entries.filter(({ refusal }) => refusal !== undefined)
+  const lines = [...createPageNotices(), ...createPendingNotices(), ...rejected.map(createRejectionNotice)]
+  if (rejected.length >= DISMISS_ALL_THRESHOLD) {
+    lines.push(
+      createLine(
+        '',
+        '',
+        rejected,
+        createButton(t('list.js.forgetAll'), () => pageOutbox.discard(rejected))
+      )
+    )
+  }
+  const html = lines.map(line => line.outerHTML).join('')
+  if (html === shownHtml) return
+  shownHtml = html
+  const area = querySelectorOrThrow(document, '#questions')
+  const hadFocus = area.contains(document.activeElement)
+  const replace = () => area.replaceChildren(...lines)
+  const list = document.querySelector('item-list')
+  if (list?.withStableScroll) list.withStableScroll(replace)
+  else replace()
+  if (hadFocus) document.querySelector<HTMLElement>('#questions button, #list li input')?.focus({ preventScroll: true })
+}
+
+export function showConnectivityOrLoginNotice(state: ConnectivityAndLoginState): void {
+  siteState = state
+  showNotices()
+}
+
+if (document.getElementById('questions')) {
+  onOutboxChange(showNotices)
+  document.addEventListener('items-changed', showNotices)
+  showNotices()
+}

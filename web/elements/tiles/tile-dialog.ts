@@ -1,0 +1,213 @@
+// The sheet of tiles (views/items/suggestions.njk) on top of a list. Its tiles are those of one copy, so none moves.
+
+import { isolateBidi } from '../../../src/shared/text.ts'
+import { createOutboxEntry, getOutboxEntryListVersion } from '../../outbox/entry.ts'
+import { createElement, querySelectorOrThrow, setElementTextIfChanged, updateAttribute } from '../../shared/dom.ts'
+import { showModal } from '../../shared/modal.ts'
+import type { MessageKey } from '../../shared/texts.ts'
+import type { ItemListElement } from '../list/item-list.ts'
+import type { TileAdditions } from './tile-additions.ts'
+import type { TileSheetCopy, TileSheetSource } from './tile-sheet-source.ts'
+
+/** A section is the current one from this distance below the top. */
+const SECTION_LEAD_PX = 60
+
+interface TileDialogDeps {
+  list: ItemListElement
+  source: TileSheetSource
+  additions: TileAdditions
+  copy: TileSheetCopy
+  /** The link that opened the sheet. It names the shop of the list's view. */
+  link: HTMLAnchorElement
+}
+
+const readText = (tile: Element, selector: string): string => tile.querySelector(selector)?.textContent ?? ''
+const readName = (tile: Element): string => readText(tile, '.tile-name')
+
+export class TileDialog {
+  private readonly deps: TileDialogDeps
+  private readonly sheet: HTMLElement
+  private readonly status: HTMLElement
+  private readonly shop: string | null
+  /** The sheet hides the list's toasts, and shows their texts in its status line. */
+  private readonly toastObserver = new MutationObserver(() => this.showToastText())
+  private close = (): void => {}
+
+  constructor(deps: TileDialogDeps) {
+    this.deps = deps
+    this.sheet = document.importNode(deps.copy.sheet, true)
+    this.status = querySelectorOrThrow(this.sheet, '[role="status"]')
+    // A cached page has the link of the whole list, also in a shop's view.
+    this.shop = new URLSearchParams(deps.link.search || location.search).get('loja')
+  }
+
+  open(): void {
+    const { sheet } = this
+    const { list, link } = this.deps
+    this.adaptMarkup()
+    sheet.addEventListener('click', event => this.onClick(event))
+    sheet.addEventListener('submit', event => this.onSubmit(event))
+    // What it opens is below the end of the sheet.
+    sheet.querySelector('details')?.addEventListener('toggle', ({ target }) => (target as Element).scrollIntoView())
+    list.addEventListener('items-changed', this.onListChange)
+    this.toastObserver.observe(querySelectorOrThrow(document, 'toast-region'), { childList: true })
+    this.onListChange()
+    this.close = showModal(sheet, 'tile-backdrop', () => {
+      list.removeEventListener('items-changed', this.onListChange)
+      this.toastObserver.disconnect()
+      // The link of an empty list is gone once the list has an item.
+      const opener = link.isConnected ? link : document.querySelector<HTMLElement>('.open-tiles')
+      opener?.focus({ preventScroll: true })
+      void this.deps.source.refresh()
+    })
+    querySelectorOrThrow(sheet, '.tile-body').addEventListener('scroll', () => this.markCurrentSection())
+    this.markCurrentSection()
+  }
+
+  /** Turns the page's markup into a dialog's. The copy is that of the whole list, with an old message and CSRF token. */
+  private adaptMarkup(): void {
+    const { sheet, shop } = this
+    sheet.setAttribute('aria-labelledby', 'tiles-title')
+    const title = querySelectorOrThrow(sheet, 'h1')
+    title.replaceWith(Object.assign(createElement('h2', '', title.firstChild?.textContent ?? ''), { id: title.id }))
+    const done = querySelectorOrThrow(sheet, '.tile-foot a')
+    done.replaceWith(createElement('button', 'tile-done', done.textContent ?? ''))
+    this.status.className = ''
+    this.say('tiles.hint')
+    const token = querySelectorOrThrow<HTMLInputElement>(document, '[name="csrf_token"]').value
+    for (const input of sheet.querySelectorAll<HTMLInputElement>('[name="csrf_token"]')) input.value = token
+    if (shop === null) return
+    querySelectorOrThrow<HTMLAnchorElement>(sheet, '.tile-note').search = String(new URLSearchParams({ loja: shop }))
+    for (const form of sheet.querySelectorAll('form'))
+      form.append(Object.assign(createElement('input'), { type: 'hidden', name: 'loja', value: shop }))
+  }
+
+  private readonly onListChange = (): void => {
+    this.markTiles()
+    if (this.deps.additions.isListPartial) void this.markItemsElsewhere()
+  }
+
+  private async markItemsElsewhere(): Promise<void> {
+    const copy = await this.deps.source.refresh()
+    if (!copy) return
+    const names = Array.from(copy.sheet.querySelectorAll('.tile[aria-pressed="true"]'), readName)
+    this.deps.additions.setListedNames(names, copy.version)
+    this.markTiles()
+  }
+
+  private markTiles(): void {
+    const { additions } = this.deps
+    additions.readList()
+    for (const tile of this.sheet.querySelectorAll('.tile')) {
+      const state = additions.getState(readName(tile))
+      tile.setAttribute('aria-pressed', String(state !== 'absent'))
+      tile.classList.toggle('added', state === 'added')
+    }
+  }
+
+  private onClick(event: MouseEvent): void {
+    const control = (event.target as Element).closest('.tile, .tile-done, .tile-note, a[href^="#"]')
+    if (!control) return
+    if (control.matches('.tile-note')) {
+      this.requireConnection(event)
+      return
+    }
+    event.preventDefault()
+    if (control.matches('.tile')) void this.toggle(control as HTMLButtonElement)
+    else if (control.matches('.tile-done')) this.close()
+    else this.goToSection(control as HTMLAnchorElement)
+  }
+
+  private onSubmit(event: Event): void {
+    const form = event.target as HTMLFormElement
+    if (form.matches('.tile-repeat')) {
+      event.preventDefault()
+      void this.repeatLastTrip(form)
+    } else this.requireConnection(event)
+  }
+
+  /** Cancels a navigation that would end on an error page. */
+  private requireConnection(event: Event): void {
+    if (navigator.onLine && !this.deps.list.isOffline) return
+    event.preventDefault()
+    this.say('tiles.js.offline')
+  }
+
+  /** Follows a link to a section without changing the list's URL. */
+  private goToSection({ hash }: HTMLAnchorElement): void {
+    const section = querySelectorOrThrow(this.sheet, hash)
+    section.scrollIntoView()
+    section.tabIndex = -1
+    section.focus({ preventScroll: true })
+  }
+
+  /** Marks the link of the section at the top, and keeps that link in sight. */
+  private markCurrentSection(): void {
+    const { sheet } = this
+    const nav = querySelectorOrThrow(sheet, '.tile-nav')
+    const body = querySelectorOrThrow(sheet, '.tile-body')
+    const links = Array.from(nav.querySelectorAll('a'))
+    const isAtEnd = body.scrollTop > 0 && body.scrollTop + body.clientHeight >= body.scrollHeight - 1
+    const isReached = ({ hash }: HTMLAnchorElement) =>
+      isAtEnd || querySelectorOrThrow(sheet, hash).offsetTop <= body.scrollTop + SECTION_LEAD_PX
+    const current = links.filter(isReached).pop() ?? links[0]
+    if (!current || current.hasAttribute('aria-current')) return
+    for (const link of links) updateAttribute(link, 'aria-current', link === current ? 'true' : null)
+    nav.scrollLeft = current.offsetLeft - (nav.clientWidth - current.offsetWidth) / 2
+    nav.scrollTop = current.offsetTop - (nav.clientHeight - current.offsetHeight) / 2
+  }
+
+  private async toggle(tile: HTMLButtonElement): Promise<void> {
+    const { additions } = this.deps
+    const name = readName(tile)
+    additions.readList()
+    const state = additions.getState(name)
+    if (state === 'listed') this.say('flash.again', name)
+    else if (state === 'changed') this.say('tiles.js.changed', name)
+    else {
+      const changing = state === 'added' ? additions.undo(name) : this.add(tile)
+      this.say(state === 'added' ? 'list.js.removed' : 'flash.added', name)
+      this.markTiles()
+      await changing
+    }
+    this.markTiles()
+  }
+
+  private async add(tile: HTMLButtonElement): Promise<void> {
+    const { additions, list } = this.deps
+    const viewShop = this.shop ?? ''
+    const row = {
+      type: readName(tile),
+      amount: readText(tile, '.tile-amount'),
+      shop: readText(tile, '.tile-shop') || viewShop
+    }
+    const outcome = (await additions.add(tile.value, row, viewShop))?.outcome
+    if (!outcome || (outcome.isAccepted && outcome.json.status !== 'again')) return
+    // The list is full, or had the product already.
+    setElementTextIfChanged(this.status, String(outcome.json.message ?? ''))
+    await list.refreshNow()
+  }
+
+  /** Closes the sheet, so that the list shows the result with its Undo button. */
+  private async repeatLastTrip(form: HTMLFormElement): Promise<void> {
+    const { list } = this.deps
+    const fields = { until: querySelectorOrThrow<HTMLInputElement>(form, '[name="until"]').value }
+    const content = { action: 'habituais/repetir', fields, name: readText(form, 'button') }
+    this.close()
+    const entry = await list.changes.submit(createOutboxEntry({ ...list.entryTarget, ...content }))
+    if (!entry?.outcome) return
+    const kind = getOutboxEntryListVersion(entry) === undefined ? 'info' : 'success'
+    list.changes.reportOutcome(entry, String(entry.outcome.json.message ?? entry.name), kind)
+    await list.refreshNow()
+  }
+
+  /** A confirmation is left out: the sheet has given its own, and may be at the next tile by now. */
+  private showToastText(): void {
+    const text = document.querySelector('toast-region .note:not(.success) p')?.textContent
+    if (text) setElementTextIfChanged(this.status, text)
+  }
+
+  private say(key: MessageKey, name = ''): void {
+    this.status.textContent = (this.deps.copy.texts[key] ?? '').replace('{type}', () => isolateBidi(name))
+  }
+}
