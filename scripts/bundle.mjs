@@ -13,9 +13,12 @@ const compressors = {
   gz: content => promisify(gzip)(content, { level: 9 })
 }
 
+/** Returns false for the files that editors and file managers leave behind, such as `.main.css.swp` and `.DS_Store`. */
+export const isSourceName = name => !/^[.#]|~$/.test(name)
+
 const listFiles = async folder =>
   (await readdir(folder, { withFileTypes: true }))
-    .filter(entry => entry.isFile())
+    .filter(entry => entry.isFile() && isSourceName(entry.name))
     .map(entry => join(folder, entry.name))
 
 const PUBLIC_PATH = '/static'
@@ -93,9 +96,9 @@ const ENTRY_POINTS = [
 
 /**
  * Bundles the server code in src/ and its dependencies into `toDir`. Resolving and reading a thousand separate files
- * would make start-up 50% slower.
+ * would make start-up 50% slower. A development build has source maps.
  */
-export const bundleServerCode = (root, toDir) =>
+export const bundleServerCode = (root, toDir, { isDevelopment = false } = {}) =>
   build({
     absWorkingDir: root,
     entryPoints: ENTRY_POINTS.map(name => `src/${name}.ts`),
@@ -107,6 +110,8 @@ export const bundleServerCode = (root, toDir) =>
     platform: 'node',
     target: 'node20',
     external: EXTERNAL_PACKAGES,
+    sourcemap: isDevelopment,
+    sourcesContent: false,
     // CommonJS packages call `require`, which ES modules do not have. esbuild does not see the banner's names, so the
     // alias avoids a clash with packages that import `createRequire` themselves, as fflate does.
     banner: {
@@ -118,9 +123,9 @@ export const bundleServerCode = (root, toDir) =>
 /**
  * Empties `toDir` and builds the browser assets into it: one bundle per script in web/entries/, the service worker, and
  * each file in static/. Each gets a content hash in its name, and compressed copies. `manifest.json` maps plain names
- * to hashed names.
+ * to hashed names. A development build has source maps in its scripts, and no compressed copies.
  */
-export async function bundleBrowserAssets(root, toDir) {
+export async function bundleBrowserAssets(root, toDir, { isDevelopment = false } = {}) {
   await rm(toDir, { recursive: true, force: true })
   const sources = [...(await listFiles(join(root, 'web/entries'))), join(root, 'web/service-worker.ts')]
   const scripts = sources.map(file => ({ in: file, out: getAssetName(file) }))
@@ -155,18 +160,21 @@ export async function bundleBrowserAssets(root, toDir) {
   }
   await bundleEntries(staticFiles.filter(file => extname(file) !== '.webmanifest'))
   const otherScripts = scripts.filter(file => !isApp(file))
+  const sourcemap = isDevelopment && 'inline'
   await bundleEntries(otherScripts, {
+    sourcemap,
     define: { ICON_URL: JSON.stringify(`${PUBLIC_PATH}/${hashedNames['icon.png']}`) }
   })
   for (const [out, texts] of await listAppVariants(root)) {
     await bundleEntries([{ ...scripts.find(isApp), out }], {
+      sourcemap,
       plugins: [hashedImportsPlugin(hashedNames)],
       define: { BUNDLED_TEXTS: JSON.stringify(texts) }
     })
   }
   for (const file of staticFiles.filter(other => extname(other) === '.webmanifest'))
     await addWebManifest(file, hashedNames, toDir)
-  await Promise.all(Object.values(hashedNames).map(name => compress(join(toDir, name))))
+  if (!isDevelopment) await Promise.all(Object.values(hashedNames).map(name => compress(join(toDir, name))))
   await writeFile(join(toDir, 'manifest.json'), JSON.stringify(hashedNames))
 }
 

@@ -12,22 +12,13 @@ import { fileURLToPath } from 'node:url'
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core'
 import sharp from 'sharp'
 import { waitForPageCondition } from '../test/helper/page-condition.ts'
+import { createDemoHousehold, DEMO_OWNER, DEMO_PASSWORD } from './demo-household.ts'
 import { reserveFreePort } from './ports.mjs'
 import { startTestDependencies } from './servers.mjs'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const docs = join(root, 'docs')
-
-const FAMILY_LIST = `
-2 kg Laranjas 1,29 €/kg
-Couve portuguesa 1,49€
-Bananas 1,15€
-6 Leite meio-gordo 0,89€
-12 Ovos 2,89€
-750 g Sardinhas 5,99 €/kg
-Arroz carolino 1,25€
-6 Pastéis de nata 0,55€
-Pão de Mafra 1,69€`.trim()
+const cliPath = join(root, 'dist/cli.js')
 
 /** Five items, the fewest that get aisle headings. */
 const SHORT_LIST = '2 Leite 0,89€\n4 Iogurtes 0,35€\nCafé 3,49€\nArroz 1,25€\n6 Pães 0,20€'
@@ -58,7 +49,7 @@ async function signUp(page: Page, name: string, email: string): Promise<void> {
   await page.goto('/signup')
   await page.fill('[name=name]', name)
   await page.fill('[name=email]', email)
-  await page.fill('[name=password]', 'uma frase curta')
+  await page.fill('[name=password]', DEMO_PASSWORD)
   await page.click('main button')
   await page.locator('#quick').waitFor()
 }
@@ -180,24 +171,15 @@ async function captureOfflineFlow(browser: Browser, baseURL: string): Promise<vo
   await phone.close()
 }
 
-/** Captures the README's screenshots: Ana's list, on which two other members have each ticked an item. */
+/** Captures the README's screenshots: the demo household's list, as its owner sees it. */
 async function captureListPage(browser: Browser, baseURL: string): Promise<void> {
+  await createDemoHousehold({ url: baseURL, cliPath, dataDir })
   const ana = await browser.newPage({ ...commonOptions, baseURL })
-  await signUp(ana, 'Ana', 'ana@exemplo.pt')
-  await addEntries(ana, FAMILY_LIST)
-  await ana.goto('/carrinho/opcoes')
-  await ana.fill('[name=name]', 'Família Sousa')
-  await ana.click('form[action$="/nome"] button')
-  await ana.locator('toast-region p').waitFor()
-  for (const [name, item] of Object.entries({ Tiago: 'Pão de Mafra', Marta: 'Pastéis de nata' })) {
-    const page = await browser.newPage({ ...commonOptions, baseURL })
-    await signUp(page, name, `${name}@exemplo.pt`)
-    await page.goto(await createInvitation(ana))
-    await page.click('main form button')
-    await tickItem(page, item)
-    await page.locator('.done .i', { hasText: item }).waitFor()
-    await page.close()
-  }
+  await ana.goto('/login')
+  await ana.fill('[name=email]', DEMO_OWNER.email)
+  await ana.fill('[name=password]', DEMO_PASSWORD)
+  await ana.press('[name=password]', 'Enter')
+  await ana.locator('#quick').waitFor()
   const storageState = await ana.context().storageState()
   for (const [name, options] of DEVICES) {
     for (const colorScheme of ['light', 'dark'] as const) {
@@ -231,7 +213,7 @@ async function captureTiles(browser: Browser, baseURL: string): Promise<void> {
 
 async function captureAll(url: string, balancer: string, second: ChildProcess): Promise<void> {
   const browser = await chromium.launch({
-    executablePath: programs.env.CARRINHO_TEST_CHROMIUM,
+    executablePath: programPaths.CARRINHO_TEST_CHROMIUM,
     args: ['--no-sandbox', '--disable-background-networking']
   })
   try {
@@ -251,13 +233,14 @@ async function captureAll(url: string, balancer: string, second: ChildProcess): 
 const programs = await startTestDependencies({ wanted: ['chromium', 'haproxy'], installs: false })
 await programs.stop()
 for (const { name, reason } of programs.missing) throw new Error(`${name}: ${reason}`)
+const programPaths = programs.env as Record<'CARRINHO_TEST_CHROMIUM' | 'CARRINHO_TEST_HAPROXY', string>
 
 spawnSync(process.execPath, [join(root, 'scripts/build.mjs')], { stdio: 'inherit' })
 mkdirSync(docs, { recursive: true })
 const dataDir = mkdtempSync(join(tmpdir(), 'carrinho-pictures-'))
 
 function startServer(name: string, port: number): ChildProcess {
-  return spawn(process.execPath, [join(root, 'dist/cli.js'), 'serve'], {
+  return spawn(process.execPath, [cliPath, 'serve'], {
     env: {
       PATH: process.env.PATH,
       HOST: '127.0.0.1',
@@ -296,7 +279,7 @@ backend webservers
 ${ports.map((port, index) => `  server web0${index + 1} 127.0.0.1:${port}`).join('\n')}
 `
   )
-  return spawn(programs.env.CARRINHO_TEST_HAPROXY, ['-db', '-q', '-f', file], { stdio: 'ignore' })
+  return spawn(programPaths.CARRINHO_TEST_HAPROXY, ['-db', '-q', '-f', file], { stdio: 'ignore' })
 }
 
 const [port, secondPort, balancerPort] = [await reserveFreePort(), await reserveFreePort(), await reserveFreePort()]
