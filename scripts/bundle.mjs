@@ -96,7 +96,7 @@ const ENTRY_POINTS = [
 
 /**
  * Bundles the server code in src/ and its dependencies into `toDir`. Resolving and reading a thousand separate files
- * would make start-up 50% slower. A development build has source maps.
+ * would make start-up 50% slower. A development build has source maps, and leaves out the dependencies to rebuild sooner.
  */
 export const bundleServerCode = (root, toDir, { isDevelopment = false } = {}) =>
   build({
@@ -111,7 +111,7 @@ export const bundleServerCode = (root, toDir, { isDevelopment = false } = {}) =>
     target: 'node20',
     external: EXTERNAL_PACKAGES,
     sourcemap: isDevelopment,
-    sourcesContent: false,
+    packages: isDevelopment ? 'external' : 'bundle',
     // CommonJS packages call `require`, which ES modules do not have. esbuild does not see the banner's names, so the
     // alias avoids a clash with packages that import `createRequire` themselves, as fflate does.
     banner: {

@@ -6,6 +6,8 @@ import { createInterface } from 'node:readline'
 
 /** After this long, a stopping server is killed, because it may be in an endless loop. */
 const STOP_TIMEOUT_MS = 3000
+/** An error in a template names the build's copy. Without this part, the path is that of the file to edit. */
+const BUILD_FOLDER = /\.dev-data[\\/]build-\d+[\\/]/g
 
 /** Prints a line of the server's output. A logged error's stack is taken out of the JSON, so that it is readable. */
 function printLogLine(line: string): void {
@@ -13,7 +15,7 @@ function printLogLine(line: string): void {
     const entry = JSON.parse(line)
     const stacks: string[] = []
     for (let error = entry.err; error?.stack; error = error.cause) {
-      stacks.push(error.stack)
+      stacks.push(error.stack.replace(BUILD_FOLDER, ''))
       error.stack = undefined
     }
     console.log([JSON.stringify(entry), ...stacks].join('\n'))

@@ -3,6 +3,7 @@
 // `--cluster` takes only those of /cluster, `--together` those of two phones, `--offline` those without a
 // connection, and `--list` those of the README.
 // Chromium and HAProxy are located as in the tests. The screenshots in docs/week come from test/browser/weekly-shopping.test.ts.
+// The items' icons need an emoji font, such as Debian's fonts-noto-color-emoji.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'

@@ -3,7 +3,16 @@
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, existsSync, readdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  symlinkSync,
+  writeFileSync
+} from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import {
@@ -97,6 +106,7 @@ test('npm run dev', async t => {
   const brokenRoutes = addApiHook("if (request.url.endsWith('/accept')) throw new Error('broken route')")
   save('src/routes.ts', brokenRoutes)
   save('static/.main.css.swp', 'the swap file of an editor')
+  save('views/lists/list-options.njk', '{% if %}')
   const dev = startDev(t, folder, env)
   const owner = new TestClient(t, server)
 
@@ -118,6 +128,12 @@ test('npm run dev', async t => {
     await member.login({ email: memberEmail, password })
     assert.match((await member.get('/listas/')).text, /Família Sousa/)
     assert.equal((await owner.addItem({ tipo: 'Azeite' })).status, 303)
+  })
+
+  await t.test('names the source file of a broken template', async () => {
+    assert.equal((await owner.get('/carrinho/opcoes')).status, 500)
+    const [, path] = await dev.waitFor(/^Template render error: \((.+)\)/m)
+    assert.equal(path, realpathSync(join(folder, 'views/lists/list-options.njk')))
   })
 
   await t.test('writes neither to the folders of the environment nor to those of npm start', () => {
