@@ -80,7 +80,9 @@ describe('documentation', () => {
 
   test('saved links to the README and the upgrade notes keep working', () => {
     for (const [page, anchors] of Object.entries(SAVED_ANCHORS)) {
-      for (const anchor of anchors) assert.ok(getHeadingAnchors(page).includes(anchor), `${page}#${anchor}`)
+      // A renamed heading keeps its old anchor as an HTML element.
+      const existing = [...getHeadingAnchors(page), ...collectMatches(read(page), /<a id="([^"]+)">/g)]
+      for (const anchor of anchors) assert.ok(existing.includes(anchor), `${page}#${anchor}`)
     }
   })
 
