@@ -9,7 +9,7 @@ import type { ListInfo } from '../../../lists/items/service.ts'
 const SEEN_VERSION_HEADER = 'x-seen-version'
 
 /**
- * Returns who changed which items since the requesting page's version, as JSON for web/elements/remote-changes.ts; empty
+ * Returns who changed which items since the requesting page's version, as JSON for web/elements/list/remote-changes.ts; empty
  * if the page has missed nothing. `who` is a first name, or empty for the user's own account.
  */
 export async function serializeChangeAuthors(

@@ -65,7 +65,7 @@ function toCharacterReferences(text: string): string {
   return html
 }
 
-/** Returns the values that web/elements/item-rows.ts cannot read from a row's text or from its headings. */
+/** Returns the values that web/elements/list/item-rows.ts cannot read from a row's text or from its headings. */
 function listRowData(item: Item, context: RowContext): RowDetails['data'] {
   return {
     ...(!context.isByAisle && { aisle: item.aisle }),
