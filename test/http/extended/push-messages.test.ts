@@ -174,6 +174,8 @@ forEachEngine('notifications', engine => {
     const device = await parts.service.subscribe(rui.user)
     assert.match(await press(), /Telling 1 person/)
     assert.match(await press(), /You can do so again in/)
+    const asJson = await ana.user.post(`${ana.base}/avisar`, {}, { accept: 'application/json' })
+    assert.deepEqual([asJson.status, JSON.parse(asJson.text).error], [429, 'rate_limited'])
     await sendAll()
     assert.deepEqual(device.bodies, ['Ana is going shopping. Need anything?'])
   })
