@@ -47,7 +47,7 @@ forEachEngine('name keys folded by an older release', engine => {
       names.map(({ name }) => name),
       ['Leite', 'Weissbier']
     )
-    const shops = createShopService(store)
+    const shops = createShopService(store, assert.ifError)
     for (const [index, key] of shopKeys.entries()) {
       assert.deepEqual((await shops.findShop(store.createSession(), 100 + index, key))?.names, ['pão', 'mel'], key)
     }

@@ -48,7 +48,7 @@ forEachEngine('a guest', engine => {
     const { access } = await createAccountWithItems('Leite')
     const { guest } = await admitGuest(access, 'writer')
     const notifications: ListChangeEvent[] = []
-    site.stores[0].changes.listen(change => notifications.push(change))
+    site.stores[0].changes.listen(change => notifications.push(change), assert.ifError)
     const itemService = createItemService(site.stores[0])
     await itemService.addItems(deviceA.db, guest, [buildItem('Pão')])
     await itemService.addItems(deviceA.db, access, [buildItem('Sal')])

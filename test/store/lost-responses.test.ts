@@ -84,7 +84,7 @@ forEachEngine(
         assert.equal((await applyChange(await addTickedItem(), `warm ${name}`)).status, 'applied')
       }
       const notifiedNames: string[] = []
-      store.changes.listen(({ added }) => notifiedNames.push(...added.map(({ name }) => name)))
+      store.changes.listen(({ added }) => notifiedNames.push(...added.map(({ name }) => name)), assert.ifError)
       key = 'lost-entry-key'
       losesCommit = true
       await itemService.add(

@@ -24,7 +24,7 @@ forEachEngine('stored shop order', engine => {
     ;[shops, otherServerShops] = site.stores.map(serverStore =>
       createShopService(serverStore, error => failures.push(error))
     ) as [ShopService, ShopService]
-    store.changes.listen(shops.listen)
+    store.changes.listen(shops.listen, assert.ifError)
     itemService = createItemService(store)
   })
 

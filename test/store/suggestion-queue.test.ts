@@ -5,6 +5,7 @@ import { getPurchaseRecencyScore, suggestionQueries } from '../../src/lists/sugg
 import { createSuggestionService } from '../../src/lists/suggestions/service.ts'
 import { databaseUnavailableError } from '../../src/shared/errors.ts'
 import { StatementTimeout } from '../../src/store/pool/errors.ts'
+import { buildAdditionEvent } from '../helper/change-events.ts'
 import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
 const now = Date.UTC(2026, 10, 27)
@@ -32,9 +33,11 @@ forEachEngine('the queue of suggestion updates', engine => {
   test('drops only the row that the database rejects, and writes the rest of its batch once', async () => {
     const { service, failures, ana, rui } = setUp()
     // The first write starts at once, so the next three form a batch.
-    service.recordAdded(ana, [purchase('Sal')], now)
-    service.recordAdded(ana, [purchase('Mel'), { ...purchase('Alho'), shop: null as unknown as string }], now)
-    service.recordAdded(rui, [purchase('Pão'), purchase('Pão')], now)
+    service.listen(buildAdditionEvent(ana, [purchase('Sal')], now))
+    service.listen(
+      buildAdditionEvent(ana, [purchase('Mel'), { ...purchase('Alho'), shop: null as unknown as string }], now)
+    )
+    service.listen(buildAdditionEvent(rui, [purchase('Pão'), purchase('Pão')], now))
     await service.whenIdle()
     assert.deepEqual([await readCounts(ana), await readCounts(rui)], [['1 Mel', '1 Sal'], ['2 Pão']])
     assert.equal(failures.length, 1)
@@ -45,7 +48,7 @@ forEachEngine('the queue of suggestion updates', engine => {
     const { service, failures, ana } = setUp({
       add: (db, rows) => (++writes <= 2 ? Promise.reject(databaseUnavailableError()) : suggestionQueries.add(db, rows))
     })
-    service.recordAdded(ana, Array(4).fill(purchase('Sal')), now)
+    service.listen(buildAdditionEvent(ana, Array(4).fill(purchase('Sal')), now))
     await service.whenIdle()
     assert.deepEqual(await readCounts(ana), ['2 Sal'])
     assert.equal(failures.length, 1)
@@ -54,7 +57,7 @@ forEachEngine('the queue of suggestion updates', engine => {
   test('does not write a batch again when the trim after it fails', async t => {
     t.mock.method(Math, 'random', () => 0)
     const { service, ana } = setUp({ trim: () => Promise.reject(new Error('trim failed')) })
-    service.recordAdded(ana, ['Sal', 'Mel', 'Sal'].map(purchase), now)
+    service.listen(buildAdditionEvent(ana, ['Sal', 'Mel', 'Sal'].map(purchase), now))
     await service.whenIdle()
     assert.deepEqual(await readCounts(ana), ['1 Mel', '2 Sal'])
   })
@@ -69,7 +72,7 @@ forEachEngine('the queue of suggestion updates', engine => {
         if (++writes === 1) throw new StatementTimeout(1)
       }
     })
-    service.recordAdded(ana, ['Sal', 'Mel'].map(purchase), now)
+    service.listen(buildAdditionEvent(ana, ['Sal', 'Mel'].map(purchase), now))
     await service.whenIdle()
     assert.deepEqual(await readCounts(ana), ['1 Mel', '1 Sal'])
   })
@@ -82,7 +85,7 @@ forEachEngine('the queue of suggestion updates', engine => {
         throw databaseUnavailableError()
       }
     })
-    service.recordAdded(ana, buildPurchases(500), now)
+    service.listen(buildAdditionEvent(ana, buildPurchases(500), now))
     await service.close()
     assert.deepEqual([writes, failures.length], [1, 1])
   })
@@ -95,7 +98,7 @@ forEachEngine('the queue of suggestion updates', engine => {
         throw databaseUnavailableError()
       }
     })
-    service.recordAdded(ana, buildPurchases(500), now)
+    service.listen(buildAdditionEvent(ana, buildPurchases(500), now))
     await sleep(100)
     assert.equal(writes, 1)
     await service.close()
@@ -104,7 +107,7 @@ forEachEngine('the queue of suggestion updates', engine => {
 
   test('holds at most 500 updates, which a shutdown writes', async () => {
     const { service, ana } = setUp()
-    service.recordAdded(ana, buildPurchases(600), now)
+    service.listen(buildAdditionEvent(ana, buildPurchases(600), now))
     await service.close()
     assert.equal((await readCounts(ana)).length, 500)
   })

@@ -7,6 +7,7 @@ import {
   type SuggestionService
 } from '../../src/lists/suggestions/service.ts'
 import type { Store } from '../../src/open-store.ts'
+import { buildAdditionEvent } from '../helper/change-events.ts'
 import { forEachEngine, pluckNames, setUpSuiteSite } from '../helper.ts'
 
 const DAY_MS = 86_400_000
@@ -32,7 +33,7 @@ forEachEngine('suggestions', engine => {
     ...overrides
   })
   const remember = async (accountId: number, name: string, at = now, overrides: object = {}) => {
-    suggestions.recordAdded(accountId, [purchase(name, overrides)], at)
+    suggestions.listen(buildAdditionEvent(accountId, [purchase(name, overrides)], at))
     await suggestions.whenIdle()
     assert.deepEqual(failures, [])
   }
@@ -186,10 +187,12 @@ forEachEngine('suggestions', engine => {
 
   test('are trimmed to the highest scores, even with many ties', async () => {
     const account = newAccountId()
-    suggestions.recordAdded(
-      account,
-      Array.from({ length: 30 }, (_, n) => purchase(`Artigo ${n}`)),
-      now
+    suggestions.listen(
+      buildAdditionEvent(
+        account,
+        Array.from({ length: 30 }, (_, n) => purchase(`Artigo ${n}`)),
+        now
+      )
     )
     await suggestions.whenIdle()
     await remember(account, 'Antigo', now - 300 * DAY_MS)
@@ -206,7 +209,7 @@ forEachEngine('suggestions', engine => {
     const account = newAccountId()
     const other = createSuggestionService(site.stores[1], error => failures.push(error))
     const purchases = Array.from({ length: 40 }, (_, n) => purchase(`Artigo ${n}`))
-    for (const service of [suggestions, other]) service.recordAdded(account, purchases, now)
+    for (const service of [suggestions, other]) service.listen(buildAdditionEvent(account, purchases, now))
     await Promise.all([suggestions.whenIdle(), other.whenIdle()])
     assert.deepEqual(failures, [])
     const scores = await site.database.query(`select score from remembered where account_id = ${account}`)
@@ -221,7 +224,7 @@ forEachEngine('suggestions', engine => {
     // Rules out a trim.
     t.mock.method(Math, 'random', () => 0.5)
     const service = createSuggestionService({ ...store, createJobSession: () => db }, error => failures.push(error))
-    service.recordAdded(account, [purchase('Sal'), purchase('LEITE'), purchase('Alho')], now)
+    service.listen(buildAdditionEvent(account, [purchase('Sal'), purchase('LEITE'), purchase('Alho')], now))
     await service.whenIdle()
     assert.equal(db.roundTrips, 1)
     assert.deepEqual(await suggestNames(account, ''), ['LEITE', 'Sal', 'Alho'])
@@ -229,11 +232,13 @@ forEachEngine('suggestions', engine => {
 
   test('apply queued additions and removals in order, each to its own account', async () => {
     const [ana, rui] = [newAccountId(), newAccountId()]
-    suggestions.recordAdded(ana, [purchase('Pão'), purchase('pao', { shop: 'Padaria' }), purchase('Sal')], now)
-    suggestions.recordAdded(rui, [purchase('PÃO'), purchase('-')], now)
+    suggestions.listen(
+      buildAdditionEvent(ana, [purchase('Pão'), purchase('pao', { shop: 'Padaria' }), purchase('Sal')], now)
+    )
+    suggestions.listen(buildAdditionEvent(rui, [purchase('PÃO'), purchase('-')], now))
     const detail = { items: [{ id: 1, before: purchase('Sal'), after: null }] }
     suggestions.listen({ actorId: ana, at: now, listId: 1, version: 1, kind: 'remove', detail, added: [] })
-    suggestions.recordAdded(rui, [purchase('Sal')], now)
+    suggestions.listen(buildAdditionEvent(rui, [purchase('Sal')], now))
     await suggestions.whenIdle()
     assert.deepEqual(failures, [])
     const readPurchases = async (account: number) =>

@@ -347,7 +347,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
      * Registers a listener that is called once after each change, but not for a retried request.
      * @param onError receives errors that the listener throws; the change stays committed
      */
-    listen(listener: ChangeListener, onError: (error: unknown) => void = () => {}): void {
+    listen(listener: ChangeListener, onError: (error: unknown) => void): void {
       listeners.push({ listener, onError })
     }
   }

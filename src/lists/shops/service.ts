@@ -66,7 +66,7 @@ export type ShopService = ReturnType<typeof createShopService>
  * Creates the service for an account's order of shops, and of the items within each shop.
  * @param onError receives errors from background learning, which no request waits for
  */
-export function createShopService(store: ListStore, onError: (error: unknown) => void = () => {}) {
+export function createShopService(store: ListStore, onError: (error: unknown) => void) {
   const { shopOrders, changes } = store
   const updateOrder = createShopSortOrderUpdater(store)
 

@@ -242,10 +242,6 @@ export function createSuggestionService(store: ListStore, onError: (error: unkno
       return [...ranked].slice(0, limit).map(toSuggestion)
     },
 
-    /** Queues a score increase for items that were added to a list, and returns at once. */
-    recordAdded: (accountId: number, added: readonly PurchasedItem[], at = Date.now()): void =>
-      enqueueUses('added', { actorId: accountId, listId: 0, at }, added),
-
     /** Queues score updates for the items that a list change added or removed. Returns at once. */
     listen(change: ListChangeEvent): void {
       const { actorId, kind, detail, added } = change
