@@ -75,7 +75,7 @@ export function load(url, context, nextLoad) {
   return { format: 'module', source: stripTypes(fileURLToPath(url)), shortCircuit: true }
 }
 
-function stripTypes(path) {
+export function stripTypes(path) {
   const source = readFileSync(path, 'utf8')
   const cacheFile = new URL(`${sha256(source)}.js`, cache)
   try {

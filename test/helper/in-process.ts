@@ -5,23 +5,28 @@ import type { FastifyInstance } from 'fastify'
 import './light-hashes.mjs'
 import { createTestDatabase, type TestDatabase } from './databases.ts'
 import type { TestDatabaseEngine } from './engines.ts'
-import { DEFAULT_TEST_SERVER_ENV, type TestEnvVariables } from './processes.ts'
+import { DEFAULT_TEST_SERVER_ENV, isCoverageRun, type TestEnvVariables } from './processes.ts'
 import { sendTestRequest } from './requests.ts'
 import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
 import type { TestServer } from './test-server.ts'
 import { eventually, TIMEOUTS } from './timeouts.ts'
 
-type BuiltModules = typeof import('../../src/server.ts') & typeof import('../../src/config/config.ts')
+type ServerModules = typeof import('../../src/server.ts') & typeof import('../../src/config/config.ts')
 
 /** Imports the output of `npm run build`, which is the code that servers in their own process run. */
-const importBuild = async (): Promise<BuiltModules> => ({
+const importBuild = async (): Promise<ServerModules> => ({
   ...(await import(import.meta.resolve('../../dist/server.js'))),
   ...(await import(import.meta.resolve('../../dist/config.js')))
 })
 
+const importSource = async (): Promise<ServerModules> => ({
+  ...(await import('../../src/server.ts')),
+  ...(await import('../../src/config/config.ts'))
+})
+
 /** Starts a web server inside the test process. It cannot be signalled: `kill` closes it gracefully. */
 export async function startInProcessServer(t: TestCleanupScope, env: TestEnvVariables): Promise<TestServer> {
-  const { createWebServer, readConfig } = await importBuild()
+  const { createWebServer, readConfig } = await (isCoverageRun ? importSource() : importBuild())
   const name = env.SERVER_NAME ?? 'web-here'
   const logs: string[] = []
   const config = readConfig({ ...DEFAULT_TEST_SERVER_ENV, ...env, SERVER_NAME: name })

@@ -9,6 +9,15 @@ import { scaledTimeout, TIMEOUTS } from './timeouts.ts'
 export const REPO_ROOT = fileURLToPath(new URL('../..', import.meta.url))
 export const CLI_PATH = join(REPO_ROOT, 'dist/cli.js')
 
+/** True under `npm run coverage`, where servers and commands run from src/, because only those files are measured. */
+export const isCoverageRun = Boolean(process.env.NODE_V8_COVERAGE)
+
+/** Returns the arguments with which Node.js runs `carrinho`. */
+export const getCliNodeArgs = (cliPath = CLI_PATH): string[] =>
+  isCoverageRun && cliPath === CLI_PATH
+    ? ['--import', import.meta.resolve('../../scripts/typescript.mjs'), join(REPO_ROOT, 'src/cli.ts')]
+    : [cliPath]
+
 export type TestEnvVariables = Record<string, string | undefined>
 
 /**
@@ -70,7 +79,9 @@ export async function runCliInChildProcess(
 ): Promise<CliProcessResult> {
   assert.ok(!isQuickTestRun, 'a test that runs a command must use the needsOwnProcess options')
   const child = killChildOnExit(
-    spawn(process.execPath, [cliPath, ...args], { env: buildChildProcessEnv({ ...scaledTimeouts, ...env }) })
+    spawn(process.execPath, [...getCliNodeArgs(cliPath), ...args], {
+      env: buildChildProcessEnv({ ...scaledTimeouts, ...env })
+    })
   )
   const result: CliProcessResult = { code: null, stdout: '', stderr: '' }
   child.stdout?.on('data', chunk => {

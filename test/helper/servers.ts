@@ -4,8 +4,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { reserveFreePort } from './ports.ts'
 import {
   buildChildProcessEnv,
-  CLI_PATH,
   DEFAULT_TEST_SERVER_ENV,
+  getCliNodeArgs,
+  isCoverageRun,
   killChildOnExit,
   type TestEnvVariables
 } from './processes.ts'
@@ -49,7 +50,7 @@ export async function startTestServerProcess(
   const name = env.SERVER_NAME ?? `web-${port}`
   const [command = '', ...args] = [...(options.launcher ?? []), process.execPath, ...QUICK_RUN_NODE_FLAGS]
   const child = killChildOnExit(
-    spawn(command, [...args, options.cli ?? CLI_PATH, 'serve'], {
+    spawn(command, [...args, ...getCliNodeArgs(options.cli), 'serve'], {
       env: buildChildProcessEnv({ ...DEFAULT_TEST_SERVER_ENV, ...env, PORT: String(port), SERVER_NAME: name }),
       stdio: ['ignore', 'pipe', 'pipe']
     })
@@ -84,7 +85,8 @@ export async function startTestServerProcess(
       await exited
     }
   }
-  registerTestCleanup(t, () => server.kill())
+  // A process that is killed writes no coverage.
+  registerTestCleanup(t, () => (isCoverageRun ? server.stop() : server.kill()))
   const waitFor = options.waitFor ?? 'ready'
   if (waitFor === 'none') return server
   // The server prints a line when it listens. Polling before that would take CPU time from its start-up.
