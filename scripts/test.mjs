@@ -51,8 +51,8 @@ const failuresFile = process.env.CARRINHO_CI_FAILURES
 /** Node imports a reporter, and would take the drive letter of a Windows path for a URL scheme. */
 const REPORTERS = [
   ['spec', 'stdout'],
-  [import.meta.resolve('./slowest-reporter.mjs'), 'stdout'],
-  ...(failuresFile ? [[import.meta.resolve('./failure-reporter.mjs'), failuresFile]] : [])
+  [import.meta.resolve('./test-runner/slowest-reporter.mjs'), 'stdout'],
+  ...(failuresFile ? [[import.meta.resolve('./test-runner/failure-reporter.mjs'), failuresFile]] : [])
 ].flatMap(([reporter, destination]) => [`--test-reporter=${reporter}`, `--test-reporter-destination=${destination}`])
 
 function findTestFiles(path) {
