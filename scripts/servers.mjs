@@ -430,6 +430,7 @@ export async function startTestDependencies({
   inMemory = false,
   installs = true
 } = {}) {
+  /** @type {Record<string, string>} */
   const env = {}
   const started = []
   const missing = []

@@ -1,11 +1,7 @@
 // @ts-check
 
-import { setMaxListeners } from 'node:events'
 import { relative, resolve } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
-
-// With a third reporter, the runner's event stream has more than the 10 listeners at which Node warns of a leak.
-setMaxListeners(20)
 
 const MAX_REASON_LENGTH = 300
 /** The failure types that only repeat a failure that is reported for a subtest or for a hook. */

@@ -27,7 +27,7 @@ const engines: EngineInfo[] = ENGINE_NAMES.map(engine => ({
 
 function skipReasonIfUnset(value: string | undefined, variable: string): string | undefined {
   if (value) return undefined
-  const reason = `${variable} is not set: run it with \`npm test\`, which starts the servers`
+  const reason = `${variable} is not set: run it with \`npm run test:all\`, which starts the servers`
   if (isFullCiRun) throw new Error(reason)
   return reason
 }
@@ -42,25 +42,30 @@ const skipWithoutVariable = (variable: string) => skipReasonIfUnset(process.env[
 export const skipWithoutHaproxy = () => skipWithoutVariable('CARRINHO_TEST_HAPROXY')
 export const skipWithoutProxyProgram = (name: string) => skipWithoutVariable(`CARRINHO_TEST_${name.toUpperCase()}`)
 
-/** `npm test` uses only SQLite: code that relies on the store's contract behaves the same on every engine. */
-const skippedInQuickRun = isQuickTestRun ? ENGINE_NAMES.slice(1) : []
+const selectedEngines = (process.env.CARRINHO_TEST_ENGINES || ENGINE_NAMES.join()).split(',')
+if (!selectedEngines.every(name => Object.hasOwn(ADMIN_DB_URL_BY_ENGINE, name)))
+  throw new Error(`CARRINHO_TEST_ENGINES: expects some of ${ENGINE_NAMES.join()}`)
+
+function findExclusionReason(engine: TestDatabaseEngine): string | undefined {
+  if (!selectedEngines.includes(engine)) return 'not in CARRINHO_TEST_ENGINES'
+  // `npm test` uses only SQLite: code that relies on the store's contract behaves the same on every engine.
+  return isQuickTestRun && engine !== 'sqlite' ? 'only with npm run test:all' : undefined
+}
 
 interface EngineSuiteOptions {
   /** The engines that the suite applies to; all by default. */
   only?: TestDatabaseEngine[]
-  /** Runs the suite on every engine in `npm test` too, which otherwise uses only SQLite. */
-  alsoInQuickRun?: boolean
 }
 
 /** Defines one suite per database engine. An unavailable engine's suite is skipped with the reason. */
 export function forEachEngine(
   title: string,
   suite: (engine: TestDatabaseEngine) => void,
-  { only = ENGINE_NAMES, alsoInQuickRun = false }: EngineSuiteOptions = {}
+  { only = ENGINE_NAMES }: EngineSuiteOptions = {}
 ): void {
   for (const { engine, skip } of engines) {
     if (!only.includes(engine)) continue
-    const reason = skippedInQuickRun.includes(engine) && !alsoInQuickRun ? 'only with npm run test:all' : skip
+    const reason = findExclusionReason(engine) ?? skip
     describe(`${title} (${engine})`, { skip: reason ?? false }, () => suite(engine))
   }
 }
