@@ -11,7 +11,8 @@ SUMMARY_LINES=40
 TEST_FILE_TIMEOUT_MS=1800000
 
 work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+servers_pid=
+trap 'stop_servers; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 touch "$work/stages" "$work/failures"
 failed_stages=0
@@ -64,13 +65,29 @@ install_dependencies() {
       console.error(`Node 20.19 or newer is needed, and this is ${process.version}`)
       process.exit(1)
     }' &&
-    # Not `npm ci`: it rejects a lock file that lacks the binaries of other platforms.
-    npm install --no-audit --no-fund --no-save --engine-strict &&
+    npm ci --no-audit --no-fund --engine-strict &&
     npm test -- --install
+}
+
+# Starts the database servers for all later stages. If one does not start, each stage tries again and reports why.
+start_servers() {
+  node scripts/test.mjs --servers test/store >"$work/servers" &
+  servers_pid=$!
+  while [ ! -s "$work/servers" ] && kill -0 "$servers_pid" 2>/dev/null; do sleep 0.1; done
+  source "$work/servers"
+}
+
+stop_servers() {
+  [ -n "$servers_pid" ] || return 0
+  kill "$servers_pid" 2>/dev/null
+  wait "$servers_pid"
+  servers_pid=
 }
 
 # run_tests PATH…: runs every test in these files and folders, on all engines. A missing server is an error.
 run_tests() { npm run test:all -- "--test-timeout=$TEST_FILE_TIMEOUT_MS" "$@"; }
+
+run_tests_without_sqlite() { CARRINHO_TEST_ENGINES=mariadb,postgres run_tests "$@"; }
 
 run_quick_tests() { npm test -- "--test-timeout=$TEST_FILE_TIMEOUT_MS" "$@"; }
 
