@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { setImmediate } from 'node:timers/promises'
 import type { ChangeOutcome } from '../../src/lists/changes/results.ts'
 import { parseChangeDetail } from '../../src/lists/frozen-formats.ts'
 import {
@@ -162,6 +163,8 @@ forEachEngine('the change log', engine => {
              where l.first_of = ${account} and c.version > ${versions.at(-1) ?? 0} order by c.version`
           )
           versions.push(...rows.map(row => Number(row.version)))
+          // SQLite's queries are synchronous, so this loop would otherwise starve the writers.
+          await setImmediate()
         }
       })()
       const writer = async (server: 0 | 1) => {
