@@ -74,7 +74,7 @@ export async function runTestFiles(args, { files, env, tempFolder, signal }) {
     const isPlainRun = args.isQuick && args.paths.length === 0 && args.nodeOptions.length === 0
     if (isPlainRun) recordProcessDurations(processes)
     const failedProcesses = processes.filter(({ hasFailed }) => hasFailed)
-    process.stdout.write(formatRerunCommands(args, failedProcesses, results.failures))
+    if (exitCode !== 0) process.stdout.write(formatRerunCommands(args, failedProcesses, results.failures))
   }
   return exitCode ?? 1
 }

@@ -69,6 +69,8 @@ export function formatRerunCommands(args, failedProcesses, failures) {
     if (hasCrashed || suiteCommands.length === 0) commands.push(processCommand)
     else processCommands.push(processCommand)
   }
+  // Node 24 does not report in which process a file's own `after` hook failed.
+  if (commands.length === 0) commands.push(formatCommand(args))
   return (
     formatSection('To rerun what failed:', commands) +
     formatSection('If that passes, rerun it with the other tests of its process:', processCommands)
