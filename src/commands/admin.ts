@@ -187,7 +187,7 @@ export const handleCreateTokenCommand = (
       scope,
       days: validDays
     })
-    if (typeof created === 'string')
+    if (created.status !== 'created')
       throw new CliError(`that account has ${MAX_TOKENS_PER_ACCOUNT} tokens: revoke some on its page`)
     print(created.token)
   })

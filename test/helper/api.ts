@@ -86,7 +86,7 @@ export async function createTestApiToken(
       scope,
       days: 90
     })
-    assert.ok(typeof created !== 'string', String(created))
+    assert.ok(created.status === 'created', created.status)
     return created.token
   } finally {
     await store.dialect.close(0)

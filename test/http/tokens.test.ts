@@ -132,7 +132,11 @@ forEachEngine('API tokens on the account page', engine => {
         days: 0
       })
     const results = await Promise.all(Array.from({ length: 5 }, create))
-    assert.equal(results.filter(result => result !== 'full').length, 1, 'simultaneous requests do not exceed the limit')
+    assert.equal(
+      results.filter(({ status }) => status !== 'tooManyTokens').length,
+      1,
+      'simultaneous requests do not exceed the limit'
+    )
   })
 
   test('only its owner can revoke a token', async t => {

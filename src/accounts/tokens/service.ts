@@ -50,6 +50,11 @@ type TokenCheckResult =
   | { status: 'mistyped' | 'unknown' }
   | { status: 'expired' | 'revoked'; accountId: number; tokenId: string }
 
+type CreateTokenResult =
+  | { status: 'created'; token: string; id: string }
+  | { status: 'keyReused' }
+  | { status: 'tooManyTokens' }
+
 export type TokenService = ReturnType<typeof createTokenService>
 
 /** Creates the service for API tokens. `onTouchError` is called if a token's last use could not be recorded. */
@@ -71,8 +76,7 @@ export function createTokenService(
   return {
     /**
      * Creates a token and stores only its hash. A form's token is derived from its idempotency key, so a reload or
-     * retry returns the same token. Returns `used` if that token has since been used or is too old to show again, and
-     * `full` at the account's limit.
+     * retry returns the same token. Returns `keyReused` if that token has since been used or is too old to show again.
      */
     async create(
       db: DbSession,
@@ -82,7 +86,7 @@ export function createTokenService(
         operation: generateRandomId(),
         secrets: [randomBytes(32).toString('hex')]
       }
-    ): Promise<{ token: string; id: string } | 'full' | 'used'> {
+    ): Promise<CreateTokenResult> {
       const now = Date.now()
       const id = computeSha256Digest('token', accountId, operation)
       const deriveTokens = (createdAt: number) =>
@@ -93,18 +97,19 @@ export function createTokenService(
           API_TOKEN_SECRET_BYTE_COUNT
         ).map(encodeApiToken)
       const expiresAt = days === 0 ? null : now + days * DAY_MS
-      const insertToken = async (tx: Db): Promise<{ token: string; id: string } | 'full' | 'used'> => {
+      const insertToken = async (tx: Db): Promise<CreateTokenResult> => {
         await lockAccountRow(tx, accountId)
         const validTokens = await tokens.listValid(tx, accountId, now, MAX_TOKENS_PER_ACCOUNT)
         // Release 1.0 used the idempotency key itself as the id.
         const existing = validTokens.find(candidate => candidate.id === id || candidate.id === operation)
         if (existing) {
-          if (existing.lastUsedAt !== null || existing.createdAt <= now - REPLAY_WINDOW_MS) return 'used'
+          if (existing.lastUsedAt !== null || existing.createdAt <= now - REPLAY_WINDOW_MS)
+            return { status: 'keyReused' }
           for (const token of deriveTokens(existing.createdAt))
-            if (await tokens.findByHash(tx, computeSha256Digest(token))) return { token, id }
-          return 'used'
+            if (await tokens.findByHash(tx, computeSha256Digest(token))) return { status: 'created', token, id }
+          return { status: 'keyReused' }
         }
-        if (validTokens.length >= MAX_TOKENS_PER_ACCOUNT) return 'full'
+        if (validTokens.length >= MAX_TOKENS_PER_ACCOUNT) return { status: 'tooManyTokens' }
         const [token] = deriveTokens(now) as [string]
         await tokens.add(tx, {
           id,
@@ -118,13 +123,13 @@ export function createTokenService(
           lastUsedAt: null,
           forgetAt: expiresAt === null ? NEVER : expiresAt + INVALID_TOKEN_RETENTION_MS
         })
-        return { token, id }
+        return { status: 'created', token, id }
       }
       try {
         return await db.withRetry(() => db.transaction(insertToken))
       } catch (error) {
         // The form's token was revoked or has expired.
-        if (db.isDuplicate(error)) return 'used'
+        if (db.isDuplicate(error)) return { status: 'keyReused' }
         throw error
       }
     },

@@ -76,8 +76,8 @@ export function registerApiTokenPages(
       { name, scope, days },
       { operation: form.operation || generateRandomId(), secrets: config.sessionSecrets }
     )
-    if (created === 'full') return rejectForm(reply, 'tooManyTokens', { page })
-    if (created === 'used') {
+    if (created.status === 'tooManyTokens') return rejectForm(reply, 'tooManyTokens', { page })
+    if (created.status === 'keyReused') {
       form.operation = ''
       return rejectForm(reply, 'keyReused', { page, key: 'tokens.again' })
     }
@@ -92,7 +92,7 @@ export function registerApiTokenPages(
     logSecurityEvent(request, 'token.made', { token: created.id, scope })
     // Only this response shows the token. A redirect would have to carry it along.
     return sendPage(reply, {
-      json: () => created,
+      json: () => ({ token: created.token, id: created.id }),
       page: () => reply.page('account/token', { name, token: created.token })
     })
   })
