@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { createOwnerListAccess, type ListAccess } from '../../src/lists/access.ts'
+import { isSuccess } from '../../src/lists/changes/results.ts'
 import { createHistoryService } from '../../src/lists/history/service.ts'
 import { createItemService, type NewItem } from '../../src/lists/items/service.ts'
 import { createListService } from '../../src/lists/service.ts'
@@ -45,7 +46,7 @@ export function createListHelpers(site: TestSiteWith<{ server: 'none' }>) {
   }
   const add = async (access: ListAccess, ...items: NewItem[]): Promise<number[]> => {
     const outcome = await deviceA.itemService.addItems(deviceA.db, access, items)
-    assert.ok('items' in outcome, JSON.stringify(outcome))
+    assert.ok(isSuccess(outcome), JSON.stringify(outcome))
     return outcome.items.map(({ id }) => id ?? assert.fail())
   }
   return {
@@ -67,7 +68,7 @@ export function createListHelpers(site: TestSiteWith<{ server: 'none' }>) {
     },
     async createList(accountId: number, name: string): Promise<ListAccess> {
       const created = await deviceA.lists.create(deviceA.db, accountId, { name })
-      assert.ok('listId' in created, JSON.stringify(created))
+      assert.ok(isSuccess(created), JSON.stringify(created))
       return createOwnerListAccess(accountId, created.listId)
     },
     find: (access: ListAccess, id: number) => deviceB.itemService.find(deviceB.db, access, id),

@@ -144,6 +144,10 @@ describe('the server’s layers', () => {
     )
   })
 
+  test('results are told apart by their status, not by their members', () => {
+    assertNoViolations(serverFiles, ({ text }) => findMatches(text, /'\w+' in (?:result|outcome)\b/))
+  })
+
   test('only config/ reads the environment', () => {
     assertNoViolations(
       serverFiles.filter(({ path }) => !path.startsWith('src/config/')),

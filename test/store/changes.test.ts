@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import type { ChangeOutcome } from '../../src/lists/changes/results.ts'
+import { isSuccess } from '../../src/lists/changes/results.ts'
 import { parseChangeDetail } from '../../src/lists/frozen-formats.ts'
 import {
   addTestItemViaChangeLog,
@@ -20,7 +21,7 @@ forEachEngine('the change log', engine => {
   const changeRequest = (actorId: number, key: string, digest = 'd') => ({ actorId, key, digest, at: Date.now() })
   const summarise = (outcome: ChangeOutcome<{ status: string }>) => ({
     status: outcome.status,
-    found: 'detail' in outcome && outcome.detail.items.length > 0
+    found: isSuccess(outcome) && outcome.detail.items.length > 0
   })
   const add = async (accountId: number, key: string, item = milk, server: 0 | 1 = 0) =>
     summarise(
@@ -189,7 +190,7 @@ forEachEngine('the change log', engine => {
       for (let round = 0; round < ROUNDS; round++) {
         const account = await site.addAccount()
         const outcomes = await Promise.all(([0, 1, 0, 1, 0, 1] as const).map(server => add(account, 'k', milk, server)))
-        assert.deepEqual(outcomes.map(outcome => outcome.status).sort(), [...Array(5).fill('replayed'), 'applied'])
+        assert.deepEqual(outcomes.map(outcome => outcome.status).sort(), ['applied', ...Array(5).fill('replayed')])
         assert.equal((await listItems(account)).length, 1)
         assert.equal((await readChangeLog(account)).length, 1)
       }

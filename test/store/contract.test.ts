@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { before, describe, test } from 'node:test'
 import { buildNoPasswordMarker } from '../../src/accounts/queries.ts'
 import { type LockedList, listWriter } from '../../src/lists/changes/list-writer.ts'
+import { isSuccess } from '../../src/lists/changes/results.ts'
 import type { Store } from '../../src/open-store.ts'
 import { getPruneCutoffs, pruneExpiredData } from '../../src/pruning.ts'
 import type { Db, DbSession } from '../../src/store/db-session.ts'
@@ -41,7 +42,7 @@ forEachEngine('the store', engine => {
     addTestItemViaChangeLog(store, db, changeRequest(accountId), item)
   const remove = async (accountId: number, id: number) => {
     const outcome = await removeTestItemViaChangeLog(store, db, changeRequest(accountId), id)
-    return 'detail' in outcome && outcome.detail.items.length > 0
+    return isSuccess(outcome) && outcome.detail.items.length > 0
   }
 
   describe('the schema', () => {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ListAccess, MemberRole } from '../../src/lists/access.ts'
 import type { ListChangeEvent } from '../../src/lists/changes/change-log.ts'
+import { isSuccess } from '../../src/lists/changes/results.ts'
 import { createItemService } from '../../src/lists/items/service.ts'
 import { createSharingService } from '../../src/lists/sharing/service.ts'
 import { buildItem, createListHelpers } from '../helper/list-services.ts'
@@ -14,7 +15,7 @@ forEachEngine('a guest', engine => {
   const admitGuest = async (where: ListAccess, role: MemberRole) => {
     const sharing = createSharingService(site.stores[0], [TEST_SESSION_SECRET])
     const invitation = await sharing.invite(deviceA.db, where, { role, days: 1, isReusable: true, isGuest: true })
-    assert.ok('token' in invitation)
+    assert.ok(isSuccess(invitation))
     const link = await sharing.findGuestAccess(deviceA.db, invitation.token)
     assert.ok(link.status === 'valid')
     return { guest: link.access, revoke: () => sharing.revoke(deviceA.db, where, invitation.id) }

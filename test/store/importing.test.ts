@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { isSuccess } from '../../src/lists/changes/results.ts'
 import { createImportService } from '../../src/lists/import-export/service.ts'
 import type { ImportExportItem, ListData } from '../../src/lists/import-export/types.ts'
 import { MAX_OWNED_LISTS } from '../../src/lists/limits.ts'
@@ -38,7 +39,7 @@ forEachEngine('importing lists', engine => {
       list('Festa'),
       list('Férias', [item('Sol')], true)
     ])
-    assert.ok('lists' in imported && imported.lists.length === 3)
+    assert.ok(isSuccess(imported) && imported.lists.length === 3)
     const [homeId = 0, , holidaysId = 0] = imported.lists
     const listView = await view({ ownerId: owner, actorId: owner, role: 'owner', id: homeId })
     assert.deepEqual(
@@ -67,8 +68,8 @@ forEachEngine('importing lists', engine => {
     const results = await Promise.all(
       [deviceA, deviceB, deviceA].map(device => importLists(owner, fileLists, 'k', device))
     )
-    assert.deepEqual(results.map(({ status }) => status).sort(), ['replayed', 'replayed', 'applied'])
-    assert.deepEqual(new Set(results.map(result => JSON.stringify('lists' in result && result.lists))).size, 1)
+    assert.deepEqual(results.map(({ status }) => status).sort(), ['applied', 'replayed', 'replayed'])
+    assert.deepEqual(new Set(results.map(result => JSON.stringify(isSuccess(result) && result.lists))).size, 1)
     assert.deepEqual(await listNames(owner), ['Casa', 'Festa'])
     assert.deepEqual(await importLists(owner, [list('Outra')], 'k'), { status: 'keyReused' })
   })
@@ -84,7 +85,7 @@ forEachEngine('importing lists', engine => {
   test('can be undone in one step, and only by the owner', async () => {
     const [owner, otherAccount] = [await site.addAccount(), await site.addAccount()]
     const imported = await importLists(owner, [list('Casa', [item('Pão')]), list('Festa')])
-    assert.ok('listId' in imported)
+    assert.ok(isSuccess(imported))
     assert.equal(await importer().undoImport(deviceA.db, otherAccount, imported, 'a'), undefined)
     assert.deepEqual(await listNames(owner), ['Casa', 'Festa'])
     assert.deepEqual(await importer().undoImport(deviceA.db, owner, imported, 'b'), imported.lists)
@@ -102,7 +103,7 @@ forEachEngine('importing lists', engine => {
       )
     ]
     const imported = await importLists(owner, fileLists)
-    assert.ok('listId' in imported)
+    assert.ok(isSuccess(imported))
     const listView = await view({ ownerId: owner, actorId: owner, role: 'owner', id: imported.listId })
     assert.deepEqual(
       listView.items.map(({ name }) => name),
@@ -116,7 +117,7 @@ forEachEngine('importing lists', engine => {
     const imported = await importing.importLists(deviceA.db, accountId, [
       { name: 'Festa', isTemplate: false, items: [] }
     ])
-    assert.ok('lists' in imported)
+    assert.ok(isSuccess(imported))
     assert.deepEqual(await importing.undoImport(deviceA.db, accountId, imported, 'key'), imported.lists)
     assert.deepEqual(await importing.undoImport(deviceA.db, accountId, imported, 'key'), imported.lists)
     assert.equal(await importing.undoImport(deviceA.db, await site.addAccount(), imported, 'key'), undefined)

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { isSuccess } from '../../src/lists/changes/results.ts'
 import { assertAppliedAndGetVersion, buildItem, createListHelpers } from '../helper/list-services.ts'
 import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
@@ -110,7 +111,7 @@ forEachEngine('adding items', engine => {
     ]
     const before = await describeItems(access)
     const outcome = await deviceA.itemService.addItems(deviceA.db, access, added, { merge: true, key: 'k' })
-    assert.ok('items' in outcome)
+    assert.ok(isSuccess(outcome))
     assert.deepEqual(
       outcome.items.map(({ status }) => status),
       ['merged', 'created', 'merged', 'created', 'created', 'created']

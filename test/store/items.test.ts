@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createOwnerListAccess, type ListAccess } from '../../src/lists/access.ts'
+import { isSuccess } from '../../src/lists/changes/results.ts'
 import { buildItem, createListHelpers } from '../helper/list-services.ts'
 import { buildTestItemContent, forEachEngine, setUpSuiteSite } from '../helper.ts'
 
@@ -163,7 +164,7 @@ forEachEngine('item operations', engine => {
     await deviceB.itemService.adjust(deviceB.db, access, c, 1000)
     await deviceB.itemService.tick(deviceB.db, access, { done: [e] })
     const outcome = await deviceA.itemService.clear(deviceA.db, access, snapshot, 'k')
-    assert.deepEqual('removed' in outcome && [outcome.removed.toSorted(), outcome.kept.toSorted()], [
+    assert.deepEqual(isSuccess(outcome) && [outcome.removed.toSorted(), outcome.kept.toSorted()], [
       [a, d],
       [b, c]
     ])

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createOwnerListAccess } from '../../src/lists/access.ts'
+import { isSuccess } from '../../src/lists/changes/results.ts'
 import { MAX_OWNED_LISTS } from '../../src/lists/limits.ts'
 import { createListService } from '../../src/lists/service.ts'
 import { assertAppliedAndGetVersion, buildItem, createListHelpers } from '../helper/list-services.ts'
@@ -24,7 +25,7 @@ forEachEngine('lists', engine => {
       status: 'replayed'
     })
     assert.deepEqual(await deviceB.lists.create(deviceB.db, accountId, { name: 'Feira' }, 'm'), { status: 'keyReused' })
-    assert.ok('listId' in created)
+    assert.ok(isSuccess(created))
     const party = createOwnerListAccess(accountId, created.listId)
     await deviceA.itemService.addItems(deviceA.db, party, [buildItem('bolo'), buildItem('velas')])
     assert.deepEqual(await summariseLists(accountId), [

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createOwnerListAccess } from '../../src/lists/access.ts'
+import { isSuccess } from '../../src/lists/changes/results.ts'
 import { createHistoryService } from '../../src/lists/history/service.ts'
 import { createItemService } from '../../src/lists/items/service.ts'
 import { createListService } from '../../src/lists/service.ts'
@@ -48,7 +49,7 @@ forEachEngine(
       const db = () => store.createSession(20_000)
       const where = createOwnerListAccess(accountId)
       const otherList = await lists.create(db(), accountId, { name: 'Outra' })
-      assert.ok('listId' in otherList)
+      assert.ok(isSuccess(otherList))
 
       const view = async () => {
         const listView = await itemService.findListView(db(), where)
@@ -61,7 +62,7 @@ forEachEngine(
       }
       const addTickedItem = async (): Promise<TickedItem> => {
         const added = await itemService.addItems(db(), where, [buildItem('Leite')])
-        assert.ok('items' in added)
+        assert.ok(isSuccess(added))
         const id = added.items[0]?.id ?? assert.fail()
         return { id, tickVersion: assertAppliedAndGetVersion(await itemService.tick(db(), where, { done: [id] })) }
       }

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { openFileStore } from '../../src/files/files.ts'
 import { createOwnerListAccess } from '../../src/lists/access.ts'
+import { isSuccess } from '../../src/lists/changes/results.ts'
 import { parsePictureHashes } from '../../src/lists/pictures/hashes.ts'
 import { createPictureService } from '../../src/lists/pictures/service.ts'
 import { sweepUnusedPictures } from '../../src/lists/pictures/sweep.ts'
@@ -49,7 +50,7 @@ forEachEngine('pictures and their files', engine => {
       id,
       jpeg ?? (await generateTestJpeg())
     )
-    assert.ok('hash' in outcome && outcome.hash, JSON.stringify(outcome))
+    assert.ok(isSuccess(outcome) && outcome.hash, JSON.stringify(outcome))
     return { hash: outcome.hash, version: outcome.version }
   }
   const isIntact = async (hash: string) => hashTestPicture(await readFile(filePath(hash))) === hash
@@ -154,7 +155,7 @@ forEachEngine('pictures and their files', engine => {
     const id = ids[0] as number
     const { hash } = await addPhoto(access, id)
     const created = await deviceA.lists.create(deviceA.db, access.ownerId, { name: 'Outra' })
-    assert.ok('listId' in created)
+    assert.ok(isSuccess(created))
     const other = createOwnerListAccess(access.ownerId, created.listId)
     assert.equal((await deviceA.itemService.copy(deviceA.db, access, [id], other.id)).status, 'applied')
     const copied = (await deviceB.itemService.findListView(deviceB.db, other))?.items[0]
@@ -181,7 +182,7 @@ forEachEngine('pictures and their files', engine => {
     const { access, ids } = await createAccountWithItems('queijo')
     const { hash } = await addPhoto(access, ids[0] as number)
     const removed = await deviceA.itemService.removeItems(deviceA.db, access, ids)
-    assert.ok('listId' in removed)
+    assert.ok(isSuccess(removed))
     const { listId, version } = removed
     const accountId = await site.addAccount()
     await deviceA.store.members.add(deviceA.db, { listId, accountId, role: 'writer', joinedAt: 1 })

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createOwnerListAccess, type ListAccess } from '../../src/lists/access.ts'
+import { isSuccess } from '../../src/lists/changes/results.ts'
 import { createListHandOverOperations } from '../../src/lists/sharing/hand-over.ts'
 import { createSharingService } from '../../src/lists/sharing/service.ts'
 import { assertAppliedAndGetVersion, buildItem, createListHelpers } from '../helper/list-services.ts'
@@ -15,7 +16,7 @@ forEachEngine('a shared list', engine => {
   const newList = async () => createList(await site.addAccount(), 'Festa')
   const invite = async (list: ListAccess, isReusable = false) => {
     const invitation = await sharing().invite(deviceA.db, list, { ...terms, isReusable })
-    assert.ok('token' in invitation)
+    assert.ok(isSuccess(invitation))
     return invitation.token
   }
   const addWriter = async (list: ListAccess) => {
