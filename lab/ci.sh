@@ -9,6 +9,7 @@ main() {
 cd "$(dirname "$0")/.."
 scenarios=
 while [ $# -gt 0 ] && [ "$1" != -- ]; do scenarios="$scenarios $1"; shift; done
+scenarios=${scenarios:-01 02 03 04 05 06 07 08 09 nothing-lost}
 if [ $# -gt 0 ]; then shift; else set -- --short; fi
 limit=$(( ${LAB_CI_MINUTES:-60} * 60 ))
 began=$(date +%s)
@@ -34,7 +35,9 @@ trap 'finish; exit 130' INT TERM
 lab/offline/engine.sh up && lab/offline/base-image.sh || { lab/offline/engine.sh down; exit 1; }
 echo "lab: building the images ($(left) s left)"
 spent="engine $(( $(date +%s) - began ))" since=$(date +%s)
-if ! timeout "$(left)" docker compose --profile '*' build >lab/build.log 2>&1; then
+# Build only the images of these scenarios' hosts. An unknown scenario is reported below.
+profiles=$(for number in $scenarios; do sed -n 's/^COMPOSE_PROFILES=//p' "lab/scenarios/$number.env" 2>/dev/null; done | paste -sd, -)
+if ! COMPOSE_PROFILES=$profiles timeout "$(left)" docker compose build >lab/build.log 2>&1; then
   tail -n 40 lab/build.log
   finish
   exit 1
@@ -61,7 +64,7 @@ note_failures() {
 skip_scenario() { failed="$failed $1" failures="$failures$(printf '\n%s did not run: %s' "$1" "$2")"; }
 
 passed=0 failed= failures=
-for number in ${scenarios:-01 02 03 04 05 06 07 08 09 nothing-lost}; do
+for number in $scenarios; do
   [ -e "lab/scenarios/$number.ts" ] || { skip_scenario "$number" 'there is no such scenario'; continue; }
   [ "$(left)" -lt 60 ] && { skip_scenario "$number" 'no time was left'; continue; }
   if run_scenario "$number" "$@"; then passed=$((passed + 1)); else failed="$failed $number"; note_failures "$number"; fi
