@@ -39,6 +39,24 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     await expectItemsOnServer(client, ['5 Pão', '5 Sal', '✓ 5 Leite'])
   })
 
+  test('a button without a script of its own is sent after the waiting ticks, and can be undone', async t => {
+    const proxy = await startFaultInjectingTcpProxy(t, site.server.port)
+    const proxyOptions = { baseURL: `http://127.0.0.1:${proxy.port}`, allowsNetworkErrors: true }
+    const { page, client } = await signUpAndOpenListPage(t, site, { items, ...proxyOptions })
+    const id = await locateItemCheckbox(page, 'Leite').getAttribute('value')
+    await proxy.cut()
+    await locateItemCheckbox(page, 'Leite').click()
+    await page.locator('#items').evaluate((form, html) => {
+      form.insertAdjacentHTML('beforeend', html)
+      form.querySelector(':scope > button:last-child').click()
+    }, `<button formaction="/carrinho/apagar" name="id" value="${id}">Apagar o leite</button>`)
+    await proxy.restore()
+    await expectItemsOnServer(client, ['5 Pão', '5 Sal'])
+    const toast = page.locator('toast-region .note.success', { hasText: 'Apagar o leite' })
+    await toast.getByRole('button', { name: translateToPortuguese('undo.button') }).click()
+    await expectItemsOnServer(client, ['5 Pão', '5 Sal', '✓ 5 Leite'])
+  })
+
   for (const width of [320, 360, 1280]) {
     test(`the undo button is beside a short toast message at ${width} px`, async t => {
       const { page } = await signUpAndOpenListPage(t, site, { items, viewport: { width, height: 740 } })

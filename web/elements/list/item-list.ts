@@ -284,6 +284,7 @@ export class ItemListElement extends RefreshingListElement {
     this.taps.pause()
     if (row && button === findRowQuantityButton(row)) this.panel.toggle(row)
     else if (button.classList.contains('clear')) void this.changes.clearBasket(button)
+    else if (button.hasAttribute('formaction')) void this.changes.runButton(button)
   }
 
   /** Applies the outbox entries that are not shown yet, including those of other tabs. */

@@ -170,14 +170,20 @@ export class ListUserActionHandler {
     restoreRowFocus(this.list, button)
   }
 
+  /** Sends the action of a button that has no script of its own. The rows change when the server has responded. */
+  runButton({ formAction: path, name, value, textContent }: HTMLButtonElement): Promise<void> {
+    const text = textContent.trim()
+    return this.runFollowUp(this.list.entryTarget, { text, path, name, value }, text)
+  }
+
   /** Runs the follow-up action that the server offered in its response to an entry. */
   async runFollowUp(
-    { list }: OutboxEntry,
+    { list }: Pick<OutboxEntry, 'list'>,
     { text, path, name, value }: ToastFollowUpButton,
     itemName: string
   ): Promise<void> {
     const action = path.replace(/.*\//, '')
-    if (await this.sendAndReport({ list, action, fields: { [name]: value }, name: itemName }, () => text))
+    if (await this.sendAndReport({ list, action, fields: name ? { [name]: value } : {}, name: itemName }, () => text))
       await this.list.refreshNow()
   }
 
