@@ -43,16 +43,21 @@ export const submitRowForm = async (client: TestClient, path: string, form: [str
   assert.equal(response.status, 303, extractVisibleText(response.text))
   return response
 }
-/** Submits the undo button of the list page's message, and returns the visible text of the list page afterwards. */
-export async function submitUndoForm(client: TestClient): Promise<string> {
+
+/**
+ * Loads the list page, submits the Undo of its message, and returns the visible text of the list page afterwards.
+ * @param message what the message must say. It is shown only once, so the test cannot load the page to check it.
+ */
+export async function submitUndoForm(client: TestClient, message?: RegExp): Promise<string> {
   const { text } = await client.get('/carrinho/')
+  if (message) assert.match(extractVisibleText(text), message)
   const [form = ''] = /<form method="post" action="[^"]*\/anular">[\s\S]*?<\/form>/.exec(text) ?? []
   const fields = findHtmlTagAttributes(form, 'input').map(({ name = '', value = '' }): [string, string] => [
     name,
     value
   ])
   const button = findHtmlTagAttributes(form, 'button')[0]
-  assert.ok(button, 'the page has an undo button')
+  assert.ok(button, 'the page has no Undo; an earlier page view may have used up its message')
   await submitRowForm(client, '/carrinho/anular', [...fields, [button.name ?? '', button.value ?? '']])
   return extractVisibleText((await client.get('/carrinho/')).text)
 }

@@ -16,6 +16,7 @@ import {
   createSignedInClient,
   extractVisibleText,
   findHtmlInputByName,
+  findHtmlTagAttributes,
   setUpSuiteSite,
   type TestCleanupScope,
   type TestClient
@@ -162,8 +163,17 @@ describe('the list form without JavaScript', () => {
     await submitRowForm(client, '/carrinho/marcar', await buildTickedItemsFormFields(client, '/carrinho/', 'Leite'))
     assert.equal((await fetchListPageItemByName(client, 'Sal'))?.done, false)
     assert.equal((await fetchListPageItemByName(client, 'Leite'))?.done, true)
-    assert.match(await submitUndoForm(client), /Anulado/)
+    assert.match(await submitUndoForm(client, /«Sal» voltou à lista/), /Anulado/)
     assert.equal((await fetchListPageItemByName(client, 'Sal'))?.done, true)
+  })
+
+  test('the Enter key presses Add, because that is the first button of the rows’ form', async t => {
+    const client = await signInWithItems(t, 'Leite')
+    for (const state of ['with a message', 'without a message']) {
+      const { text } = await client.get('/carrinho/')
+      const first = findHtmlTagAttributes(text, 'button').find(({ form }) => form === 'items')
+      assert.equal(first?.formaction, '/carrinho/', state)
+    }
   })
 
   test('every button saves the unsaved ticks', async t => {

@@ -67,6 +67,9 @@ describe('the list page', () => {
     const client = await createList(t, names.map((name, n) => `${2 + n} ${name} extra @${shops[n % 4]}`).join('\n'))
     const { text } = await client.get('/carrinho/')
     assert.equal(getRows(text).length, 20)
-    assert.ok(Buffer.byteLength(text) <= 13 * 1024, `${Buffer.byteLength(text)} bytes`)
+    assert.ok(
+      Buffer.byteLength(text) <= 13 * 1024,
+      `${Buffer.byteLength(text)} bytes: show new controls only when they apply, or raise the limit here and in docs/performance.md`
+    )
   })
 })

@@ -92,7 +92,7 @@ forEachEngine(
         db(),
         where,
         { items: [buildItem('Mel')], ifListed: 'report' },
-        { key, alwaysUsesKey: true }
+        { key, recordsEmptyChange: true }
       )
       assert.deepEqual(notifiedNames, ['Mel'], 'listeners get the attempt that was committed, not its retry')
 

@@ -42,7 +42,7 @@ export async function addItemsFromText(
         db,
         list,
         { items: quickEntryToNewItems(parsed), ifListed },
-        { key, typed, alwaysUsesKey: true }
+        { key, typed, recordsEmptyChange: true }
       )
     : await itemService.replayTypedAddition(db, list, key, typed)
   if (!result) {
@@ -50,7 +50,7 @@ export async function addItemsFromText(
     const error = quickEntryErrorsToFieldError(parsed.ok ? [] : parsed.errors, t)
     throw createInvalidFieldsProblem({ field: 'text', in: 'body', pointer: '/text', error })
   }
-  // With `alwaysUsesKey`, an addition of nothing but duplicates is recorded too.
+  // With `recordsEmptyChange`, an addition of nothing but duplicates is recorded too.
   const change = result.status === 'allDuplicates' ? (result.emptyChange as ChangeApplied<AddItemsResult>) : result
   if (!isSuccess(change)) throw problemForReason(change.status)
   const { ignored = [], doubts = [] } = parsed.ok ? parsed : {}

@@ -118,12 +118,9 @@ export async function registerOpenIdLoginRoutes(
   ) => {
     const { account } = request
     if (account?.id !== pending.accountId)
-      return redirectWithLoginError(
-        reply,
-        buildLoginPageUrl({ next: OPENID_SETTINGS_PAGE_PATH }),
-        'openid.stale',
-        { name }
-      )
+      return redirectWithLoginError(reply, buildLoginPageUrl({ next: OPENID_SETTINGS_PAGE_PATH }), 'openid.stale', {
+        name
+      })
     if (linkedAccount && linkedAccount.id !== account.id) {
       return redirectWithLoginError(reply, OPENID_SETTINGS_PAGE_PATH, 'openid.others', { name })
     }

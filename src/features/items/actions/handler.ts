@@ -34,7 +34,7 @@ export interface ActionContext extends ListActionDeps, Pick<FastifyRequest, 'db'
 export type ActionResult =
   // By default, Undo reverts `version`, and the JSON is `{ status, version, message }`.
   | ({ status: SuccessStatus; version: number } & Confirmation)
-  // By default, the JSON is `{ status: 'already', message }`.
+  // There is no Undo. By default, JSON clients get the status of a retry, which also changed nothing.
   | ({ status: 'nothingToDo' } & Confirmation)
   // Returns to the page without a message.
   | { status: 'ignored' }
@@ -46,7 +46,7 @@ export type ActionResult =
 export interface ListAction<Input> {
   /** The path below the list's, without a slash. */
   path: string
-  /** The name of the button, if `itemRowButtonsForm` lacks it. */
+  /** The button's `name`, if `itemRowButtonsForm` lacks it. The page that resends a failed form keeps only known fields. */
   field?: string
   /** Set if the action saves the submitted ticks itself. Otherwise they are saved before it runs. */
   savesTicks?: true
@@ -65,6 +65,7 @@ export function registerListAction(scope: FastifyInstance, deps: ListActionDeps,
   const { itemService, historyService, legacyListJson } = deps
   const { path, field, savesTicks } = action
   const form = { ...itemRowButtonsForm, hidden: itemRowButtonsForm.hidden.concat(field ?? []) }
+  // With the idempotency key, a member who may no longer write can still learn that a retried change was saved.
   const config = { form, page: `${scope.prefix}/`, idempotencyKey: getRawFormIdempotencyKey, ...action.config }
 
   // The responses are too short to be worth compressing.
@@ -108,6 +109,7 @@ function respond(
     case 'itemsRemoved':
       return respondItemsAlreadyRemoved(historyService, request, reply, result.ids, result.json)
     case 'outdated': {
+      // Clients know this rejection as `overtaken`, and texts call an item's name `type`.
       const params = { type: result.name }
       return rejectAction(reply, 'overtaken', { redirectTo, key: `outdated.${result.reason}`, params })
     }

@@ -31,6 +31,7 @@ export function registerAddItemRoute(scope: FastifyInstance, deps: AddItemDeps):
 
   scope.post('/', { compress: false, prefixTrailingSlash: 'slash', config }, async (request, reply) => {
     const fields = getFormBody(request)
+    // Without scripts, the rows' checkboxes are submitted too, which the field `boxes` announces.
     const ticks = fields.boxes === undefined ? undefined : await saveSubmittedTicks(deps.itemService, request)
     // The Enter key on a checkbox presses the form's first button, which is this one.
     if (ticks && isSuccess(ticks) && isAddFormEmpty(fields))
@@ -44,14 +45,16 @@ export function registerAddItemRoute(scope: FastifyInstance, deps: AddItemDeps):
 
 async function add(request: FastifyRequest, deps: AddItemDeps, form: ParsedAddForm) {
   const key = getRawFormIdempotencyKey(request)
+  // The release that handled the first attempt of a retry may have accepted this text.
   if (!form.ok) return replayOrRejectForm(request, deps, form, key)
   const { items, merge, typed } = form
-  // A form post gets a notice that the item is already on the list; a JSON request increases its quantity.
+  // Pages and their outbox post forms, and are told of a duplicate. Other programs send JSON, which adds it up.
   const ifListed = !merge ? 'separate' : hasJsonBody(request) ? 'sum' : 'report'
-  // The button that sets a duplicate's amount must know when it was offered, and only a rendered page can tell it.
-  const alwaysUsesKey = isFromBrowserOutbox(request) || (wantsJson(request) && items.some(hasStatedAmount))
+  // An addition of only duplicates normally records no change. The outbox needs one, so that its late retries are
+  // recognised. So does a JSON response that offers to set the amount: that button finds its offer in the change log.
+  const recordsEmptyChange = isFromBrowserOutbox(request) || (wantsJson(request) && items.some(hasStatedAmount))
   const addition = { items, ifListed, shop: getShopFilter(request) } as const
-  return deps.itemService.add(request.db, request.list, addition, { key, typed, alwaysUsesKey })
+  return deps.itemService.add(request.db, request.list, addition, { key, typed, recordsEmptyChange })
 }
 
 function respond(

@@ -25,12 +25,12 @@ interface EnteredRequest extends AdditionRequest {
    * Records an empty change if everything is already on the list. Otherwise the idempotency key stays unused, and a
    * late duplicate of the request would untick an item that the user has ticked since.
    */
-  alwaysUsesKey?: boolean
+  recordsEmptyChange?: boolean
 }
 
 export type AddRejection = { status: 'full' | 'uidTaken' | 'duplicateUid' | 'outOfBounds' } | OtherCurrencyRejection
 type AddOutcome = ChangeApplied<AddItemsResult> | ChangeRejected | AddRejection
-/** Every requested item is already on the list and unticked. `emptyChange` is what `alwaysUsesKey` recorded. */
+/** Every requested item is already on the list and unticked. `emptyChange` is what `recordsEmptyChange` recorded. */
 type AllDuplicates = AddItemsResult & { status: 'allDuplicates'; emptyChange?: ChangeApplied<AddItemsResult> }
 /** The result of an addition whose items are all on the list afterwards. */
 export type AcceptedAddition = ChangeApplied<AddItemsResult> | AllDuplicates
@@ -78,7 +78,7 @@ export function createAddItemOperations(store: ListStore) {
     const result = await addOnce<AddRejection | AllDuplicates>(db, list, addition, request, async (tx, locked, at) => {
       await assertUidsAreFree(tx, locked, addition.items)
       const change = await addToLockedList(store, tx, locked, addition, { actorId, at, language, assumedCurrency })
-      if (change.detail.items.length === 0 && !request.alwaysUsesKey)
+      if (change.detail.items.length === 0 && !request.recordsEmptyChange)
         throw new Rollback<AllDuplicates>({ status: 'allDuplicates', ...toAddItemsResult(change, addition.items) })
       return change
     })
