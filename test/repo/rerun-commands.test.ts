@@ -59,9 +59,12 @@ describe('the rerun command of a failed test', { skip: needsUnixTools.skip || ne
   }
 
   test('repeats a failure that another file of the same process causes', async t => {
-    const cause = await writeTestFile(t, `test('leaks', () => { globalThis.hasLeaked = true })`)
-    const victim = await writeTestFile(t, `test('fails', () => { if (globalThis.hasLeaked) throw new Error('leak') })`)
-    const [alone, together] = runInShell(`npm test -- --fast ${cause} ${victim}`).commands
+    // Only files of one folder share a process.
+    const folder = await realpath(await createTempFolder(t))
+    const [cause, victim] = [join(folder, 'cause.test.mjs'), join(folder, 'victim.test.mjs')]
+    await writeFile(cause, `${IMPORTS} test('leaks', () => { globalThis.hasLeaked = true })`)
+    await writeFile(victim, `${IMPORTS} test('fails', () => { if (globalThis.hasLeaked) throw new Error('leak') })`)
+    const [alone, together] = runInShell(`npm test -- --fast '${cause}' '${victim}'`).commands
     const { status, commands } = runInShell(alone)
     assert.deepEqual({ status, commands }, { status: 0, commands: [] })
     assertFails(together, /Error: leak/)
