@@ -13,6 +13,7 @@ import {
   signupForm
 } from '../../src/accounts/schema.ts'
 import { newApiTokenForm } from '../../src/accounts/tokens/schema.ts'
+import { importForm } from '../../src/features/import-export/import-form.ts'
 import { searchForm } from '../../src/http/request/search-form.ts'
 import { listViewTemplatePaths, VIEWS_FOLDER } from '../../src/http/response/views.ts'
 import { itemFieldsForm, quickEntryForm } from '../../src/lists/items/schema.ts'
@@ -317,8 +318,9 @@ forEachEngine('form field limits', engine => {
 
   test('these tests cover every form schema, and every field on their pages belongs to a schema', async t => {
     const { client, cases } = await createUserWithCases(t)
-    // Exempt: the two new-password fields of `passwordForm`.
-    const coveredForms = new Set([...cases.map(({ form }) => form), newPasswordForm])
+    // Exempt: the two new-password fields of `passwordForm`, and the text of an import, which has the limits of a file.
+    const coveredForms = [...cases.map(({ form }) => form), newPasswordForm, importForm]
+    const coveredFields = new Set(coveredForms.flatMap(form => Object.values(form.fields)))
     const source = join(REPO_ROOT, 'src')
     const files = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter(name =>
       /(schema|forms?)\.ts$/.test(name)
@@ -326,8 +328,8 @@ forEachEngine('form field limits', engine => {
     for (const file of files) {
       const exported = await import(pathToFileURL(join(source, file)).href)
       for (const [name, form] of Object.entries<Partial<AnyFormDefinition> | undefined>(exported)) {
-        const hasFields = typeof form?.fields === 'object' && Object.keys(form.fields).length > 0
-        assert.ok(!hasFields || coveredForms.has(form as AnyFormDefinition), `${file}: ${name}`)
+        for (const field of Object.values(form?.fields ?? {}))
+          assert.ok(coveredFields.has(field), `${file}: ${name}.${field.name}`)
       }
     }
     for (const page of new Set(cases.map(({ page }) => page))) {
