@@ -3,13 +3,10 @@
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
-import { isValidQuantity } from '../amounts/quantity.ts'
 import { createChangeRequest } from '../changes/change-log.ts'
-import { diffItemContent, type ItemChange, type ItemContent } from '../changes/diff.ts'
+import { diffItemContent, type ItemChange } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
-import { findPriceForTotal } from '../prices/conversion.ts'
-import { computeRowTotal } from '../prices/price.ts'
 import type { ListStore } from '../store.ts'
 import {
   type ButtonPress,
@@ -20,26 +17,12 @@ import {
   setsAny,
   toOfferedItem
 } from './buttons/offer.ts'
-import { type MergedRow, mergeContents } from './merge.ts'
+import { type MergedRow, mergeRows } from './merge.ts'
 import { createMergeCandidates } from './merge-candidates.ts'
 import { readNamesakes } from './namesakes.ts'
 
 /** The most rows that one tap merges. Their ids must fit into the flash message's cookie. */
 export const MAX_MERGED_ROWS = 100
-
-/** Merges two rows that are both ticked or both to buy. Neither price is the newer, so their totals are added. */
-export function mergeRows(target: ItemContent, source: ItemContent): ItemContent | undefined {
-  if ((target.doneAt === null) !== (source.doneAt === null)) return undefined
-  const merged = mergeContents(target, { ...source, aisle: target.aisle })
-  if (!merged || !isValidQuantity(merged.thousandths)) return undefined
-  const [targetTotal, sourceTotal] = [computeRowTotal(target), computeRowTotal(source)]
-  if (targetTotal === null || sourceTotal === null) return merged
-  const total = targetTotal + sourceTotal
-  // Each total was rounded, so equal prices may differ by a cent.
-  if (Math.abs((computeRowTotal(merged) ?? 0) - total) <= 1) return merged
-  const price = findPriceForTotal(total, merged)
-  return price.price === null ? undefined : { ...merged, ...price }
-}
 
 /** Returns, for each of these items that another row can take in, that row as it will be. */
 async function planRowMerges(

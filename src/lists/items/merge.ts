@@ -1,10 +1,13 @@
 // Decides which items become one row, and what that row holds.
 
+import { isValidQuantity } from '../amounts/quantity.ts'
 import type { Amount } from '../amounts/units.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { type Item, toItemContent } from '../changes/list-writer.ts'
 import { MAX_PICTURES_PER_ITEM } from '../limits.ts'
 import { joinPictureHashes, parsePictureHashes } from '../pictures/hashes.ts'
+import { findPriceForTotal } from '../prices/conversion.ts'
+import { computeRowTotal } from '../prices/price.ts'
 import { getItemFieldSpec, ITEM_FIELD_KEYS } from './fields.ts'
 import { createMergeCandidates } from './merge-candidates.ts'
 import { awaitsAmount, canMergeAmounts, mergeAmounts, mergePrices } from './merge-rules.ts'
@@ -63,6 +66,20 @@ export function mergeContents(existing: ItemContent, added: ItemContent, keptAmo
     doneAt: added.doneAt === null ? null : existing.doneAt,
     pictures
   }
+}
+
+/** Merges two rows that are both ticked or both to buy. Neither price is the newer, so their totals are added. */
+export function mergeRows(target: ItemContent, source: ItemContent): ItemContent | undefined {
+  if ((target.doneAt === null) !== (source.doneAt === null)) return undefined
+  const merged = mergeContents(target, { ...source, aisle: target.aisle })
+  if (!merged || !isValidQuantity(merged.thousandths)) return undefined
+  const [targetTotal, sourceTotal] = [computeRowTotal(target), computeRowTotal(source)]
+  if (targetTotal === null || sourceTotal === null) return merged
+  const total = targetTotal + sourceTotal
+  // Each total was rounded, so equal prices may differ by a cent.
+  if (Math.abs((computeRowTotal(merged) ?? 0) - total) <= 1) return merged
+  const price = findPriceForTotal(total, merged)
+  return price.price === null ? undefined : { ...merged, ...price }
 }
 
 /**

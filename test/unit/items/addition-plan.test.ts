@@ -5,7 +5,7 @@ import { parseImportText } from '../../../src/lists/import-export/parsers/parse.
 import { toContent } from '../../../src/lists/items/add/complete.ts'
 import { planAddition } from '../../../src/lists/items/add/plan.ts'
 import type { Addition, NewItem } from '../../../src/lists/items/add/types.ts'
-import { mergeRows } from '../../../src/lists/items/merge-rows.ts'
+import { mergeRows } from '../../../src/lists/items/merge.ts'
 import { toNewItem } from '../../../src/lists/items/service.ts'
 import { updatePriceAfterEdit } from '../../../src/lists/prices/conversion.ts'
 import { computeRowTotal } from '../../../src/lists/prices/price.ts'
