@@ -26,6 +26,13 @@ import {
 import type { ItemContent } from '../changes/diff.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
 import {
+  type ItemFieldMergeRule,
+  keepExistingOnMerge,
+  mergeAisles,
+  mergeNotes,
+  mergeShops
+} from '../merging/field-rules.ts'
+import {
   centsToJson,
   DEFAULT_SHELF_UNIT,
   formatPriceNumber,
@@ -35,7 +42,6 @@ import {
   SHELF_UNITS,
   type ShelfPrice
 } from '../prices/price.ts'
-import { type ItemFieldMergeRule, keepExistingOnMerge, mergeAisles, mergeNotes, mergeShops } from './merge-rules.ts'
 
 /** The fields of an item that a user sets directly. A new column of the table `items` becomes one. */
 export type EditableItem = Omit<ItemContent, 'uid' | 'doneAt' | 'pictures'>

@@ -7,6 +7,7 @@ import { createChangeRequest } from '../changes/change-log.ts'
 import { diffItemContent, type ItemChange } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
+import { createMergeCandidates } from '../merging/candidates.ts'
 import type { ListStore } from '../store.ts'
 import {
   type ButtonPress,
@@ -18,7 +19,6 @@ import {
   toOfferedItem
 } from './buttons/offer.ts'
 import { type MergedRow, mergeRows } from './merge.ts'
-import { createMergeCandidates } from './merge-candidates.ts'
 import { readNamesakes } from './namesakes.ts'
 
 /** The most rows that one tap merges. Their ids must fit into the flash message's cookie. */

@@ -5,12 +5,12 @@ import type { Amount } from '../amounts/units.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { type Item, toItemContent } from '../changes/list-writer.ts'
 import { MAX_PICTURES_PER_ITEM } from '../limits.ts'
+import { createMergeCandidates } from '../merging/candidates.ts'
+import { awaitsAmount, canMergeAmounts, mergeAmounts, mergePrices } from '../merging/field-rules.ts'
 import { joinPictureHashes, parsePictureHashes } from '../pictures/hashes.ts'
 import { findPriceForTotal } from '../prices/conversion.ts'
 import { computeRowTotal } from '../prices/price.ts'
 import { getItemFieldSpec, ITEM_FIELD_KEYS } from './fields.ts'
-import { createMergeCandidates } from './merge-candidates.ts'
-import { awaitsAmount, canMergeAmounts, mergeAmounts, mergePrices } from './merge-rules.ts'
 
 /** A row of the list as it will be. */
 export interface MergedRow {

@@ -4,11 +4,11 @@ import { groupBy } from '../../../shared/group-by.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { toProductKey } from '../../aisles/product-key.ts'
 import type { ItemContent } from '../../changes/diff.ts'
+import { createMergeCandidates } from '../../merging/candidates.ts'
+import { canMergeAmounts } from '../../merging/field-rules.ts'
 import { normalizePrice } from '../../prices/conversion.ts'
 import { findKnownNameWithNumber, findParsesWithNumberInName } from '../../quick-entry/numbered-names.ts'
 import { withItemFieldDefaults } from '../fields.ts'
-import { createMergeCandidates } from '../merge-candidates.ts'
-import { canMergeAmounts } from '../merge-rules.ts'
 import type { Addition, ListState, NewItem } from './types.ts'
 
 type KnownItems = Pick<ListState, 'listed' | 'replaced'>
