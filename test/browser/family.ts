@@ -41,6 +41,8 @@ export async function openFamilyList(
   const rui = {
     post,
     add: (entry: string) => post('', { entry }),
+    /** Adds a text with the page's form, which unlike JSON keeps one row for a product. */
+    type: async (entry: string) => assert.equal((await partner.post(`${base}/`, { entry })).status, 303),
     tick: async (name: string) => post('marcar', { done: (await findItem(name)).id }),
     raise: async (name: string, by: number) =>
       post('quantidade', { step: `${(await findItem(name)).id}:${by * 1000}` }),

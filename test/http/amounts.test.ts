@@ -48,7 +48,7 @@ forEachEngine('amounts', engine => {
         const source = await createListWith(TEXT)
         for (const { id, name } of await source.getItems()) {
           await source.submit('/mover', '/mover', { id, to: list.id, do: 'mover' })
-          if (/bananas|rice/.test(name)) await source.pressMessageButton(/^Unir$/)
+          if (/bananas|rice|honey/.test(name)) await source.pressMessageButton(/^Unir$/)
           else assert.doesNotMatch(await source.getPage(), /Unir/)
         }
       }
@@ -57,8 +57,10 @@ forEachEngine('amounts', engine => {
       test(`are added up by ${path}`, async () => {
         const list = await createListWith('1 banana\npepper\n500 g rice 1€\n500 g honey')
         await add(list)
-        const expected = ['1 l honey', '1 pepper', '1.5 kg rice = 3', '3 peppers', '500 g honey', '7 banana']
-        assert.deepEqual(await describeItems(list), expected)
+        const keepsOneRow = path === 'typing' || path === 'a move'
+        const expected = ['1 pepper', '1.5 kg rice = 3', '3 peppers', '500 g honey', '7 banana']
+        assert.deepEqual(await describeItems(list), keepsOneRow ? expected : ['1 l honey', ...expected])
+        assert.equal((await list.getItem('honey')).note, keepsOneRow ? '+ 1 l' : '')
       })
     }
 

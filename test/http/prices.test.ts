@@ -73,10 +73,11 @@ forEachEngine('prices', engine => {
       await ana.add({ name: 'Iogurtes', shop: 'Lidl', price: 0.35 }, { name: 'Iogurtes', shop: 'Aldi', price: 0.4 })
       await ana.edit('Iogurtes', { price: 0.45 })
       for (const { id } of await ana.getItems()) await ana.user.api.delete(`${ana.apiPath}/items/${id}`)
-      await rui.type('2 iogurte @aldi\n1 kg iogurte @Aldi\niogurte @Feira\niogurtes @Lidl')
+      await rui.type('2 iogurte @aldi\niogurte @Feira\niogurtes @Lidl')
+      await rui.add({ name: 'iogurte', unit: 'kg', shop: 'Aldi' })
       assert.deepEqual(
         (await ana.getItems()).map(({ price }) => price),
-        [0.45, null, null, 0.35]
+        [null, 0.45, null, 0.35]
       )
       const other = await createTestList(site.users.ana)
       await other.type('sal 1€\niogurtes @Lidl')

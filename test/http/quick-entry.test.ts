@@ -281,9 +281,8 @@ describe('quick entry', () => {
     await submitEntry(client, '2 caixas de peras')
     assert.deepEqual(
       (await fetchListPageItems(client)).map(({ local }) => local),
-      ['Lidl', 'Lidl']
+      ['Lidl']
     )
-    await client.postJson('/carrinho/apagar', { id: (await fetchListPageItems(client))[0]?.id })
     await client.postJson('/carrinho/apagar', { id: (await fetchListPageItems(client))[0]?.id })
     await submitEntry(client, 'Peras')
     assert.match(await getListText(client), /Adicionado: Peras, Lidl/)

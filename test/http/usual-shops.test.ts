@@ -98,6 +98,7 @@ forEachEngine('the usual shop', engine => {
     test('yields to the shop that the user last gave the product on the shared list', async () => {
       const { ana } = await createSharedTestList(site.users)
       await addText(ana, '1 l Mead @Lidl')
+      await ana.buy('Mead')
       await addToPrivateList('mead', 'Hidden Cellar')
       assert.equal(await getFilledShop(ana, 'mead'), 'Lidl')
     })

@@ -173,11 +173,12 @@ const BROWSER_LAYERS = [
 
 /** The server's modules that are also bundled for the browser. */
 const isIsomorphic = (path: string) =>
-  /^src\/lists\/(quick-entry|amounts|names)\//.test(path) ||
+  /^src\/lists\/(quick-entry|amounts|names|merging)\//.test(path) ||
   [
     'src/shared/text.ts',
     'src/lists/shops/walk.ts',
     'src/shared/field-error.ts',
+    'src/shared/memoize.ts',
     'src/shared/normalize-email.ts',
     'src/shared/share-target.ts',
     'src/i18n/times.ts',
@@ -193,6 +194,7 @@ const isIsomorphic = (path: string) =>
     'src/lists/prices/entered-price.ts',
     'src/lists/prices/form-fields.ts',
     'src/lists/prices/labels.ts',
+    'src/lists/prices/pack-price.ts',
     'src/lists/prices/price.ts',
     'src/lists/prices/sum.ts',
     'src/lists/prices/conversion.ts',

@@ -47,7 +47,7 @@ export const mustFollowOutboxEntry = (later: OutboxEntry, earlier: OutboxEntry):
 export function resolveOutboxEntryReferences(entry: OutboxEntry, parent: OutboxEntry): OutboxEntry | undefined {
   const { key, outcome, rows = [] } = parent
   const { action, fields, before, after } = entry
-  const text = JSON.stringify({ action, fields, before, after })
+  const text = JSON.stringify({ action, fields, before, after, rows: entry.rows })
   if (!text.includes(key)) return entry
   const version = outcome?.isAccepted ? getOutboxEntryListVersion(parent) : undefined
   const allIds = (outcome?.json.ids ?? []) as (number | null)[]

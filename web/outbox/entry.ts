@@ -61,6 +61,17 @@ export interface EnteredNameAndAmount {
   shelfUnit?: string
   /** The ISO 4217 code of the prices. */
   currency?: string
+  expected?: ExpectedResult | undefined
+}
+
+/** What the page expects one line of an addition to become. */
+export interface ExpectedResult {
+  /** The index of the addition's first line with the same row. */
+  line: number
+  /** The listed row that the line goes into, if any. */
+  before?: ItemRowTargetState
+  after: Omit<ItemRowTargetState, 'id'>
+  remark: string
 }
 
 /** The server's result for one line of an addition. */
@@ -72,6 +83,9 @@ export interface AddedItemResult {
   pricePer?: number | null
   shelfPrice?: number | null
   shelfUnit?: string
+  /** Set if a merge changed the note. */
+  note?: string
+  otherShop?: string
   isTicked: boolean
   outcome: 'created' | 'merged' | 'present'
 }
@@ -131,7 +145,7 @@ export const createTemporaryItemId = (key: string, lineIndex: number): string =>
 export const isTemporaryItemId = (id: string): boolean => id.includes('_')
 
 /** Returns the ids of the items that an outbox entry changes. */
-export function getOutboxEntryItemIds({ action, fields, after = [] }: OutboxEntry): string[] {
+export function getOutboxEntryItemIds({ action, fields, after = [], rows = [] }: OutboxEntry): string[] {
   const { done, open, id, step, base, was = '', artigos = '' } = fields
   const references = [
     done,
@@ -139,6 +153,7 @@ export function getOutboxEntryItemIds({ action, fields, after = [] }: OutboxEntr
     id,
     step,
     base,
+    ...rows.map(({ expected }) => expected?.before?.id),
     ...was.split(','),
     ...artigos.split(','),
     /^artigo\/([^/]+)/.exec(action)?.[1]

@@ -4,6 +4,7 @@ import { parseQuantityToThousandths, QUANTITY_SCALE } from '../../src/lists/amou
 import {
   type AddedItemResult,
   createTemporaryItemId,
+  type ExpectedResult,
   getOutboxEntryItemIds,
   getOutboxEntryListVersion,
   type ItemRowTargetState,
@@ -13,9 +14,9 @@ import {
 
 /**
  * An optimistic change to one row. `delta` is for quantity steps of release 1.0, which do not record the resulting
- * quantity.
+ * quantity. `replaces` is the id of a row that this one stands for.
  */
-export type OptimisticRowUpdate = ItemRowTargetState & { delta?: number }
+export type OptimisticRowUpdate = ItemRowTargetState & { delta?: number; replaces?: string }
 
 /** Identifies a server-rendered copy of a list, to decide which outbox entries it already includes. */
 export interface RenderedListStamp {
@@ -50,24 +51,31 @@ export function findOutboxEntriesNotYetInPage(
   return missing.filter(entry => !undone.has(entry.key) && !undone.has(String(getOutboxEntryListVersion(entry))))
 }
 
+function toExpectedRow(key: string, { line, before, after }: ExpectedResult): OptimisticRowUpdate {
+  if (before && before.isTicked === after.isTicked) return { ...after, id: before.id }
+  // Somebody may clear the basket before the addition is sent, so a row that returns from it has no certain id.
+  return { ...after, id: createTemporaryItemId(key, line), ...(before && { replaces: before.id }) }
+}
+
+function getAddedRows({ key, rows = [], outcome }: OutboxEntry): (OptimisticRowUpdate & Partial<AddedItemResult>)[] {
+  const { ids = [], rows: results } = (outcome?.json ?? {}) as { ids?: unknown[]; rows?: AddedItemResult[] }
+  const getId = (index: number) => String(ids[index] ?? createTemporaryItemId(key, index))
+  if (results) return results.map((result, index) => ({ ...result, id: getId(index) }))
+  return rows.map(({ type, amount, expected, ...details }, index) =>
+    expected && !outcome
+      ? toExpectedRow(key, expected)
+      : { ...details, name: type, ...parseQuantityLabel(amount), id: getId(index) }
+  )
+}
+
 export function getOptimisticRowUpdates(entry: OutboxEntry): OptimisticRowUpdate[] {
-  const { action, fields, key, rows = [], after, outcome } = entry
+  const { action, fields, after, outcome } = entry
   const json = outcome?.json ?? {}
   const ids = getOutboxEntryItemIds(entry)
   const [id = ''] = ids
   if (typeof json.thousandths === 'number') return [{ id, thousandths: json.thousandths }]
   if (after) return after
-  if (action === '' || action === 'mais') {
-    const itemIds = (json.ids ?? []) as unknown[]
-    const lines =
-      (json.rows as AddedItemResult[] | undefined) ??
-      rows.map(({ type, amount, ...details }) => ({ ...details, name: type, ...parseQuantityLabel(amount) }))
-    return lines.map((line, index) => ({
-      ...line,
-      id: String(itemIds[index] ?? createTemporaryItemId(key, index)),
-      isRemoved: false
-    }))
-  }
+  if (action === '' || action === 'mais') return getAddedRows(entry).map(row => ({ ...row, isRemoved: false }))
   if (action === 'marcar') return ids.map(itemId => ({ id: itemId, isTicked: itemId === fields.done }))
   if (action === 'apagar') return [{ id, isRemoved: true }]
   if (action === 'limpar')
@@ -82,11 +90,14 @@ export function getOptimisticRowUpdates(entry: OutboxEntry): OptimisticRowUpdate
 }
 
 /** Returns the row changes that undo an outbox entry. */
-export const getRowStatesToUndoEntry = (entry: OutboxEntry): ItemRowTargetState[] =>
-  entry.before ??
-  getOptimisticRowUpdates(entry).flatMap(
-    ({ id, outcome = 'created' }: OptimisticRowUpdate & Partial<AddedItemResult>): ItemRowTargetState[] => {
-      if (entry.action !== '' || outcome === 'present') return []
-      return [outcome === 'created' ? { id, isRemoved: true } : { id, isTicked: true }]
-    }
-  )
+export function getRowStatesToUndoEntry(entry: OutboxEntry): ItemRowTargetState[] {
+  const { action, before, rows = [] } = entry
+  if (before || action !== '') return before ?? []
+  return getAddedRows(entry).flatMap(({ id, outcome = 'created' }): ItemRowTargetState | [] => {
+    const listed = rows.find(({ expected }) => expected?.before?.id === id)?.expected?.before
+    if (listed) return listed
+    if (outcome === 'created') return { id, isRemoved: true }
+    // Up to release 1.2, a page's addition was merged only into a row of the basket.
+    return outcome === 'merged' && !rows[0]?.expected ? { id, isTicked: true } : []
+  })
+}

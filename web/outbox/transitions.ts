@@ -10,7 +10,7 @@ import { type AddedItemResult, isPendingOutboxEntry, type OutboxEntry, type Outb
  */
 function hasPresentItem(json: JsonObject): boolean {
   const { rows, action } = json as { rows?: AddedItemResult[]; action?: unknown }
-  return rows ? rows.some(row => row.outcome === 'present') : action !== undefined
+  return rows ? rows.some(row => row.outcome === 'present' || row.otherShop) : action !== undefined
 }
 
 /** Whether the user has to read the outcome or decide something, for which a toast is not enough. */

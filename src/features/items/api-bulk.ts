@@ -239,13 +239,14 @@ export async function toAddedItemsJson(
   const existingIds = new Set(recorded.flatMap(({ status, id }) => (status === 'created' ? [] : id)))
   const atChange = { accountId: request.list.ownerId, listId, version }
   const existing = await history.getItemsAtVersion(request.db, atChange, [...existingIds])
-  return recorded.map(({ status, id, change }) => {
+  return recorded.map(({ status, id, change, otherShop }) => {
     const item = status === 'created' ? { ...(change.after as ItemContent), id, version } : existing.get(id)
     if (!item) throw new ApiProblem('not_found')
     return {
       ...toItemJson(item, listId),
       ...(merge && { merged: status !== 'created' }),
-      ...(status === 'duplicate' && { wasListed: true })
+      ...(status === 'duplicate' && { wasListed: true }),
+      ...(otherShop && { otherShop })
     }
   })
 }

@@ -54,7 +54,7 @@ const itemsToAddSchema = Type.Object(
     ),
     merge: Type.Optional(
       Type.Boolean({
-        description: `${MERGE_DESCRIPTION} With \`text\` and without this member, an item that is still to buy is not added again, as on the page.`
+        description: `${MERGE_DESCRIPTION} With \`text\` and without this member, a product keeps one row, as on the page: an amount in a unit that does not convert becomes a line of its note, such as \`+ 3 tbsp\`.`
       })
     )
   },
@@ -75,7 +75,12 @@ const addedItemSchema = Type.Object(
       })
     ),
     wasListed: Type.Optional(
-      Type.Boolean({ description: 'Only with `text`: set if the item was still to buy, and so kept its quantity.' })
+      Type.Boolean({
+        description: 'Only with `text`: set if the item was still to buy, and this amount was not added to it.'
+      })
+    ),
+    otherShop: Type.Optional(
+      Type.String({ description: 'Only with `text`: another shop for which the product is on the list.' })
     )
   },
   {

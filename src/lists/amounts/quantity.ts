@@ -89,9 +89,10 @@ export function parseQuantityField(raw: unknown): FieldValidationResult<number> 
 }
 
 const DECIMAL_SEPARATORS = { pt: ',', en: '.', es: ',' } as const
+export type QuantityLanguage = keyof typeof DECIMAL_SEPARATORS
 
 /** Formats thousandths with the language's decimal separator and without trailing zeros: `1,5`. */
-export function formatQuantity(thousandths: number, language: keyof typeof DECIMAL_SEPARATORS): string {
+export function formatQuantity(thousandths: number, language: QuantityLanguage): string {
   const rest = thousandths % QUANTITY_SCALE
   const integer = String((thousandths - rest) / QUANTITY_SCALE)
   return rest === 0
@@ -100,28 +101,18 @@ export function formatQuantity(thousandths: number, language: keyof typeof DECIM
 }
 
 /** Formats a quantity with its unit, if it has one: `1,5 kg`, `2 latas` or `3`. */
-export const formatQuantityWithUnit = (
-  thousandths: number,
-  unit: string,
-  language: keyof typeof DECIMAL_SEPARATORS
-): string => formatQuantity(thousandths, language) + (unit && ` ${inflectUnit(thousandths, unit)}`)
+export const formatQuantityWithUnit = (thousandths: number, unit: string, language: QuantityLanguage): string =>
+  formatQuantity(thousandths, language) + (unit && ` ${inflectUnit(thousandths, unit)}`)
 
 /** Formats the amount shown next to an item's name. Returns an empty string for a quantity of 1 without a unit. */
-export const formatItemQuantityLabel = (
-  thousandths: number,
-  unit: string,
-  language: keyof typeof DECIMAL_SEPARATORS
-): string => (thousandths === QUANTITY_SCALE && unit === '' ? '' : formatQuantityWithUnit(thousandths, unit, language))
+export const formatItemQuantityLabel = (thousandths: number, unit: string, language: QuantityLanguage): string =>
+  thousandths === QUANTITY_SCALE && unit === '' ? '' : formatQuantityWithUnit(thousandths, unit, language)
 
 /**
  * Formats an amount so that `parseThousandthsWithUnitHint` parses it back unchanged, adding a leading zero if it would
  * be ambiguous.
  */
-export function formatRoundTripQuantity(
-  thousandths: number,
-  unit: string,
-  language: keyof typeof DECIMAL_SEPARATORS
-): string {
+export function formatRoundTripQuantity(thousandths: number, unit: string, language: QuantityLanguage): string {
   const amount = formatQuantityWithUnit(thousandths, unit, language)
   const number = formatQuantity(thousandths, language)
   return parseThousandthsWithUnitHint(number, unit) === thousandths ? amount : `0${amount}`
@@ -218,6 +209,8 @@ export const UNIT_FORMS = (
 const pairsByForm = new Map(UNIT_FORMS.flatMap(pair => pair.map(form => [foldCaseAndAccents(form), pair] as const)))
 
 const findUnitForms = (unit: string) => pairsByForm.get(foldCaseAndAccents(unit))
+
+export const hasUnitForms = (unit: string): boolean => findUnitForms(unit) !== undefined
 
 /** Builds a key that is equal for all spellings of a unit, singular and plural. */
 export const toUnitComparisonKey = (unit: string): string => foldCaseAndAccents(findUnitForms(unit)?.[0] ?? unit)

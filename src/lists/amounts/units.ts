@@ -7,6 +7,9 @@ export interface Amount {
   unit: string
 }
 
+/** An item that was written without an amount has 1 without a unit. */
+export const hasStatedAmount = ({ thousandths, unit }: Amount): boolean => thousandths !== QUANTITY_SCALE || unit !== ''
+
 /**
  * Units convert only within their dimension. Pints, fluid ounces, spoons and cups differ between countries, so they
  * convert neither to litres nor to each other.

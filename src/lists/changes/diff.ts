@@ -51,6 +51,8 @@ export interface ChangeDetail {
   each?: number[]
   /** The additions whose item was already on the list and kept its quantity. A retry reports them again. */
   present?: AlreadyListedItem[]
+  /** For each addition, another shop at which its product was already to buy, or an empty string. */
+  otherShops?: string[]
   /** For a copy, the id of the source list. */
   from?: number
   /** The ids of all lists of an import, set on the change that created the last list. */

@@ -3,6 +3,7 @@
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
+import { toProductKey } from '../aisles/product-key.ts'
 import { createChangeRequest } from '../changes/change-log.ts'
 import { diffItemContent, type ItemChange } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
@@ -35,7 +36,8 @@ async function planRowMerges(
   const others = (await readNamesakes(tx, list, names)).items.filter(({ id }) => !sources.has(id))
   const candidates = createMergeCandidates(
     others.map(item => ({ item, content: toItemContent(item) })),
-    sources.size
+    sources.size,
+    toProductKey
   )
   const targets = new Map<Item, Required<MergedRow>>()
   for (const source of sources.values()) {

@@ -1,29 +1,27 @@
-// Decides which items become one row, and what that row holds.
+// Merges whole items: by the rule for what users enter, or by the sum that programs, imports and templates get.
 
-import { isValidQuantity } from '../amounts/quantity.ts'
-import type { Amount } from '../amounts/units.ts'
+import { toProductKey } from '../aisles/product-key.ts'
+import { isValidQuantity, type QuantityLanguage } from '../amounts/quantity.ts'
+import { type Amount, addAmounts, areUnitsRelated, hasStatedAmount, toCanonicalUnit } from '../amounts/units.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { type Item, toItemContent } from '../changes/list-writer.ts'
 import { MAX_PICTURES_PER_ITEM } from '../limits.ts'
-import { createMergeCandidates } from '../merging/candidates.ts'
-import { awaitsAmount, canMergeAmounts, mergeAmounts, mergePrices } from '../merging/field-rules.ts'
+import { mergePrices, replaceAmount } from '../merging/field-rules.ts'
+import { mergeIntoOneRow, type OneRowOptions } from '../merging/one-row.ts'
+import {
+  findMergeTargets,
+  type MergeLine,
+  type MergeResult,
+  type MergeRow,
+  type MergeTarget
+} from '../merging/targets.ts'
 import { joinPictureHashes, parsePictureHashes } from '../pictures/hashes.ts'
-import { findPriceForTotal } from '../prices/conversion.ts'
-import { computeRowTotal } from '../prices/price.ts'
+import { canApplyShelfPrice } from '../prices/conversion.ts'
 import { getItemFieldSpec, ITEM_FIELD_KEYS } from './fields.ts'
 
-/** A row of the list as it will be. */
-export interface MergedRow {
-  /** The row as it is; undefined for a new one. */
-  item?: Item
-  content: ItemContent
-}
-
-/** Where an addition goes. `isDuplicate` is set if its amount is left out, because the item is already to buy. */
-export interface MergeTarget {
-  row: MergedRow
-  isDuplicate: boolean
-}
+export type MergedRow = MergeRow<ItemContent, Item>
+export type ItemTarget = MergeTarget<ItemContent, Item>
+type ItemLine = MergeLine<ItemContent>
 
 /** Joins the pictures of two items. Returns undefined if they are too many for one item. */
 function mergePictures(existing: string | null, added: string | null): string | null | undefined {
@@ -33,7 +31,7 @@ function mergePictures(existing: string | null, added: string | null): string | 
 }
 
 /** Combines the fields that have a rule of their own. Returns undefined at the first conflict. */
-function mergeFields(existing: ItemContent, added: ItemContent): Partial<ItemContent> | undefined {
+function mergeFields(existing: ItemContent, added: ItemContent): ItemContent | undefined {
   const fields: Record<string, unknown> = {}
   for (const key of ITEM_FIELD_KEYS) {
     const { merge } = getItemFieldSpec(key)
@@ -41,80 +39,70 @@ function mergeFields(existing: ItemContent, added: ItemContent): Partial<ItemCon
     fields[key] = merge(existing[key], added[key])
     if (fields[key] === undefined) return undefined
   }
-  return fields
-}
-
-/**
- * Merges `added` into an item of the same product. Returns undefined if they must stay separate: their units are
- * unrelated, a field's rule finds a conflict, their pictures are too many, or a ticked addition meets an unticked item.
- * @param keptAmount the amount of the result, if that is not the merged one
- */
-export function mergeContents(existing: ItemContent, added: ItemContent, keptAmount?: Amount): ItemContent | undefined {
-  if ((added.doneAt !== null && existing.doneAt === null) || !canMergeAmounts(existing, added)) return undefined
-  const fields = mergeFields(existing, added)
-  if (!fields) return undefined
   const pictures = mergePictures(existing.pictures, added.pictures)
-  if (pictures === undefined) return undefined
-  const amount = keptAmount ?? mergeAmounts(existing, added)
-  if (!amount) return undefined
-  return {
-    ...existing,
-    ...fields,
-    ...mergePrices(existing, added, amount),
-    thousandths: amount.thousandths,
-    unit: amount.unit,
-    doneAt: added.doneAt === null ? null : existing.doneAt,
-    pictures
-  }
+  return pictures === undefined ? undefined : { ...existing, ...fields, pictures }
 }
 
-/** Merges two rows that are both ticked or both to buy. Neither price is the newer, so their totals are added. */
-export function mergeRows(target: ItemContent, source: ItemContent): ItemContent | undefined {
-  if ((target.doneAt === null) !== (source.doneAt === null)) return undefined
-  const merged = mergeContents(target, { ...source, aisle: target.aisle })
-  if (!merged || !isValidQuantity(merged.thousandths)) return undefined
-  const [targetTotal, sourceTotal] = [computeRowTotal(target), computeRowTotal(source)]
-  if (targetTotal === null || sourceTotal === null) return merged
-  const total = targetTotal + sourceTotal
-  // Each total was rounded, so equal prices may differ by a cent.
-  if (Math.abs((computeRowTotal(merged) ?? 0) - total) <= 1) return merged
-  const price = findPriceForTotal(total, merged)
-  return price.price === null ? undefined : { ...merged, ...price }
-}
+/** Returns whether an item has no amount but a shelf price that suits the unit of another: `fiambre 8,99 €/kg`. */
+const awaitsAmount = (item: ItemContent, other: Amount): boolean =>
+  !hasStatedAmount(item) && canApplyShelfPrice(item, other.unit)
 
 /**
- * Returns the row of each addition: the best match among the listed items and the earlier additions, or a new one. A
- * row's sum may exceed the maximum quantity.
- * @param sumsDuplicates whether an unticked item's amount is increased; otherwise only its other fields are merged
+ * Returns the sum of two amounts. An addition that unticks an item replaces its amount, which was bought. Returns
+ * undefined if the units are unrelated, or the sum of two units is too large for both.
  */
+function sumAmounts(existing: ItemContent, added: ItemContent): Amount | undefined {
+  if (awaitsAmount(existing, added)) return replaceAmount(existing, added)
+  if (!areUnitsRelated(existing.unit, added.unit) && !awaitsAmount(added, existing)) return undefined
+  if (existing.doneAt !== null && added.doneAt === null) return replaceAmount(existing, added)
+  if (awaitsAmount(added, existing)) return { thousandths: existing.thousandths, unit: existing.unit }
+  const sum = addAmounts(existing, added)
+  const isSameUnit = toCanonicalUnit(existing.unit) === toCanonicalUnit(added.unit)
+  return isSameUnit || isValidQuantity(sum.thousandths) ? sum : undefined
+}
+
+function mergeBySum(
+  { content: existing }: ItemLine,
+  { content: added }: ItemLine
+): MergeResult<ItemContent> | undefined {
+  const amount = sumAmounts(existing, added)
+  const fields = amount && mergeFields(existing, added)
+  if (!amount || !fields) return undefined
+  const doneAt = added.doneAt === null ? null : existing.doneAt
+  return { content: { ...fields, ...mergePrices(existing, added, amount), ...amount, doneAt }, isDuplicate: false }
+}
+
+function mergeEntered(
+  row: MergeRow<ItemContent>,
+  line: ItemLine,
+  options: OneRowOptions
+): MergeResult<ItemContent> | undefined {
+  // The notes are merged with the amounts that they hold.
+  const content = mergeFields(row.content, { ...line.content, note: '' })
+  return content && mergeIntoOneRow({ ...row, content }, line, options)
+}
+
+/** Merges two rows that are both ticked or both to buy, like two lines of one text. Nothing may be left out. */
+export function mergeRows(
+  target: ItemContent,
+  source: ItemContent,
+  language: QuantityLanguage = 'en'
+): ItemContent | undefined {
+  if ((target.doneAt === null) !== (source.doneAt === null)) return undefined
+  const merged = mergeEntered({ content: target }, { content: { ...source, aisle: target.aisle } }, { language })
+  return merged && !merged.isDuplicate && isValidQuantity(merged.content.thousandths) ? merged.content : undefined
+}
+
+/** Returns the row of each line. Without `oneRow`, only items whose amounts add up share a row. */
 export function mergeAdditions(
   listed: readonly Item[],
-  added: readonly ItemContent[],
-  sumsDuplicates: boolean
-): MergeTarget[] {
-  const candidates = createMergeCandidates(
-    listed.map((item): MergedRow => ({ item, content: toItemContent(item) })),
-    added.length
-  )
-  // Pasted text may contain an item twice, ticked and unticked. The second line must not untick the first.
-  const tickedRows = new Set<MergedRow>()
-
-  function place(content: ItemContent): MergeTarget {
-    for (const row of candidates.find(content)) {
-      if (content.doneAt === null && tickedRows.has(row)) continue
-      const isDuplicate = !sumsDuplicates && row.item?.doneAt === null && !awaitsAmount(row.item, content)
-      const merged = mergeContents(row.content, content, isDuplicate ? row.content : undefined)
-      if (!merged) continue
-      row.content = merged
-      return { row, isDuplicate }
-    }
-    return { row: { content }, isDuplicate: false }
-  }
-
-  return added.map(content => {
-    const target = place(content)
-    candidates.put(target.row)
-    if (content.doneAt !== null) tickedRows.add(target.row)
-    return target
+  lines: readonly ItemLine[],
+  oneRow?: OneRowOptions
+): ItemTarget[] {
+  const rows = listed.map(item => ({ item, content: toItemContent(item) }))
+  return findMergeTargets(rows, lines, {
+    toKey: toProductKey,
+    merge: oneRow ? (row, line) => mergeEntered(row, line, oneRow) : mergeBySum,
+    keepsOneRow: oneRow !== undefined
   })
 }

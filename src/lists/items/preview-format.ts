@@ -9,8 +9,8 @@ export interface PreviewResponse {
   shops: readonly string[]
   /** The shops that the list's editors offer. Set only if the request has the field `offer`. */
   offeredShops?: string[]
-  /** The items to buy that have one of the text's names, on any page of the list. */
-  listed: { id: number; name: string; unit: string; shop: string }[]
+  /** The items to buy that have one of the text's names, on any page of the list. Release 1.2 sends no amount or note. */
+  listed: { id: number; name: string; unit: string; shop: string; thousandths?: number; note?: string }[]
   /** The text's names that the account has used before, each with the shop where it was last bought. */
   remembered: { name: string; shop: string }[]
   /** What the list's users chose that a price buys, for those of the text's items that have such a choice. */
@@ -44,5 +44,6 @@ export type ChosenItem = [
   currency: string,
   isBasisAssumed?: boolean,
   shelfPrice?: number | null,
-  shelfUnit?: string
+  shelfUnit?: string,
+  isCounted?: boolean
 ]

@@ -2,11 +2,9 @@
 
 import { memoize } from '../../shared/memoize.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { toProductKey } from '../aisles/product-key.ts'
 import { toCanonicalUnit, toUnitGroupKey } from '../amounts/units.ts'
-import type { ItemContent } from '../changes/diff.ts'
-import { SHELF_UNITS } from '../prices/price.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
+import type { MergeableItem } from './field-rules.ts'
 
 /**
  * How many rows with the same traits are candidates. Only a merge shows whether notes and pictures fit together, so
@@ -16,17 +14,8 @@ const MAX_ROWS_PER_KEY = 20
 /** The same limit for all items of a request together. Each item gets at least one row. */
 const MAX_ROWS_PER_REQUEST = 10_000
 
-/** Between these groups of units, a shelf price may allow a merge. */
-const SHELF_UNIT_GROUPS = new Set(['', ...SHELF_UNITS].map(toUnitGroupKey))
-
 /** Stands for every shop. No shop has this key, because commas only separate names. */
 const ALL_SHOPS = ','
-
-/** Returns a key that is equal for all items that may be merged. */
-function toMergeKey({ name, unit }: Pick<ItemContent, 'name' | 'unit'>): string {
-  const group = toUnitGroupKey(unit)
-  return `${toProductKey(name)}\n${SHELF_UNIT_GROUPS.has(group) ? '' : group}`
-}
 
 /** An item's fields in the form in which they are compared. */
 interface Traits {
@@ -41,7 +30,7 @@ interface Traits {
 /** The rows of a product share a few spellings. */
 const foldName = memoize(foldCaseAndAccents, 100)
 
-const toTraits = ({ shop, doneAt, unit, name, note }: ItemContent): Traits => ({
+const toTraits = ({ shop, doneAt, unit, name, note }: MergeableItem): Traits => ({
   shop: toShopsComparisonKey(shop),
   isTicked: doneAt !== null,
   unitGroup: toUnitGroupKey(unit),
@@ -51,7 +40,7 @@ const toTraits = ({ shop, doneAt, unit, name, note }: ItemContent): Traits => ({
 })
 
 /** What the best row for an item shares with it, the most important first. */
-const MATCH_CRITERIA = ['shop', 'isTicked', 'unit', 'name'] as const
+const MATCH_CRITERIA = ['shop', 'isTicked', 'unitGroup', 'unit', 'name'] as const
 
 const scoreMatch = (a: Traits, b: Traits): number =>
   MATCH_CRITERIA.reduce((score, trait) => 2 * score + Number(a[trait] === b[trait]), 0)
@@ -65,7 +54,7 @@ const listKeys = (shop: string, { isTicked, unitGroup, unit, name, note }: Trait
 ]
 
 interface Row {
-  content: ItemContent
+  content: MergeableItem
 }
 
 interface Entry<R> {
@@ -81,7 +70,7 @@ class ProductIndex<R extends Row> {
   readonly #entries = new Map<R, Entry<R>>()
   readonly #entriesByKey = new Map<string, Entry<R>[]>()
 
-  find(item: ItemContent, rowsPerKey: number): R[] {
+  find(item: MergeableItem, rowsPerKey: number): R[] {
     for (const row of this.pending.splice(0)) this.#index(row)
     const traits = toTraits(item)
     const found = new Set<Entry<R>>()
@@ -117,7 +106,7 @@ class ProductIndex<R extends Row> {
 
 export interface MergeCandidates<R> {
   /** Returns the rows whose product and shops allow a merge with an item: the best first, and then the newest. */
-  find(item: ItemContent): R[]
+  find(item: MergeableItem): R[]
   /** Adds a new row, or takes note of a row's new content. */
   put(row: R): void
 }
@@ -125,18 +114,23 @@ export interface MergeCandidates<R> {
 /**
  * @param rows the newest first
  * @param itemCount how many items will be looked up
+ * @param toKey returns a key that is equal for the names of one product
  */
-export function createMergeCandidates<R extends Row>(rows: readonly R[], itemCount: number): MergeCandidates<R> {
+export function createMergeCandidates<R extends Row>(
+  rows: readonly R[],
+  itemCount: number,
+  toKey: (name: string) => string
+): MergeCandidates<R> {
   const rowsPerKey = Math.min(MAX_ROWS_PER_KEY, Math.ceil(MAX_ROWS_PER_REQUEST / itemCount))
   const products = new Map<string, ProductIndex<R>>()
 
   function put(row: R): void {
-    const key = toMergeKey(row.content)
+    const key = toKey(row.content.name)
     const product = products.get(key) ?? new ProductIndex<R>()
     products.set(key, product)
     product.pending.push(row)
   }
 
-  for (const row of rows.toReversed()) put(row)
-  return { put, find: item => products.get(toMergeKey(item))?.find(item, rowsPerKey) ?? [] }
+  for (const row of [...rows].reverse()) put(row)
+  return { put, find: item => products.get(toKey(item.name))?.find(item, rowsPerKey) ?? [] }
 }

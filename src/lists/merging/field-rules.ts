@@ -1,13 +1,20 @@
 // How each field of an item is combined when an addition is merged into an existing item.
 
 import { hasMoreCodePointsThan } from '../../shared/text.ts'
-import { inflectUnit, isValidQuantity, QUANTITY_SCALE } from '../amounts/quantity.ts'
-import { type Amount, addAmounts, areUnitsRelated, toCanonicalUnit } from '../amounts/units.ts'
-import type { ItemContent } from '../changes/diff.ts'
+import { inflectUnit } from '../amounts/quantity.ts'
+import { type Amount, toCanonicalUnit } from '../amounts/units.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
-import { canApplyShelfPrice, convertPrice, normalizePrice } from '../prices/conversion.ts'
+import { convertPrice, normalizePrice, type PricedItem } from '../prices/conversion.ts'
 import type { ItemPrice, ShelfPrice } from '../prices/price.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
+
+/** The fields of an item that both the server and a page know. */
+export interface MergeableItem extends PricedItem {
+  name: string
+  shop: string
+  note: string
+  doneAt: number | null
+}
 
 /** Returns a field's value after a merge, or undefined if the two values conflict and the items must stay separate. */
 export type ItemFieldMergeRule<V> = (existing: V, added: V) => V | undefined
@@ -35,35 +42,19 @@ export const mergeNotes: ItemFieldMergeRule<string> = (existing, added) => {
   return hasMoreCodePointsThan(merged, MAX_NOTE_LENGTH) ? undefined : merged
 }
 
-/** Returns whether an item has no amount but a shelf price that suits the unit of another: `fiambre 8,99 €/kg`. */
-export const awaitsAmount = (item: ItemContent, other: Amount): boolean =>
-  item.unit === '' && item.thousandths === QUANTITY_SCALE && canApplyShelfPrice(item, other.unit)
-
-export const canMergeAmounts = (a: ItemContent, b: ItemContent): boolean =>
-  areUnitsRelated(a.unit, b.unit) || awaitsAmount(a, b) || awaitsAmount(b, a)
-
-/**
- * Returns the sum of two amounts that can be merged. An addition that unticks an item replaces its amount, which was
- * bought. Returns undefined if the sum of two units is too large for both.
- */
-export function mergeAmounts(existing: ItemContent, added: ItemContent): Amount | undefined {
-  const isSameUnit = toCanonicalUnit(existing.unit) === toCanonicalUnit(added.unit)
-  if ((existing.doneAt !== null && added.doneAt === null) || awaitsAmount(existing, added)) {
-    const { thousandths } = added
-    return { thousandths, unit: inflectUnit(thousandths, isSameUnit ? existing.unit : added.unit) }
-  }
-  if (awaitsAmount(added, existing)) return existing
-  const sum = addAmounts(existing, added)
-  return isSameUnit || isValidQuantity(sum.thousandths) ? sum : undefined
+/** Returns the added amount, with the row's spelling if the unit is the same. */
+export function replaceAmount(existing: Amount, { thousandths, unit }: Amount): Amount {
+  const isSameUnit = toCanonicalUnit(existing.unit) === toCanonicalUnit(unit)
+  return { thousandths, unit: inflectUnit(thousandths, isSameUnit ? existing.unit : unit) }
 }
 
 /** Restates the prices of two items for their merged amount. Of each kind of price, the newer one wins. */
 export function mergePrices(
-  older: ItemContent,
-  newer: ItemContent,
+  older: PricedItem,
+  newer: PricedItem,
   { thousandths, unit }: Amount
 ): ItemPrice & ShelfPrice {
-  const restate = (item: ItemContent) =>
+  const restate = (item: PricedItem) =>
     normalizePrice({ ...item, thousandths, unit, ...convertPrice(item, { thousandths, unit }) })
   const [fallback, preferred] = [restate(older), restate(newer)]
   const { price, pricePer } = preferred.price === null ? fallback : preferred

@@ -1,6 +1,6 @@
 /** Carries prices from one unit to another. This module also runs in browsers. */
 
-import { isValidQuantity } from '../amounts/quantity.ts'
+import { isValidQuantity, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { type Amount, areUnitsRelated, convertQuantity, toCanonicalUnit } from '../amounts/units.ts'
 import { toPricePer } from './basis.ts'
 import {
@@ -43,6 +43,13 @@ export function convertPrice(source: PriceInUnit, amount: Amount): ItemPrice {
   // A kilogram is 2.20462… lb, which has too many decimals for a quantity.
   return price === null ? NO_PRICE : findPriceForTotal((price * amount.thousandths) / pricePer, amount)
 }
+
+/** Returns an item's price. That of an item without a count has a `pricePer` of 1, which tells it from a price for each. */
+export const toPriceInUnit = ({ price, pricePer, thousandths, unit }: PricedAmount): PriceInUnit => ({
+  price,
+  pricePer: pricePer ?? (unit === '' && thousandths === QUANTITY_SCALE ? thousandths : null),
+  unit
+})
 
 export const shelfPriceToPriceInUnit = ({ shelfPrice, shelfUnit }: ShelfPrice): PriceInUnit => ({
   price: shelfPrice,

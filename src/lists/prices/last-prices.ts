@@ -6,8 +6,8 @@ import { toProductKey } from '../aisles/product-key.ts'
 import { QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { type Amount, areUnitsRelated, convertQuantity, toUnitGroupKey } from '../amounts/units.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
-import { convertPrice, type PriceInUnit, shelfPriceToPriceInUnit } from './conversion.ts'
-import { getPricePer, hasAnyPrice, type ItemPrice, type PricedAmount, SHELF_UNITS, type ShelfPrice } from './price.ts'
+import { convertPrice, type PriceInUnit, shelfPriceToPriceInUnit, toPriceInUnit } from './conversion.ts'
+import { getPricePer, hasAnyPrice, type ItemPrice, SHELF_UNITS, type ShelfPrice } from './price.ts'
 
 export interface ProductAtShop {
   name: string
@@ -17,13 +17,6 @@ export interface ProductAtShop {
 
 /** A price that a list has seen, with the list version at that time. */
 export type LastPrice = ProductAtShop & ItemPrice & { version: number }
-
-/** Returns an item's price. That of an item without a count has a `pricePer` of 1, which tells it from a price for each. */
-export const toPriceInUnit = ({ price, pricePer, thousandths, unit }: PricedAmount): PriceInUnit => ({
-  price,
-  pricePer: pricePer ?? (unit === '' && thousandths === QUANTITY_SCALE ? thousandths : null),
-  unit
-})
 
 /** Returns the prices of items, most recently changed first. A shelf price counts as one in its own unit. */
 export const listItemPrices = (items: readonly (LastPrice & ShelfPrice & Amount)[]): LastPrice[] =>

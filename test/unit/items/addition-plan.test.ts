@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { type Amount, addAmounts, convertQuantity } from '../../../src/lists/amounts/units.ts'
+import { type Amount, addAmounts, convertQuantity, hasStatedAmount } from '../../../src/lists/amounts/units.ts'
 import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
 import { toContent } from '../../../src/lists/items/add/complete.ts'
 import { planAddition } from '../../../src/lists/items/add/plan.ts'
@@ -116,7 +116,7 @@ describe('the plan of an addition', () => {
     fc.assert(property, RUNS)
   })
 
-  test('finds the same rows for typed text, an import, a template and the API', () => {
+  test('finds the same rows for the API’s text with `merge`, an import, a template and the API', () => {
     const products = [
       ['banana', 'Bananas'],
       ['limão', 'LIMÕES'],
@@ -136,7 +136,7 @@ describe('the plan of an addition', () => {
       )
       assert.ok(typed.ok && imported.status === 'parsed')
       const additions: Addition[] = [
-        { items: typed.entries.map(toNewItem), ifListed: 'report' },
+        { items: typed.entries.map(toNewItem), ifListed: 'sum' },
         { items: imported.lists.flatMap(({ items }) => items), ifListed: 'sum', source: 'copy' },
         { items: added.map(buildItem), ifListed: 'sum', source: 'template' },
         { items: added.map(buildItem), ifListed: 'sum' }
@@ -162,6 +162,80 @@ describe('the plan of an addition', () => {
   })
 })
 
+describe('typed additions', () => {
+  const NAMES = ['milk', 'Milk', 'oat milk', 'onion', 'onions']
+  const toProduct = (name: string) => name.toLowerCase().replace(/s$/, '')
+  const parse = (lines: string[]) => {
+    const parsed = parseQuickEntryText(lines.join('\n'))
+    return parsed.ok ? parsed.entries.map(toNewItem) : assert.fail(lines.join())
+  }
+  const anyAmountText = fc
+    .tuple(fc.integer({ min: 2, max: 5 }), fc.constantFrom('', 'g', 'kg', 'ml', 'l', 'tsp', 'tbsp', 'cups'))
+    .map(parts => parts.join(' '))
+  const anyLine = fc
+    .tuple(fc.oneof(anyAmountText, anyAmountText, fc.constant('')), fc.constantFrom(...NAMES))
+    .map(parts => parts.join(' ').trim())
+
+  /** Sums the stated amounts by product and dimension, including the lines of notes. */
+  function sumAmounts(items: readonly Pick<NewItem, 'name' | 'thousandths' | 'unit' | 'note'>[]) {
+    const sums: Record<string, number> = {}
+    for (const item of items) {
+      const further = Array.from(item.note.matchAll(/^\+ (\S+) ?(.*)$/gm), ([, number, unit = '']) => ({
+        thousandths: Math.round(Number(number) * 1000),
+        unit
+      }))
+      for (const amount of [item, ...further].filter(hasStatedAmount)) {
+        const key = `${toProduct(item.name)} ${DIMENSIONS.findIndex(sizes => amount.unit in sizes)}`
+        sums[key] = (sums[key] ?? 0) + getSize(amount)
+      }
+    }
+    return sums
+  }
+
+  test('leave one row for each product, with its note and every amount that was not reported', () => {
+    const anyTexts = fc.array(fc.array(anyLine, { minLength: 1, maxLength: 4 }), { minLength: 1 })
+    const anyNote = fc.constantFrom('', 'organic', 'x'.repeat(490), 'x'.repeat(500))
+    const property = fc.property(anyTexts, anyNote, (texts, note) => {
+      const rows = [buildItem({ name: 'milk', note })]
+      const accepted: NewItem[] = []
+      for (const text of texts) {
+        const { lines, merged, created } = plan(rows, { items: parse(text), ifListed: 'report' })
+        for (const { item, content } of merged) rows[item.id] = content
+        rows.push(...created.map(({ content }) => content))
+        accepted.push(...lines.flatMap(({ isDuplicate, content }) => (isDuplicate ? [] : content)))
+      }
+      const products = new Set(['milk', ...texts.flatMap(parse).map(({ name }) => toProduct(name))])
+      assert.deepEqual(
+        rows.map(({ name }) => toProduct(name)),
+        [...products]
+      )
+      assert.ok(rows[0]?.note.startsWith(note) && rows[0].note.length <= 500)
+      const [stored, entered] = [sumAmounts(rows), sumAmounts(accepted)]
+      for (const key of Object.keys({ ...stored, ...entered })) {
+        // Beside other pieces in one text, a line without an amount is one piece.
+        const unstated = accepted.filter(item => !hasStatedAmount(item) && key === `${toProduct(item.name)} 3`)
+        const excess = (stored[key] ?? 0) - (entered[key] ?? 0)
+        assert.ok(excess >= 0 && excess <= 1000 * unstated.length, key)
+      }
+    })
+    fc.assert(property, { numRuns: 200 })
+  })
+
+  test('with prices cost the sum of their lines', () => {
+    const anyPricedLine = fc
+      .tuple(anyLine, fc.integer({ min: 1, max: 2999 }))
+      .map(([line, cents]) => `${line} €${(cents / 100).toFixed(2)}`)
+    const sumTotals = (rows: NewItem[]) => rows.reduce((sum, row) => sum + Number(computeRowTotal(toContent(row))), 0)
+    const property = fc.property(fc.array(anyPricedLine, { minLength: 1 }), text => {
+      const items = parse(text)
+      const rows = plan([], { items, ifListed: 'report' }).created.map(({ content }) => content)
+      assert.equal(sumTotals(rows), sumTotals(items))
+      assert.equal(rows.length, new Set(items.map(({ name }) => toProduct(name))).size)
+    })
+    fc.assert(property, { numRuns: 200 })
+  })
+})
+
 test('a new unit converts the price if it is related, and otherwise keeps the total', () => {
   const property = fc.property(anyAmountIn(SIZES), anyAmountIn(SIZES), anyPrice, (from, to, price) => {
     const before = toContent(buildItem({ ...from, ...price }))
@@ -176,7 +250,7 @@ test('merging two priced rows keeps the sum of their totals', () => {
   const property = fc.property(anyRelatedAmounts, anyPrice, anyPrice, ([a, b], priceA, priceB) => {
     const [target, source] = [toContent(buildItem({ ...a, ...priceA })), toContent(buildItem({ ...b, ...priceB }))]
     const merged = mergeRows(target, source) ?? assert.fail('not merged')
-    assertClose(computeRowTotal(merged), Number(computeRowTotal(target)) + Number(computeRowTotal(source)), 1)
+    assertClose(computeRowTotal(merged), Number(computeRowTotal(target)) + Number(computeRowTotal(source)), 0)
   })
   fc.assert(property, RUNS)
 })

@@ -20,7 +20,14 @@ const formatItem = ({ name, thousandths, shop, doneAt }: ItemContent) =>
 /** Returns the rows after a merge, the listed ones first. */
 function merge(existing: ItemContent[], added: ItemContent[]): ItemContent[] {
   const listed = existing.map((content, id) => ({ ...content, id, version: 1, quantity: 1 }))
-  const rows = [...new Set(mergeAdditions(listed, added, true).map(({ row }) => row))]
+  const rows = [
+    ...new Set(
+      mergeAdditions(
+        listed,
+        added.map(content => ({ content }))
+      ).map(({ row }) => row)
+    )
+  ]
   return [
     ...listed.map(listedItem => rows.find(row => row.item === listedItem)?.content ?? listedItem),
     ...rows.filter(row => !row.item).map(({ content }) => content)

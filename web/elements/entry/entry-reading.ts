@@ -1,7 +1,6 @@
 // Reads the text of the quick-entry field as the server will, as far as the page knows the account's shops and names.
 
 import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../../src/lists/amounts/quantity.ts'
-import type { PreviewResponse } from '../../../src/lists/items/preview-format.ts'
 import { toPricePer } from '../../../src/lists/prices/basis.ts'
 import { getDefaultPricePer } from '../../../src/lists/prices/price.ts'
 import { parseQuickEntryText, type QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
@@ -13,15 +12,11 @@ import type { EnteredNameAndAmount } from '../../outbox/entry.ts'
 import { querySelectorOrThrow } from '../../shared/dom.ts'
 import { getPageLanguage } from '../../shared/texts.ts'
 import { readExpectedCurrency } from '../list/price-rows.ts'
+import { knownToAccount } from './known-to-account.ts'
+import { predictResults } from './planned-rows.ts'
 import { getCurrencyOfLines } from './price-preview.ts'
 
-/** What the server's responses have told this page. */
-export const knownToAccount = {
-  shops: [] as readonly string[],
-  /** Folded names, so that the number in a name like `19 Crimes` is not read as a quantity. */
-  names: new Set<string>(),
-  priceBases: [] as PreviewResponse['priceBases']
-}
+export { knownToAccount }
 
 /** Returns the shops of the rows, and those of the links to shops whose rows are filtered out. */
 export const readShopsOnPage = (): string[] =>
@@ -60,13 +55,15 @@ export function readEntryText(text: string): QuickEntryParseResult {
 /** Converts items to the rows that the list shows until the server has responded. */
 export function toOptimisticRows(entries: readonly ParsedLine[]): EnteredNameAndAmount[] {
   const currency = getCurrencyOfLines(entries)
-  return entries.map(({ name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit }) => ({
+  const expected = predictResults(entries)
+  return entries.map(({ name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit }, index) => ({
     type: name,
     shop,
     note,
     ...(price !== undefined && { price, currency }),
     ...(pricePer !== undefined && { pricePer }),
     ...(shelfPrice !== undefined && shelfUnit && { shelfPrice, shelfUnit, currency }),
-    amount: formatItemQuantityLabel(thousandths, unit, getPageLanguage())
+    amount: formatItemQuantityLabel(thousandths, unit, getPageLanguage()),
+    expected: expected[index]
   }))
 }

@@ -2,15 +2,13 @@
 
 import { formatMoney, resolveCurrency } from '../../../src/lists/prices/currency.ts'
 import { appendUnpricedCount, formatItemPriceLabel } from '../../../src/lists/prices/labels.ts'
-import type { PricedAmount } from '../../../src/lists/prices/price.ts'
 import { sumPrices } from '../../../src/lists/prices/sum.ts'
 import type { QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
 import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
 import { querySelectorOrThrow } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
 import { createPriceFormat, readExpectedCurrency } from '../list/price-rows.ts'
-
-const toPricedAmount = (line: ParsedLine): PricedAmount => ({ price: null, pricePer: null, ...line })
+import { planItems } from './planned-rows.ts'
 
 /** Returns the currency that the list has once these lines are added. */
 export function getCurrencyOfLines(lines: readonly ParsedLine[]): string {
@@ -36,12 +34,12 @@ export function findCurrencyError(lines: readonly ParsedLine[]): string | undefi
   return hasOther ? t('currency.otherThan', { currency }) : undefined
 }
 
-/** Formats the total of the lines. Returns an empty string if none has a price. */
+/** Formats the total of the rows that the lines make. Returns an empty string if none has a price. */
 export function formatTotalOfLines(lines: readonly ParsedLine[]): string {
   const format = createPriceFormat(getCurrencyOfLines(lines))
-  const items = lines.map(toPricedAmount)
-  const [only, second] = items
-  if (only && !second) return formatItemPriceLabel(only, format)
+  const items = Array.from(new Set(planItems(lines, []).map(({ row }) => row.content)))
+  const [only] = items
+  if (only && lines.length === 1) return formatItemPriceLabel(only, format)
   const sum = sumPrices(items, () => false)
   if (sum.pricedCount === 0n) return ''
   return appendUnpricedCount(formatMoney(sum.total, format.currency, format.language), sum, format)

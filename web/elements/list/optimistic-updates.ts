@@ -49,6 +49,7 @@ function insertRow(list: ParentNode, id: string): Element {
 
 function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRowUpdate): void {
   const { id, name, thousandths, unit, note, shop, aisle, price, pricePer, delta, isTicked, isRemoved } = effect
+  if (effect.replaces) for (const row of findItemRowElements(list, effect.replaces)) row.remove()
   const found = findItemRowElements(list, id)
   for (const row of found.length === 0 && isRemoved === false ? [insertRow(list, id)] : found) {
     // Only the server knows the icon of another name.

@@ -1,3 +1,4 @@
+import { listIncreases } from '../../../src/lists/amounts/further-amounts.ts'
 import { isSessionEndingPath, isSharedComputer, PUSH_STORAGE_KEY } from '../../shared/account.ts'
 import { createNonSubmitButton, setElementTextIfChanged } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
@@ -10,7 +11,7 @@ const STORAGE_PREFIX = 'carrinho-unseen-'
 
 /** Whether a change gives the shopper more to buy. */
 const needsAttention = ({ kind, item, earlier }: RemoteChange): boolean =>
-  kind === 'added' || kind === 'unticked' || (!item.isTicked && item.thousandths > (earlier ?? item).thousandths)
+  kind === 'added' || kind === 'unticked' || (!item.isTicked && listIncreases(earlier ?? item, item).length > 0)
 
 /** Returns an arrow towards a row that is out of sight, or an empty string. */
 function getArrowTowards(row: Element): string {

@@ -9,6 +9,8 @@ import {
   getOutboxEntryListVersion,
   type OutboxEntry
 } from '../../outbox/entry.ts'
+import { parseQuantityLabel } from '../../outbox/optimistic-row-states.ts'
+import { predictResults } from '../entry/planned-rows.ts'
 import type { ItemListElement } from '../list/item-list.ts'
 import { type DisplayedItem, readDisplayedItem, readListVersion } from '../list/item-rows.ts'
 
@@ -107,7 +109,13 @@ export class TileAdditions {
    */
   async add(text: string, row: EnteredNameAndAmount, viewShop: string): Promise<OutboxEntry | undefined> {
     const key = toDistinctFormKey(row.type)
-    const content = { action: '', fields: { entry: text, loja: viewShop }, name: row.type, rows: [row] }
+    const [expected] = predictResults([{ name: row.type, shop: row.shop ?? '', ...parseQuantityLabel(row.amount) }])
+    const content = {
+      action: '',
+      fields: { entry: text, loja: viewShop },
+      name: row.type,
+      rows: [{ ...row, expected }]
+    }
     const addition = { entry: createOutboxEntry({ ...this.list.entryTarget, ...content }), isShown: false }
     this.additions.set(key, addition)
     const settled = await this.list.changes.submit(addition.entry)

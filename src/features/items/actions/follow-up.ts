@@ -20,7 +20,9 @@ export const addFollowUpAction = defineListAction({
     // An earlier release may have accepted this text.
     const replay = parsed.ok ? undefined : await itemService.replayTypedAddition(db, list, press.key, press.typed)
     if (!parsed.ok && !replay) return undefined
-    const items = parsed.ok ? parsed.entries.map(entry => ({ ...toNewItem(entry), written: '' })) : []
+    // *One more* is written without its quantity.
+    const isCounted = insteadOf.length === 0
+    const items = parsed.ok ? parsed.entries.map(entry => ({ ...toNewItem(entry), written: '', isCounted })) : []
     return { addition: { items, insteadOf }, press, replay }
   },
   async run({ itemService, legacyListJson, request, db, list }, { addition, press, replay }) {

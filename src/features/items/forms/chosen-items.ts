@@ -24,13 +24,14 @@ function parseShelfPrice(shelfPrice: unknown, shelfUnit: unknown) {
 function parseChosenItem(raw: unknown): NewItem {
   if (!Array.isArray(raw)) throw badRequestError()
   const [name, thousandths, unit, shop, note, aisle, done, ...prices] = raw as unknown[]
-  const [price, pricePer, currency, isBasisAssumed = false, shelfPrice = null, shelfUnit] = prices
+  const [price, pricePer, currency, isBasisAssumed = false, shelfPrice = null, shelfUnit, isCounted] = prices
   const checked = parseItemForm({ product_type: name, quantity: '1', unit, local: shop, note, aisle })
   if (!checked.ok || !isQuantity(thousandths) || typeof done !== 'boolean') throw badRequestError()
   const item = {
     ...checked.value,
     thousandths,
     done,
+    ...(isCounted === true && { isCounted }),
     ...(price !== null && parsePrice(price, pricePer, isBasisAssumed)),
     ...(shelfPrice !== null && parseShelfPrice(shelfPrice, shelfUnit))
   }

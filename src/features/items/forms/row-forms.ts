@@ -23,6 +23,7 @@ export const itemRowButtonsForm: AnyFormDefinition = {
     'seen',
     'shown',
     'saw',
+    'saw_note',
     'was',
     'step',
     'step_unit',

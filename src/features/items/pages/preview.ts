@@ -72,7 +72,7 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
       }),
       listed: view.items
         .filter(({ name, doneAt }) => doneAt === null && productKeys.has(toProductKey(name)))
-        .map(({ id, name, unit, shop }) => ({ id, name, unit, shop })),
+        .map(({ id, name, thousandths, unit, shop, note }) => ({ id, name, thousandths, unit, shop, note })),
       remembered: await itemService.findRememberedNames(db, list, names),
       priceBases: await itemService.findPriceBases(db, list, parsed.ok ? parsed.entries.filter(hasBasisChoice) : []),
       ...(mayBeTable(text) && {

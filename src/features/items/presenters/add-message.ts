@@ -1,7 +1,8 @@
 import { isLayoutDoubt } from '../../../http/request/column-choices.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
-import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../lists/amounts/quantity.ts'
-import type { Amount } from '../../../lists/amounts/units.ts'
+import { formatAmounts, listAmounts } from '../../../lists/amounts/further-amounts.ts'
+import { formatQuantityWithUnit } from '../../../lists/amounts/quantity.ts'
+import { areUnitsRelated, convertQuantity, hasStatedAmount } from '../../../lists/amounts/units.ts'
 import { type AddedItem, type DuplicateItem, listRowChanges, type RowChange } from '../../../lists/items/service.ts'
 import type { QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
 import type { LineRemark } from '../../../lists/quick-entry/remarks.ts'
@@ -18,7 +19,16 @@ type AppliedItem = Extract<AddedItem, { status: 'created' | 'merged' }>
 
 export const truncateName = (name: string): string => truncate(name, MAX_NAME_LENGTH)
 
-export const hasStatedAmount = ({ thousandths, unit }: Amount): boolean => thousandths !== QUANTITY_SCALE || unit !== ''
+/** Whether the item's amount should have become a further one of its row, which had no room for it. */
+const isWithoutRoom = ({ completed, listed }: DuplicateItem): boolean =>
+  !areUnitsRelated(completed.unit, listed.unit) && (completed.isCounted || hasStatedAmount(completed))
+
+/** Whether the user wrote a quantity that the item on the list does not have. */
+export function isQuantityDropped(item: DuplicateItem): boolean {
+  const { completed, listed } = item
+  const thousandths = convertQuantity(completed.thousandths, completed.unit, listed.unit)
+  return isWithoutRoom(item) || (hasStatedAmount(completed) && thousandths !== listed.thousandths)
+}
 
 const hasGainedShop = ({ before, after }: RowChange): boolean => before?.shop === '' && Boolean(after?.shop)
 const wasUnticked = ({ before, after }: RowChange): boolean =>
@@ -44,7 +54,8 @@ export function buildItemsAddedMessage(
   if (only)
     messages.push(another ? describeMultipleAdditions(applied) : describeSingleAddition(only, language, isQuick))
   if (duplicates.length > 0) messages.push(describeDuplicates(duplicates, language))
-  const note = isQuick && items.length === 1 && items[0]?.change?.after?.note
+  messages.push(...describeAmountsWithoutRoom(duplicates, language), ...describeOtherShops(items))
+  const note = isQuick && items.length === 1 && items[0]?.requested.note && items[0].change?.after?.note
   if (note) messages.push({ key: 'flash.note', params: { note: joinFirstFew(note.split('\n')) } })
   if (parsed?.ignored.length) messages.push({ key: 'flash.left', params: { texts: joinFirstFew(parsed.ignored) } })
   const [first, ...others] = messages.flatMap(({ also = [], ...message }) => [message, ...also]) as [
@@ -87,6 +98,20 @@ function describeDuplicates(duplicates: readonly DuplicateItem[], language: Lang
   return { key: 'flash.againAmount', params: { type: listed.name, amount }, also }
 }
 
+function describeAmountsWithoutRoom(duplicates: readonly DuplicateItem[], language: Language): MessageDescriptor[] {
+  const texts = duplicates
+    .filter(isWithoutRoom)
+    .map(({ completed }) => `${formatAmounts([completed], language)} ${completed.name}`)
+  return texts.length > 0 ? [{ key: 'flash.noRoom', params: { texts: joinFirstFew(texts) } }] : []
+}
+
+function describeOtherShops(items: readonly AddedItem[]): MessageDescriptor[] {
+  const texts = items.flatMap(({ completed, otherShop }) => (otherShop ? `${completed.name} @${otherShop}` : []))
+  const shop = items.length === 1 && items[0]?.otherShop
+  if (shop) return [{ key: 'list.js.alsoListed', params: { shop: truncateName(shop) } }]
+  return texts.length > 0 ? [{ key: 'flash.otherShops', params: { texts: joinFirstFew(texts) } }] : []
+}
+
 /** Builds the sentence for items that had no shop and have one now. */
 function describeGainedShops(changed: readonly RowChange[]): MessageDescriptor[] {
   const shops = changed.filter(hasGainedShop).map(({ after }) => after?.shop ?? '')
@@ -117,9 +142,9 @@ export function joinFirstFew(texts: readonly string[]): string {
 function describeSingleAddition(item: AppliedItem, language: Language, isQuick: boolean): MessageDescriptor {
   const { status, completed, change } = item
   const { shop, done } = completed
-  const { name, thousandths, unit } = { ...completed, ...change.after, ...change.row }
+  const { name, thousandths, unit, note } = { ...completed, ...change.after, ...change.row }
   if (!isQuick && status === 'created') return { key: 'flash.added', params: { type: name } }
-  const amount = formatQuantityWithUnit(thousandths, unit, language)
+  const amount = formatAmounts(listAmounts({ thousandths, unit, note }), language)
   const params = { type: name, amount, shop }
   const mergedShop = getMergedShop(item)
   const shopNotice: MessageDescriptor[] = mergedShop ? [{ key: 'flash.keptShop', params: { shop: mergedShop } }] : []

@@ -3,11 +3,10 @@ import type { Confirmation } from '../../../http/response/confirmation.ts'
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
-import { convertQuantity } from '../../../lists/amounts/units.ts'
 import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
-import type { AcceptedAddition, AddedItem, DuplicateItem } from '../../../lists/items/service.ts'
+import type { AcceptedAddition, AddedItem } from '../../../lists/items/service.ts'
 import type { TextEntry } from '../../../lists/quick-entry/text-reader.ts'
-import { buildItemsAddedMessage, describeDoubts, hasStatedAmount, type QuickEntryParseInfo } from './add-message.ts'
+import { buildItemsAddedMessage, describeDoubts, isQuantityDropped, type QuickEntryParseInfo } from './add-message.ts'
 import { buildPriceBasisButtons, describeAddedPrices } from './add-price-message.ts'
 import {
   buildAlternativeParseButton,
@@ -27,24 +26,21 @@ interface AdditionInput extends QuickEntryParseInfo {
 const JSON_OUTCOMES = { created: 'created', merged: 'merged', duplicate: 'present', unknown: 'merged' } as const
 
 function toRowJson(item: AddedItem) {
-  const { completed, change } = item
+  const { completed, change, otherShop } = item
   const row = item.status === 'duplicate' ? item.listed : (change?.row ?? change?.after)
   const { name, thousandths, unit } = { ...completed, ...row }
-  const { price, pricePer } = change?.after ?? {}
+  const { price, pricePer, note } = change?.after ?? {}
   return {
     name,
     thousandths,
     unit,
     ...(typeof price === 'number' && { price, pricePer }),
+    ...(change?.before && note !== undefined && { note }),
+    ...(otherShop && { otherShop }),
     isTicked: change?.row ? change.row.doneAt !== null : Boolean(completed.done),
     outcome: JSON_OUTCOMES[item.status]
   }
 }
-
-/** Whether the user wrote a quantity that the item on the list does not have. */
-const isQuantityDropped = ({ completed, listed }: DuplicateItem): boolean =>
-  convertQuantity(completed.thousandths, completed.unit, listed.unit) !== listed.thousandths &&
-  hasStatedAmount(completed)
 
 /** Builds the message that reports what happened to each requested item, or that a retry was already applied. */
 export function describeAddition(
@@ -56,12 +52,23 @@ export function describeAddition(
   const [first] = items
   const doubts = describeDoubts(input.parsed?.doubts ?? [])
   // The response to the first request may have been lost, so duplicates and doubts are reported again.
-  if (status === 'replayed' && items.every(item => item.status !== 'duplicate'))
+  if (status === 'replayed' && items.every(item => item.status !== 'duplicate' && !item.otherShop))
     return { key: 'flash.alreadyAdded', params: { type: first?.requested.name ?? '' }, also: doubts }
   if (isShopCleared) return { key: 'flash.shopCleared', params: { type: first?.completed.name ?? '' } }
   const format = getPriceFormat(request, result)
   const message = buildItemsAddedMessage(items, format.language, input)
   return appendMessages(message, [...describeAddedPrices(items, format), ...doubts])
+}
+
+/** Returns the name or the line that the user should look at first, if there is any. */
+function findAttentionText(items: readonly AddedItem[], { parsed }: QuickEntryParseInfo): string | undefined {
+  const duplicates = items.filter(item => item.status === 'duplicate')
+  return (
+    duplicates.find(isQuantityDropped)?.listed.name ??
+    parsed?.doubts.find(({ text }) => text)?.text ??
+    items.find(({ otherShop }) => otherShop)?.completed.name ??
+    duplicates[0]?.listed.name
+  )
 }
 
 export function buildAdditionConfirmation(
@@ -97,6 +104,7 @@ export function buildAdditionConfirmation(
       ids: items.flatMap(({ id }) => id ?? []),
       rows: items.map(toRowJson),
       quantityDropped,
+      attention: findAttentionText(items, input),
       ...(input.parsed?.doubts.length && { hasDoubts: true }),
       ...legacyListJson.getServedBy(request)
     })

@@ -7,15 +7,19 @@ import { runWithHistoryReadLimit } from '../../../http/request/history-concurren
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import type { FlashActionButton, FlashButtonLabel } from '../../../http/response/flash.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
-import { formatQuantityWithUnit, inflectUnit } from '../../../lists/amounts/quantity.ts'
-import { convertQuantity } from '../../../lists/amounts/units.ts'
+import {
+  formatAmounts,
+  listAmounts,
+  listIncreases,
+  type RowAmounts,
+  removeFurtherAmounts
+} from '../../../lists/amounts/further-amounts.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
 import { parseListVersion } from '../../../lists/ids.ts'
 import type { Item } from '../../../lists/items/service.ts'
+import { MAX_NOTE_LENGTH } from '../../../lists/limits.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
 import { buildAddItemsButton } from './follow-up-actions.ts'
-
-type Amount = Pick<Item, 'thousandths' | 'unit'>
 
 interface TickedItems {
   listId: number
@@ -25,16 +29,20 @@ interface TickedItems {
 
 /**
  * Returns the amounts that the shopper saw, by item id. The script sends the amount of its one item as `saw`, such as
- * `1500 kg`. A page without scripts sends the version that it showed.
+ * `1500 kg`, and its note as `saw_note`. A page without scripts sends the version that it showed.
  */
 async function findSeenAmounts(
   historyService: HistoryService,
   request: FastifyRequest,
   { listId, ticked }: TickedItems
-): Promise<ReadonlyMap<number, Amount>> {
+): Promise<ReadonlyMap<number, RowAmounts>> {
   const fields = getFormBody(request)
   const [, thousandths, unit = ''] = /^(\d{1,8}) (.{0,40})$/.exec(rawValue(fields, 'saw')) ?? []
-  if (thousandths) return new Map(ticked.map(({ id }) => [id, { thousandths: Number(thousandths), unit }]))
+  if (thousandths) {
+    const seen = { thousandths: Number(thousandths), unit }
+    const note = fields.saw_note === undefined ? undefined : rawValue(fields, 'saw_note').slice(0, 2 * MAX_NOTE_LENGTH)
+    return new Map(ticked.map(item => [item.id, { ...seen, note: note ?? item.note }]))
+  }
   const version = parseListVersion(fields.shown)
   const changedIds = ticked.flatMap(item => (version !== undefined && item.version > version ? item.id : []))
   if (version === undefined || changedIds.length === 0) return new Map()
@@ -51,22 +59,22 @@ export async function buildKeepRestOffer(
   const seenAmounts = await findSeenAmounts(historyService, request, tick)
   const raised = tick.ticked.flatMap(item => {
     const seen = seenAmounts.get(item.id)
-    const bought = seen && convertQuantity(seen.thousandths, seen.unit, item.unit)
-    const thousandths = bought === undefined ? 0 : Math.round(item.thousandths - bought)
-    if (!seen || thousandths <= 0) return []
-    return { item, seen, rest: { ...item, thousandths, unit: inflectUnit(thousandths, item.unit) } }
+    const rest = seen ? listIncreases(seen, item) : []
+    return seen && rest.length > 0 ? { item, seen, rest } : []
   })
   const [only, second] = raised
   if (!only) return undefined
   const language = getRequestLanguage(request)
-  const format = ({ thousandths, unit }: Amount) => formatQuantityWithUnit(thousandths, unit, language)
+  const format = (row: RowAmounts) => formatAmounts(listAmounts(row), language)
   const { item, seen, rest } = only
   const [message, label]: [MessageDescriptor, FlashButtonLabel] = second
     ? [{ key: 'flash.raisedMany', params: { count: raised.length } }, { key: 'offer.keepRests' }]
     : [
         { key: 'flash.raised', params: { type: item.name, seen: format(seen), amount: format(item) } },
-        { key: 'offer.keepRest', params: { amount: format(rest) } }
+        { key: 'offer.keepRest', params: { amount: formatAmounts(rest, language) } }
       ]
-  const rests = raised.map(entry => entry.rest)
+  const rests = raised.flatMap(({ item, rest }) =>
+    rest.map(amount => ({ ...item, ...amount, note: removeFurtherAmounts(item.note) }))
+  )
   return { message, action: buildAddItemsButton({ base: request.list.base, language }, label, rests) }
 }

@@ -4,8 +4,6 @@ import { groupBy } from '../../../shared/group-by.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { toProductKey } from '../../aisles/product-key.ts'
 import type { ItemContent } from '../../changes/diff.ts'
-import { createMergeCandidates } from '../../merging/candidates.ts'
-import { canMergeAmounts } from '../../merging/field-rules.ts'
 import { normalizePrice } from '../../prices/conversion.ts'
 import { findKnownNameWithNumber, findParsesWithNumberInName } from '../../quick-entry/numbered-names.ts'
 import { withItemFieldDefaults } from '../fields.ts'
@@ -42,19 +40,15 @@ export function applyKnownNames(items: readonly NewItem[], known: readonly { nam
   })
 }
 
-/** Creates a check whether an item is to get its usual shop. One that is already on the list keeps its own. */
+/** Creates a check whether an item is to get its usual shop. A product that has a row, or a line with a shop, does not. */
 function createShopCheck(
   { items, ifListed, shop }: Addition,
   { listed, replaced }: KnownItems
 ): (item: NewItem) => boolean {
   if (ifListed !== 'report' || shop !== undefined) return () => false
-  // The rows' shops do not matter here, and would take time to compare.
-  const candidates = createMergeCandidates(
-    [...listed, ...replaced].map(row => ({ content: { ...row, shop: '' } })),
-    items.length
-  )
-  const isListed = (item: ItemContent) => candidates.find(item).some(({ content }) => canMergeAmounts(content, item))
-  return item => item.shop === '' && !isListed(toContent(item))
+  const placed = [...listed, ...replaced, ...items.filter(item => item.shop !== '')]
+  const products = new Set(placed.map(({ name }) => toProductKey(name)))
+  return item => item.shop === '' && !products.has(toProductKey(item.name))
 }
 
 /** Returns the names that must be looked up among those that the user has bought. */

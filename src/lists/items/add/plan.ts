@@ -10,15 +10,16 @@ import type { Item } from '../../changes/list-writer.ts'
 import { toPricePer } from '../../prices/basis.ts'
 import { toPriceBasisKey } from '../../prices/basis-choices.ts'
 import { chooseListCurrency } from '../../prices/list-currency.ts'
+import type { PriceBasisFinder } from '../../prices/pack-price.ts'
 import { assertCapacity } from '../capacity.ts'
-import { type MergedRow, type MergeTarget, mergeAdditions } from '../merge.ts'
+import { type ItemTarget, type MergedRow, mergeAdditions } from '../merge.ts'
 import { completeItems, toContent } from './complete.ts'
 import { createRowPricer } from './row-prices.ts'
-import type { Addition, AdditionContext, ListState, NewItem } from './types.ts'
+import { type Addition, type AdditionContext, keepsOneRow, type ListState, type NewItem } from './types.ts'
 
 export interface AdditionPlan {
   /** Each requested item as it was completed, with its row. */
-  lines: (MergeTarget & { content: ItemContent })[]
+  lines: (ItemTarget & { content: ItemContent })[]
   /** The listed rows that items go into, newest first. Their content may stay the same. */
   merged: Required<MergedRow>[]
   created: MergedRow[]
@@ -40,26 +41,28 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   const { ifListed, source } = addition
   const currency = chooseListCurrency(state.currency, addition.items, context.assumedCurrency)
   const items = completeItems(addition, state).map(item => applyChoices(item, addition, state))
-  const contents = items.map(item => toContent(item, context.at))
-  const targets: MergeTarget[] =
+  const lines = items.map(item => ({ ...item, content: toContent(item, context.at) }))
+  const findPriceBasis: PriceBasisFinder = item => state.priceBases.get(toPriceBasisKey(item))
+  const oneRow = { language: context.language ?? 'en', addsUp: ifListed === 'addUp', findPriceBasis }
+  const targets: ItemTarget[] =
     ifListed === 'separate'
-      ? contents.map(content => ({ row: { content }, isDuplicate: false }))
-      : mergeAdditions(state.listed, contents, ifListed === 'sum')
+      ? lines.map(({ content }) => ({ row: { content }, isDuplicate: false }))
+      : mergeAdditions(state.listed, lines, keepsOneRow(addition) ? oneRow : undefined)
 
-  const itemsByRow = groupBy(items, (_, index) => (targets[index] as MergeTarget).row)
+  const itemsByRow = groupBy(items, (_, index) => (targets[index] as ItemTarget).row)
   const rows = [...itemsByRow.keys()]
   const created = rows.filter(({ item }) => !item)
   const merged = rows.filter((row): row is Required<MergedRow> => row.item !== undefined)
   if (!rows.every(({ content }) => isValidQuantity(content.thousandths))) throw new Rollback({ status: 'outOfBounds' })
   assertCapacity(state.itemCount - state.replaced.length, created.length)
 
-  const priceRow = createRowPricer(addition, state)
+  const priceRow = createRowPricer(addition, state, findPriceBasis)
   for (const [row, rowItems] of itemsByRow) {
     const { aisle } = (source && row.item) || withGuessedAisle(row.content, context.language)
     row.content = { ...priceRow(row, rowItems), aisle }
   }
   return {
-    lines: targets.map((target, index) => ({ ...target, content: contents[index] as ItemContent })),
+    lines: lines.map(({ content }, index) => ({ ...(targets[index] as ItemTarget), content })),
     merged: merged.sort((a, b) => b.item.id - a.item.id),
     created,
     keepsOrder: ifListed === 'report',

@@ -10,14 +10,20 @@ export interface RowChange extends ItemChange {
   row: ItemContent | undefined
 }
 
-/** What became of one requested item. `id` is that of its row. */
+/** What became of one requested item. `id` is that of its row, and `otherShop` that of a second row of its product. */
 export type ItemOutcome =
-  | { status: 'created'; id: number; change: RowChange }
-  | { status: 'merged'; id: number; change: RowChange }
+  | { status: 'created'; id: number; change: RowChange; otherShop?: string }
+  | { status: 'merged'; id: number; change: RowChange; otherShop?: string }
   // The product was already to buy, and keeps its amount. Its row changes only by gaining a shop, a note or a price.
-  | { status: 'duplicate'; id: number; change: RowChange | undefined; listed: AlreadyListedItem['item'] }
+  | {
+      status: 'duplicate'
+      id: number
+      change: RowChange | undefined
+      listed: AlreadyListedItem['item']
+      otherShop?: undefined
+    }
   // The retry of an addition by release 0.1, which did not record its row.
-  | { status: 'unknown'; id?: undefined; change?: undefined }
+  | { status: 'unknown'; id?: undefined; change?: undefined; otherShop?: undefined }
 
 export type AddedItem = ItemOutcome & {
   /** The item as it was sent. If the text of a retry is now parsed differently, it is the item as first recorded. */
@@ -48,7 +54,9 @@ export function toItemOutcomes(detail: ChangeDetail, rows: readonly ItemContent[
     const change = changes[changeIndex]
     const listed = duplicates.get(index)
     if (listed) return { status: 'duplicate', id: listed.id, change, listed }
-    return change ? { status: change.before ? 'merged' : 'created', id: change.id, change } : { status: 'unknown' }
+    if (!change) return { status: 'unknown' }
+    const otherShop = detail.otherShops?.[index]
+    return { status: change.before ? 'merged' : 'created', id: change.id, change, ...(otherShop && { otherShop }) }
   })
 }
 

@@ -3,6 +3,7 @@ import type { Db, DbSession } from '../../../store/db-session.ts'
 import { Rollback } from '../../../store/errors.ts'
 import type { ListAccess } from '../../access.ts'
 import { isValidQuantity } from '../../amounts/quantity.ts'
+import { hasStatedAmount } from '../../amounts/units.ts'
 import type { ChangeDraft } from '../../changes/change-log.ts'
 import type { LockedList } from '../../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, isSuccess } from '../../changes/results.ts'
@@ -18,7 +19,8 @@ import type { Addition, AdditionContext, AdditionReport, NewItem } from './types
 import { writeAddition } from './write.ts'
 
 /** Converts a parsed quick-entry line into an item to add. */
-export const toNewItem = ({ explicit: _explicit, line: _line, label: _label, ...item }: TextEntry): NewItem => item
+export const toNewItem = ({ explicit, line: _line, label: _label, ...item }: TextEntry): NewItem =>
+  explicit.quantity && !hasStatedAmount(item) ? { ...item, isCounted: true } : item
 
 interface EnteredRequest extends AdditionRequest {
   /**

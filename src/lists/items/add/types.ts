@@ -16,6 +16,8 @@ export type NewItem = SubmittedItemFields &
     currency?: string | undefined
     /** Set if the user did not say what the price buys. */
     isBasisAssumed?: boolean
+    /** Set if the user wrote the quantity 1, which otherwise stands for no amount. */
+    isCounted?: boolean
     /** Set for an item of a text: its line, which as a whole may be a known name, or nothing if the name is settled. */
     written?: string
   }
@@ -24,10 +26,10 @@ export type NewItem = SubmittedItemFields &
 export interface Addition {
   items: readonly NewItem[]
   /**
-   * What happens to a product that is already to buy: it gets a `separate` row, or the `sum` of both amounts. `report` is
-   * for what a user enters: the amount stays, and the result says so.
+   * What happens to a product that is already to buy. A program's item gets a `separate` row, or the `sum` if the amounts
+   * add up. What a user enters goes into the product's row: with `report`, a sum is only offered, and `addUp` accepts it.
    */
-  ifListed: 'separate' | 'sum' | 'report'
+  ifListed: 'separate' | 'sum' | 'report' | 'addUp'
   /** Set if the items come from another list. Their aisles yield to this list's, and so do a template's prices. */
   source?: 'copy' | 'template' | undefined
   /** The shop of items that name none. If it is undefined, what a user enters gets its usual shop. */
@@ -35,6 +37,8 @@ export interface Addition {
   /** Ids of items to remove in the same change, because they came from another interpretation of the same text. */
   insteadOf?: readonly number[]
 }
+
+export const keepsOneRow = ({ ifListed }: Addition): boolean => ifListed === 'report' || ifListed === 'addUp'
 
 /** Who makes an addition, and when. */
 export interface AdditionContext {

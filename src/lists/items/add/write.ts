@@ -26,11 +26,12 @@ async function writeRows(tx: Db, list: LockedList, plan: AdditionPlan): Promise<
   return changes
 }
 
-const listDuplicates = ({ lines }: AdditionPlan): AlreadyListedItem[] =>
+const listDuplicates = ({ lines }: AdditionPlan, changes: Map<MergedRow, ItemChange>): AlreadyListedItem[] =>
   lines.flatMap(({ row, isDuplicate }, index) => {
-    if (!isDuplicate || !row.item) return []
-    const { id, name, thousandths, unit, shop } = row.item
-    return { index, item: { id, name, thousandths, unit, shop } }
+    if (!isDuplicate) return []
+    const { name, thousandths, unit } = row.content
+    const { id } = row.item ?? (changes.get(row) as ItemChange)
+    return { index, item: { id, name, thousandths, unit, shop: (row.item ?? row.content).shop } }
   })
 
 /** Returns the change to record. */
@@ -46,13 +47,15 @@ export async function writeAddition(
 
   const indexes = new Map([...changes.keys()].map((row, index) => [row, index]))
   const each = lines.map(({ row }) => indexes.get(row) ?? -1)
-  const present = listDuplicates(plan)
+  const present = listDuplicates(plan, changes)
+  const otherShops = lines.map(({ otherShop = '' }) => otherShop)
   return {
     kind: 'add',
     detail: {
       items: [...changes.values(), ...removed],
       ...(each.some((itemIndex, index) => itemIndex !== index) && { each }),
-      ...(present.length > 0 && { present })
+      ...(present.length > 0 && { present }),
+      ...(otherShops.some(Boolean) && { otherShops })
     },
     sideEffects,
     added: lines.filter(({ isDuplicate }) => !isDuplicate).map(({ content }) => content),

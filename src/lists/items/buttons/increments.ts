@@ -63,7 +63,9 @@ export async function followListedItems(
   const named = await readNamedItems(tx, list, new Set(lines.map(({ name }) => name)), press)
   const itemsByKey = groupBy(named, ({ offered }) => toKey(offered))
   return lines.map(line => {
-    const item = itemsByKey.get(toKey(line))?.find(({ offered }) => areUnitsRelated(offered.unit, line.unit))
+    const items = itemsByKey.get(toKey(line)) ?? []
+    // The rest of a further amount has another unit than its row.
+    const item = items.find(({ offered }) => areUnitsRelated(offered.unit, line.unit)) ?? items[0]
     if (!item) return line
     const { current, offered } = item
     // The rest replaces a ticked item's amount. Once the item is unticked, only a page's request is known to be a rest.

@@ -1,0 +1,69 @@
+/**
+ * A row has one amount. Those that do not add up with it are lines of its note, such as `+ 3 tbsp`. The format is
+ * stored, so it must not change. This module also runs in browsers.
+ */
+
+import { truncate } from '../../shared/text.ts'
+import {
+  formatQuantity,
+  formatQuantityWithUnit,
+  hasUnitForms,
+  inflectUnit,
+  parseQuantityToThousandths,
+  type QuantityLanguage
+} from './quantity.ts'
+import { type Amount, convertQuantity, findDimension, hasStatedAmount } from './units.ts'
+
+export type RowAmounts = Amount & { note: string }
+
+/** A message has to fit into a cookie. */
+const MAX_MESSAGE_LENGTH = 60
+
+const LINE = /^\+ ((?:0|[1-9]\d*)(?:[.,]\d*[1-9])?)(?: (× )?(.{1,12}))?$/u
+
+/** Any other unit follows a `×`, so that a user's `+ 1 spare` is not taken for an amount. */
+const isCommonUnit = (unit: string): boolean => findDimension(unit) !== undefined || hasUnitForms(unit)
+
+function parseLine(line: string): Amount | undefined {
+  const [, number, sign, unit = ''] = LINE.exec(line) ?? []
+  const thousandths = number && parseQuantityToThousandths(number)
+  return thousandths && (sign || isCommonUnit(unit)) ? { thousandths, unit } : undefined
+}
+
+const formatLine = ({ thousandths, unit }: Amount, language: QuantityLanguage): string =>
+  isCommonUnit(unit)
+    ? `+ ${formatQuantityWithUnit(thousandths, unit, language)}`
+    : `+ ${formatQuantity(thousandths, language)} × ${unit}`
+
+export const readFurtherAmounts = (note: string): Amount[] => note.split('\n').flatMap(line => parseLine(line) ?? [])
+
+export function removeFurtherAmounts(note: string): string {
+  const lines = note.split('\n').filter(line => !parseLine(line))
+  return lines.join('\n').trim()
+}
+
+export const appendFurtherAmounts = (note: string, amounts: readonly Amount[], language: QuantityLanguage): string =>
+  [note, ...amounts.map(amount => formatLine(amount, language))].filter(Boolean).join('\n')
+
+/** Returns a row's own amount, and then its further ones. */
+export const listAmounts = ({ thousandths, unit, note }: RowAmounts): Amount[] => [
+  { thousandths, unit },
+  ...readFurtherAmounts(note)
+]
+
+/** Returns by how much each of a row's amounts has gone up. An amount that was restated in another unit has not. */
+export function listIncreases(before: RowAmounts, after: RowAmounts): Amount[] {
+  const earlier = listAmounts(before)
+  return listAmounts(after).flatMap(({ thousandths, unit }, index) => {
+    const [known] = earlier.flatMap(amount => convertQuantity(amount.thousandths, amount.unit, unit) ?? [])
+    const isRestated = index === 0 && known === undefined && hasStatedAmount(before)
+    const increase = Math.round(thousandths - (known ?? 0))
+    return increase > 0 && !isRestated ? { thousandths: increase, unit: inflectUnit(increase, unit) } : []
+  })
+}
+
+/** Formats amounts for a message: `200 g + 3 tbsp`. */
+export function formatAmounts(amounts: readonly Amount[], language: QuantityLanguage): string {
+  const texts = amounts.map(({ thousandths, unit }) => formatQuantityWithUnit(thousandths, unit, language))
+  return truncate(texts.join(' + '), MAX_MESSAGE_LENGTH)
+}

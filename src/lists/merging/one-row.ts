@@ -1,0 +1,106 @@
+// The rule for what users enter: one product has one row, whatever its amounts. docs/list.md states it.
+
+import { hasMoreCodePointsThan } from '../../shared/text.ts'
+import {
+  appendFurtherAmounts,
+  listAmounts,
+  readFurtherAmounts,
+  removeFurtherAmounts
+} from '../amounts/further-amounts.ts'
+import { isValidQuantity, type QuantityLanguage } from '../amounts/quantity.ts'
+import { type Amount, addAmounts, areUnitsRelated, hasStatedAmount } from '../amounts/units.ts'
+import { MAX_NOTE_LENGTH } from '../limits.ts'
+import { findPriceForTotal, toPriceInUnit } from '../prices/conversion.ts'
+import { applyPackPrice, type PriceBasisFinder } from '../prices/pack-price.ts'
+import { computeRowTotal, hasAnyPrice } from '../prices/price.ts'
+import { type MergeableItem, mergeNotes, mergePrices, mergeShops, replaceAmount } from './field-rules.ts'
+import type { MergeLine, MergeResult, MergeRow } from './targets.ts'
+
+export interface OneRowOptions {
+  /** Decides the decimal separator of further amounts. */
+  language: QuantityLanguage
+  /** Set if the user has agreed to add to a listed amount. */
+  addsUp?: boolean
+  findPriceBasis?: PriceBasisFinder
+}
+
+/** A merged row's amount and note, which is undefined if the two notes do not fit together. */
+interface MergedAmounts extends Amount {
+  note: string | undefined
+  isDuplicate?: true
+  /** Set if each of the two prices is for a part of the row. Otherwise the added one corrects the row's. */
+  addsTotals?: boolean
+}
+
+const hasFurtherAmounts = ({ note }: MergeableItem): boolean => readFurtherAmounts(note).length > 0
+
+const hasAmount = ({ content, isCounted }: MergeLine): boolean =>
+  isCounted || hasStatedAmount(content) || hasFurtherAmounts(content)
+
+/** Adds up the amounts whose units are related. The first amount stays first. */
+function addUp(amounts: readonly Amount[]): Amount[] {
+  const sums: Amount[] = []
+  for (const amount of amounts) {
+    const sum = sums.find(({ unit }) => areUnitsRelated(unit, amount.unit))
+    if (sum) Object.assign(sum, addAmounts(sum, amount))
+    else sums.push({ ...amount })
+  }
+  return sums
+}
+
+function mergeAmounts(row: MergeRow & MergeLine, line: MergeLine, options: OneRowOptions): MergedAmounts | undefined {
+  const [existing, added] = [row.content, line.content]
+  const words = removeFurtherAmounts(existing.note)
+  if (existing.doneAt !== null && added.doneAt === null)
+    return { ...replaceAmount(existing, added), note: mergeNotes(words, added.note) }
+
+  const { thousandths, unit } = existing
+  const duplicate: MergedAmounts = { thousandths, unit, note: mergeNotes(existing.note, added.note), isDuplicate: true }
+  const isRelated = areUnitsRelated(unit, added.unit)
+  // The lines of one text add up without a question, also if the first gave a listed row its amount.
+  const isAmountListed = row.item?.doneAt === null && areUnitsRelated(row.item.unit, unit)
+  if (isAmountListed && !options.addsUp && (isRelated || !hasAmount(line))) return duplicate
+
+  const parts = [row, line].filter(part => isRelated || hasAmount(part))
+  const [amount, ...further] = addUp(parts.flatMap(({ content }) => listAmounts(content))) as [Amount, ...Amount[]]
+  const mergedWords = mergeNotes(words, removeFurtherAmounts(added.note))
+  if (mergedWords === undefined) return undefined
+  const note = appendFurtherAmounts(mergedWords, further, options.language)
+  if (!hasMoreCodePointsThan(note, MAX_NOTE_LENGTH) && further.every(sum => isValidQuantity(sum.thousandths)))
+    return { ...amount, note, addsTotals: !isAmountListed || parts.length > 1 }
+  // Only the line's own amount can be reported as left out.
+  return added.price !== null || hasFurtherAmounts(added) ? undefined : duplicate
+}
+
+/** Returns undefined if no valid price gives that total. */
+function withTotal<C extends MergeableItem>(row: C, total: number): C | undefined {
+  return [row, { ...row, ...findPriceForTotal(total, row) }].find(priced => computeRowTotal(priced) === total)
+}
+
+/** Merges a line into a row of its product. Returns undefined if their shops, notes or prices need two rows. */
+export function mergeIntoOneRow<C extends MergeableItem>(
+  row: MergeRow<C> & MergeLine<C>,
+  line: MergeLine<C>,
+  options: OneRowOptions
+): MergeResult<C> | undefined {
+  const [existing, added] = [row.content, line.content]
+  const shop = mergeShops(existing.shop, added.shop)
+  const amounts = mergeAmounts(row, line, options)
+  if (shop === undefined || amounts?.note === undefined) return undefined
+  const { thousandths, unit, note, isDuplicate = false, addsTotals } = amounts
+  const doneAt = added.doneAt === null ? null : existing.doneAt
+  const merged = { ...existing, ...mergePrices(existing, added, amounts), thousandths, unit, shop, note, doneAt }
+
+  function applyPrice(): C | undefined {
+    const [existingTotal, addedTotal] = [computeRowTotal(existing), computeRowTotal(added)]
+    if (addsTotals && existingTotal !== null && addedTotal !== null)
+      return withTotal(merged, existingTotal + addedTotal)
+    const [source, total] = hasAnyPrice(added) ? [added, addedTotal] : [existing, existingTotal]
+    if (total !== null && !areUnitsRelated(source.unit, unit)) return withTotal(merged, total)
+    const mayBePack = source === added ? line.isBasisAssumed : thousandths !== existing.thousandths
+    return mayBePack ? applyPackPrice(merged, toPriceInUnit(source), options.findPriceBasis) : merged
+  }
+
+  const content = applyPrice()
+  return content && { content, isDuplicate }
+}

@@ -1,0 +1,84 @@
+// Decides which row each item of an addition goes into.
+
+import { hasStatedAmount } from '../amounts/units.ts'
+import { createMergeCandidates } from './candidates.ts'
+import { type MergeableItem, mergeShops } from './field-rules.ts'
+
+/** An item to add. */
+export interface MergeLine<C = MergeableItem> {
+  content: C
+  /** Set if its quantity is known to be a count. Otherwise 1 without a unit stands for no amount. */
+  isCounted?: boolean | undefined
+  isBasisAssumed?: boolean | undefined
+}
+
+/** A row of the list as it will be. */
+export interface MergeRow<C = MergeableItem, I = C> {
+  /** The row as it is; undefined for a new one. */
+  item?: I
+  content: C
+}
+
+export interface MergeResult<C> {
+  content: C
+  /** Set if the item's amount is left out: its product is already to buy, or the row has no room for it. */
+  isDuplicate: boolean
+}
+
+export interface MergeTarget<C, I> {
+  row: MergeRow<C, I>
+  isDuplicate: boolean
+  /** Another shop at which the product is to buy, if that is why the item has a row of its own. */
+  otherShop?: string
+}
+
+interface MergeRule<C> {
+  toKey(name: string): string
+  /** Returns undefined if the two must stay separate. */
+  merge(row: MergeRow<C> & MergeLine<C>, line: MergeLine<C>): MergeResult<C> | undefined
+  /** If set, a row that is to buy comes before any in the basket, and a second one is reported. */
+  keepsOneRow: boolean
+}
+
+const isOpen = ({ content }: MergeLine): boolean => content.doneAt === null
+
+/**
+ * Returns the row of each line: the best match among the listed rows and the earlier lines, or a new one. A row's sum
+ * may exceed the maximum quantity.
+ * @param listed the newest first; their contents are replaced
+ */
+export function findMergeTargets<C extends MergeableItem, I extends C>(
+  listed: readonly MergeRow<C, I>[],
+  lines: readonly MergeLine<C>[],
+  { toKey, merge, keepsOneRow }: MergeRule<C>
+): MergeTarget<C, I>[] {
+  const candidates = createMergeCandidates(listed, lines.length, toKey)
+  const listedShops = new Map(listed.filter(isOpen).map(({ content }) => [toKey(content.name), content.shop]))
+  // Pasted text may contain an item twice, ticked and unticked. The second line must not untick the first.
+  const tickedRows = new Set<MergeRow>()
+  const countedRows = new Set<MergeRow>()
+
+  function place(line: MergeLine<C>): MergeTarget<C, I> {
+    const rows = candidates.find(line.content)
+    if (keepsOneRow) rows.sort((a, b) => Number(isOpen(b)) - Number(isOpen(a)))
+    for (const row of rows) {
+      if (isOpen(line) ? tickedRows.has(row) : isOpen(row)) continue
+      const merged = merge({ ...row, isCounted: countedRows.has(row) }, line)
+      if (!merged) continue
+      row.content = merged.content
+      return { row, isDuplicate: merged.isDuplicate }
+    }
+    return { row: { content: line.content }, isDuplicate: false }
+  }
+
+  return lines.map(line => {
+    const target = place(line)
+    const { row } = target
+    candidates.put(row)
+    if (!isOpen(line)) tickedRows.add(row)
+    if (line.isCounted || hasStatedAmount(line.content)) countedRows.add(row)
+    const isNewToBuy = isOpen(row) && row.item?.doneAt !== null
+    const otherShop = keepsOneRow && isNewToBuy && listedShops.get(toKey(row.content.name))
+    return otherShop && mergeShops(otherShop, row.content.shop) === undefined ? { ...target, otherShop } : target
+  })
+}

@@ -1,0 +1,81 @@
+// Predicts what the server does with entered items, by the rule that it uses itself (src/lists/merging/).
+
+import { QUANTITY_SCALE } from '../../../src/lists/amounts/quantity.ts'
+import { areUnitsRelated, hasStatedAmount } from '../../../src/lists/amounts/units.ts'
+import type { PreviewResponse } from '../../../src/lists/items/preview-format.ts'
+import type { MergeableItem } from '../../../src/lists/merging/field-rules.ts'
+import { mergeIntoOneRow } from '../../../src/lists/merging/one-row.ts'
+import { findMergeTargets, type MergeLine, type MergeTarget } from '../../../src/lists/merging/targets.ts'
+import { toDistinctFormKey } from '../../../src/lists/names/distinct-forms.ts'
+import { NO_PRICE, NO_SHELF_PRICE, normalizePrice } from '../../../src/lists/prices/conversion.ts'
+import type { PriceBasisFinder } from '../../../src/lists/prices/pack-price.ts'
+import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
+import type { ExpectedResult } from '../../outbox/entry.ts'
+import { getPageLanguage, t } from '../../shared/texts.ts'
+import { readDisplayedItem } from '../list/item-rows.ts'
+import { knownToAccount } from './known-to-account.ts'
+
+type EnteredItem = Pick<ParsedLine, 'name' | 'thousandths' | 'unit' | 'shop'> & Partial<ParsedLine>
+type ListedRow = MergeableItem & { id: string }
+/** `remark` tells the user what the item has to do with the listed rows. It is empty for a new product. */
+type PlannedItem = MergeTarget<MergeableItem, ListedRow> & { remark: string }
+
+const DEFAULTS = { thousandths: QUANTITY_SCALE, note: '', doneAt: null, ...NO_PRICE, ...NO_SHELF_PRICE }
+
+export const readViewedShop = (): string | undefined =>
+  document.querySelector<HTMLInputElement>('#quick [name="loja"]')?.value
+
+/** Returns the page's items and those in `offPage`, the newest first. An item with several shops has several rows. */
+export function readListedRows(offPage: PreviewResponse['listed'] = []): ListedRow[] {
+  const displayed = Array.from(document.querySelectorAll('item-list [data-item]:not(.going)'), readDisplayedItem)
+  const rows = [
+    ...offPage.map(item => ({ ...DEFAULTS, ...item, id: String(item.id) })),
+    ...displayed.map(item => ({ ...item, doneAt: item.isTicked ? 1 : null }))
+  ]
+  const getPosition = ({ id }: ListedRow) => Number(id) || Number.MAX_SAFE_INTEGER
+  return Array.from(new Map(rows.map(row => [row.id, row])).values()).sort((a, b) => getPosition(b) - getPosition(a))
+}
+
+const findPriceBasis: PriceBasisFinder = ({ name, unit }) =>
+  knownToAccount.priceBases.find(choice => choice.name === name && areUnitsRelated(choice.unit, unit))?.basis
+
+function describe({ row, isDuplicate, otherShop }: Omit<PlannedItem, 'remark'>, line: MergeLine): string {
+  if (otherShop) return t('list.js.alsoListed', { shop: otherShop })
+  const hasAmount = line.isCounted || hasStatedAmount(line.content)
+  if (isDuplicate && hasAmount && !areUnitsRelated(row.content.unit, line.content.unit)) return t('list.js.noRoom')
+  if (!row.item || line.content.doneAt !== null) return ''
+  if (row.item.doneAt !== null) return t('list.js.comesBack')
+  return t(hasAmount && !isDuplicate ? 'list.js.amountAdded' : 'preview.js.listed')
+}
+
+export function planItems(items: readonly EnteredItem[], listed: readonly ListedRow[]): PlannedItem[] {
+  const viewedShop = readViewedShop() ?? ''
+  const lines = items.map(item => ({
+    content: normalizePrice({ ...DEFAULTS, ...item, shop: item.shop || viewedShop, doneAt: item.done ? 1 : null }),
+    isCounted: item.explicit?.quantity,
+    isBasisAssumed: item.isBasisAssumed
+  }))
+  const rows = listed.map(item => ({ item, content: item }))
+  const targets = findMergeTargets<MergeableItem, ListedRow>(rows, lines, {
+    toKey: toDistinctFormKey,
+    merge: (row, line) => mergeIntoOneRow(row, line, { language: getPageLanguage(), findPriceBasis }),
+    keepsOneRow: true
+  })
+  return targets.map((target, index) => ({ ...target, remark: describe(target, lines[index] as MergeLine) }))
+}
+
+function toRowState(item: MergeableItem): ExpectedResult['after'] {
+  const { name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit, doneAt } = item
+  return { name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit, isTicked: doneAt !== null }
+}
+
+/** Returns what the list shows for each item until the server has responded. */
+export function predictResults(items: readonly EnteredItem[]): ExpectedResult[] {
+  const planned = planItems(items, readListedRows())
+  return planned.map(({ row, remark }) => ({
+    line: planned.findIndex(other => other.row === row),
+    ...(row.item && { before: { id: row.item.id, ...toRowState(row.item) } }),
+    after: toRowState(row.content),
+    remark
+  }))
+}
