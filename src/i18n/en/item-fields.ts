@@ -6,6 +6,7 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
   'history.field.type': 'name: {before} → {after}',
   'file.column.name': 'Item',
   'doubt.js.priceInName': 'The name seems to contain a price.',
+  'doubt.js.priceForEach': 'The price was read as for each one, but it may be for all.',
   'doubt.js.amountInName': 'The name seems to contain a quantity, or another item.',
   'doubt.js.longName': 'The name was too long, so the rest is in the note.',
   'list.js.details': 'Details',

@@ -6,6 +6,7 @@ export const itemFieldTexts: Translations<typeof portuguese> = {
   'history.field.type': 'nombre: {before} → {after}',
   'file.column.name': 'Artículo',
   'doubt.js.priceInName': 'Parece que el nombre incluye un precio.',
+  'doubt.js.priceForEach': 'El precio se ha leído por unidad, pero puede ser el total.',
   'doubt.js.amountInName': 'Parece que el nombre incluye una cantidad u otro artículo.',
   'doubt.js.longName': 'El nombre era demasiado largo, así que el resto está en la nota.',
   'list.js.details': 'Detalles',

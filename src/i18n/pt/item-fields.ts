@@ -4,6 +4,7 @@ export const itemFieldTexts = {
   'history.field.type': 'nome: {before} → {after}',
   'file.column.name': 'Artigo',
   'doubt.js.priceInName': 'O nome parece incluir um preço.',
+  'doubt.js.priceForEach': 'O preço foi lido como sendo por unidade, mas pode ser o total.',
   'doubt.js.amountInName': 'O nome parece incluir uma quantidade ou outro artigo.',
   'doubt.js.longName': 'O nome era demasiado longo, por isso o resto ficou na nota.',
   'list.js.details': 'Detalhes',

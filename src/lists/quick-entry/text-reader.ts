@@ -17,6 +17,7 @@ import type { LineParseOptions } from './line-options.ts'
 import { type ClassifiedLine, isItemLine } from './line-roles.ts'
 import { classifyLines } from './outline.ts'
 import { findOwnLayout } from './own-layouts.ts'
+import { isPriceForEachDoubtful } from './price-doubts.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
 import type { DecodedText } from './text-lines.ts'
 
@@ -139,6 +140,8 @@ export function readText(
       reading.texts.push(item.text)
       const why = mayBeHeading && !heading ? ({ key: 'doubt.js.mayBeHeading' } as const) : item.doubt
       if (why) reading.doubts.push({ line, text: content, why })
+      if (isPriceForEachDoubtful(item))
+        reading.doubts.push({ line, text: item.name, why: { key: 'doubt.js.priceForEach' } })
     }
     reading.alternatives = reading.entries.length === value.items.length ? value.others.map(toEntry) : []
     if (heading) end(heading.kind)
