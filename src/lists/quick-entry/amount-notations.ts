@@ -25,7 +25,9 @@ import { AND_WORDS, getFirstWord, getLastWord, ITEM_WORDS, PREPOSITIONS, toPatte
 /** The notations for an amount. Each parser looks for the quantity and unit in one position; the rest is the name. */
 
 /** `placeholder` is the character that stands for a quoted name in the text. */
-export type AmountContext = Pick<LineParseOptions, 'isOwnFormat' | 'readsPrices'> & { placeholder?: string }
+export type AmountContext = Pick<LineParseOptions, 'isOwnFormat' | 'mayBeOwnLine' | 'readsPrices'> & {
+  placeholder?: string
+}
 
 /** The short units that are not standard. They are stored in lower case, and never start a name. */
 const UNITS_ONLY_BEFORE_NAME = ['cl', 'dl', 'lb', 'lbs', 'oz']

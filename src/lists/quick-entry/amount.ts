@@ -20,7 +20,7 @@ import {
 import { isArticle, NUMBERS_BY_WORD, parseNumberWords, toDigits } from './number-words.ts'
 import { normalizeRecipeAmount } from './recipe-notation.ts'
 import { mayBeTableware, parseRecipeMeasure } from './recipes.ts'
-import { maskSizes, unmaskSizes } from './sizes.ts'
+import { isSizeUnit, maskSizes, unmaskSizes } from './sizes.ts'
 import { ALL_UNIT_WORDS, isContainer, type NamedAmount } from './units.ts'
 import { AND_WORDS, getFirstWord, ITEM_WORDS, PREPOSITIONS, toPattern, UNIT_WORDS } from './words/index.ts'
 
@@ -110,7 +110,8 @@ function parseBracketedAmount(text: string, context: AmountContext): NamedAmount
   const hasAmount = parseCertainAmount(name, { ...context, readsPrices: true }) ?? parseRecipeMeasure(text)
   if (thousandths === undefined || unit === undefined || hasAmount || hasEarlierCount(name)) return undefined
   const isName = word === '' ? isYear(number) : ITEM_WORDS.afterNumber.has(foldCaseAndAccents(word.split(' ')[0] ?? ''))
-  if (isName && name !== context.placeholder) return undefined
+  const isSize = isSizeUnit(unit) && !context.mayBeOwnLine
+  if ((isName || isSize) && name !== context.placeholder) return undefined
   // In `6 iogurtes (125 g)`, the bracket is a size. In `19 Crimes (2)`, it is the count.
   const counted = unit !== '' && context.readsPrices !== false ? parseCount(text, context) : undefined
   return counted ?? { name, thousandths, unit }

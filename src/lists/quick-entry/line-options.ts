@@ -12,6 +12,8 @@ export interface LineParseOptions {
   readsPrices?: boolean
   /** Set for a line of an export or a sent list, which must give the item that its release wrote. */
   isOwnFormat?: boolean
+  /** Set if the line has our bullet, and no price in another form than ours. Any unit can then stand in brackets. */
+  mayBeOwnLine?: boolean
   /** Set if the line has a price as we write it. Without a basis, that is the price of each, even for eggs. */
   hasOwnPrice?: boolean
   /** The currency of the list, or else of the user's locale. It decides between the meanings of `$`. */

@@ -96,7 +96,7 @@ function normalizeLine(line: string, { isOwnFormat }: LineParseOptions): Normali
 /** Parses an item and its shops, without looking for a price. */
 function parseItem(line: NormalizedLine, options: LineParseOptions, sharedShops: string[]): ItemResult {
   const { quoted, placeholder } = line
-  const { knownShops, isOwnFormat = false, readsPrices = true } = options
+  const { knownShops } = options
   const restoreQuoted = (part: string) => part.replace(placeholder, () => quoted)
   const split = splitOffShops(normalizeShopMentions(line.text, knownShops), placeholder, knownShops)
   const shopGroups = split.shops.map(group => splitShopNames(restoreQuoted(group)))
@@ -107,7 +107,7 @@ function parseItem(line: NormalizedLine, options: LineParseOptions, sharedShops:
   if (item === '' && hasShops) return createFieldErrorResult('quick.onlyShop')
   // A quotation in a long remark counts towards the length.
   const body = stripLeadingVerb(item.length > MAX_TEXT_FIELD_LENGTH / 2 ? restoreQuoted(item) : item)
-  const { name, amount, text, note, doubt } = parseItemText(body, { placeholder, isOwnFormat, readsPrices })
+  const { name, amount, text, note, doubt } = parseItemText(body, { ...options, placeholder })
   const { thousandths, unit } = amount ?? { thousandths: QUANTITY_SCALE, unit: '' }
   if (note && hasControlCharacters(restoreQuoted(note))) return createFieldErrorResult('field.controlCharacters')
   return validateItemNameAndShop({
@@ -123,6 +123,8 @@ function parseItem(line: NormalizedLine, options: LineParseOptions, sharedShops:
   })
 }
 
+const OWN_MONEY = /\d[.,]\d\d (?:€|[A-Z]{3})(?:$|\/| — )/
+
 /**
  * Parses a line, or a part of it, with its price. A price that does not fit the item stays in the name.
  * @param sharedShops the shops of an item that names none
@@ -130,7 +132,8 @@ function parseItem(line: NormalizedLine, options: LineParseOptions, sharedShops:
 function parsePart(line: NormalizedLine, options: LineParseOptions, sharedShops: string[] = []): ItemResult {
   const { value: priced, error } = extractPrice(line.text, options)
   if (error) return { error }
-  const item = priced && parseItem({ ...line, text: priced.rest }, options, sharedShops).value
+  const pricedOptions = priced && !OWN_MONEY.test(line.text) ? { ...options, mayBeOwnLine: false } : options
+  const item = priced && parseItem({ ...line, text: priced.rest }, pricedOptions, sharedShops).value
   const fields = priced && item && toPriceFields(priced.price, item, priced.rest, options.hasOwnPrice)
   if (!item || !fields) return parseItem(line, options, sharedShops)
   // A known name must not replace the unit or the pack that the price refers to.
@@ -159,14 +162,18 @@ export function stripMarkersAndNumbering(content: string, isNumbered: boolean): 
  * Matches the bullet and the price of our exports and sent lists, and the aisle that may follow. It tests one line,
  * because a sent list may have no heading, or stand in a longer message.
  */
-const LINE_WITH_OWN_PRICE = /^- .+ \d+[.,]\d\d\s(?:€|[A-Z]{3})(?: — \*[^*]+\*)?\s*$/
+export const LINE_WITH_OWN_PRICE = /^- .+ \d+[.,]\d\d\s(?:€|[A-Z]{3})(?: — \*[^*]+\*)?\s*$/
 
 /** Parses a line as a single item, including any leading checkbox. */
 export function parseItemLine(content: string, options: LineParseOptions = {}): ItemResult {
   if (ONLY_LIST_MARKERS_REGEX.test(content)) return createFieldErrorResult('field.required')
   const { text, done } = stripMarkersAndNumbering(content, options.isNumbered ?? false)
   const hasOwnPrice = LINE_WITH_OWN_PRICE.test(content)
-  const parsed = parsePart(normalizeLine(text, options), { ...options, hasOwnPrice })
+  const parsed = parsePart(normalizeLine(text, options), {
+    ...options,
+    hasOwnPrice,
+    mayBeOwnLine: content.startsWith('- ')
+  })
   return parsed.value && done ? { value: { ...parsed.value, done } } : parsed
 }
 

@@ -16,6 +16,7 @@ const PACK_NOTATIONS = [
   String.raw`\b${toPattern(ITEM_WORDS.packs)} [x×] ?#`,
   String.raw`# (?:${toPattern(ALL_UNIT_WORDS)} )?(?:pack|pck|pak|case)\b`,
   String.raw`# .*(?:\(pack\)|\b${toPattern(PRICE_WORDS.inOnePack)}\b)`,
+  String.raw`\b(?:pape[rl]|toilet|loo|kitchen)\b[^(]{0,40}\(# roll?o?s\)`,
   String.raw`# (?:roll?o?s? .*\bpape[rl]|(?:toilet|loo) rolls)\b`
 ]
 const PACK_NOTATION = new RegExp(PACK_NOTATIONS.join('|'))

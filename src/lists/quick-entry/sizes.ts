@@ -48,3 +48,7 @@ export function maskSizes(text: string): string {
 }
 
 export const unmaskSizes = (text: string): string => text.split(MASK).join('')
+
+/** Returns whether a unit is a weight or volume with further words, whose number is a size: `g bag`, `cl garrafa`. */
+export const isSizeUnit = (unit: string): boolean =>
+  !isWeightOrVolume(unit) && isWeightOrVolume(unit.replace(/^fl\.? /i, '').split(/[ ./-]/)[0] ?? '')

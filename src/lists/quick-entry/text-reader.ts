@@ -7,6 +7,7 @@ import { createHeadingTracker, type TrackedHeading } from './heading-tracker.ts'
 import { createKnownShopCheck } from './headings.ts'
 import {
   EMPTY_MULTI_ITEM_RESULT,
+  LINE_WITH_OWN_PRICE,
   type ParsedLine,
   type ParsedQuickEntryItem,
   parseItemLine,
@@ -17,8 +18,10 @@ import type { LineParseOptions } from './line-options.ts'
 import { type ClassifiedLine, isItemLine } from './line-roles.ts'
 import { classifyLines } from './outline.ts'
 import { findOwnLayout } from './own-layouts.ts'
-import { isPriceForEachDoubtful } from './price-doubts.ts'
+import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from './price-doubts.ts'
+import { extractPrice } from './prices.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
+import { isSizeUnit } from './sizes.ts'
 import type { DecodedText } from './text-lines.ts'
 
 export interface TextReadOptions extends Pick<LineParseOptions, 'readsPrices' | 'expectedCurrency'> {
@@ -140,8 +143,13 @@ export function readText(
       reading.texts.push(item.text)
       const why = mayBeHeading && !heading ? ({ key: 'doubt.js.mayBeHeading' } as const) : item.doubt
       if (why) reading.doubts.push({ line, text: content, why })
-      if (isPriceForEachDoubtful(item))
-        reading.doubts.push({ line, text: item.name, why: { key: 'doubt.js.priceForEach' } })
+      // Others write prices as we do, so only our layout shows that such a price is for each.
+      const isUnstated =
+        (!ownLayout || isSizeUnit(item.unit)) &&
+        LINE_WITH_OWN_PRICE.test(content) &&
+        !extractPrice(content).value?.price.isMultiplied
+      if (isPriceForEachDoubtful({ isBasisAssumed: isUnstated, ...item }))
+        reading.doubts.push({ line, text: item.name, why: PRICE_FOR_EACH_DOUBT })
     }
     reading.alternatives = reading.entries.length === value.items.length ? value.others.map(toEntry) : []
     if (heading) end(heading.kind)

@@ -32,7 +32,7 @@ const files: Record<string, [items: string[], remarks?: string[]]> = {
       'Compras de sábado: 1 Fórmula',
       'Festa: 20 Balões'
     ],
-    ['4 import.price.ofAmount', '8 file.rounded']
+    ['4 import.price.ofAmount', '5 doubt.js.priceForEach', '8 file.rounded']
   ],
   'phone.txt': [['Compras: 1 Leite', 'Compras: 2 kg batatas ✓', 'Compras: 1 Pão de forma']],
   'koffan.csv': [koffan, ['6 file.aside']],

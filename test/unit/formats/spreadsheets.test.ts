@@ -23,7 +23,10 @@ describe('spreadsheet import', () => {
       'Compras de sábado: 1.5 kg Laranjas @Mercado',
       'Compras de sábado: 1 Pão "de forma"'
     ])
-    assert.deepEqual([...file.unread, ...file.doubts], [])
+    assert.deepEqual(
+      [...file.unread, ...file.doubts],
+      [{ line: 4, text: 'Leite', why: { key: 'doubt.js.priceForEach' } }]
+    )
   })
 
   test('parses Spanish, British and US CSV, and pasted tab-separated cells', () => {

@@ -5,6 +5,7 @@ import { parsePastedText } from '../../../lists/import-export/parsers/pasted-tex
 import { type ItemService, type NewItem, toNewItem } from '../../../lists/items/service.ts'
 import type { QuickEntryLineError, QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
 import { findMoney } from '../../../lists/quick-entry/money.ts'
+import { dropSettledPriceDoubts, isPriceForEachDoubtful } from '../../../lists/quick-entry/price-doubts.ts'
 import { POSSIBLE_SHOP_MENTION_REGEX } from '../../../lists/quick-entry/shops.ts'
 import { mayBeTable } from '../../../lists/quick-entry/table-hint.ts'
 import { LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../lists/quick-entry/text-lines.ts'
@@ -48,11 +49,16 @@ export async function loadParseOptions(request: FastifyRequest, deps: EntryTextD
 }
 
 /** Parses text that was typed or pasted for the request's list. */
-export const parseEntryText = async (
+export async function parseEntryText(
   request: FastifyRequest,
   deps: EntryTextDeps,
   text: string
-): Promise<QuickEntryParseResult> => parsePastedText(text, await loadParseOptions(request, deps, text))
+): Promise<QuickEntryParseResult> {
+  const parsed = parsePastedText(text, await loadParseOptions(request, deps, text))
+  if (!parsed.ok) return parsed
+  const doubtful = parsed.entries.filter(isPriceForEachDoubtful)
+  return dropSettledPriceDoubts(parsed, await deps.itemService.findPriceBases(request.db, request.list, doubtful))
+}
 
 /** Converts parsed quick-entry lines to new items, each with the text that it came from. */
 export const quickEntryToNewItems = ({ entries, texts }: QuickEntryParseResult & { ok: true }): NewItem[] =>

@@ -24,13 +24,15 @@ export function describeAddedPrices(items: readonly AddedItem[], format: PriceFo
 /**
  * Builds a button for each row whose total depends on what its price buys. The dearest comes first, and among equals
  * the newest of the rows that were already listed.
+ * @param included those of the addition's items that get a button
  */
 export function buildPriceBasisButtons(
   base: string,
   items: readonly AddedItem[],
-  format: PriceFormat
+  format: PriceFormat,
+  included: readonly AddedItem[] = items
 ): FlashActionButton[] {
-  return listRowChanges(items)
+  return listRowChanges(included)
     .flatMap(({ id, row, before }) => (row ? { ...row, id, rank: before ? id : 0 } : []))
     .sort((a, b) => (computeRowTotal(b) ?? 0) - (computeRowTotal(a) ?? 0) || b.rank - a.rank)
     .flatMap(

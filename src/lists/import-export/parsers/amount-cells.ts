@@ -4,6 +4,7 @@ import { hasAnyPrice } from '../../prices/price.ts'
 import { parseAmountOnlyText, parseMeasureOnlyText } from '../../quick-entry/amount.ts'
 import { type ParsedQuickEntryItem, parseItemLine } from '../../quick-entry/line.ts'
 import type { LineParseOptions } from '../../quick-entry/line-options.ts'
+import { isSizeUnit } from '../../quick-entry/sizes.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
 import { readLine } from '../../quick-entry/text-reader.ts'
 import { ALL_UNIT_WORDS } from '../../quick-entry/units.ts'
@@ -52,7 +53,8 @@ function parseNameAsLine(
 export function parseItemCells(cells: ItemCells, { notation, hasPrice, ...options }: CellOptions): CellReading {
   const { name, quantity } = cells
   const { number, unit } = splitQuantityCell(quantity, cells.unit)
-  const parsed = number === '' || unit === undefined ? undefined : parseQuantityCell(number, notation)
+  const isSize = isSizeUnit(quantity.slice(number.length).trim())
+  const parsed = number === '' || unit === undefined || isSize ? undefined : parseQuantityCell(number, notation)
   // A typed line has further notations: `½`, `meia dúzia`, `2 x`.
   const text = `${quantity} ${cells.unit}`.trim().slice(0, MAX_TEXT_FIELD_LENGTH)
   const combined = parsed || !quantity ? undefined : (parseAmountOnlyText(text) ?? parseMeasureOnlyText(text))

@@ -4,6 +4,7 @@ import { getRowQuantityInThousandths, QUANTITY_SCALE, toThousandths } from '../.
 import { resolveCurrency } from '../../prices/currency.ts'
 import { getDefaultPricePer, parsePriceField, SHELF_UNITS } from '../../prices/price.ts'
 import { parseAmountOnlyText } from '../../quick-entry/amount.ts'
+import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from '../../quick-entry/price-doubts.ts'
 import { applyPriceBasis, type PriceFields } from '../../quick-entry/price-fields.ts'
 import { joinItemNotes } from '../../quick-entry/text-reader.ts'
 import { isTotalLine } from '../../quick-entry/totals.ts'
@@ -99,6 +100,7 @@ export function collectJsonItem(collector: ImportCollector, list: ListData, valu
   }
   if (warning) reportDoubt({ key: warning })
   if (item.doubt) reportDoubt(item.doubt)
+  if (isPriceForEachDoubtful(item)) collector.reportWarning(item.name, PRICE_FOR_EACH_DOUBT)
   const categories = (['aisle', 'category', 'label'] as const).map(getText)
   const category =
     [...categories, getText('categories'), getText('type')].find(name => name && findAisleByHeading(name)) ??

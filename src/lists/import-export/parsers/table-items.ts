@@ -4,6 +4,7 @@ import type { FieldError } from '../../../shared/field-error.ts'
 import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { areLinesNumbered } from '../../quick-entry/bullets-and-checkboxes.ts'
 import { stripMarkersAndNumbering, validateItemNameAndShop } from '../../quick-entry/line.ts'
+import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from '../../quick-entry/price-doubts.ts'
 import type { LineRemark } from '../../quick-entry/remarks.ts'
 import { joinItemNotes } from '../../quick-entry/text-reader.ts'
 import { joinShopNames } from '../../shops/shop-names.ts'
@@ -63,11 +64,13 @@ export function createItemReader(
     const stripped = isLiteral ? undefined : stripMarkersAndNumbering(name, isNumbered)
     const cells = { name: stripped?.text || name, quantity: getCell('quantity'), unit: getUnitText(row) }
     const { item, ...amount } = parseItemCells(cells, { ...options, notation, hasPrice: PRICE_COLUMNS.some(getCell) })
-    const { value: price, ...priceRemarks } = parsePrice(row, item)
+    const { value: price, isBasisAssumed = false, ...priceRemarks } = parsePrice(row, item)
     const unused: ImportColumnKind[] = [...amount.unused, ...priceRemarks.unusedColumns]
     hasAmbiguousNumber ||= amount.isAmbiguous === true
     warn(amount.warning)
     warn(priceRemarks.warning, price && '')
+    if (isPriceForEachDoubtful({ ...item, ...price, isBasisAssumed }))
+      doubts.push({ line, text: item.name, why: PRICE_FOR_EACH_DOUBT })
     // Extra cells appear when, for example, an unquoted `1,5` is in a comma-separated file.
     if (row.isTooLong) warn('file.moreCells')
     if (getCell('name').includes('\n') && getCell('name').includes(delimiter)) warn('import.quote')

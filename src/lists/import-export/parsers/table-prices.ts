@@ -4,6 +4,7 @@ import { computeRowTotal, DEFAULT_SHELF_UNIT, getDefaultPricePer, SHELF_UNITS } 
 import { findCurrency } from '../../quick-entry/money.ts'
 import { findPricePer, type WrittenBasis } from '../../quick-entry/price-basis.ts'
 import { applyPriceBasis, type PriceFields } from '../../quick-entry/price-fields.ts'
+import { isSizeUnit } from '../../quick-entry/sizes.ts'
 import { isWeightOrVolume } from '../../quick-entry/units.ts'
 import type { DecimalSeparator } from '../types.ts'
 import { detectDecimalSeparator } from './numbers.ts'
@@ -34,6 +35,8 @@ interface RowPrice {
   value?: PriceFields
   /** The columns whose cells are not represented by `value`, and so belong in the note. */
   unusedColumns: ImportColumnKind[]
+  /** Set if neither a title, a cell nor the row's total says what the price buys. */
+  isBasisAssumed?: boolean
   warning?: 'file.priceInNote' | 'import.price.otherUnit' | 'import.price.ofAmount' | 'import.price.perUnit'
 }
 
@@ -86,9 +89,11 @@ export function createRowPriceParser(rows: readonly TableRow[], expectedCurrency
     })
     const isMeasured = isWeightOrVolume(amount.unit)
     // Beside a column `Price per`, as in our exports, an empty cell there means the default.
-    const isBasisUnstated = isMeasured && !cell?.basis && !row.getColumn('pricePer')
+    const isBasisUnstated = !cell?.basis && !row.getColumn('pricePer')
     const bareReadings =
-      isBasisUnstated && kind === 'price' ? [amount.thousandths, defaultPer] : [defaultPer, amount.thousandths]
+      isMeasured && isBasisUnstated && kind === 'price'
+        ? [amount.thousandths, defaultPer]
+        : [defaultPer, amount.thousandths]
     const readings = cell?.basis ? [findRowPricePer(cell.basis, amount)] : bareReadings
     // A spreadsheet may round the total the other way.
     const confirmed = readings.find(
@@ -102,10 +107,11 @@ export function createRowPriceParser(rows: readonly TableRow[], expectedCurrency
     // A formula gives a total of 0 for a row without a price.
     const unusedTotal = isFilled('total') && total?.price !== 0 && !confirmed ? (['total'] as const) : []
     if (cell && per) {
-      const isGuess = isBasisUnstated && !confirmed && amount.thousandths !== defaultPer
+      const isGuess = isMeasured && isBasisUnstated && !confirmed && amount.thousandths !== defaultPer
       return {
         value: toValue(cell, per),
         unusedColumns: [...unusedTotal],
+        isBasisAssumed: isBasisUnstated && !confirmed && (kind === 'price' || isSizeUnit(amount.unit)),
         ...(isGuess && { warning: kind === 'price' ? 'import.price.ofAmount' : 'import.price.perUnit' })
       }
     }
