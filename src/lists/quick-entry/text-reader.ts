@@ -20,6 +20,7 @@ import { classifyLines } from './outline.ts'
 import { findOwnLayout } from './own-layouts.ts'
 import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from './price-doubts.ts'
 import { extractPrice } from './prices.ts'
+import { moveRecipeSizesToNotes } from './recipe-sizes.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
 import { isSizeUnit } from './sizes.ts'
 import type { DecodedText } from './text-lines.ts'
@@ -154,5 +155,6 @@ export function readText(
     reading.alternatives = reading.entries.length === value.items.length ? value.others.map(toEntry) : []
     if (heading) end(heading.kind)
   }
+  if (!lineOptions.isOwnFormat) reading.entries = moveRecipeSizesToNotes(reading, lines, ownLayout !== undefined)
   return reading
 }

@@ -46,6 +46,10 @@ export const itemWords = {
     smooth, crunchy, chunky, store-bought, homemade, salted, unsalted, smoked, unsmoked, skimmed, semi-skimmed, dried,
     tinned, canned, bottled, sweetened, unsweetened, granulated, powdered, condensed, evaporated, cured, pickled, mixed,
     assorted, decaffeinated, unwaxed, scented, unscented, recycled`,
+  /** After these, a size is that of something else: `ham in large cubes`. */
+  notBeforeSize: 'or, and, in, into, with, for, not',
+  /** Before these, it is a variety, or one of two choices: `medium curry powder`, `2 large or 3 small leeks`. */
+  notAfterSize: 'or, curry, cheddar, sherry, salsa, noodles, hot, dry, firm, grain, flake, curd, mac',
   /** These describe the item before them after `half` or `a`: `milk, half fat`. */
   afterHalf: 'fat, price',
   /** Words that say what to do with an ingredient. After an amount, so does any other word in `-ed`. */

@@ -26,6 +26,8 @@ export const itemWords = {
   soldPrepared: 'pan, queso, jamon',
   varieties: `molid*, ahumad*, descremad*, semidesnatad*, enter*, blanc*, roj*, amarill*, negr*, grues*, ecologic*,
     casser*, grieg*, crud*, median*, integrales, naturales, azules, bueno, buena, virgen`,
+  notBeforeSize: 'o, y, a, en, con, no, grano',
+  notAfterSize: 'o, curacion',
   afterHalf: 'graso, grasa, dulce, curacion',
   preparations: `rallad*, cocid*, pelad*, asad*, lonchead*, trocead*, picadit*, exprimid*, machacad*, majad*, aplastad*,
     fundid*, ablandad*, tamizad*, cernid*, limpi*, escurrid*, drenad*, enjuagad*, deshebrad*, desmenuzad*, desmigad*,

@@ -26,6 +26,8 @@ export const itemWords = {
     sec*, branc*, vermelh*, amarel*, pret*, tint*, gross*, fin*, biologic*, organic*, caseir*, mist*, maci*, greg*,
     flameng*, integral, integrais, natural, naturais, grande, grandes, verde, verdes, azul, azuis, suave, suaves,
     picante, picantes, bio, bom, boa, bons, boas, virgem, incolor, cru, crus, crua, cruas, medias, medios`,
+  notBeforeSize: 'ou, e, em, aos, com, para, nao, grao, bago',
+  notAfterSize: 'ou, almoco, reserva',
   afterHalf: 'doce, amargo, cura, salgado, gosto, granel, vapor, fatias, lascas, postas, rodelas, cubos',
   preparations: `fatiad*, ralad*, picad*, cortad*, cozid*, descascad*, assad*, torrad*, laminad*, triturad*, picadinh*,
     amassad*, esmagad*, espremid*, derretid*, amolecid*, peneirad*, lavad*, limp*, escorrid*, desfiad*, demolhad*,
