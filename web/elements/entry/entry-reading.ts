@@ -6,6 +6,7 @@ import { getDefaultPricePer } from '../../../src/lists/prices/price.ts'
 import { parseQuickEntryText, type QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
 import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
 import { findKnownNameWithNumber } from '../../../src/lists/quick-entry/numbered-names.ts'
+import { dropSettledPriceDoubts } from '../../../src/lists/quick-entry/price-doubts.ts'
 import { splitShopNames } from '../../../src/lists/shops/shop-names.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import type { EnteredNameAndAmount } from '../../outbox/entry.ts'
@@ -49,7 +50,10 @@ export function applyKnownNames(parsed: QuickEntryParseResult): QuickEntryParseR
 export function readEntryText(text: string): QuickEntryParseResult {
   const shops = [...readShopsOnPage(), ...knownToAccount.shops]
   const expectedCurrency = readExpectedCurrency(querySelectorOrThrow(document, 'item-list'))
-  return applyKnownNames(parseQuickEntryText(text, { shops, expectedCurrency }))
+  const parsed = parseQuickEntryText(text, { shops, expectedCurrency })
+  const known = applyKnownNames(parsed)
+  if (!parsed.ok || !known.ok) return parsed
+  return { ...known, doubts: dropSettledPriceDoubts(parsed, knownToAccount.priceBases, known.entries).doubts }
 }
 
 /** Converts items to the rows that the list shows until the server has responded. */

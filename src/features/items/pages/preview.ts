@@ -16,6 +16,7 @@ import { quickEntryForm } from '../../../lists/items/schema.ts'
 import { hasBasisChoice } from '../../../lists/prices/basis.ts'
 import type { QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
 import { findParsesWithNumberInName } from '../../../lists/quick-entry/numbered-names.ts'
+import { dropSettledPriceDoubts } from '../../../lists/quick-entry/price-doubts.ts'
 import { mayBeTable } from '../../../lists/quick-entry/table-hint.ts'
 import { listShopChoices } from '../../../lists/shops/shop-choices.ts'
 import { notFoundError } from '../../../shared/errors.ts'
@@ -64,6 +65,12 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
     const parsed = parsePastedText(text, parseOptions)
     const names = getPossibleNames(parsed)
     const productKeys = new Set(names.map(toProductKey))
+    const priceBases = await itemService.findPriceBases(
+      db,
+      list,
+      parsed.ok ? parsed.entries.filter(hasBasisChoice) : []
+    )
+    const settled = parsed.ok ? dropSettledPriceDoubts(parsed, priceBases) : parsed
     reply.header('cache-control', 'no-store')
     return {
       shops: parseOptions.shops,
@@ -74,9 +81,9 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
         .filter(({ name, doneAt }) => doneAt === null && productKeys.has(toProductKey(name)))
         .map(({ id, name, thousandths, unit, shop, note }) => ({ id, name, thousandths, unit, shop, note })),
       remembered: await itemService.findRememberedNames(db, list, names),
-      priceBases: await itemService.findPriceBases(db, list, parsed.ok ? parsed.entries.filter(hasBasisChoice) : []),
+      priceBases,
       ...(mayBeTable(text) && {
-        table: await presentTable(reply, parsed, summarizeImportTables(text, parseOptions), choices)
+        table: await presentTable(reply, settled, summarizeImportTables(text, parseOptions), choices)
       })
     }
   })
