@@ -186,6 +186,10 @@ const isIsomorphic = (path: string) =>
     'src/i18n/en/recipes.ts',
     'src/i18n/es/recipes.ts',
     'src/i18n/pt/recipes.ts',
+    // A pasted export names its aisles in its own language.
+    'src/i18n/en/aisles.ts',
+    'src/i18n/es/aisles.ts',
+    'src/i18n/pt/aisles.ts',
     'src/lists/limits.ts',
     'src/lists/aisles/aisle.ts',
     'src/lists/aisles/headings.ts',

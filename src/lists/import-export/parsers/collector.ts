@@ -8,12 +8,12 @@ import { itemFieldsForm } from '../../items/schema.ts'
 import { MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH, MAX_NOTE_LENGTH, MAX_OWNED_LISTS } from '../../limits.ts'
 import { FALLBACK_CURRENCY, resolveCurrency } from '../../prices/currency.ts'
 import { centsToDecimal, hasAnyPrice } from '../../prices/price.ts'
+import type { ItemMarks } from '../../quick-entry/export-marks.ts'
 import { labelToNote } from '../../quick-entry/headings.ts'
 import type { ParsedLine } from '../../quick-entry/line.ts'
 import type { ClassifiedLine } from '../../quick-entry/line-roles.ts'
 import { joinItemNotes } from '../../quick-entry/text-reader.ts'
 import type { ImportExportItem, ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
-import type { ItemMarks } from './markdown-marks.ts'
 
 /** An item of a file, before it is validated. */
 export type FileItem = Omit<ParsedLine, 'explicit' | 'line'>

@@ -1,16 +1,11 @@
 import { getTranslatorForLanguage, type Language, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
-import { AISLES } from '../../aisles/aisle.ts'
 import { formatAisle } from '../../aisles/labels.ts'
-import { formatQuantity, parseQuantityToThousandths } from '../../amounts/quantity.ts'
+import { formatQuantity } from '../../amounts/quantity.ts'
 import { isCurrencyCode } from '../../prices/locale-currency.ts'
-import type { ParsedLine } from '../../quick-entry/line.ts'
+import type { ItemMarks } from '../../quick-entry/export-marks.ts'
 import type { ListData } from '../types.ts'
 
-/** Writes and parses the escapes and italic marks with which Markdown holds what a typed line cannot. */
-
-/** Strips Markdown from a heading: enclosing bold markers and backslash escapes. */
-export const unescapeMarkdownHeading = (text: string): string =>
-  (/^\*\*([^*]+)\*\*$/.exec(text)?.[1] ?? text).trim().replace(/\\([!-/:-@[-`{-~])/g, '$1')
+/** Writes the escapes and italic marks with which Markdown holds what a typed line cannot, and parses a list's. */
 
 export const escapeMarkdownHeading = (text: string): string => text.replace(/\\(?=[!-/:-@[-`{-~])|[*]|#$/g, '\\$&')
 
@@ -40,9 +35,6 @@ export function parseListMark(line: string): ListMarks | undefined {
   return SUPPORTED_LANGUAGES.some(language => formatListMarks(marks, language).includes(mark)) ? marks : undefined
 }
 
-/** `pricePer` is only for an item without a price. */
-export type ItemMarks = Pick<ParsedLine, 'aisle' | 'pricePer'>
-
 /**
  * Formats the end of an item's line: ` — *Talho*`. No name ends that way, because one with emphasis is written in quotes
  * and followed by its amount.
@@ -50,22 +42,3 @@ export type ItemMarks = Pick<ParsedLine, 'aisle' | 'pricePer'>
 export const formatItemMarks = ({ aisle, pricePer }: ItemMarks, language: Language): string =>
   (pricePer ? ` — *?/${formatQuantity(pricePer, language)}*` : '') +
   (aisle ? ` — *${formatAisle(aisle, language)}*` : '')
-
-const AISLES_BY_NAME = new Map(
-  SUPPORTED_LANGUAGES.flatMap(language => AISLES.map(aisle => [formatAisle(aisle, language), aisle] as const))
-)
-const PRICE_PER_MARK = / — \*\?\/([\d.,]{1,8})\*$/
-const AISLE_MARK = / — \*([^*]{1,40})\*$/
-
-/** Splits a line into its item and the marks of `formatItemMarks`. Other italics stay in the text. */
-export function splitOffItemMarks(untrimmed: string): { text: string; marks: ItemMarks } {
-  const line = untrimmed.trimEnd()
-  if (!line.endsWith('*')) return { text: untrimmed, marks: {} }
-  const aisle = AISLES_BY_NAME.get(AISLE_MARK.exec(line)?.[1] ?? '')
-  const rest = aisle ? line.replace(AISLE_MARK, '') : line
-  const pricePer = parseQuantityToThousandths(PRICE_PER_MARK.exec(rest)?.[1] ?? '')
-  return {
-    text: pricePer ? rest.replace(PRICE_PER_MARK, '') : rest,
-    marks: { ...(aisle && { aisle }), ...(pricePer && { pricePer }) }
-  }
-}

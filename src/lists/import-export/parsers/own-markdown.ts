@@ -1,9 +1,10 @@
+import { splitOffItemMarks, unescapeMarkdownHeading } from '../../quick-entry/export-marks.ts'
 import { parseHeadingMarks } from '../../quick-entry/headings.ts'
 import { parseItemLine } from '../../quick-entry/line.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
 import type { ParsedFile, ParseFailure } from '../types.ts'
 import { createImportCollector, MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
-import { parseListMark, splitOffItemMarks, unescapeMarkdownHeading } from './markdown-marks.ts'
+import { parseListMark } from './markdown-marks.ts'
 
 /**
  * Parses the Markdown that we export, which has no marker and is recognised by its exact shape. Nothing in it is guessed:

@@ -3,8 +3,8 @@ import {
   type QuickEntryParseOptions,
   type QuickEntryParseResult
 } from '../../quick-entry/entries.ts'
+import { stripCodeFences } from '../../quick-entry/front-matter.ts'
 import type { ImportParseOptions } from '../types.ts'
-import { stripCodeFences } from './front-matter.ts'
 import { normalizeLineEndings } from './line-endings.ts'
 import { detectImportTable } from './table-detection.ts'
 import { readTable } from './table-lines.ts'

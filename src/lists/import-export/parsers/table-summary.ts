@@ -1,6 +1,6 @@
+import { stripCodeFences } from '../../quick-entry/front-matter.ts'
 import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
 import { COLUMN_ROLES, type ColumnRole, type ImportParseOptions } from '../types.ts'
-import { stripCodeFences } from './front-matter.ts'
 import { normalizeLineEndings } from './line-endings.ts'
 import { splitTextIntoWorksheets } from './sheets.ts'
 import { detectImportTable } from './table-detection.ts'

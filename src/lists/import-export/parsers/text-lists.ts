@@ -2,13 +2,14 @@
 
 import { MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
+import { splitOffItemMarks, unescapeMarkdownHeading } from '../../quick-entry/export-marks.ts'
 import { isNameHeader } from '../../quick-entry/headings.ts'
 import { isInCapitals } from '../../quick-entry/line-roles.ts'
 import { decodeTextLines } from '../../quick-entry/text-lines.ts'
 import { readText, type TextReading } from '../../quick-entry/text-reader.ts'
 import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
 import { createImportCollector, type FileLine, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
-import { parseListMark, splitOffItemMarks, unescapeMarkdownHeading } from './markdown-marks.ts'
+import { parseListMark } from './markdown-marks.ts'
 import type { DetectedImportTable } from './table-detection.ts'
 import { readTable } from './table-lines.ts'
 

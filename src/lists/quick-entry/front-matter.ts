@@ -1,4 +1,4 @@
-import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
 
 /** Removes what Markdown puts around a list: code fences and front matter. */
 

@@ -1,0 +1,34 @@
+/** Parses the escapes and item marks of our Markdown exports, which may be imported or pasted. */
+
+import { aisleTexts as en } from '../../i18n/en/aisles.ts'
+import { aisleTexts as es } from '../../i18n/es/aisles.ts'
+import { aisleTexts as pt } from '../../i18n/pt/aisles.ts'
+import { AISLES } from '../aisles/aisle.ts'
+import { parseQuantityToThousandths } from '../amounts/quantity.ts'
+import type { ParsedLine } from './line.ts'
+
+/** Strips Markdown from a heading: enclosing bold markers and backslash escapes. */
+export const unescapeMarkdownHeading = (text: string): string =>
+  (/^\*\*([^*]+)\*\*$/.exec(text)?.[1] ?? text).trim().replace(/\\([!-/:-@[-`{-~])/g, '$1')
+
+/** `pricePer` is only for an item without a price. */
+export type ItemMarks = Pick<ParsedLine, 'aisle' | 'pricePer'>
+
+const AISLES_BY_NAME = new Map(
+  [pt, en, es].flatMap(texts => AISLES.map(aisle => [texts[`aisle.${aisle}`], aisle] as const))
+)
+const PRICE_PER_MARK = / — \*\?\/([\d.,]{1,8})\*$/
+const AISLE_MARK = / — \*([^*]{1,40})\*$/
+
+/** Splits a line into its item and the marks of `formatItemMarks`. Other italics stay in the text. */
+export function splitOffItemMarks(untrimmed: string): { text: string; marks: ItemMarks } {
+  const line = untrimmed.trimEnd()
+  if (!line.endsWith('*')) return { text: untrimmed, marks: {} }
+  const aisle = AISLES_BY_NAME.get(AISLE_MARK.exec(line)?.[1] ?? '')
+  const rest = aisle ? line.replace(AISLE_MARK, '') : line
+  const pricePer = parseQuantityToThousandths(PRICE_PER_MARK.exec(rest)?.[1] ?? '')
+  return {
+    text: pricePer ? rest.replace(PRICE_PER_MARK, '') : rest,
+    marks: { ...(aisle && { aisle }), ...(pricePer && { pricePer }) }
+  }
+}
