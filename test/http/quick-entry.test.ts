@@ -45,16 +45,16 @@ describe('quick entry', () => {
       'leite 0%',
       'ovos'
     ])
-    const rejected = await submitEntry(client, `manteiga\n@Lidl\n${'x'.repeat(141)}`)
+    const rejected = await submitEntry(client, `manteiga\n@Spar sal\n${'x'.repeat(141)}`)
     assert.equal(rejected.status, 400)
     assert.match(extractVisibleText(rejected.text), /Linha 2/)
-    assert.ok(rejected.text.includes('manteiga\n@Lidl'), 'the input is preserved')
+    assert.ok(rejected.text.includes('manteiga\n@Spar sal'), 'the input is preserved')
     assert.equal((await fetchListPageItems(client)).length, 4)
   })
 
   test('a known shop’s heading applies to the lines below it, and is rejected without items', async t => {
     const client = await createSignedInClient(t, site.server)
-    for (const entry of ['Lidl:', '@Lidl:', '@Lidl', '# Lidl', 'leite\nLidl:', 'Lidl:\nAldi:\nleite']) {
+    for (const entry of ['Lidl:', '@Lidl:', '@Lidl', '# Lidl', 'Lidl:\nAldi:']) {
       const rejected = await submitEntry(client, entry)
       assert.equal(rejected.status, 400, entry)
       assert.match(extractVisibleText(rejected.text), /Falta o artigo/)

@@ -11,6 +11,8 @@ export const entryPreviewTexts: Translations<typeof pt> = {
   'preview.js.none': 'Select none',
   'preview.js.add': { one: 'Add {count} item', other: 'Add {count} items' },
   'preview.js.doubts': '{count} to check',
+  'preview.js.makeNote': 'Make it a note',
+  'preview.js.leaveOut': 'Leave it out',
   'preview.js.nothing': 'Select at least one item.',
   'preview.js.reading': 'Reading the table…',
   'preview.js.later': 'This table will be read when it is sent. You can add it now.',

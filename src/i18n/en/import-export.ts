@@ -51,6 +51,7 @@ export const importExportTexts: Translations<typeof pt> = {
   'import.role.list': 'List name',
   'import.role.nothing': 'Left out',
   'doubt.js.label': 'This heading is not one of your shops, so it goes into the notes of its items.',
+  'doubt.js.newShop': 'This heading is not one of your shops, but it was read as a shop.',
   'doubt.js.mayBeHeading': 'This was read as an item, but it may be a title or a heading.',
   'doubt.js.severalItems': 'This was read as one item. If it is several, put each on its own line.',
   'import.layout': 'It is not clear what the columns of this table hold. Check the items.',

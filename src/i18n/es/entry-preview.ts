@@ -11,6 +11,8 @@ export const entryPreviewTexts: Translations<typeof pt> = {
   'preview.js.none': 'Desmarcar todos',
   'preview.js.add': { one: 'Añadir {count} artículo', other: 'Añadir {count} artículos' },
   'preview.js.doubts': '{count} por revisar',
+  'preview.js.makeNote': 'Es una nota',
+  'preview.js.leaveOut': 'Dejar fuera',
   'preview.js.nothing': 'Marca al menos un artículo.',
   'preview.js.reading': 'Leyendo la tabla…',
   'preview.js.later': 'Esta tabla se leerá al enviarla. Ya puedes añadirla.',

@@ -51,6 +51,7 @@ export const importExportTexts: Translations<typeof pt> = {
   'import.role.list': 'Nombre de la lista',
   'import.role.nothing': 'Se deja fuera',
   'doubt.js.label': 'Este título no es una de tus tiendas, así que va a la nota de sus artículos.',
+  'doubt.js.newShop': 'Este título no es una de tus tiendas, pero se ha leído como tienda.',
   'doubt.js.mayBeHeading': 'Se ha leído como un artículo, pero puede ser un título.',
   'doubt.js.severalItems': 'Se ha leído como un solo artículo. Si son varios, escribe uno por línea.',
   'import.layout': 'No está claro qué contiene cada columna de esta tabla. Revisa los artículos.',

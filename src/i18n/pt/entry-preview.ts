@@ -8,6 +8,8 @@ export const entryPreviewTexts = {
   'preview.js.none': 'Desmarcar todos',
   'preview.js.add': { one: 'Adicionar {count} artigo', other: 'Adicionar {count} artigos' },
   'preview.js.doubts': '{count} para rever',
+  'preview.js.makeNote': 'É uma nota',
+  'preview.js.leaveOut': 'Deixar de fora',
   'preview.js.nothing': 'Marque pelo menos um artigo.',
   'preview.js.reading': 'A ler a tabela…',
   'preview.js.later': 'Esta tabela só é lida quando for enviada. Pode adicioná-la já.',

@@ -48,6 +48,7 @@ export const importExportTexts = {
   'import.role.list': 'Nome da lista',
   'import.role.nothing': 'Fica de fora',
   'doubt.js.label': 'Este título não é uma das suas lojas, por isso vai para a nota dos artigos.',
+  'doubt.js.newShop': 'Este título não é uma das suas lojas, mas foi lido como loja.',
   'doubt.js.mayBeHeading': 'Foi lido como um artigo, mas pode ser um título.',
   'doubt.js.severalItems': 'Foi lido como um só artigo. Se forem vários, escreva um por linha.',
   'import.layout': 'Não é claro o que contém cada coluna desta tabela. Verifique os artigos.',

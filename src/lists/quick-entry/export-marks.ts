@@ -6,6 +6,7 @@ import { aisleTexts as pt } from '../../i18n/pt/aisles.ts'
 import { AISLES } from '../aisles/aisle.ts'
 import { parseQuantityToThousandths } from '../amounts/quantity.ts'
 import type { ParsedLine } from './line.ts'
+import type { TextLine } from './text-lines.ts'
 
 /** Strips Markdown from a heading: enclosing bold markers and backslash escapes. */
 export const unescapeMarkdownHeading = (text: string): string =>
@@ -32,3 +33,13 @@ export function splitOffItemMarks(untrimmed: string): { text: string; marks: Ite
     marks: { ...(aisle && { aisle }), ...(pricePer && { pricePer }) }
   }
 }
+
+export function parseLineMarks(line: TextLine): TextLine & { marks: ItemMarks } {
+  const { text, marks } = splitOffItemMarks(line.content)
+  return { ...line, content: text.startsWith('#') ? unescapeMarkdownHeading(text) : text, marks }
+}
+
+/** Returns whether a text with an export's shape is certainly one, as it has a list's mark or an aisle. */
+export const hasExportMarks = (text: string): boolean =>
+  /^\*(?:(?:Preços em|Prices in|Precios en) [A-Z]{3}|Modelo|Template|Plantilla)\*/m.test(text) ||
+  AISLES_BY_NAME.has(/ — \*([^*]{1,40})\*$/m.exec(text)?.[1] ?? '')

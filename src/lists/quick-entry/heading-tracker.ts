@@ -1,11 +1,12 @@
 import type { Aisle } from '../aisles/aisle.ts'
 import { isAisleNumber } from '../aisles/headings.ts'
-import { type Heading, isExplicit, labelToNote } from './headings.ts'
+import { createKnownShopCheck, type Heading, isExplicit, labelToNote } from './headings.ts'
+import type { LineRemark } from './remarks.ts'
 
 export interface TrackedHeading extends Heading {
   line: number
-  /** Set once an item or a subheading has followed. */
-  hasLines?: boolean
+  /** The line of the heading that ends this one. */
+  endLine?: number
   /** Set once an item has followed without a subheading in between. */
   hasOwnItems?: boolean
   /** Set once it has applied to an item. */
@@ -43,10 +44,10 @@ export function createHeadingTracker() {
     headings,
 
     begin(heading: Heading, line: number): void {
-      const parents = open.filter(outer => contains(outer, heading))
-      for (const parent of parents) parent.hasLines = true
+      const parents = open.filter(outer => contains(outer, heading) && outer.kind !== heading.kind)
+      for (const outer of open) if (!parents.includes(outer)) outer.endLine = line
       const tracked = { ...heading, line }
-      open = [...parents.filter(({ kind }) => kind !== heading.kind), tracked]
+      open = [...parents, tracked]
       // An empty heading only ends the one before it.
       if (heading.text !== '' || heading.kind === 'title') headings.push(tracked)
     },
@@ -58,7 +59,7 @@ export function createHeadingTracker() {
 
     /** Returns the context of the next item. A shop's heading does not apply to an item that names its own. */
     applyToItem(hasOwnShop: boolean): HeadingContext {
-      Object.assign(open[open.length - 1] ?? {}, { hasLines: true, hasOwnItems: true })
+      Object.assign(open[open.length - 1] ?? {}, { hasOwnItems: true })
       const { aisle, text = '' } = use('aisle') ?? {}
       return {
         shop: hasOwnShop ? '' : (use('shop')?.text ?? ''),
@@ -67,4 +68,14 @@ export function createHeadingTracker() {
       }
     }
   }
+}
+
+/** Returns a doubt for each heading that became a shop only because of the text's layout. */
+export function findNewShopDoubts(headings: readonly TrackedHeading[], shops: readonly string[] = []): LineRemark[] {
+  const used = headings.filter(heading => heading.kind === 'shop' && heading.isUsed && isExplicit(heading))
+  if (used.length === 0) return []
+  const isKnown = createKnownShopCheck(shops)
+  return used
+    .filter(({ mark, text }) => mark !== 'atSign' && !isKnown(text))
+    .map(({ line, text }) => ({ line, text, why: { key: 'doubt.js.newShop' } }))
 }

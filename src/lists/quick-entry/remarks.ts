@@ -19,4 +19,6 @@ export interface OutlineLine {
   line: number
   text: string
   kind: HeadingKind | 'aside'
+  /** The first line to which a heading no longer applies; undefined if it applies to the end. */
+  endLine?: number
 }

@@ -2,9 +2,10 @@
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { MAX_QUICK_ENTRY_LINES, parseQuickEntryText } from './entries.ts'
+import { stripMarkup } from './markup.ts'
 import { isRecipeFact } from './recipe-outline.ts'
 import { scaleIngredientLine } from './scaling.ts'
-import { decodeTextLines, LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from './text-lines.ts'
+import { decodeTextLines, INLINE_BREAK, LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from './text-lines.ts'
 import { OUTLINE_WORDS } from './words/index.ts'
 
 export const MAX_SERVINGS = 999
@@ -31,7 +32,7 @@ const isServingsWord = (word = ''): boolean => OUTLINE_WORDS.servings.has(foldCa
 
 /** Finds the first line such as `Serves 4` or `Para 4 pessoas`. */
 export function findServings(text: string): Servings | undefined {
-  for (const { line, content } of decodeTextLines(text, MAX_QUICK_ENTRY_LINES).lines) {
+  for (const { line, content } of decodeTextLines(stripMarkup(text).text, MAX_QUICK_ENTRY_LINES).lines) {
     if (!isRecipeFact(content)) continue
     for (const { 0: written, index = 0 } of content.matchAll(COUNT)) {
       const [before, after] = [content.slice(0, index), content.slice(index + written.length)]
@@ -51,8 +52,9 @@ export function changeServings(
   count: number,
   language: 'pt' | 'en' | 'es'
 ): ScaledRecipe | undefined {
-  const servings = findServings(recipe.text)
-  const parsed = parseQuickEntryText(recipe.text)
+  const plain = stripMarkup(recipe.text).text.split(INLINE_BREAK).join('\n')
+  const servings = findServings(plain)
+  const parsed = parseQuickEntryText(plain)
   if (!servings || !parsed.ok) return undefined
   const earlier = Array.from(recipe.originals.matchAll(ORIGINAL), ([, base, text = '', shown]) => ({
     base: Number(base),
@@ -61,7 +63,7 @@ export function changeServings(
   }))
   const itemLines = new Set(parsed.entries.map(({ line }) => line))
   const originals: string[] = []
-  const lines = recipe.text.split(LINE_BREAK).map((shown, index) => {
+  const lines = plain.split(LINE_BREAK).map((shown, index) => {
     const line = index + 1
     if (line === servings.line) return servings.before + count + servings.after
     if (line < servings.line || !itemLines.has(line)) return shown

@@ -3,6 +3,7 @@
 import { stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
 import { parsePastedChatMessage } from './chat-messages.ts'
 import { isNameHeader } from './headings.ts'
+import { stripMarkup } from './markup.ts'
 import { ITEM_NOTE_LINE_REGEX, LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from './text-lines.ts'
 
 /** How many lines are sampled to detect a table and to guess its columns. */
@@ -40,8 +41,8 @@ function mayBeRow(line: string): boolean {
 
 /** Returns false if a text is certainly read line by line. */
 export function mayBeTable(text: string): boolean {
-  const lines = text
-    .trim()
+  const lines = stripMarkup(text)
+    .text.trim()
     .split(LINE_BREAK, SAMPLE_ROWS)
     .map(line => line.slice(0, MAX_QUICK_ENTRY_LINE_LENGTH))
   if (parsePastedChatMessage(lines[0] ?? '', lines[1])) return false

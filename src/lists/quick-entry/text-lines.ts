@@ -9,6 +9,8 @@ import type { OutlineLine } from './remarks.ts'
 export const MAX_QUICK_ENTRY_LINE_LENGTH = 600
 export const ITEM_NOTE_LINE_REGEX = /^\s+> ?(.*)$/
 export const LINE_BREAK = /\r\n|[\n\r\u2028\u2029]/
+/** Starts a new line that has the same number, where HTML has a `<br>`. */
+export const INLINE_BREAK = '\v'
 
 export interface TextLine {
   /** The line number, from 1. */
@@ -30,13 +32,17 @@ export interface DecodedText {
   excessLine?: number
 }
 
+function* iterateParts(lines: readonly string[]): Generator<[index: number, part: string]> {
+  for (const [index, line] of lines.entries()) for (const part of line.split(INLINE_BREAK)) yield [index, part]
+}
+
 export function decodeTextLines(text: string, maxLines = Number.POSITIVE_INFINITY): DecodedText {
   const decoded: DecodedText = { lines: [], longLines: [], asides: [] }
   const rawLines = text.split(LINE_BREAK)
   let previous: TextLine | undefined
   let startsParagraph = true
   let count = 0
-  for (const [index, raw] of rawLines.entries()) {
+  for (const [index, raw] of iterateParts(rawLines)) {
     const line = index + 1
     const mayBeMessage = raw !== '' && raw.length <= MAX_QUICK_ENTRY_LINE_LENGTH
     const message = mayBeMessage ? parsePastedChatMessage(raw, rawLines[index + 1]) : undefined

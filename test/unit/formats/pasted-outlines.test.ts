@@ -41,7 +41,7 @@ test('a typed unknown heading goes into the notes, and becomes a shop once it is
     for (const text of [`${heading}:\nsal`, `## ${heading}\nsal`, `--- ${heading} ---\nsal`]) {
       assertPastes({ [text]: `«sal» (${heading}) | doubt.js.label` })
       assertPastes({ [text]: `«sal» @${heading}` }, { shops: [heading] })
-      assert.equal(describeImport(text), `«sal» @${heading}`)
+      assert.equal(describeImport(text), `«sal» @${heading} | doubt.js.newShop`)
     }
   }
 })
@@ -57,7 +57,7 @@ test('an introduction is no shop, and an empty aisle no error', () => {
 test('a pasted export or sent list keeps its shops and names', () =>
   assertPastes({
     '# Casa\n\n*Prices in EUR*\n\n## Zé\n\n- [x] 2 broas 1.00 €\n\n##\n\n- [ ] Total': '✓ 2 «broas» @Zé 100¢, «Total»',
-    '[10:33, 18/12/2026] Ana: - sal\n\n# Zé\n- leeks, chopped': '«sal», «leeks, chopped» @Zé'
+    '[10:33, 18/12/2026] Ana: - sal\n\n# Zé\n- leeks, chopped': '«sal», «leeks, chopped» @Zé | doubt.js.newShop'
   }))
 
 test('numbered aisles are headings, or else doubts', () =>

@@ -55,6 +55,9 @@ function assertRoundTrips(lists: ListData[], format: ExportFormat, language: Lan
   const file = serializeListsForExport(lists, format, language)
   const expected = { status: 'parsed', lists: withAllFields(asWritten(lists, format)), unread: [], doubts: [] }
   const parsed = parseImportText(file)
+  // Markdown without our marks may be somebody else's, so its unknown shops are doubts.
+  if (format === 'md' && parsed.status === 'parsed')
+    parsed.doubts = parsed.doubts.filter(({ why }) => why.key !== 'doubt.js.newShop')
   assert.deepEqual(
     parsed.status === 'parsed' ? { ...parsed, lists: withAllFields(parsed.lists) } : parsed,
     expected,

@@ -239,7 +239,7 @@ describe('several tables in a text', () => {
       ['| Item | Qty |\n|---|---|\n| milk | 2 |\n\n| Qty | Product |\n|--:|:--|\n| 3 | pears |', '2 milk; 3 pears'],
       [
         '# Semana\n\n## Zé\n\nProduto | Qtd\n--- | ---\nsal \\| fino | 2\n\n## Bebidas\n\n| Produto | Qtd |\n|-|-|\n| sumo | 1 |\n\n- [x] 2 águas\n\nBoas compras!',
-        '2 sal | fino @Zé; 1 sumo #drinks; 2 águas #drinks ✓ ! 17 file.aside'
+        '2 sal | fino @Zé; 1 sumo #drinks; 2 águas #drinks ✓ ! 17 file.aside ! 3 doubt.js.newShop'
       ],
       ['Lidl;\nProducto;Cantidad\nsal;2\n;\nLimpieza;\nProducto;Cantidad\nlejía;1', '2 sal @Lidl; 1 lejía #household'],
       ['With name, quantity, price\n\n| Item | Qty |\n|-|-|\n| milk | 2 |', '2 milk'],

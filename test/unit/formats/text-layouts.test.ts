@@ -23,15 +23,15 @@ const CASES: Record<string, [text: string, expected: string][]> = {
   'combines shops, aisles and the headings of recipes': [
     [
       '# Casa\n\n## Lidl\n### Frutas\n- uvas\n### Bebidas\n- sumo\n## Aldi\n- sal',
-      'Casa: «uvas» @Lidl #produce, «sumo» @Lidl #drinks, «sal» @Aldi'
+      'Casa: «uvas» @Lidl #produce, «sumo» @Lidl #drinks, «sal» @Aldi | doubt.js.newShop | doubt.js.newShop'
     ],
     [
       'Lidl:\nFrutas:\n- uvas\nBebidas:\n- sumo\nAldi:\n- sal',
-      '«uvas» @Lidl #produce, «sumo» @Lidl #drinks, «sal» @Aldi'
+      '«uvas» @Lidl #produce, «sumo» @Lidl #drinks, «sal» @Aldi | doubt.js.newShop | doubt.js.newShop'
     ],
-    ['Lidl:\n- sal\n\nFrutas:\n- uvas', '«sal» @Lidl, «uvas» #produce'],
+    ['Lidl:\n- sal\n\nFrutas:\n- uvas', '«sal» @Lidl, «uvas» #produce | doubt.js.newShop'],
     ['# Pasta\n\n## For the sauce\n- 2 onions', 'Pasta: 2 «onions» | file.aside'],
-    ['# Semana\n\n## Frutaria da Esquina\n- 5 kiwis', 'Semana: 5 «kiwis» @Frutaria da Esquina']
+    ['# Semana\n\n## Frutaria da Esquina\n- 5 kiwis', 'Semana: 5 «kiwis» @Frutaria da Esquina | doubt.js.newShop']
   ],
   'reads an aisle that only the layout shows as a heading': [
     ['Groceries\n\nDAIRY\n• Milk (2)\n\nPRODUCE\n• Pears (3)', 'Groceries: 2 «Milk» #dairy, 3 «Pears» #produce'],
@@ -68,7 +68,7 @@ const CASES: Record<string, [text: string, expected: string][]> = {
       '- Total 0% iogurte\n- Colgate Total\n- Total\n- 2 Total',
       '«Total 0% iogurte», «Colgate Total», «Total», 2 «Total»'
     ],
-    ['Lidl:\n- sal\n\nTotal:\n- óleo', '«sal» @Lidl, «óleo» @Total']
+    ['Lidl:\n- sal\n\nTotal:\n- óleo', '«sal» @Lidl, «óleo» @Total | doubt.js.newShop | doubt.js.newShop']
   ],
   'leaves out front matter, and takes its title': [
     ['---\ntags: casa\n---\n- fósforos\n- velas', '«fósforos», «velas» | file.aside'],
@@ -76,7 +76,7 @@ const CASES: Record<string, [text: string, expected: string][]> = {
     ['---\nTags:\n  - a\n  - b\nDate: 2026-01-02\n...\n# Week\n\n- tea', 'Week: «tea» | file.aside'],
     ['+++\ndraft = true\n+++\ntea\njam', '«tea», «jam» | file.aside'],
     ['---\nloja: Lidl\n---\nsal\nmel', '«sal», «mel» | file.aside'],
-    ['---\nLidl:\n- sal\n---\n- mel', '«sal» @Lidl, «mel» @Lidl'],
+    ['---\nLidl:\n- sal\n---\n- mel', '«sal» @Lidl, «mel» @Lidl | doubt.js.newShop'],
     ['---\nleite: 2\n---\nmel', '2 «leite», «mel»']
   ],
   'strips code fences, but not rows that start with backticks': [
@@ -89,15 +89,18 @@ const CASES: Record<string, [text: string, expected: string][]> = {
   'reads the exports of release 1.0 as they were written': [
     [
       '# Casa\n\n- [ ] Total\n- [ ] DAIRY\n- [ ] vale 5€\n\n## Padaria\n\n- [x] 2 broas\n  > de milho\n\n## Talho\n\n- [ ] bifes\n',
-      'Casa: «Total», «DAIRY», «vale 5€», ✓ 2 «broas» @Padaria (de milho), «bifes» @Talho'
+      'Casa: «Total», «DAIRY», «vale 5€», ✓ 2 «broas» @Padaria (de milho), «bifes» @Talho | doubt.js.newShop | doubt.js.newShop'
     ],
     [
       '# Frutas\r\n\r\n## For the sauce\r\n\r\n- [ ] sal\r\n\r\n# Bebidas\r\n\r\n',
-      'Frutas: «sal» @For the sauce | Bebidas:'
+      'Frutas: «sal» @For the sauce | Bebidas: | doubt.js.newShop'
     ]
   ],
   'reads the marks of an export that was edited': [
-    ['# Casa  \n\n## Padaria \n  \n- [ ] chá — *Bebé*  \n- [ ] sal', 'Casa: «chá» @Padaria #baby, «sal» @Padaria'],
+    [
+      '# Casa  \n\n## Padaria \n  \n- [ ] chá — *Bebé*  \n- [ ] sal',
+      'Casa: «chá» @Padaria #baby, «sal» @Padaria | doubt.js.newShop'
+    ],
     ['# Casa\n\n*Prices in CAD*\n\n- [ ] tea $2 — *Baby*\njam', 'Casa CAD: «tea» #baby 200¢, «jam»']
   ]
 }

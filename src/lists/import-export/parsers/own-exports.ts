@@ -37,7 +37,7 @@ export function checkImportSize(start: string, size: number): ParseFailure | und
 /** Parses a text with `\n` line endings. Returns undefined unless it has the shape of an export. */
 export function parseOwnExport(text: string, options: ImportParseOptions): ParsedFile | ParseFailure | undefined {
   if (JSON_START.test(text)) return parseJsonImport(text, options)
-  if (MARKDOWN_START.test(text)) return parseOwnMarkdown(text.trimEnd())
+  if (MARKDOWN_START.test(text)) return parseOwnMarkdown(text.trimEnd(), options)
   const delimiter = findCsvDelimiter(text)
   if (!delimiter) return undefined
   const rows: string[][] = []

@@ -1,8 +1,8 @@
-import { splitOffItemMarks, unescapeMarkdownHeading } from '../../quick-entry/export-marks.ts'
-import { parseHeadingMarks } from '../../quick-entry/headings.ts'
+import { hasExportMarks, splitOffItemMarks, unescapeMarkdownHeading } from '../../quick-entry/export-marks.ts'
+import { createKnownShopCheck, parseHeadingMarks } from '../../quick-entry/headings.ts'
 import { parseItemLine } from '../../quick-entry/line.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
-import type { ParsedFile, ParseFailure } from '../types.ts'
+import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
 import { createImportCollector, MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
 import { parseListMark } from './markdown-marks.ts'
 
@@ -24,7 +24,10 @@ const BLOCK = new RegExp(`${LIST}|${SHOP}|${ITEM}|(?<other>[^])`, 'g')
 const MAX_NOTE_SOURCE_LENGTH = 2 * MAX_IMPORT_VALUE_LENGTH
 
 /** Returns undefined unless the whole text has the shape of an export. */
-export function parseOwnMarkdown(text: string): ParsedFile | ParseFailure | undefined {
+export function parseOwnMarkdown(
+  text: string,
+  { shops = [] }: ImportParseOptions
+): ParsedFile | ParseFailure | undefined {
   const collector = createImportCollector()
   let shop = ''
   for (const { groups = {} } of text.matchAll(BLOCK)) {
@@ -45,6 +48,11 @@ export function parseOwnMarkdown(text: string): ParsedFile | ParseFailure | unde
       const unquoted = note.slice(0, MAX_NOTE_SOURCE_LENGTH).replace(/^ {2}> ?/gm, '')
       collector.addItem(list, { ...value, ...marks, shop, note: unquoted }, line)
     } else shop = unescapeMarkdownHeading(heading)
+  }
+  if (!hasExportMarks(text)) {
+    const isKnown = createKnownShopCheck(shops)
+    for (const name of new Set(collector.parsed.lists.flatMap(({ items }) => items.map(item => item.shop))))
+      if (name && !isKnown(name)) collector.reportWarning(name, { key: 'doubt.js.newShop' })
   }
   return collector.result()
 }

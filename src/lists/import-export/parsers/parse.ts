@@ -1,6 +1,6 @@
 import type { MessageKey } from '../../../i18n/index.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES } from '../../limits.ts'
-import { extractFrontMatter, stripCodeFences } from '../../quick-entry/front-matter.ts'
+import { stripMarkup } from '../../quick-entry/markup.ts'
 import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
 import { findExceededLimit, rejectFile, sanitizeListName, toExcerpt } from './collector.ts'
 import { parseJsonImport } from './json.ts'
@@ -41,17 +41,20 @@ const NON_ITEM_REMARKS: readonly MessageKey[] = ['file.aside', 'file.onlyHeading
 
 function parseOtherText(source: string, options: ImportParseOptions): ParsedFile | ParseFailure {
   if (source.length > MAX_IMPORT_BYTES) return TOO_LARGE_FAILURE
-  const { text, title, others } = extractFrontMatter(stripCodeFences(source))
+  if (/^\s*(?:```\w*\s+)?<(?:!doctype|html|\?xml|table)\b/i.test(source)) return rejectFile('file.page')
+  const { text, removed } = stripMarkup(source)
   const normalized = trimEmptyRows(text)
   if (normalized === '') return rejectFile('file.empty')
-  const lineCount = normalized.split('\n', MAX_IMPORT_LINES + 1).length
+  const lineCount = normalized.split(/[\n\v]/, MAX_IMPORT_LINES + 1).length
   if (lineCount > MAX_IMPORT_LINES) return rejectFile('file.tooManyLines', MAX_IMPORT_LINES)
-  if (/^\s*<(?:!doctype|html|\?xml|div|ul|table)\b/i.test(normalized)) return rejectFile('file.page')
   if (/^\{\\rtf/.test(normalized)) return rejectFile('file.document')
+  const title = removed.find(({ kind }) => kind === 'title')?.text ?? ''
   const parsed = parseSheets(splitTextIntoWorksheets(normalized), title, options)
-  if (others && parsed.status === 'parsed')
-    parsed.unread.unshift({ line: 1, text: toExcerpt(others), why: { key: 'file.aside' } })
-  return parsed
+  if (parsed.status !== 'parsed') return parsed
+  const asides = removed.filter(({ kind }) => kind === 'aside')
+  const unread = asides.map(({ line, text }) => ({ line, text: toExcerpt(text), why: { key: 'file.aside' } as const }))
+  const file = { ...parsed, unread: [...unread, ...parsed.unread] }
+  return findExceededLimit(file, 0) ?? file
 }
 
 function parseSheet(text: string, options: ImportParseOptions): ParsedFile | ParseFailure {

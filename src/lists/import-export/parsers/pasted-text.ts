@@ -3,7 +3,6 @@ import {
   type QuickEntryParseOptions,
   type QuickEntryParseResult
 } from '../../quick-entry/entries.ts'
-import { stripCodeFences } from '../../quick-entry/front-matter.ts'
 import type { ImportParseOptions } from '../types.ts'
 import { normalizeLineEndings } from './line-endings.ts'
 import { detectImportTable } from './table-detection.ts'
@@ -14,8 +13,8 @@ export function parsePastedText(
   text: string,
   options: QuickEntryParseOptions & ImportParseOptions = {}
 ): QuickEntryParseResult {
-  return parseQuickEntryText(text, options, () => {
-    const table = detectImportTable(stripCodeFences(normalizeLineEndings(text.replace(/^\ufeff/, ''))))
+  return parseQuickEntryText(text, options, plain => {
+    const table = detectImportTable(normalizeLineEndings(plain.replace(/^\ufeff/, '')))
     return table && (readTable(table, options, false) ?? 'tooManyRows')
   })
 }

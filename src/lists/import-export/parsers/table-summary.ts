@@ -1,4 +1,4 @@
-import { stripCodeFences } from '../../quick-entry/front-matter.ts'
+import { stripMarkup } from '../../quick-entry/markup.ts'
 import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
 import { COLUMN_ROLES, type ColumnRole, type ImportParseOptions } from '../types.ts'
 import { normalizeLineEndings } from './line-endings.ts'
@@ -55,7 +55,7 @@ export function summarizeImportTables(text: string, options: ImportParseOptions)
     const start = sheet.text.slice(0, Math.min(remaining, MAX_EXAMINED_SHEET_LENGTH))
     remaining -= start.length
     const normalized = normalizeLineEndings(start.replace(/^\ufeff/, ''))
-    const table = JSON_START.test(normalized) ? undefined : detectImportTable(stripCodeFences(normalized))
+    const table = JSON_START.test(normalized) ? undefined : detectImportTable(stripMarkup(normalized).text)
     if (!table || isOwnExport(table.rows)) continue
     for (const section of divideIntoSections(table, options, SAMPLE_ROWS * MAX_TABLES)) {
       const summary = summarizeSection(section)

@@ -2,7 +2,8 @@
 
 import { MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
-import { splitOffItemMarks, unescapeMarkdownHeading } from '../../quick-entry/export-marks.ts'
+import { parseLineMarks } from '../../quick-entry/export-marks.ts'
+import { findNewShopDoubts } from '../../quick-entry/heading-tracker.ts'
 import { isNameHeader } from '../../quick-entry/headings.ts'
 import { isInCapitals } from '../../quick-entry/line-roles.ts'
 import { decodeTextLines } from '../../quick-entry/text-lines.ts'
@@ -52,7 +53,8 @@ function collectLists(lines: readonly FileLine[], reading: TextReading, options:
   // A chat repeats its senders.
   for (const { text, line, kind } of new Map(reading.asides.map(aside => [aside.text, aside])).values())
     if (kind === 'aside' && !isNameHeader(text)) reportSkipped(text, { key: 'file.aside' }, line)
-  for (const { text, why, line } of reading.doubts) reportWarning(text, why, line)
+  const shopDoubts = lines.some(({ listMark }) => listMark) ? [] : findNewShopDoubts(reading.headings, options.shops)
+  for (const { text, why, line } of [...shopDoubts, ...reading.doubts]) reportWarning(text, why, line)
   return collector.result()
 }
 
@@ -62,9 +64,8 @@ export function parsePlainTextImport(text: string, options: ImportParseOptions):
   if (decoded.lines.filter(({ content }) => !content.startsWith('#')).length > MAX_ITEM_LINES)
     return TOO_MANY_ITEMS_FAILURE
   const lines = decoded.lines.map((line): FileLine => {
-    const { text: content, marks } = splitOffItemMarks(line.content)
-    const listMark = line.notes.length === 0 ? parseListMark(content) : undefined
-    return { ...line, content: content.startsWith('#') ? unescapeMarkdownHeading(content) : content, marks, listMark }
+    const listMark = line.notes.length === 0 ? parseListMark(line.content) : undefined
+    return { ...parseLineMarks(line), listMark }
   })
   const reading = readText({ ...decoded, lines: lines.filter(({ listMark }) => !listMark) }, options, true)
   for (const { line, content, notes } of decoded.longLines) {

@@ -51,18 +51,13 @@ test('skips a list title in the first line, with or without a colon', () => {
   assertParsesWithKnownShops('- Compras\n- leite', '|Compras', '|leite')
 })
 
-test('a heading with no items below it is an error', () => {
+test('a text of nothing but headings is an error', () => {
   const errorLines: Record<string, number[]> = {
     'Lidl:': [1],
     'Pingo Doce :': [1],
     'Lista:': [1],
     '@Lidl @Aldi:': [1],
-    'leite\nLidl:': [2],
-    'leite\n# Lidl\n\n': [2],
-    'Lidl:\nAldi:\nleite': [1],
-    'Lidl:\n- [ ]\nAldi:\nleite': [1],
-    '# Lidl\n# Aldi\nleite\n## Praça': [1, 4],
-    'Lidl:\nLista:\nleite': [1]
+    'Lidl:\nAldi:': [1]
   }
   for (const [text, lines] of Object.entries(errorLines)) {
     assert.deepEqual(

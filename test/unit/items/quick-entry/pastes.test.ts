@@ -101,7 +101,7 @@ test('rejects a line that is only a shop, is empty, is too long or has control c
 })
 
 test('rejects the whole paste and reports each invalid line', () => {
-  assert.deepEqual(getQuickEntryErrorsOrFail(`leite\n@Lidl\n\npão\n${'a'.repeat(141)}\n\u0001`), [
+  assert.deepEqual(getQuickEntryErrorsOrFail(`leite\n@Lidl sal\n\npão\n${'a'.repeat(141)}\nmel\u0001`), [
     '2 quick.onlyShop',
     '5 field.tooLong',
     '6 field.controlCharacters'
