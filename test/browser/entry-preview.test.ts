@@ -66,7 +66,7 @@ describe('the preview of several lines', BROWSER_SUITE_OPTIONS, () => {
     await expectItemsOnServer(client, ['5 bananas'])
   })
 
-  test('makes an unknown heading a shop in one tap, is accessible, and sends the text if nothing is unchecked', async t => {
+  test('makes an unknown heading a shop in one tap, and is accessible', async t => {
     const { page } = await signUpAndOpenListPage(t, site, { ...PHONE, colorScheme: 'dark' })
     await locateQuickEntryField(page).fill('Tesco:\nmel\nchá')
     await locatePreview(page).locator('li', { hasText: MAKE_SHOP }).locator('.note').waitFor()
@@ -74,11 +74,7 @@ describe('the preview of several lines', BROWSER_SUITE_OPTIONS, () => {
       assert.deepEqual(await find(page), [])
     await clickButton(locatePreview(page), `${MAKE_SHOP}: Tesco`)
     await locateBox(page, 'mel @Tesco').waitFor()
-    const [request] = await Promise.all([
-      page.waitForRequest(/\/listas\/\d+\/$|\/carrinho\/$/),
-      locateQuickEntryButton(page).click()
-    ])
-    assert.deepEqual([request.postDataJSON().entry, request.postDataJSON().chosen], ['@Tesco:\nmel\nchá', undefined])
+    await locateQuickEntryButton(page).click()
     await expectListRows(page, ['1 mel Tesco', '1 chá Tesco'])
   })
 

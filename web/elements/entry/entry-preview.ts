@@ -1,6 +1,7 @@
 import type { PreviewResponse } from '../../../src/lists/items/preview-format.ts'
-import type { QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
+import { findNoteError, type QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
 import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
+import { isPriceForEachDoubtful } from '../../../src/lists/quick-entry/price-doubts.ts'
 import { changeServings, findServings } from '../../../src/lists/quick-entry/servings.ts'
 import { mayBeTable } from '../../../src/lists/quick-entry/table-hint.ts'
 import { LINE_BREAK } from '../../../src/lists/quick-entry/text-lines.ts'
@@ -11,6 +12,7 @@ import { getPageLanguage, t } from '../../shared/texts.ts'
 import { findItemRowElements } from '../list/item-rows.ts'
 import { isShownAtEntryField, onEntryErrorChange } from './entry-error.ts'
 import { applyKnownNames, knownToAccount, readEntryText, toOptimisticRows } from './entry-reading.ts'
+import { applyChoices } from './preview-choices.ts'
 import { type OffPageItems, type PreviewItem, toPreviewItems } from './preview-items.ts'
 import { fetchPreview, toChosenItemFields } from './preview-request.ts'
 import { createErrorRows, createPreviewRows, findDoubtLine } from './preview-rows.ts'
@@ -27,12 +29,16 @@ interface PreviewSubmission {
 
 const splitLines = (text: string): string[] => text.split(LINE_BREAK)
 
-export const needsPreview = (text: string): boolean => splitLines(text.trim()).length > 1 || mayBeTable(text)
+export function needsPreview(text: string): boolean {
+  if (splitLines(text.trim()).length > 1 || mayBeTable(text)) return true
+  const parsed = readEntryText(text)
+  return parsed.ok && parsed.doubts.length > 0 && parsed.entries.some(isPriceForEachDoubtful)
+}
 
 /**
- * Shows the items of several lines or a table in the quick-entry field, each with a checkbox. Lines are read here, and
- * again once the server has sent the account's shops; a table is read by the server. To open a text in the preview, put
- * it into the field and dispatch `input`.
+ * Shows the items of several lines, a table or a line with a doubtful price in the quick-entry field, each with a
+ * checkbox. Lines are read here, and again once the server has sent the account's shops; a table is read by the server.
+ * To open a text in the preview, put it into the field and dispatch `input`.
  */
 class EntryPreview extends HTMLElement {
   private readonly status = createElement('p', 'hint')
@@ -43,6 +49,8 @@ class EntryPreview extends HTMLElement {
 
   private items: PreviewItem[] = []
   private readonly uncheckedKeys = new Set<string>()
+  /** @see applyChoices */
+  private readonly chosenByKey = new Map<string, string>()
   /** @see ScaledRecipe */
   private originals = ''
   /** The user's choices in the column chooser, as its field `columns` holds them. */
@@ -71,13 +79,17 @@ class EntryPreview extends HTMLElement {
   get submission(): PreviewSubmission | undefined {
     if (!this.isOpen) return undefined
     const { items, checkedEntries } = this
+    const hasChoices = this.columns !== '' || this.chosenByKey.size > 0
     if (items.length === 0) {
       // Sending the whole text would discard the user's choices.
       const reason = this.firstError ?? (this.isWaiting && t('preview.js.reading'))
-      return reason && (this.uncheckedKeys.size > 0 || this.columns !== '') ? { error: reason } : {}
+      return reason && (this.uncheckedKeys.size > 0 || hasChoices) ? { error: reason } : {}
     }
     const rows = toOptimisticRows(checkedEntries)
-    if (rows.length === items.length && this.columns === '') return { rows }
+    if (rows.length === items.length && !hasChoices) return { rows }
+    // A heading that became a note may not fit.
+    const noteError = checkedEntries.map(({ note }) => findNoteError(note)).find(Boolean)
+    if (noteError) return { error: `${t('file.column.note')}: ${t(noteError.key, noteError.params)}` }
     const error = rows.length === 0 ? t('preview.js.nothing') : findCurrencyError(checkedEntries)
     return error ? { error } : { rows, fields: toChosenItemFields(checkedEntries) }
   }
@@ -113,6 +125,7 @@ class EntryPreview extends HTMLElement {
       this.render()
     } else {
       this.uncheckedKeys.clear()
+      this.chosenByKey.clear()
       this.originals = ''
       this.replaceChildren()
     }
@@ -147,6 +160,8 @@ class EntryPreview extends HTMLElement {
       this.columns = table?.columns ?? ''
     }
     this.render()
+    // The list's earlier choice may have settled the price of a single line, which then gets its hints back.
+    if (!needsPreview(this.field.value)) this.field.dispatchEvent(new Event('input'))
     if (columnChoice && !response) setElementTextIfChanged(this.status, t('preview.js.noColumns'))
   }
 
@@ -158,7 +173,8 @@ class EntryPreview extends HTMLElement {
 
   private render(): void {
     const parsed = this.read()
-    this.items = parsed?.ok ? toPreviewItems(parsed.entries, this.offPage) : []
+    const entries = parsed?.ok && applyChoices(parsed, this.chosenByKey).reading.entries
+    this.items = entries ? toPreviewItems(entries, this.offPage) : []
     this.replaceContent(parsed ? this.createContent(parsed) : [])
     this.showSelection()
   }
@@ -178,7 +194,8 @@ class EntryPreview extends HTMLElement {
       list.append(...createErrorRows(parsed.errors, messages, splitLines(this.field.value)))
       return [...chooser, list]
     }
-    list.append(...createPreviewRows(parsed, this.items, messages, findServings(this.field.value)))
+    const { reading, choices } = applyChoices(parsed, this.chosenByKey)
+    list.append(...createPreviewRows(reading, this.items, messages, findServings(this.field.value), choices))
     const generalDoubts = parsed.doubts.flatMap((doubt, index) =>
       findDoubtLine(doubt) === undefined ? createElement('p', 'note', messages[index]) : []
     )
@@ -236,7 +253,7 @@ class EntryPreview extends HTMLElement {
   private readonly onClick = ({ target }: Event): void => {
     const button = (target as Element).closest('button')
     if (button?.name === 'toggle') this.toggleAll()
-    else if (button?.name === 'shop') this.replaceLine(Number(button.dataset.line), button.value)
+    else if (button?.name === 'choice') this.toggleChoice(button.dataset.key ?? '', button.value)
     else if (button?.name === 'servings') this.scaleTo(Number(button.value))
     else if (button?.name === 'do') {
       // The button will be hidden in its closed column.
@@ -264,12 +281,10 @@ class EntryPreview extends HTMLElement {
     this.showSelection()
   }
 
-  private replaceLine(line: number, text: string): void {
-    const { field } = this
-    const lines = splitLines(field.value)
-    lines[line - 1] = text
-    field.value = lines.join('\n')
-    field.dispatchEvent(new Event('input'))
+  private toggleChoice(key: string, option: string): void {
+    if (this.chosenByKey.get(key) === option) this.chosenByKey.delete(key)
+    else this.chosenByKey.set(key, option)
+    this.render()
   }
 }
 

@@ -3,13 +3,13 @@
 import { formatItemQuantityLabel } from '../../../src/lists/amounts/quantity.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../src/lists/prices/labels.ts'
 import type { QuickEntryLineError, QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
-import { formatExplicitShopHeading } from '../../../src/lists/quick-entry/headings.ts'
 import type { LineRemark, OutlineLine } from '../../../src/lists/quick-entry/remarks.ts'
 import { MAX_SERVINGS, type Servings } from '../../../src/lists/quick-entry/servings.ts'
 import { createElement } from '../../shared/dom.ts'
 import { type MessageKey, t } from '../../shared/texts.ts'
 import { createPriceFormat } from '../list/price-rows.ts'
 import { isShownAtEntryField } from './entry-error.ts'
+import type { Choice, ChoiceOption } from './preview-choices.ts'
 import type { PreviewItem } from './preview-items.ts'
 import { getCurrencyOfLines } from './price-preview.ts'
 
@@ -22,6 +22,14 @@ const KIND_TEXTS: Record<OutlineLine['kind'], MessageKey> = {
   section: 'preview.js.title',
   label: 'file.column.note',
   aside: 'preview.js.aside'
+}
+
+const OPTION_TEXTS: Record<ChoiceOption, MessageKey> = {
+  shop: 'offer.shop',
+  label: 'preview.js.makeNote',
+  aside: 'preview.js.leaveOut',
+  each: 'price.js.choice.each',
+  all: 'price.js.choice.all'
 }
 
 /** Returns the line at which a doubt is shown; undefined if it concerns the whole text. */
@@ -58,19 +66,22 @@ function createItemRow({ entry, key, shop, isListed }: PreviewItem, format: Pric
   return createParent('li', '', createParent('label', '', box, text))
 }
 
-function createOutlineRow({ line, text, kind }: OutlineLine, isAloneOnLine: boolean): HTMLElement {
+function createOutlineRow({ text, kind }: OutlineLine): HTMLElement {
   const name = createUserText(text, kind === 'aside' ? '' : 'strong')
-  const row = createParent('li', 'outline', name, createElement('small', '', t(KIND_TEXTS[kind])))
-  // The button replaces the whole line, which in a table may hold more.
-  const shopHeading = kind === 'label' && isAloneOnLine && formatExplicitShopHeading(text)
-  if (shopHeading) {
-    const label = t('offer.shop', { count: 1 })
-    const button = Object.assign(createElement('button', 'second', label), { name: 'shop', value: shopHeading })
-    button.dataset.line = String(line)
-    button.setAttribute('aria-label', `${label}: ${text}`)
-    row.append(button)
-  }
-  return row
+  return createParent('li', 'outline', name, createElement('small', '', t(KIND_TEXTS[kind])))
+}
+
+/** Creates toggle buttons. They stay after a tap, so that the focus stays too, and a second tap reverts the choice. */
+function createChoiceButtons({ key, options, chosen }: Choice, subject: string): HTMLElement {
+  const buttons = options.map(value => {
+    const label = t(OPTION_TEXTS[value], { count: 1 })
+    const button = Object.assign(createElement('button', 'second', label), { name: 'choice', value })
+    button.dataset.key = key
+    button.setAttribute('aria-label', `${label}: ${subject}`)
+    button.setAttribute('aria-pressed', String(value === chosen))
+    return button
+  })
+  return createParent('span', 'readings', ...buttons)
 }
 
 function createServingsRow({ count, before, after }: Servings, text: string): HTMLElement {
@@ -93,12 +104,12 @@ export function createPreviewRows(
   { entries, outline, doubts, ignored }: QuickEntryParseResult & { ok: true },
   items: readonly PreviewItem[],
   messages: readonly string[],
-  servings: Servings | undefined
+  servings: Servings | undefined,
+  choices: ReadonlyMap<LineRemark, Choice>
 ): HTMLElement[] {
   const format = createPriceFormat(getCurrencyOfLines(entries))
-  const usedLines = [...entries, ...outline.filter(({ kind }) => kind !== 'aside')].map(({ line }) => line)
-  const isAlone = (line: number) => usedLines.indexOf(line) === usedLines.lastIndexOf(line)
-  const isUnused = ({ kind, text }: OutlineLine) => (kind === 'shop' || kind === 'label') && ignored.includes(text)
+  const isUnused = ({ kind, text, line }: OutlineLine) =>
+    (kind === 'shop' || kind === 'label') && ignored.includes(text) && !doubts.some(doubt => doubt.line === line)
   const rows = [
     ...outline.map(heading => ({
       line: heading.line,
@@ -106,21 +117,25 @@ export function createPreviewRows(
       row:
         heading.line === servings?.line
           ? createServingsRow(servings, heading.text)
-          : createOutlineRow(isUnused(heading) ? { ...heading, kind: 'aside' } : heading, isAlone(heading.line))
+          : createOutlineRow(isUnused(heading) ? { ...heading, kind: 'aside' } : heading)
     })),
     ...items.map(item => ({ line: item.entry.line, text: item.entry.name, row: createItemRow(item, format) }))
   ]
   for (const [index, remark] of doubts.entries()) {
     const line = findDoubtLine(remark)
-    if (line === undefined) continue
+    const choice = choices.get(remark)
+    // The list's earlier choice for a product, or a known name, may have settled its price.
+    if (line === undefined || (remark.why.key === 'doubt.js.priceForEach' && !choice)) continue
     const doubt = Object.assign(createElement('p', 'note', messages[index]), { id: `doubt-${index}` })
     const onLine = rows.filter(candidate => candidate.line === line)
     const found = onLine.find(({ text }) => text === remark.text) ?? onLine.pop()
     const row = found?.row ?? createParent('li', 'outline', createUserText(remark.text))
     if (!found) rows.push({ line, text: remark.text, row })
+    if (choice) row.append(createChoiceButtons(choice, remark.text))
+    if (choice?.chosen) continue
     row.append(doubt)
     const describedBy = Array.from(row.querySelectorAll('.note'), ({ id }) => id).join(' ')
-    row.querySelector('input, button')?.setAttribute('aria-describedby', describedBy)
+    for (const control of row.querySelectorAll('input, button')) control.setAttribute('aria-describedby', describedBy)
   }
   return rows.sort((a, b) => a.line - b.line).map(({ row }) => row)
 }
