@@ -43,7 +43,8 @@ export function applyChoices(
 ): { reading: Reading; choices: Map<LineRemark, Choice> } {
   const entries = parsed.entries.map(entry => ({ ...entry }))
   const reading = { ...parsed, entries, outline: parsed.outline.map(heading => ({ ...heading })) }
-  const priced = entries.filter(isPriceForEachDoubtful)
+  // The price in a table is doubted without this flag.
+  const priced = entries.filter(entry => isPriceForEachDoubtful({ ...entry, isBasisAssumed: true }))
   const choices = new Map<LineRemark, Choice>()
   for (const doubt of parsed.doubts) {
     const { line, text, why } = doubt
