@@ -48,7 +48,7 @@ export type QuickEntryParseResult = QuickEntry | { ok: false; errors: QuickEntry
 
 const createLengthError = (max: number): FieldError => ({ key: 'field.tooLong', params: { max } })
 
-const LINK_OR_SENTENCES = /^\P{L}*(?:https?:\/\/|www\.)\S+$|^!\[|\p{Ll}{3}[.!?] [¿¡]?\p{Lu}/u
+const LINK_OR_SENTENCES = /^\P{L}*(?:https?:\/\/|www\.)\S+$|^!\[|\p{Ll}{2}[.!?] [¿¡]?\p{Lu}/u
 
 /** Returns whether an invalid line names no item. `@Lidl pão` may name one, so the user has to correct it. */
 function isHarmless({ text, why }: LineRemark, shops: readonly string[] = []): boolean {

@@ -62,7 +62,7 @@ test('markup is removed alike by an import, a paste and a browser', () => {
     '<ul><li>pan</li><li><s>sal</s></li></ul>': ['pan', '✓ sal'],
     '<h2>Dairy</h2>\nmilk<br>butter<BR/>': ['milk', 'butter'],
     'p&atilde;o\nM&amp;Ms\n2&nbsp;pi&#241;as\ncaf&#xe9;': ['pão', 'M&Ms', 'piñas', 'café'],
-    '<span\n style="a:b;c:d;e:1">tea</span>\n<input type="checkbox" checked> jam': ['tea', '✓ jam'],
+    '<span\n style="a:b;c:d;e:1">- tea</span>\n<input type="checkbox" checked> jam': ['tea', '✓ jam'],
     '<!-- old:\nrice -->\n<style>p { color: red }</style>\ntea': ['tea'],
     'cable <3m>\nt-shirt <S>\n"<b>x</b>"\nH&M socks': ['cable <3m>', 't-shirt <S>', '<b>x</b>', 'H&M socks'],
     '<b>milk</b>': ['<b>milk</b>']
