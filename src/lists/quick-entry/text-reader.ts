@@ -124,7 +124,6 @@ export function readText(
     const note = notes.join('\n').trim()
     if (error) reading.invalidLines.push({ line, text: content, why: error })
     if (!value) {
-      if (error || isAside) Object.assign(headings[headings.length - 1] ?? {}, { hasLines: true })
       if (note) asides.push({ line: line + 1, text: note, kind: 'aside' })
       continue
     }
