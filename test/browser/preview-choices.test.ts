@@ -43,7 +43,7 @@ describe('the choices of the preview', BROWSER_SUITE_OPTIONS, () => {
     assert.deepEqual([request.postDataJSON().entry, request.postDataJSON().chosen], [text, undefined])
   })
 
-  test('store the previewed total of one typed line, also offline', async t => {
+  test('store the previewed total of one typed line, also offline, and are remembered', async t => {
     const { page, client, proxy } = await openListBehindTestProxy(t, site, { serviceWorkers: 'allow', items: [] })
     dropAllRequests(proxy)
     await openCachedPage(page)
@@ -63,5 +63,10 @@ describe('the choices of the preview', BROWSER_SUITE_OPTIONS, () => {
     const { text } = await client.get('/carrinho/')
     assert.match(text, /2,40/)
     assert.doesNotMatch(text, /192,00/)
+    await locateQuickEntryField(page).fill('40 guardanapos 1,50€')
+    await page
+      .locator('quick-hints')
+      .getByText(/^1,50\s€$/)
+      .waitFor()
   })
 })

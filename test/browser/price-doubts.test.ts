@@ -8,12 +8,12 @@ import { locateQuickEntryField } from './list-page.ts'
 describe('the doubt about a price for each', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
 
-  test('is in the hint and the confirmation, until the user has chosen', async t => {
+  test('is in the preview and the confirmation, until the user has chosen', async t => {
     const { page } = await openFamilyList(t, site, ['sal'], { viewport: { width: 360, height: 640 } })
     const [field, hints] = [locateQuickEntryField(page), page.locator('quick-hints')]
     const doubt = translateToPortuguese('doubt.js.priceForEach')
     await field.fill('6 bagels 1,50€')
-    await hints.getByText(doubt).waitFor()
+    await page.locator('entry-preview').getByText(doubt).waitFor()
     await field.press('Enter')
     await page.getByText(`Reveja «bagels». ${doubt}`).first().waitFor()
     await page.getByRole('button', { name: /no total/ }).click()

@@ -139,6 +139,12 @@ export const getOutboxEntryListVersion = ({ outcome }: OutboxEntry): number | un
 export const findQuickEntryFieldError = ({ json }: OutboxEntryOutcome): string | undefined =>
   (json.fields as { entry?: string } | undefined)?.entry
 
+/** Returns what the page expects of an addition's first few lines that meet listed rows. */
+export const listExpectedRemarks = (rows: readonly EnteredNameAndAmount[] = []): string[] =>
+  rows
+    .flatMap(({ type, expected }) => (expected?.remark ? (rows.length > 1 ? `${type} — ` : '') + expected.remark : []))
+    .slice(0, 3)
+
 /** Builds the id that a new item has until a server assigns one, from its entry's idempotency key and its line. */
 export const createTemporaryItemId = (key: string, lineIndex: number): string => `${key}_${lineIndex}`
 

@@ -45,5 +45,6 @@ export type ChosenItem = [
   isBasisAssumed?: boolean,
   shelfPrice?: number | null,
   shelfUnit?: string,
-  isCounted?: boolean
+  isCounted?: boolean,
+  chosenBasis?: PriceBasis | ''
 ]

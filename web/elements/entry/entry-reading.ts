@@ -17,8 +17,6 @@ import { knownToAccount } from './known-to-account.ts'
 import { predictResults } from './planned-rows.ts'
 import { getCurrencyOfLines } from './price-preview.ts'
 
-export { knownToAccount }
-
 /** Returns the shops of the rows, and those of the links to shops whose rows are filtered out. */
 export const readShopsOnPage = (): string[] =>
   Array.from(document.querySelectorAll<HTMLElement>('item-list [data-shops], #ways [translate]')).flatMap(element =>

@@ -59,7 +59,7 @@ export function applyChoices(
       const index = priced.findIndex(entry => entry.line === line && entry.name === text)
       const [entry] = index < 0 ? [] : priced.splice(index, 1)
       const basis = entry && offer('each', 'all')
-      if (entry && basis) entry.isBasisAssumed = false
+      if (entry && basis) Object.assign(entry, { isBasisAssumed: false, chosenBasis: basis })
       if (entry && basis === 'all') entry.pricePer = entry.thousandths
     } else if (heading && (why.key === 'doubt.js.newShop' || why.key === 'doubt.js.label')) {
       const canBeShop = !validateItemNameAndShop({ name: text, shop: '' }).error

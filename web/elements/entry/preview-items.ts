@@ -14,7 +14,6 @@ export interface PreviewItem {
   shop: string
   /** What it has to do with the listed rows, if anything. */
   remark: string
-  isListed: boolean
 }
 
 /** What only the server knows. Here, `listed` has only the items without a row on this page. */
@@ -29,12 +28,6 @@ export function toPreviewItems(entries: readonly ParsedLine[], { listed, remembe
     const count = (counts.get(name) ?? 0) + 1
     counts.set(name, count)
     const usualShop = !row.item && readViewedShop() === undefined && usualShops.get(toDistinctFormKey(entry.name))
-    return {
-      entry,
-      key: `${count} ${name}`,
-      shop: row.content.shop || usualShop || '',
-      remark,
-      isListed: remark !== ''
-    }
+    return { entry, key: `${count} ${name}`, shop: row.content.shop || usualShop || '', remark }
   })
 }

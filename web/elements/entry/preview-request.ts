@@ -1,6 +1,8 @@
 // What the preview sends to the server.
 
+import { hasStatedAmount } from '../../../src/lists/amounts/units.ts'
 import type { ChosenItem, PreviewResponse } from '../../../src/lists/items/preview-format.ts'
+import type { PriceBasis } from '../../../src/lists/prices/basis.ts'
 import { formatListAsText } from '../../../src/lists/quick-entry/format.ts'
 import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
 import { fetchAccountJson } from '../../shared/account-request.ts'
@@ -28,11 +30,21 @@ export const fetchPriceBases = async (entry: string): Promise<PreviewResponse['p
 export const fetchOfferedShops = async (): Promise<string[] | undefined> =>
   (await fetchFromPageList({ offer: 'shops' }))?.offeredShops
 
-function toChosenItem(entry: ParsedLine, currency: string): ChosenItem {
+function toChosenItem(entry: ParsedLine & { chosenBasis?: PriceBasis }, currency: string): ChosenItem {
   const { name, thousandths, unit, shop, note, aisle = '', done } = entry
-  const { price = null, pricePer = null, isBasisAssumed = false, shelfPrice = null, shelfUnit } = entry
+  const {
+    price = null,
+    pricePer = null,
+    isBasisAssumed = false,
+    shelfPrice = null,
+    shelfUnit = '',
+    chosenBasis = ''
+  } = entry
   const members = [name, thousandths, unit, shop, note, aisle, done, price, pricePer, currency, isBasisAssumed] as const
-  return shelfUnit ? [...members, shelfPrice, shelfUnit] : [...members]
+  const isCounted = entry.explicit.quantity && !hasStatedAmount(entry)
+  return shelfUnit || isCounted || chosenBasis
+    ? [...members, shelfPrice, shelfUnit, isCounted, chosenBasis]
+    : [...members]
 }
 
 /**

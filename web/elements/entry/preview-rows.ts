@@ -49,7 +49,7 @@ function createParent(tag: 'li' | 'label' | 'span', className: string, ...childr
   return parent
 }
 
-function createItemRow({ entry, key, shop, isListed }: PreviewItem, format: PriceFormat): HTMLElement {
+function createItemRow({ entry, key, shop, remark }: PreviewItem, format: PriceFormat): HTMLElement {
   const amount = formatItemQuantityLabel(entry.thousandths, entry.unit, format.language)
   const price = formatItemPriceLabel({ price: null, pricePer: null, ...entry }, format)
   const details = [...entry.note.split('\n'), shop && `@${shop}`, price].filter(Boolean).join(' · ')
@@ -58,7 +58,7 @@ function createItemRow({ entry, key, shop, isListed }: PreviewItem, format: Pric
     '',
     amount && createUserText(amount, 'strong'),
     createUserText(entry.name),
-    isListed && createElement('small', '', t('preview.js.listed')),
+    remark && createElement('small', '', remark),
     entry.done && createElement('small', '', t('list.basket')),
     details && createUserText(details, 'hint')
   )

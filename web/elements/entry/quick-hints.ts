@@ -3,14 +3,15 @@ import { hasBasisChoice } from '../../../src/lists/prices/basis.ts'
 import { formatItemAsQuickEntry } from '../../../src/lists/quick-entry/format.ts'
 import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
-import type { EnteredNameAndAmount } from '../../outbox/entry.ts'
+import { type EnteredNameAndAmount, listExpectedRemarks } from '../../outbox/entry.ts'
 import { readAccountIdFromPage } from '../../shared/account.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../../shared/dom.ts'
 import { fetchOwnAppResponse, parseOwnAppJsonResponse } from '../../shared/request.ts'
 import { getPageLanguage, t } from '../../shared/texts.ts'
 import { isShownAtEntryField, onEntryErrorChange } from './entry-error.ts'
 import { needsPreview } from './entry-preview.ts'
-import { knownToAccount, readEntryText, toOptimisticRows } from './entry-reading.ts'
+import { readEntryText, toOptimisticRows } from './entry-reading.ts'
+import { knownToAccount } from './known-to-account.ts'
 import { fetchPriceBases } from './preview-request.ts'
 import { findPriceError, formatTotalOfLines } from './price-preview.ts'
 
@@ -97,6 +98,7 @@ class QuickHints extends HTMLElement {
     const total = formatTotalOfLines(parsed.entries)
     const joinParts = (...parts: string[]) => parts.filter(Boolean).join(' · ')
     const remarks = [
+      ...listExpectedRemarks(toOptimisticRows(parsed.entries)),
       ...(parsed.ignored.length > 0 ? [t('list.js.left', { texts: parsed.ignored.join(' · ') })] : []),
       ...parsed.doubts.map(({ why }) => t(why.key, why.params))
     ].map(text => createElement('p', 'hint', text))

@@ -1,6 +1,7 @@
 import { isValidQuantity } from '../../../lists/amounts/quantity.ts'
 import { parseItemForm } from '../../../lists/items/schema.ts'
 import type { NewItem } from '../../../lists/items/service.ts'
+import { isPriceBasis } from '../../../lists/prices/basis.ts'
 import { isCurrencyCode } from '../../../lists/prices/locale-currency.ts'
 import { hasAnyPrice, MAX_PRICE, SHELF_UNITS } from '../../../lists/prices/price.ts'
 import { MAX_QUICK_ENTRY_LINES } from '../../../lists/quick-entry/entries.ts'
@@ -24,7 +25,8 @@ function parseShelfPrice(shelfPrice: unknown, shelfUnit: unknown) {
 function parseChosenItem(raw: unknown): NewItem {
   if (!Array.isArray(raw)) throw badRequestError()
   const [name, thousandths, unit, shop, note, aisle, done, ...prices] = raw as unknown[]
-  const [price, pricePer, currency, isBasisAssumed = false, shelfPrice = null, shelfUnit, isCounted] = prices
+  const [price, pricePer, currency, isBasisAssumed = false, shelfPrice = null, shelfUnit, isCounted, chosenBasis] =
+    prices
   const checked = parseItemForm({ product_type: name, quantity: '1', unit, local: shop, note, aisle })
   if (!checked.ok || !isQuantity(thousandths) || typeof done !== 'boolean') throw badRequestError()
   const item = {
@@ -37,7 +39,7 @@ function parseChosenItem(raw: unknown): NewItem {
   }
   if (!hasAnyPrice(item)) return item
   if (!isCurrencyCode(currency)) throw badRequestError()
-  return { ...item, currency }
+  return { ...item, currency, ...(isPriceBasis(chosenBasis) && { chosenBasis }) }
 }
 
 function parseJson(text: string): unknown {

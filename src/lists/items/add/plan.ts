@@ -7,7 +7,7 @@ import { findCorrectedAisle } from '../../aisles/corrections.ts'
 import { isValidQuantity } from '../../amounts/quantity.ts'
 import type { ItemContent } from '../../changes/diff.ts'
 import type { Item } from '../../changes/list-writer.ts'
-import { toPricePer } from '../../prices/basis.ts'
+import { type PriceBasis, toPricePer } from '../../prices/basis.ts'
 import { toPriceBasisKey } from '../../prices/basis-choices.ts'
 import { chooseListCurrency } from '../../prices/list-currency.ts'
 import type { PriceBasisFinder } from '../../prices/pack-price.ts'
@@ -27,6 +27,8 @@ export interface AdditionPlan {
   keepsOrder: boolean
   removed: readonly Item[]
   currency: string
+  /** The choices to remember, keyed by `toPriceBasisKey`. */
+  priceBases: Map<string, PriceBasis>
 }
 
 /** Gives an item the aisle and the price basis that the list's users chose for its product. */
@@ -67,6 +69,7 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
     created,
     keepsOrder: ifListed === 'report',
     removed: state.replaced,
-    currency
+    currency,
+    priceBases: new Map(items.flatMap(item => (item.chosenBasis ? [[toPriceBasisKey(item), item.chosenBasis]] : [])))
   }
 }

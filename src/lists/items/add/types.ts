@@ -16,6 +16,8 @@ export type NewItem = SubmittedItemFields &
     currency?: string | undefined
     /** Set if the user did not say what the price buys. */
     isBasisAssumed?: boolean
+    /** What the user chose in the preview that the price buys. The list remembers it. */
+    chosenBasis?: PriceBasis
     /** Set if the user wrote the quantity 1, which otherwise stands for no amount. */
     isCounted?: boolean
     /** Set for an item of a text: its line, which as a whole may be a known name, or nothing if the name is settled. */

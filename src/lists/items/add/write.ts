@@ -4,6 +4,7 @@ import type { Db } from '../../../store/db.ts'
 import type { ChangeDraft } from '../../changes/change-log.ts'
 import { type AlreadyListedItem, diffItemContent, type ItemChange } from '../../changes/diff.ts'
 import { type LockedList, listWriter } from '../../changes/list-writer.ts'
+import { priceBasisQueries } from '../../prices/basis-choices.ts'
 import { writeListCurrency } from '../../prices/list-currency.ts'
 import type { MergedRow } from '../merge.ts'
 import type { AdditionPlan } from './plan.ts'
@@ -42,6 +43,8 @@ export async function writeAddition(
 ): Promise<ChangeDraft<AdditionReport>> {
   const { lines, currency } = plan
   const sideEffects = await writeListCurrency(tx, list, currency)
+  const priceBases = []
+  for (const [key, basis] of plan.priceBases) priceBases.push(await priceBasisQueries.set(tx, list, key, basis))
   const removed = await listWriter.removeAll(tx, list, plan.removed)
   const changes = await writeRows(tx, list, plan)
 
@@ -57,7 +60,7 @@ export async function writeAddition(
       ...(present.length > 0 && { present }),
       ...(otherShops.some(Boolean) && { otherShops })
     },
-    sideEffects,
+    sideEffects: { ...sideEffects, ...(priceBases.length > 0 && { priceBases }) },
     added: lines.filter(({ isDuplicate }) => !isDuplicate).map(({ content }) => content),
     report: {
       completed: lines.map(({ content }) => content),
