@@ -1,4 +1,4 @@
-// The button that merges items into other rows of their product, which an edit and a move offer.
+// The button that merges items into other rows of their product, which an edit, a move and the list's page offer.
 
 import { parseNumericIds } from '../../lists/ids.ts'
 import { MAX_MERGED_ROWS } from '../../lists/items/merge-rows.ts'

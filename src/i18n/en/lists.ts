@@ -9,6 +9,7 @@ export const listTexts: Translations<typeof pt> = {
   'lists.open': { one: '{count} to buy', other: '{count} to buy' },
   'lists.done': { one: '{count} in the basket', other: '{count} in the basket' },
   'lists.items': { one: '{count} item', other: '{count} items' },
+  'lists.repeated': 'Listed more than once:',
   'lists.options': 'Options',
   'lists.optionsOf': 'Options for “{name}”',
   'lists.count': { one: '{count} list', other: '{count} lists' },

@@ -9,6 +9,7 @@ export const listTexts: Translations<typeof pt> = {
   'lists.open': { one: '{count} por comprar', other: '{count} por comprar' },
   'lists.done': { one: '{count} en la cesta', other: '{count} en la cesta' },
   'lists.items': { one: '{count} artículo', other: '{count} artículos' },
+  'lists.repeated': 'Más de una vez en la lista:',
   'lists.options': 'Opciones',
   'lists.optionsOf': 'Opciones de «{name}»',
   'lists.count': { one: '{count} lista', other: '{count} listas' },

@@ -6,6 +6,7 @@ export const listTexts = {
   'lists.open': { one: '{count} por comprar', other: '{count} por comprar' },
   'lists.done': { one: '{count} no cesto', other: '{count} no cesto' },
   'lists.items': { one: '{count} artigo', other: '{count} artigos' },
+  'lists.repeated': 'Mais de uma vez na lista:',
   'lists.options': 'Opções',
   'lists.optionsOf': 'Opções de «{name}»',
   'lists.count': { one: '{count} lista', other: '{count} listas' },

@@ -1,4 +1,7 @@
-// Merges rows that became the same product through an edit or a move. Those keep each item's id, so the user decides.
+// Merges stored rows of one product, as an edit, a move or an import may leave them. Only the user decides to do so.
+
+import type { Language } from '../../i18n/index.ts'
+import { groupBy } from '../../shared/group-by.ts'
 
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
@@ -25,37 +28,60 @@ import { readNamesakes } from './namesakes.ts'
 /** The most rows that one tap merges. Their ids must fit into the flash message's cookie. */
 export const MAX_MERGED_ROWS = 100
 
-/** Returns, for each of these items that another row can take in, that row as it will be. */
-async function planRowMerges(
-  tx: Db,
-  list: LockedList,
-  ids: readonly number[]
-): Promise<Map<Item, Required<MergedRow>>> {
-  const sources = await listWriter.findByIds(tx, list, ids)
-  const names = [...sources.values()].map(({ name }) => name)
-  const others = (await readNamesakes(tx, list, names)).items.filter(({ id }) => !sources.has(id))
-  const candidates = createMergeCandidates(
-    others.map(item => ({ item, content: toItemContent(item) })),
-    sources.size,
-    toProductKey
-  )
-  const targets = new Map<Item, Required<MergedRow>>()
-  for (const source of sources.values()) {
-    for (const row of candidates.find(source)) {
-      const merged = mergeRows(row.content, source)
+/** For each item that another row can take in, that row as it will be. */
+type RowMerges = Map<Item, Required<MergedRow>>
+
+const toRowsOldestFirst = (items: readonly Item[]): Required<MergedRow>[] =>
+  items.toSorted((a, b) => a.id - b.id).map(item => ({ item, content: toItemContent(item) }))
+
+/** Merges each source into one of the other rows, or into an older source that has remained. */
+function planMerges(
+  sources: readonly Item[],
+  others: readonly Item[],
+  lookupCount: number,
+  language?: Language
+): RowMerges {
+  // Of equally good rows, the first is chosen.
+  const candidates = createMergeCandidates(toRowsOldestFirst(others), lookupCount, toProductKey)
+  const targets: RowMerges = new Map()
+  for (const source of toRowsOldestFirst(sources)) {
+    for (const row of candidates.find(source.content)) {
+      const merged = mergeRows(row.content, source.content, language)
       if (!merged) continue
       row.content = merged
-      candidates.put(row)
-      targets.set(source, row)
+      targets.set(source.item, row)
       break
     }
+    candidates.put(targets.get(source.item) ?? source)
   }
   return targets
 }
 
-/** Returns the ids of those items that can be merged into another row; none if the items are too many. */
-export const findMergeableIds = async (tx: Db, list: LockedList, ids: readonly number[]): Promise<number[]> =>
-  ids.length > MAX_MERGED_ROWS ? [] : [...(await planRowMerges(tx, list, ids)).keys()].map(({ id }) => id)
+async function planRowMerges(
+  tx: Db,
+  list: LockedList,
+  ids: readonly number[],
+  language?: Language
+): Promise<RowMerges> {
+  const sources = await listWriter.findByIds(tx, list, ids)
+  const names = [...sources.values()].map(({ name }) => name)
+  const others = (await readNamesakes(tx, list, names)).items.filter(({ id }) => !sources.has(id))
+  return planMerges([...sources.values()], others, sources.size, language)
+}
+
+/** Plans the merges among these items, as many as one tap may apply. */
+export function planMergesAmong(items: readonly Item[]): RowMerges {
+  const products = [...groupBy(items, ({ name }) => toProductKey(name)).values()]
+  const repeated = products.filter(rows => rows.length > 1).flat()
+  // This runs for every page view, so it gets a tenth of the candidates that a write may try.
+  return new Map([...planMerges(repeated, [], 10 * repeated.length)].slice(0, MAX_MERGED_ROWS))
+}
+
+/** Returns the ids of those items that can be merged into a row that is not among them; none if they are too many. */
+export async function findMergeableIds(tx: Db, list: LockedList, ids: readonly number[]): Promise<number[]> {
+  if (ids.length > MAX_MERGED_ROWS) return []
+  return [...(await planRowMerges(tx, list, ids))].flatMap(([{ id }, { item }]) => (ids.includes(item.id) ? [] : id))
+}
 
 /** The fields of which a merge keeps only one row's value. */
 const UNCOMBINED_FIELDS = ['name', 'shop', 'aisle', 'shelfPrice'] as const
@@ -79,18 +105,20 @@ export function createRowMergeOperations({ changes }: ListStore) {
       ids: readonly number[],
       press: ButtonPress = {}
     ): Promise<ChangeApplied<{ ids: number[] }> | ChangeRejected | NothingToDoResult | OutdatedButton> {
+      const { language } = list
       const changeRequest = createChangeRequest(list.actorId, press.key, 'merge rows', list.id, ids.join())
       const outcome = await changes.applyToList<NothingToDoResult | OutdatedButton>(
         db,
         changeRequest,
         list,
         async (tx, list) => {
-          const targets = await planRowMerges(tx, list, ids)
+          const targets = await planRowMerges(tx, list, ids, language)
           if (targets.size === 0) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
           const earlier = await readEarlierValues(tx, list, {
             ...press,
             actorId: changeRequest.actorId,
             ids,
+            version: press.shownVersion,
             fields: UNCOMBINED_FIELDS,
             isOffer: ({ kind }, entries) =>
               (kind === 'edit' || kind === 'move') && entries.some(entry => setsAny(entry, ['name', 'unit', 'shop']))

@@ -19,6 +19,7 @@ import {
   findItemRowElements,
   findRowQuantityButton,
   readDisplayedItem,
+  readListVersion,
   restoreRowFocus
 } from './item-rows.ts'
 import { countItemsLeft } from './items-left.ts'
@@ -29,13 +30,16 @@ interface ToastFollowUpButton {
   path: string
   name: string
   value: string
+  /** The list's version at the offer. Without it, the server has to infer which change made the offer. */
+  shown?: number | undefined
 }
 
 const MAX_FOLLOW_UP_BUTTONS = 3
 
 export function getFollowUpButtons({ outcome }: OutboxEntry): ToastFollowUpButton[] {
-  const { action = [], moreActions = [] } = outcome?.json ?? {}
-  return [action, moreActions].flat().slice(0, MAX_FOLLOW_UP_BUTTONS) as ToastFollowUpButton[]
+  const { action = [], moreActions = [], version } = outcome?.json ?? {}
+  const buttons = [action, moreActions].flat().slice(0, MAX_FOLLOW_UP_BUTTONS) as ToastFollowUpButton[]
+  return buttons.map(button => (button.path.endsWith('/juntar') ? { ...button, shown: version as number } : button))
 }
 
 /** The list element that the actions are applied to: an `<item-list>`. */
@@ -171,20 +175,26 @@ export class ListUserActionHandler {
   }
 
   /** Sends the action of a button that has no script of its own. The rows change when the server has responded. */
-  runButton({ formAction: path, name, value, textContent }: HTMLButtonElement): Promise<void> {
+  async runButton({ formAction: path, name, value, textContent }: HTMLButtonElement): Promise<void> {
     const text = textContent.trim()
-    return this.runFollowUp(this.list.entryTarget, { text, path, name, value }, text)
+    const shown = readListVersion(this.list)
+    // The button stays until the list is refreshed, so it may be pressed again.
+    const isSamePress = ({ fields }: OutboxEntry) => fields.shown === String(shown) && fields[name] === value
+    const earlier = Array.from(this.undoable.values()).find(isSamePress)
+    if (!earlier) await this.runFollowUp(this.list.entryTarget, { text, path, name, value, shown }, text)
+    else if (earlier.outcome) this.reportOutcome(earlier, String(earlier.outcome.json.message), 'success')
+    else if (this.list.isOffline) this.reportWaiting(earlier)
   }
 
   /** Runs the follow-up action that the server offered in its response to an entry. */
   async runFollowUp(
     { list }: Pick<OutboxEntry, 'list'>,
-    { text, path, name, value }: ToastFollowUpButton,
+    { text, path, name, value, shown }: ToastFollowUpButton,
     itemName: string
   ): Promise<void> {
     const action = path.replace(/.*\//, '')
-    if (await this.sendAndReport({ list, action, fields: name ? { [name]: value } : {}, name: itemName }, () => text))
-      await this.list.refreshNow()
+    const fields = { ...(name && { [name]: value }), ...(shown !== undefined && { shown: String(shown) }) }
+    if (await this.sendAndReport({ list, action, fields, name: itemName }, () => text)) await this.list.refreshNow()
   }
 
   /**

@@ -17,6 +17,7 @@ import { buildFilteredListUrl, parsePageAndShopFilter, toShopQuery } from '../fo
 import { serializeChangeAuthors } from './change-authors.ts'
 import { presentListRows } from './list-rows.ts'
 import { buildListPageView, presentPriceSum } from './list-view.ts'
+import { presentMergeOffer } from './merge-offer.ts'
 
 /** The contents of the two forms that add items, and the idempotency key that both are submitted with. */
 export interface AddItemFormState {
@@ -88,6 +89,7 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       authors: await serializeChangeAuthors(historyService, request, view.list),
       quickFields: quickEntryForm.fields,
       ...presentListRows(pageView, format, { member: { base, mayWrite }, tickedBy }),
+      mergeOffer: mayWrite && presentMergeOffer(base, view.items, pageView),
       priceSum: presentPriceSum(view, pageView, format),
       ticked,
       pages: pageCount,

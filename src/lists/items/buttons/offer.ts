@@ -11,7 +11,7 @@ const SEARCH_LIMITS = { maxRows: 5000, maxSize: 8 * 1024 * 1024 }
 
 export interface ButtonPress {
   key?: string | undefined
-  /** The list's version on the page that had the button, if the server rendered that. */
+  /** The list's version when the button was offered, if the client sent it. */
   shownVersion?: number | undefined
   /** Set for our own pages and outboxes. Any other client may send a button's request without an offer. */
   isFromPage?: boolean
@@ -54,6 +54,7 @@ export async function readChangesSince(
   const earlier = new Map<number, Partial<ItemContent>>()
   const after = typeof offer === 'number' ? offer : 0
   let reached = list.version - 1
+  let size = 0
   for await (const change of historyQueries.iterateBackwards(tx, list.id, {
     after,
     before: list.version,
@@ -61,11 +62,14 @@ export async function readChangesSince(
   })) {
     if (typeof offer !== 'number' && offer(change, earlier)) return { earlier, isFound: true }
     reached = change.version - 1
+    size += change.size
     if (isIgnored?.(change)) continue
     await tx.expectRows(change.detail.items.length)
     for (const { id, before } of change.detail.items) if (before) earlier.set(id, { ...earlier.get(id), ...before })
   }
-  return { earlier, isFound: reached === offer }
+  // An adopted list has version 0 until its first change, which skips one version for each of its items.
+  const hasReadAll = list.version - reached <= SEARCH_LIMITS.maxRows && size < SEARCH_LIMITS.maxSize
+  return { earlier, isFound: reached === offer || (offer === 0 && hasReadAll) }
 }
 
 interface OfferSearch extends Pick<ButtonPress, 'isFromPage'> {

@@ -1,0 +1,28 @@
+import type { FlashActionButton } from '../../../http/response/flash.ts'
+import { buildMergeButton } from '../../../http/response/merge-button.ts'
+import { toProductKey } from '../../../lists/aisles/product-key.ts'
+import { planMergesAmong } from '../../../lists/items/merge-rows.ts'
+import type { Item } from '../../../lists/items/service.ts'
+import { joinFirstFew } from './add-message.ts'
+import type { ListPageView } from './list-view.ts'
+
+/** Builds the offer to merge a page's unticked rows. Other pages are not compared, which bounds the work. */
+export function presentMergeOffer(
+  base: string,
+  items: readonly Item[],
+  { groups, isOneShop }: ListPageView
+): (FlashActionButton & { names: string }) | undefined {
+  const shown = new Set(groups.flatMap(({ rows }) => rows.map(({ item }) => item)))
+  let merges = [...planMergesAmong([...shown])]
+  if (isOneShop && merges.length > 0) {
+    // A row for any shop might otherwise be merged into a row that this shop's view hides.
+    const hidden = items.filter(item => item.doneAt === null && !shown.has(item))
+    const hiddenProducts = new Set(hidden.map(({ name }) => toProductKey(name)))
+    merges = merges.filter(
+      ([{ name, shop }, { item }]) => shop === item.shop || !hiddenProducts.has(toProductKey(name))
+    )
+  }
+  if (merges.length === 0) return undefined
+  const ids = merges.map(([{ id }]) => id)
+  return { ...buildMergeButton(base, ids), names: joinFirstFew(merges.map(([, { item }]) => item.name)) }
+}
