@@ -1,5 +1,6 @@
 import { MAX_QUANTITY, QUANTITY_SCALE } from '../../../src/lists/amounts/quantity.ts'
 import {
+  type AddedItemResult,
   createOutboxEntry,
   getOutboxEntryListVersion,
   isTemporaryItemId,
@@ -40,6 +41,12 @@ export function getFollowUpButtons({ outcome }: OutboxEntry): ToastFollowUpButto
   const { action = [], moreActions = [], version } = outcome?.json ?? {}
   const buttons = [action, moreActions].flat().slice(0, MAX_FOLLOW_UP_BUTTONS) as ToastFollowUpButton[]
   return buttons.map(button => (button.path.endsWith('/juntar') ? { ...button, shown: version as number } : button))
+}
+
+/** Returns the item or line that an entry's notice is about. Servers up to release 1.2 send no `attention`. */
+export function getNoticeSubject({ name, outcome }: OutboxEntry): string {
+  const { attention, rows } = (outcome?.json ?? {}) as { attention?: string; rows?: AddedItemResult[] }
+  return attention ?? rows?.find(row => row.outcome === 'present')?.name ?? name
 }
 
 /** The list element that the actions are applied to: an `<item-list>`. */
@@ -220,7 +227,6 @@ export class ListUserActionHandler {
     if (!action || !this.undoable.has(action.key)) return undefined
     return async () => {
       const entry = this.undoable.get(action.key)
-      this.undoable.delete(action.key)
       if (entry) await this.undo(entry)
     }
   }
@@ -230,11 +236,13 @@ export class ListUserActionHandler {
    * instead.
    */
   async undo(entry: OutboxEntry, version = getOutboxEntryListVersion(entry)): Promise<void> {
+    this.undoable.delete(entry.key)
     const after = getRowStatesToUndoEntry(entry)
     const fields = { version: String(version ?? entry.key) }
     const name = `${t('undo.button')}: ${entry.name}`
     const { list, rows } = entry
     const undoing = this.send({ list, action: 'anular', fields, name, after, ...(rows && { rows }) })
+    if (entry.refusal !== undefined) void pageOutbox.discard([entry])
     if (version === undefined) await this.list.redraw()
     const json = (await undoing)?.outcome?.json
     if (!json) return
@@ -268,7 +276,8 @@ export class ListUserActionHandler {
       return
     }
     const show = async () => document.querySelector<HTMLElement>(`#questions [data-keys="${key}"] button`)?.focus()
-    showToast(t('list.js.seeNotice', { type: name }), 'info', undefined, [{ text: t('list.js.show'), onClick: show }])
+    const text = t('list.js.seeNotice', { type: getNoticeSubject(entry) })
+    showToast(text, 'info', this.findUndo(entry), [{ text: t('list.js.show'), onClick: show }])
   }
 
   /** Shows a toast for an accepted entry, with Undo and the buttons that the server offers. */

@@ -1,6 +1,6 @@
 // The notices above a list (`#questions`). Each stays until its cause is gone or the user has dealt with it.
 
-import { isPendingOutboxEntry, type OutboxEntry } from '../../outbox/entry.ts'
+import { getOutboxEntryListVersion, isPendingOutboxEntry, type OutboxEntry } from '../../outbox/entry.ts'
 import {
   onOutboxChange,
   pageOutbox,
@@ -12,7 +12,7 @@ import { isSharedComputer } from '../../shared/account.ts'
 import type { ConnectivityAndLoginState } from '../../shared/connectivity-check.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../../shared/dom.ts'
 import { getPageLocale, t } from '../../shared/texts.ts'
-import { getFollowUpButtons } from '../list/list-actions.ts'
+import { getFollowUpButtons, getNoticeSubject } from '../list/list-actions.ts'
 import { describeConflicts } from './conflict-card.ts'
 
 /** The number of notices from which one button dismisses them all. */
@@ -103,11 +103,7 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
   const { name, action, fields, list, refusal, outcome } = entry
   const changes = document.querySelector('item-list')?.changes
   const field = document.querySelector<HTMLTextAreaElement>('#quick textarea')
-  const { removedBy, error, rows } = (outcome?.json ?? {}) as {
-    removedBy?: number
-    error?: string
-    rows?: { name: string; outcome: string }[]
-  }
+  const { removedBy, error } = (outcome?.json ?? {}) as { removedBy?: number; error?: string }
   /** The new entry is stored before this one is dismissed. A second press does nothing. */
   const createResolveButton = (text: string, onResolve: () => unknown) => {
     const control = createButton(text, () => {
@@ -128,10 +124,12 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
   const offers = getFollowUpButtons(entry)
   const isAddition = action === '' || action === 'mais'
   if (outcome?.isAccepted && (isAddition || isRaised || offers.length > 0)) {
-    const itemName = rows?.find(row => row.outcome === 'present')?.name ?? fields.product_type ?? name
+    const itemName = fields.product_type ?? getNoticeSubject(entry)
     const buttons = offers.map(
       offer => changes && createResolveButton(offer.text, () => changes.runFollowUp(entry, offer, itemName))
     )
+    if (isAddition && changes && getOutboxEntryListVersion(entry) !== undefined)
+      buttons.push(createResolveButton(t('undo.button'), () => changes.undo(entry)))
     // A tick or an edit with an offer was saved in full.
     const className = isAddition ? 'wrong' : ''
     return createLine(className, refusal ?? '', [entry], ...buttons, createDismissButton(t('pending.leave')))
