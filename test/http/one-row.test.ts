@@ -63,14 +63,26 @@ forEachEngine('one product, one row', engine => {
     assert.deepEqual(await describeRows(list), ['1 milk', '1 onions (large)', '200 g butter (+ 2 × pats, + 3 tbsp)'])
   })
 
-  test('does not hold for programs that send items, `merge`, JSON or the Flask application’s form', async () => {
+  test('holds for items, `merge`, JSON and the Flask application’s form only once the user merges the rows', async () => {
     const list = await createListWith('2 l milk')
     await list.post('/add', { items: [{ name: 'milk', unit: 'kg' }], merge: true })
     await list.post('/add', { text: '2 cups milk', merge: true })
     await list.user.postJson(`${list.base}/`, { entry: '2 pints milk' })
     await list.user.post(`${list.base}/`, { product_type: 'milk', quantity: '3', local: '' })
+    await list.user.postJson(`${list.base}/mais`, { linhas: ':4 cartons milk' })
     await list.type('1 pint of milk')
-    assert.deepEqual(await describeRows(list), ['1 kg milk', '2 cups milk', '2 l milk', '2 pints milk', '3 milk'])
+    assert.deepEqual(await describeRows(list), [
+      '1 kg milk',
+      '2 cups milk',
+      '2 l milk',
+      '2 pints milk',
+      '3 milk',
+      '4 cartons milk'
+    ])
+    await list.user.postJson(`${list.base}/juntar`, {
+      artigos: /name="artigos" value="(.*?)"/.exec(await list.getPage())?.[1]
+    })
+    assert.deepEqual(await describeRows(list), ['2 l milk (+ 1 kg, + 2 cups, + 2 pints, + 3, + 4 cartons)'])
   })
 
   test('the confirmation says what happened, in each language', async () => {

@@ -2,7 +2,6 @@
 
 import type { Language } from '../../i18n/index.ts'
 import { groupBy } from '../../shared/group-by.ts'
-
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'

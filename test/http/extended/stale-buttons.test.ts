@@ -93,14 +93,15 @@ const replaces = (...names: string[]): Expectation => ({
   creates: () => names
 })
 
-/** An amount in the basket was bought, and one in another unit cannot be added to. */
+/** An amount in the basket was bought, and a row in another unit gets a further amount. */
 const adds = (coffee: number, tea = 0, refusedAfter: Edit[] = []): Expectation => ({
   refusedAfter,
   change({ name, quantity, done }, { isItem, edit }) {
-    const added = isItem ? edit !== 'unit' && coffee : name === 'tea' && tea
+    if (isItem && edit === 'unit') return { note: `+ ${coffee}` }
+    const added = isItem ? coffee : name === 'tea' && tea
     return added ? { quantity: done ? added : quantity + added, done: false } : false
   },
-  creates: edit => (edit === 'unit' || REMOVAL.includes(edit) ? ['coffee'] : [])
+  creates: edit => (REMOVAL.includes(edit) ? ['coffee'] : [])
 })
 
 const switchesBasis = (basis: 'all' | 'each'): Expectation => ({
@@ -126,9 +127,12 @@ const EXPECTATIONS: Record<ConfirmationButtonKey, Expectation> = {
   'offer.keepRest': adds(1, 0, [...AMOUNT, 'tick']),
   'offer.keepRests': adds(1, 1, [...AMOUNT, 'tick']),
   'offer.merge': {
-    refusedAfter: ['name', 'unit', 'aisle', 'tick', ...SHOP, ...REMOVAL],
-    change: ({ id, name, quantity }, { isItem, item }) =>
-      isItem ? null : name === 'coffee' && { ...item, id, quantity: quantity + Number(item?.quantity) }
+    refusedAfter: ['name', 'aisle', 'tick', ...SHOP, ...REMOVAL],
+    change({ id, name, quantity }, { isItem, item, edit }) {
+      if (isItem) return null
+      if (edit === 'unit') return { note: '+ 1 jar' }
+      return name === 'coffee' && { ...item, id, quantity: quantity + Number(item?.quantity) }
+    }
   },
   'offer.basis.all': switchesBasis('all'),
   'offer.basis.each': switchesBasis('each'),

@@ -4,6 +4,7 @@ import {
   createOutboxEntry,
   getOutboxEntryListVersion,
   isTemporaryItemId,
+  listExpectedRemarks,
   type OutboxEntry,
   type OutboxEntryContent
 } from '../../outbox/entry.ts'
@@ -87,9 +88,9 @@ export class ListUserActionHandler {
     const { value: id, checked } = box
     const item = this.readRow(id)
     const { name } = item
-    const { thousandths, unit } = document.querySelector('unseen-changes')?.findLastSeen(id) ?? item
+    const { thousandths, unit, note } = document.querySelector('unseen-changes')?.findLastSeen(id) ?? item
     // An unsent addition may be merged into an item with another quantity, which is reported separately.
-    const saw: OutboxEntry['fields'] = isTemporaryItemId(id) ? {} : { saw: `${thousandths} ${unit}` }
+    const saw: OutboxEntry['fields'] = isTemporaryItemId(id) ? {} : { saw: `${thousandths} ${unit}`, saw_note: note }
     const fields: OutboxEntry['fields'] = checked ? { done: id, ...saw } : { open: id }
     const text = t(checked ? 'list.js.ticked' : 'list.js.unticked', { type: name })
     void this.sendAndReport(
@@ -261,7 +262,8 @@ export class ListUserActionHandler {
   private reportWaiting(entry: OutboxEntry): void {
     const isStored = !hasMemoryOnlyOutboxEntries() && !pageOutboxStore.isAdding(entry.key)
     const text = pageOutbox.isPaused ? 'list.js.paused' : isStored ? 'list.js.waiting' : 'list.js.waitingHere'
-    this.showEntryToast(entry, t(text, { type: entry.name }), 'info')
+    const remarks = entry.action === '' ? listExpectedRemarks(entry.rows).join(' · ') : ''
+    this.showEntryToast(entry, `${t(text, { type: entry.name })} ${remarks}`.trim(), 'info')
     this.list.refreshWhenQuiet()
   }
 

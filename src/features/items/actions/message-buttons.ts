@@ -3,7 +3,7 @@
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import { MERGE_BUTTON_TARGET, parseMergeButtonValue } from '../../../http/response/merge-button.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
-import { formatQuantityWithUnit } from '../../../lists/amounts/quantity.ts'
+import { formatAmounts, listAmounts } from '../../../lists/amounts/further-amounts.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
 import { formatItemPriceLabel } from '../../../lists/prices/labels.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
@@ -47,7 +47,7 @@ export const mergeRowsAction = defineListAction({
     const [id, another] = result.ids
     const item = id && !another ? await itemService.find(db, list, id) : undefined
     if (!item) return { ...result, message: { key: 'flash.rowsMerged' } }
-    const amount = formatQuantityWithUnit(item.thousandths, item.unit, getRequestLanguage(request))
+    const amount = formatAmounts(listAmounts(item), getRequestLanguage(request))
     return { ...result, message: { key: 'flash.rowMerged', params: { type: item.name, amount } } }
   }
 })

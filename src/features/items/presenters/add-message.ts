@@ -108,7 +108,7 @@ function describeAmountsWithoutRoom(duplicates: readonly DuplicateItem[], langua
 function describeOtherShops(items: readonly AddedItem[]): MessageDescriptor[] {
   const texts = items.flatMap(({ completed, otherShop }) => (otherShop ? `${completed.name} @${otherShop}` : []))
   const shop = items.length === 1 && items[0]?.otherShop
-  if (shop) return [{ key: 'list.js.alsoListed', params: { shop: truncateName(shop) } }]
+  if (shop) return [{ key: 'flash.otherShop', params: { shop: truncateName(shop) } }]
   return texts.length > 0 ? [{ key: 'flash.otherShops', params: { texts: joinFirstFew(texts) } }] : []
 }
 

@@ -72,7 +72,8 @@ export function createAdditionButtonOperations(store: ListStore) {
       press: ButtonPress & { typed: TypedRequest }
     ) {
       const { actorId, language, localeCurrency: assumedCurrency } = access
-      const addition: ButtonAddition = { items, insteadOf, ifListed: insteadOf.length > 0 ? 'report' : 'addUp' }
+      const adding = press.isFromPage ? 'addUp' : 'sum'
+      const addition: ButtonAddition = { items, insteadOf, ifListed: insteadOf.length > 0 ? 'report' : adding }
       return addOnce<AddRejection | OutdatedButton>(db, access, addition, press, async (tx, list, at) => {
         const context = { actorId, at, language, assumedCurrency }
         if (insteadOf.length > 0) return replace(tx, list, addition, context)

@@ -65,7 +65,7 @@ export async function followListedItems(
   return lines.map(line => {
     const items = itemsByKey.get(toKey(line)) ?? []
     // The rest of a further amount has another unit than its row.
-    const item = items.find(({ offered }) => areUnitsRelated(offered.unit, line.unit)) ?? items[0]
+    const item = items.find(({ offered }) => areUnitsRelated(offered.unit, line.unit)) ?? (press.isFromPage && items[0])
     if (!item) return line
     const { current, offered } = item
     // The rest replaces a ticked item's amount. Once the item is unticked, only a page's request is known to be a rest.
