@@ -88,7 +88,12 @@ describe('the preview of several lines', BROWSER_SUITE_OPTIONS, () => {
     await client.post('/carrinho/', { entry: '[x] figos @Tesco' })
     await page.goto('/carrinho/?loja=Lidl')
     await locateQuickEntryField(page).fill('kiwis\nsal @Aldi\nTesco:\nmel')
-    await expectPreviewRows(page, ['kiwis @Lidl', 'sal Já está na lista @Aldi', 'Tesco Loja', 'mel @Tesco'])
+    await expectPreviewRows(page, [
+      'kiwis @Lidl',
+      'sal Já está na lista @Aldi',
+      'Tesco Loja',
+      'mel Também está na lista para comprar em Spar @Tesco'
+    ])
   })
 
   test('names an invalid line, and keeps the selection while the text is corrected', async t => {

@@ -74,6 +74,16 @@ describe('one product, one row, in a browser', BROWSER_SUITE_OPTIONS, () => {
     await page.locator('toast-region').getByText(listed).waitFor()
   })
 
+  test('a recipe’s ingredient finds a row that has its size in the name, and names the waiting paste', async t => {
+    const { page } = await openFamilyList(t, site, ['6 ovos grandes'])
+    await goOffline(page)
+    await submitQuickEntry(page, 'Ingredientes:\n2 ovos grandes')
+    await page
+      .locator('toast-region')
+      .getByText(/ovos grandes.*Já está na lista/)
+      .waitFor()
+  })
+
   test('an unsent row takes further amounts, and Undo takes back only the last', async t => {
     const { page } = await openFamilyList(t, site, ['sal'])
     await goOffline(page)

@@ -16,6 +16,7 @@ export const ONE_ROW_CASES: [listed: string, typed: string, rows: string[]][] = 
   ['bread', 'rye bread', ['1 bread', '1 rye bread']],
   ['lemons @Lidl', 'lemons @Market', ['1 lemons', '1 lemons']],
   ['[x] 2 pints juice\n  > + 1 spare\n  > + 3 cups', '1 l juice', ['1 l juice (+ 1 spare)']],
+  ['[x] 2 pints cider €3', '6 l cider', ['6 l cider']],
   ['[x] 2 kg patatas', 'patatas', ['1 patatas']],
   ['[x] eggs €2.80', '12 eggs', ['12 eggs = 2.8']],
   ['[x] wine €4', 'wine €5\nwine €20', ['2 wine = 25']]

@@ -30,7 +30,7 @@ forEachEngine('one product, one row', engine => {
   const addByApi = async ({ user, apiPath }: TestList, text: string, key = randomUUID()) => {
     const headers = { 'accept-language': 'pt', 'idempotency-key': key }
     const response = await user.api.post(`${apiPath}/add`, { text }, { headers })
-    return response.json() as { version: number; items: { wasListed?: true; otherShop?: string }[] }
+    return response.json() as { version: number; items: { wasListed?: true; otherShop?: string }[]; doubts: unknown[] }
   }
 
   const paths: Record<string, (list: TestList, text: string) => Promise<unknown>> = {
@@ -90,6 +90,8 @@ forEachEngine('one product, one row', engine => {
       ['en', '2 pints milk', 'milk', '“milk” is already on the list.'],
       ['en', '200 g butter', '3 tbsp butter', '“butter” was already on the list: now 200 g + 3 tbsp.'],
       ['en', 'lemons @Lidl', 'tea\nlemons @Market', 'Also on the list for another shop: lemons @Lidl.'],
+      ['en', 'salt\n12 eggs', 'salt\n2 eggs', 'Not added: 2 eggs.'],
+      ['en', '6 large eggs', 'Serves 4\n2 large eggs', '“large eggs” is already on the list: 6.'],
       ['pt', 'leite', '2 l leite', '«leite» já estava na lista: agora são 2 l.'],
       ['es', 'limones @Lidl', 'limones @Dia', 'También está en la lista para comprar en Lidl.']
     ] as const) {
@@ -113,6 +115,34 @@ forEachEngine('one product, one row', engine => {
     await list.buy('beans')
     for (const text of ['beans', '3 cans beans']) await list.type(text)
     assert.deepEqual(await describeRows(list), ['3 cans beans = 3'])
+  })
+
+  test('a row that returns in another unit leaves its price for the next time', async () => {
+    const list = await createListWith('[x] 500 g oats €1', '2 cups oats')
+    await list.edit('oats', { done: true })
+    await list.type('1 kg oats')
+    assert.deepEqual(await describeRows(list), ['1 kg oats = 2'])
+  })
+
+  test('a price that the count of its row multiplies is a doubt, also for a retry', async () => {
+    const list = await createListWith('6 buns\n12 eggs\n6 figs')
+    const key = randomUUID()
+    for (const attempt of ['first', 'retry']) {
+      const { doubts } = await addByApi(list, 'buns €1.50\neggs €3\nfigs €1 each', key)
+      assert.deepEqual([doubts.length, JSON.stringify(doubts).includes('buns')], [1, true], attempt)
+    }
+  })
+
+  test('the confirmation offers no price that comes from a sum', async () => {
+    assert.doesNotMatch(await readPageText(await createListWith('500 g feta €4\nfeta €3')), /for all/)
+  })
+
+  test('Same as last time says how many products kept their amount', async () => {
+    const list = await createListWith('6 bananas\ntea')
+    const until = await list.buy('bananas', 'tea')
+    await list.type('2 bananas')
+    await list.user.post(`${list.base}/habituais/repetir`, { until: String(until) })
+    assert.match(await readPageText(list), /1 was already there, and keeps its amount/)
   })
 
   test('an amount that does not fit is reported', async () => {

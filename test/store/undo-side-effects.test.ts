@@ -22,7 +22,7 @@ const anyStep = fc.record({
 type Step = typeof anyStep extends fc.Arbitrary<infer S> ? S : never
 
 const STORED_COLUMNS = {
-  compras: 'id_compras, tipo, thousandths, unit, aisle, price, price_per, shelf_price, shelf_unit',
+  compras: 'id_compras, tipo, thousandths, unit, note, aisle, price, price_per, shelf_price, shelf_unit',
   last_prices: 'item_key, name, unit, price, price_per, version',
   price_bases: 'stem, basis',
   aisle_corrections: 'stem, aisle'

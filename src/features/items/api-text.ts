@@ -8,13 +8,13 @@ import { problemForReason } from '../../http/response/error-map.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { AddItemsResult, ChangeApplied } from '../../lists/items/service.ts'
-import { dropSettledPriceDoubts } from '../../lists/quick-entry/price-doubts.ts'
 import {
   type EntryTextDeps,
   parseEntryText,
   quickEntryErrorsToFieldError,
   quickEntryToNewItems
 } from './forms/entry-text.ts'
+import { listOpenDoubts } from './presenters/add-doubts.ts'
 
 /** The members that the response has only for a text. */
 export interface TextRemarksJson {
@@ -54,7 +54,6 @@ export async function addItemsFromText(
   // With `recordsEmptyChange`, an addition of nothing but duplicates is recorded too.
   const change = result.status === 'allDuplicates' ? (result.emptyChange as ChangeApplied<AddItemsResult>) : result
   if (!isSuccess(change)) throw problemForReason(change.status)
-  const completed = change.items.map(item => item.completed)
-  const { ignored = [], doubts = [] } = parsed.ok ? dropSettledPriceDoubts(parsed, [], completed) : {}
+  const [ignored, doubts] = parsed.ok ? [parsed.ignored, listOpenDoubts(change.items, parsed)] : [[], []]
   return { change, remarks: { ignored, doubts: toRemarkListJson(request, doubts) } }
 }

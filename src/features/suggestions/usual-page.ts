@@ -5,11 +5,18 @@ import { getRequestTranslator } from '../../http/request/language.ts'
 import { sendConfirmation } from '../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
+import type { MessageDescriptor } from '../../i18n/index.ts'
 import { toProductKey } from '../../lists/aisles/product-key.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import { parseListVersion } from '../../lists/ids.ts'
-import { listRowChanges, type NewItem, type TypedRequest, toNewItem } from '../../lists/items/service.ts'
+import {
+  type AddedItem,
+  listRowChanges,
+  type NewItem,
+  type TypedRequest,
+  toNewItem
+} from '../../lists/items/service.ts'
 import { MAX_QUICK_ENTRY_LINES, parseQuickEntryText } from '../../lists/quick-entry/entries.ts'
 import type { ParsedLine } from '../../lists/quick-entry/line.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
@@ -81,7 +88,7 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
       case 'applied':
       case 'replayed':
         return sendConfirmation(reply, {
-          message: { key: 'flash.filled', params: { count: listRowChanges(result.items).length } },
+          message: describeAddedRegulars(result.items),
           undoVersion: result.version,
           json: message => ({ status: result.status, version: result.version, message })
         })
@@ -189,6 +196,12 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
       json: { forgotten }
     })
   })
+}
+
+function describeAddedRegulars(items: readonly AddedItem[]): MessageDescriptor {
+  const kept = items.filter(({ status }) => status === 'duplicate').length
+  const also: MessageDescriptor[] = kept > 0 ? [{ key: 'flash.manyKept', params: { count: kept } }] : []
+  return { key: 'flash.filled', params: { count: listRowChanges(items).length }, also }
 }
 
 const getEntryValues = ({ entry = [] }: RawFormValues): unknown[] => [entry].flat()

@@ -107,6 +107,11 @@ export const itemTexts: Translations<typeof pt> = {
   },
   'flash.again': '“{type}” is already on the list.',
   'flash.againAmount': '“{type}” is already on the list: {amount}.',
+  'flash.notAdded': 'Not added: {texts}.',
+  'flash.manyKept': {
+    one: '{count} was already there, and keeps its amount.',
+    other: '{count} were already there, and keep their amounts.'
+  },
   'flash.noRoom': 'Not added, because the item has no room for it: {texts}.',
   'flash.otherShops': 'Also on the list for another shop: {texts}.',
   'list.js.alsoListed': 'Also on the list for {shop}',

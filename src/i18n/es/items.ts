@@ -107,6 +107,11 @@ export const itemTexts: Translations<typeof pt> = {
   },
   'flash.again': '«{type}» ya está en la lista.',
   'flash.againAmount': '«{type}» ya está en la lista: {amount}.',
+  'flash.notAdded': 'No se ha añadido: {texts}.',
+  'flash.manyKept': {
+    one: '{count} ya estaba y mantiene su cantidad.',
+    other: '{count} ya estaban y mantienen su cantidad.'
+  },
   'flash.noRoom': 'No se ha añadido, porque no cabe en el artículo: {texts}.',
   'flash.otherShops': 'También en la lista para otra tienda: {texts}.',
   'list.js.alsoListed': 'También está en la lista para comprar en {shop}',

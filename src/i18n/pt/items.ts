@@ -106,6 +106,11 @@ export const itemTexts = {
   },
   'flash.again': '«{type}» já está na lista.',
   'flash.againAmount': '«{type}» já está na lista: {amount}.',
+  'flash.notAdded': 'Ficou por adicionar: {texts}.',
+  'flash.manyKept': {
+    one: '{count} já lá estava e mantém a quantidade.',
+    other: '{count} já lá estavam e mantêm a quantidade.'
+  },
   'flash.noRoom': 'Ficou por adicionar, por não caber no artigo: {texts}.',
   'flash.otherShops': 'Também na lista para outra loja: {texts}.',
   'list.js.alsoListed': 'Também está na lista para comprar em {shop}',

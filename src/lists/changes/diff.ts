@@ -53,6 +53,8 @@ export interface ChangeDetail {
   present?: AlreadyListedItem[]
   /** For each addition, another shop at which its product was already to buy, or an empty string. */
   otherShops?: string[]
+  /** The indexes of the additions whose price was multiplied, by assumption, by the count of their row. */
+  multiplied?: number[]
   /** For a copy, the id of the source list. */
   from?: number
   /** The ids of all lists of an import, set on the change that created the last list. */

@@ -10,6 +10,7 @@ import {
 import { isValidQuantity, type QuantityLanguage } from '../amounts/quantity.ts'
 import { type Amount, addAmounts, areUnitsRelated, hasStatedAmount } from '../amounts/units.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
+import { toPricePer } from '../prices/basis.ts'
 import { findPriceForTotal, toPriceInUnit } from '../prices/conversion.ts'
 import { applyPackPrice, type PriceBasisFinder } from '../prices/pack-price.ts'
 import { computeRowTotal, hasAnyPrice } from '../prices/price.ts'
@@ -96,7 +97,13 @@ export function mergeIntoOneRow<C extends MergeableItem>(
     if (addsTotals && existingTotal !== null && addedTotal !== null)
       return withTotal(merged, existingTotal + addedTotal)
     const [source, total] = hasAnyPrice(added) ? [added, addedTotal] : [existing, existingTotal]
-    if (total !== null && !areUnitsRelated(source.unit, unit)) return withTotal(merged, total)
+    if (total !== null && !areUnitsRelated(source.unit, unit)) {
+      // What was paid for 2 pints says nothing about 6 l.
+      const isNewPurchase = existing.doneAt !== doneAt && hasStatedAmount(merged)
+      return isNewPurchase
+        ? merged
+        : withTotal({ ...merged, price: source.price, pricePer: toPricePer('all', merged) }, total)
+    }
     const mayBePack = source === added ? line.isBasisAssumed : thousandths !== existing.thousandths
     return mayBePack ? applyPackPrice(merged, toPriceInUnit(source), options.findPriceBasis) : merged
   }

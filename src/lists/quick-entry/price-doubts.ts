@@ -16,7 +16,7 @@ export function isPriceForEachDoubtful(entry: Amount & Partial<PricedAmount> & {
   const { isBasisAssumed, price, pricePer = null, thousandths, unit } = entry
   if (!isBasisAssumed || !price || getPricePer({ pricePer, unit }) !== QUANTITY_SCALE) return false
   const key = toUnitKey(unit)
-  // An unknown unit may not count anything: `bulb (5 W)`, `lasagne (4 servings)`.
+  // An unknown unit may not count anything: `foil (5 m)`, `lasagne (4 servings)`.
   if (key !== '' && !ALL_UNIT_WORDS.has(key) && !UNITS_BY_SHORTHAND.has(key)) return thousandths !== QUANTITY_SCALE
   return thousandths >= (unit === 'pack' ? MIN_PACK_SIZE : MIN_DOUBTFUL_COUNT) * QUANTITY_SCALE
 }

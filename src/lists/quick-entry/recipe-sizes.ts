@@ -17,6 +17,7 @@ const SIZE_AFTER =
   '(?:(?:de )?(?:tama(?:nh|ñ)o|talla) |muito |muy |bi?e[mn] |extra[ -]?)?(?:grandes?|(?:peque[nñ]|médi|median|medi(?!o ))[oa]s?|x?l|m)'
 /** Matches the words before a size, the size, and the rest. Only an English size comes first: `media crema` has none. */
 const SIZED_NAME = new RegExp(`^([^\\d(]*? )??\\(?((?!^)${SIZE_AFTER}|${SIZE_BEFORE})(?:\\)|,|(?= |$))(.*)`, 'i')
+const SIZE_IN_NOTE = new RegExp(`^(?:${SIZE_AFTER}|${SIZE_BEFORE})(?=$|[,\n])`, 'i')
 const INGREDIENTS = new RegExp(toPattern(OUTLINE_WORDS.ingredients))
 const RECIPE_PART = new RegExp(`\\b${toPattern([...OUTLINE_WORDS.method, ...OUTLINE_WORDS.recipeParts])}$`)
 
@@ -38,6 +39,12 @@ function moveSizeToNote(entry: Entry): Entry {
   // In `cebola grande picada`, the size hid the preparation.
   const { name = rest, note = '' } = splitOffPreparation(rest, entry.unit) ?? {}
   return { ...entry, name, note: [size, note, entry.note].filter(Boolean).join(entry.label ? '\n' : ', ') }
+}
+
+/** Returns the names that an ingredient may have had with its size. If `large eggs` are listed, it means those. */
+export function listNamesWithSize({ name, note }: { name: string; note: string }): string[] {
+  const [size] = SIZE_IN_NOTE.exec(note) ?? []
+  return size ? [`${size} ${name}`, `${name} ${size}`] : []
 }
 
 const hasRecipeMeasure = ({ unit }: Entry): boolean =>

@@ -49,6 +49,10 @@ export function maskSizes(text: string): string {
 
 export const unmaskSizes = (text: string): string => text.split(MASK).join('')
 
-/** Returns whether a unit is a weight or volume with further words, whose number is a size: `g bag`, `cl garrafa`. */
+/** Matches what follows the number in `4 x 125 g`, `30 m roll` and `60 W`. */
+const OTHER_SIZE_UNIT = /^(?:x ?\d|(?:[cm]?m|ft|metr[eo]s?) \p{L}|(?:w|watts?|v)$)/iu
+
+/** Returns whether the number before a unit is a size, as before a weight or volume with further words: `g bag`. */
 export const isSizeUnit = (unit: string): boolean =>
-  !isWeightOrVolume(unit) && isWeightOrVolume(unit.replace(/^fl\.? /i, '').split(/[ ./-]/)[0] ?? '')
+  OTHER_SIZE_UNIT.test(unit) ||
+  (!isWeightOrVolume(unit) && isWeightOrVolume(unit.replace(/^fl\.? /i, '').split(/[ ./-]/)[0] ?? ''))

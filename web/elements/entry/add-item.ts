@@ -93,7 +93,7 @@ class AddItem extends HTMLElement {
       ...list.entryTarget,
       action: '',
       fields,
-      name: (preview?.fields ? rows : splitIntoRows(text))[0]?.type ?? '',
+      name: (preview?.rows ?? splitIntoRows(text))[0]?.type ?? '',
       rows
     })
     this.resetForm()

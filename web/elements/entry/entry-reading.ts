@@ -1,12 +1,14 @@
 // Reads the text of the quick-entry field as the server will, as far as the page knows the account's shops and names.
 
 import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../../src/lists/amounts/quantity.ts'
+import { toDistinctFormKey } from '../../../src/lists/names/distinct-forms.ts'
 import { toPricePer } from '../../../src/lists/prices/basis.ts'
 import { getDefaultPricePer } from '../../../src/lists/prices/price.ts'
 import { parseQuickEntryText, type QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
 import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
 import { findKnownNameWithNumber } from '../../../src/lists/quick-entry/numbered-names.ts'
 import { dropSettledPriceDoubts } from '../../../src/lists/quick-entry/price-doubts.ts'
+import { listNamesWithSize } from '../../../src/lists/quick-entry/recipe-sizes.ts'
 import { splitShopNames } from '../../../src/lists/shops/shop-names.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import type { EnteredNameAndAmount } from '../../outbox/entry.ts'
@@ -14,7 +16,7 @@ import { querySelectorOrThrow } from '../../shared/dom.ts'
 import { getPageLanguage } from '../../shared/texts.ts'
 import { readExpectedCurrency } from '../list/price-rows.ts'
 import { knownToAccount } from './known-to-account.ts'
-import { predictResults } from './planned-rows.ts'
+import { predictResults, readListedRows } from './planned-rows.ts'
 import { getCurrencyOfLines } from './price-preview.ts'
 
 /** Returns the shops of the rows, and those of the links to shops whose rows are filtered out. */
@@ -29,18 +31,21 @@ function applyPriceBasis<E extends ParsedLine>(entry: E): E {
   return { ...entry, pricePer: toPricePer(choice.basis, entry) ?? getDefaultPricePer(entry.unit) }
 }
 
-/** Puts a number back into an item's name if that name is known, and applies the list's choices of price basis. */
+/** Puts a number or a size back into an item's name if that name is known, and applies the list's choices of price basis. */
 export function applyKnownNames(parsed: QuickEntryParseResult): QuickEntryParseResult {
   if (!parsed.ok) return parsed
   const onList = Array.from(document.querySelectorAll('item-list .i'), element =>
     foldCaseAndAccents(element.textContent ?? '')
   )
   const names = new Set([...onList, ...Array.from(knownToAccount.names)])
+  const hasSizes = parsed.entries.some(entry => listNamesWithSize(entry).length > 0)
+  const toBuy = (hasSizes ? readListedRows() : []).flatMap(row => (row.doneAt ? [] : toDistinctFormKey(row.name)))
+  const isToBuy = (name: string) => toBuy.includes(toDistinctFormKey(name))
   const entries = parsed.entries.map((entry, index) => {
     const known = findKnownNameWithNumber(parsed.texts[index] ?? '', entry.name, names)
     return known
       ? { ...entry, ...known, explicit: { ...entry.explicit, quantity: known.thousandths !== QUANTITY_SCALE } }
-      : entry
+      : { ...entry, name: listNamesWithSize(entry).find(isToBuy) ?? entry.name }
   })
   return { ...parsed, entries: entries.map(applyPriceBasis) }
 }

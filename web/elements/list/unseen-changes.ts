@@ -1,4 +1,3 @@
-import { listIncreases } from '../../../src/lists/amounts/further-amounts.ts'
 import { isSessionEndingPath, isSharedComputer, PUSH_STORAGE_KEY } from '../../shared/account.ts'
 import { createNonSubmitButton, setElementTextIfChanged } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
@@ -9,9 +8,15 @@ import { describeRemoteChanges, type RemoteChange } from './remote-changes.ts'
 const SEEN_AFTER_MS = 4_000
 const STORAGE_PREFIX = 'carrinho-unseen-'
 
+/** Importing `listIncreases` would add the table of units to the script of a first visit. */
+const mayBeMore = (item: DisplayedItem, earlier: DisplayedItem): boolean =>
+  item.thousandths > earlier.thousandths ||
+  (item.unit !== '' && earlier.unit === '') ||
+  item.note.split('\n').some(line => line.startsWith('+ ') && !earlier.note.split('\n').includes(line))
+
 /** Whether a change gives the shopper more to buy. */
 const needsAttention = ({ kind, item, earlier }: RemoteChange): boolean =>
-  kind === 'added' || kind === 'unticked' || (!item.isTicked && listIncreases(earlier ?? item, item).length > 0)
+  kind === 'added' || kind === 'unticked' || (!item.isTicked && mayBeMore(item, earlier ?? item))
 
 /** Returns an arrow towards a row that is out of sight, or an empty string. */
 function getArrowTowards(row: Element): string {

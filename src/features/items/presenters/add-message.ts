@@ -54,7 +54,7 @@ export function buildItemsAddedMessage(
   if (only)
     messages.push(another ? describeMultipleAdditions(applied) : describeSingleAddition(only, language, isQuick))
   if (duplicates.length > 0) messages.push(describeDuplicates(duplicates, language))
-  messages.push(...describeAmountsWithoutRoom(duplicates, language), ...describeOtherShops(items))
+  messages.push(...describeDroppedAmounts(duplicates, language), ...describeOtherShops(items))
   const note = isQuick && items.length === 1 && items[0]?.requested.note && items[0].change?.after?.note
   if (note) messages.push({ key: 'flash.note', params: { note: joinFirstFew(note.split('\n')) } })
   if (parsed?.ignored.length) messages.push({ key: 'flash.left', params: { texts: joinFirstFew(parsed.ignored) } })
@@ -98,11 +98,14 @@ function describeDuplicates(duplicates: readonly DuplicateItem[], language: Lang
   return { key: 'flash.againAmount', params: { type: listed.name, amount }, also }
 }
 
-function describeAmountsWithoutRoom(duplicates: readonly DuplicateItem[], language: Language): MessageDescriptor[] {
-  const texts = duplicates
-    .filter(isWithoutRoom)
-    .map(({ completed }) => `${formatAmounts([completed], language)} ${completed.name}`)
-  return texts.length > 0 ? [{ key: 'flash.noRoom', params: { texts: joinFirstFew(texts) } }] : []
+/** Names the amounts that were not added. For a single duplicate, its buttons do that. */
+function describeDroppedAmounts(duplicates: readonly DuplicateItem[], language: Language): MessageDescriptor[] {
+  const dropped = duplicates.filter(duplicates.length > 1 ? isQuantityDropped : isWithoutRoom)
+  if (dropped.length === 0) return []
+  const texts = joinFirstFew(
+    dropped.map(({ completed }) => `${formatAmounts([completed], language)} ${completed.name}`)
+  )
+  return [{ key: dropped.every(isWithoutRoom) ? 'flash.noRoom' : 'flash.notAdded', params: { texts } }]
 }
 
 function describeOtherShops(items: readonly AddedItem[]): MessageDescriptor[] {

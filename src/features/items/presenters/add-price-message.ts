@@ -1,10 +1,14 @@
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
+import { readFurtherAmounts } from '../../../lists/amounts/further-amounts.ts'
 import { type AddedItem, listRowChanges, type RowChange } from '../../../lists/items/service.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../lists/prices/labels.ts'
 import { computeRowTotal, hasAnyPrice } from '../../../lists/prices/price.ts'
+import { PRICE_FOR_EACH_DOUBT } from '../../../lists/quick-entry/price-doubts.ts'
+import type { LineRemark } from '../../../lists/quick-entry/remarks.ts'
+import { groupBy } from '../../../shared/group-by.ts'
 import { buildPriceBasisButton } from '../forms/basis-button.ts'
-import { truncateName } from './add-message.ts'
+import { isQuantityDropped, truncateName } from './add-message.ts'
 
 /**
  * Builds the sentence about the prices of an addition: the price of a single item, or how many items got their last
@@ -22,20 +26,36 @@ export function describeAddedPrices(items: readonly AddedItem[], format: PriceFo
 }
 
 /**
- * Builds a button for each row whose total depends on what its price buys. The dearest comes first, and among equals
- * the newest of the rows that were already listed.
- * @param included those of the addition's items that get a button
+ * Builds a button for each row whose total depends on what its price buys. Those with a doubt are in the order of the
+ * text. Of the others, the dearest comes first, and among equals the newest of the rows that were already listed.
  */
 export function buildPriceBasisButtons(
   base: string,
   items: readonly AddedItem[],
   format: PriceFormat,
-  included: readonly AddedItem[] = items
-): FlashActionButton[] {
-  return listRowChanges(included)
-    .flatMap(({ id, row, before }) => (row ? { ...row, id, rank: before ? id : 0 } : []))
-    .sort((a, b) => (computeRowTotal(b) ?? 0) - (computeRowTotal(a) ?? 0) || b.rank - a.rank)
-    .flatMap(
-      row => buildPriceBasisButton(base, row, format, items.length > 1 ? truncateName(row.name) : undefined) ?? []
+  doubts: readonly LineRemark[]
+): Record<'doubted' | 'others', FlashActionButton[]> {
+  const pricedByRow = groupBy(
+    items.filter(({ requested }) => hasAnyPrice(requested)),
+    ({ id }) => id
+  )
+  const isDoubted = (item: AddedItem) =>
+    doubts.some(({ why, text }) => why.key === PRICE_FOR_EACH_DOUBT.key && text === item.requested.name) &&
+    !(item.status === 'duplicate' && isQuantityDropped(item))
+  const rows = listRowChanges(items).flatMap(({ id, row, before }) => {
+    const priced = pricedByRow.get(id) ?? []
+    // Such a row's price may come from a sum of totals, which has no basis to switch.
+    if (!row || priced.length > 1 || readFurtherAmounts(row.note).length > 0) return []
+    const button = buildPriceBasisButton(
+      base,
+      { ...row, id },
+      format,
+      items.length > 1 ? truncateName(row.name) : undefined
     )
+    return button
+      ? { button, total: computeRowTotal(row) ?? 0, rank: before ? id : 0, hasDoubt: priced.some(isDoubted) }
+      : []
+  })
+  const others = rows.filter(row => !row.hasDoubt).sort((a, b) => b.total - a.total || b.rank - a.rank)
+  return { doubted: rows.filter(row => row.hasDoubt).map(row => row.button), others: others.map(row => row.button) }
 }

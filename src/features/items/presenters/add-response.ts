@@ -5,10 +5,9 @@ import { getPriceFormat } from '../../../http/response/price-format.ts'
 import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
 import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import type { AcceptedAddition, AddedItem } from '../../../lists/items/service.ts'
-import { dropSettledPriceDoubts, PRICE_FOR_EACH_DOUBT } from '../../../lists/quick-entry/price-doubts.ts'
 import type { LineRemark } from '../../../lists/quick-entry/remarks.ts'
 import type { TextEntry } from '../../../lists/quick-entry/text-reader.ts'
-import { groupBy } from '../../../shared/group-by.ts'
+import { listOpenDoubts } from './add-doubts.ts'
 import { buildItemsAddedMessage, describeDoubts, isQuantityDropped, type QuickEntryParseInfo } from './add-message.ts'
 import { buildPriceBasisButtons, describeAddedPrices } from './add-price-message.ts'
 import {
@@ -45,11 +44,6 @@ function toRowJson(item: AddedItem) {
   }
 }
 
-function listOpenDoubts(items: readonly AddedItem[], { parsed }: QuickEntryParseInfo): LineRemark[] {
-  const completed = items.map(item => item.completed)
-  return parsed ? dropSettledPriceDoubts(parsed, [], completed).doubts : []
-}
-
 /** Builds the message that reports what happened to each requested item, or that a retry was already applied. */
 export function describeAddition(
   request: FastifyRequest,
@@ -58,7 +52,7 @@ export function describeAddition(
 ): MessageDescriptor {
   const { status, items, isShopCleared } = result
   const [first] = items
-  const doubts = describeDoubts(listOpenDoubts(items, input))
+  const doubts = describeDoubts(listOpenDoubts(items, input.parsed))
   // The response to the first request may have been lost, so duplicates and doubts are reported again.
   if (status === 'replayed' && items.every(item => item.status !== 'duplicate' && !item.otherShop))
     return { key: 'flash.alreadyAdded', params: { type: first?.requested.name ?? '' }, also: doubts }
@@ -93,24 +87,19 @@ export function buildAdditionConfirmation(
   const version = result.status === 'allDuplicates' ? undefined : result.version
   const duplicates = items.filter(item => item.status === 'duplicate')
   const quantityDropped = duplicates.some(isQuantityDropped)
-  const doubts = listOpenDoubts(items, input)
-  const doubtedNames = doubts.flatMap(({ why, text }) => (why.key === PRICE_FOR_EACH_DOUBT.key ? text : []))
-  const doubted = items.filter(
-    item => doubtedNames.includes(item.requested.name) && !(item.status === 'duplicate' && isQuantityDropped(item))
-  )
-  const doubtedRows = groupBy(doubted, ({ id }) => id)
-  const others = items.filter(({ id }) => !doubtedRows.has(id))
+  const doubts = listOpenDoubts(items, input.parsed)
+  const basisButtons = buildPriceBasisButtons(base, items, format, doubts)
   return {
     message: describeAddition(request, result, input),
     kind: status === 'allDuplicates' ? 'info' : 'success',
     undoVersion: isCreated ? version : undefined,
     buttons: [
       ...buildDuplicateButtons(context, duplicates),
-      ...[...doubtedRows.values()].flatMap(rowItems => buildPriceBasisButtons(base, items, format, rowItems)),
+      ...basisButtons.doubted,
       buildLabelsToShopsButton(base, findLabelledItems(items, input.parsed?.entries ?? [])),
       isCreated && duplicates.length === 0 ? chooseCorrectionButton(context, items, input) : undefined,
       // What a price buys depends on the amount, so that question comes first.
-      ...(quantityDropped ? [] : buildPriceBasisButtons(base, items, format, others))
+      ...(quantityDropped ? [] : basisButtons.others)
     ],
     isCreated,
     json: message => ({

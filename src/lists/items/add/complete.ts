@@ -6,6 +6,7 @@ import { toProductKey } from '../../aisles/product-key.ts'
 import type { ItemContent } from '../../changes/diff.ts'
 import { normalizePrice } from '../../prices/conversion.ts'
 import { findKnownNameWithNumber, findParsesWithNumberInName } from '../../quick-entry/numbered-names.ts'
+import { listNamesWithSize } from '../../quick-entry/recipe-sizes.ts'
 import { withItemFieldDefaults } from '../fields.ts'
 import type { Addition, ListState, NewItem } from './types.ts'
 
@@ -62,11 +63,20 @@ export function listNamesToLookUp(addition: Addition, known: KnownItems): string
   })
 }
 
+function applyListedSizes(addition: Addition, listed: KnownItems['listed']): NewItem[] {
+  const products = new Set(listed.flatMap(({ name, doneAt }) => (doneAt === null ? toProductKey(name) : [])))
+  return addition.items.map(item => {
+    const isFromText = addition.ifListed === 'report' || item.written
+    const name = isFromText && listNamesWithSize(item).find(sized => products.has(toProductKey(sized)))
+    return name ? { ...item, name } : item
+  })
+}
+
 export function completeItems(addition: Addition, known: KnownItems & Pick<ListState, 'remembered'>): NewItem[] {
   const { listed, replaced, remembered } = known
   const needsShop = createShopCheck(addition, known)
   const usual = groupBy(remembered, ({ name }) => toProductKey(name))
-  return applyKnownNames(addition.items, [...listed, ...replaced, ...remembered]).map(item => {
+  return applyKnownNames(applyListedSizes(addition, listed), [...listed, ...replaced, ...remembered]).map(item => {
     const shop = needsShop(item) ? usual.get(toProductKey(item.name))?.[0]?.shop : item.shop || addition.shop
     return { ...item, shop: shop ?? '' }
   })

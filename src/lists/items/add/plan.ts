@@ -11,6 +11,7 @@ import { type PriceBasis, toPricePer } from '../../prices/basis.ts'
 import { toPriceBasisKey } from '../../prices/basis-choices.ts'
 import { chooseListCurrency } from '../../prices/list-currency.ts'
 import type { PriceBasisFinder } from '../../prices/pack-price.ts'
+import { isPriceForEachDoubtful } from '../../quick-entry/price-doubts.ts'
 import { assertCapacity } from '../capacity.ts'
 import { type ItemTarget, type MergedRow, mergeAdditions } from '../merge.ts'
 import { completeItems, toContent } from './complete.ts'
@@ -20,6 +21,8 @@ import { type Addition, type AdditionContext, keepsOneRow, type ListState, type 
 export interface AdditionPlan {
   /** Each requested item as it was completed, with its row. */
   lines: (ItemTarget & { content: ItemContent })[]
+  /** @see ChangeDetail.multiplied */
+  multiplied: number[]
   /** The listed rows that items go into, newest first. Their content may stay the same. */
   merged: Required<MergedRow>[]
   created: MergedRow[]
@@ -63,7 +66,13 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
     const { aisle } = (source && row.item) || withGuessedAisle(row.content, context.language)
     row.content = { ...priceRow(row, rowItems), aisle }
   }
+  const multiplied = items.flatMap((item, index) => {
+    const { content } = (targets[index] as ItemTarget).row
+    const isAssumed = item.isBasisAssumed && item.price === content.price && !findPriceBasis(item)
+    return isAssumed && !isPriceForEachDoubtful(item) && isPriceForEachDoubtful({ ...item, ...content }) ? index : []
+  })
   return {
+    multiplied,
     lines: lines.map(({ content }, index) => ({ ...(targets[index] as ItemTarget), content })),
     merged: merged.sort((a, b) => b.item.id - a.item.id),
     created,

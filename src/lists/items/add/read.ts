@@ -6,6 +6,7 @@ import { type LockedList, listWriter } from '../../changes/list-writer.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../../prices/basis-choices.ts'
 import { readLastPrices } from '../../prices/last-price-queries.ts'
 import { createLastPriceFinder, listItemPrices } from '../../prices/last-prices.ts'
+import { listNamesWithSize } from '../../quick-entry/recipe-sizes.ts'
 import type { ListStore } from '../../store.ts'
 import { findRememberedNames } from '../../suggestions/remembered-names.ts'
 import { type Namesakes, readNamesakes } from '../namesakes.ts'
@@ -20,7 +21,7 @@ const mayGetLastPrice = (list: LockedList, { source }: Addition, { price }: NewI
 /** Reads the list's names only if an item may be merged with another, or get its price. */
 async function readListedProducts(tx: Db, list: LockedList, addition: Addition): Promise<Namesakes> {
   const { items, ifListed } = addition
-  const names = items.flatMap(item => [item.name, ...listNumberedNames(item)])
+  const names = items.flatMap(item => [item.name, ...listNumberedNames(item), ...listNamesWithSize(item)])
   if (ifListed !== 'separate' || items.some(item => mayGetLastPrice(list, addition, item)))
     return readNamesakes(tx, list, names)
   const corrections = await readAisleCorrections(tx, list.id, names)

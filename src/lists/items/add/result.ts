@@ -30,6 +30,8 @@ export type AddedItem = ItemOutcome & {
   requested: NewItem
   /** That item with what the server filled in, such as a known name and its usual shop. */
   completed: NewItem
+  /** Set if its price was taken for each of the many pieces on its row. */
+  isPriceMultiplied?: true
 }
 
 export type DuplicateItem = Extract<AddedItem, { status: 'duplicate' }>
@@ -83,7 +85,12 @@ export function toAddItemsResult(
   const items = requestedItems.map((requested, index): AddedItem => {
     const { name, thousandths, unit, shop, pricePer } = contents[index] as ItemContent
     const completed = { ...requested, name, thousandths, unit, shop, pricePer }
-    return { ...(outcomes[index] ?? { status: 'unknown' }), requested, completed }
+    return {
+      ...(outcomes[index] ?? { status: 'unknown' }),
+      requested,
+      completed,
+      ...(detail.multiplied?.includes(index) && { isPriceMultiplied: true })
+    }
   })
   return {
     items,

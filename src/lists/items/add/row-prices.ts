@@ -44,7 +44,7 @@ export function createRowPricer(addition: Addition, state: ListState, findBasis:
     const isFromApiFields = !isEntered && !source && added.every(({ written }) => written === undefined)
     const withPrice = (price: Partial<ItemContent>, origin: PriceInUnit) =>
       isFromApiFields ? { ...content, ...price } : applyPackPrice({ ...content, ...price }, origin, findBasis)
-    if (item && hasAnyPrice(item)) {
+    if (!isEntered && item && hasAnyPrice(item)) {
       const price = mergePrices(content, item, content)
       return item.thousandths === content.thousandths ? { ...content, ...price } : withPrice(price, toPriceInUnit(item))
     }

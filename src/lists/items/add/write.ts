@@ -1,10 +1,13 @@
 // The last step of an addition: writes its plan to the locked list.
 
 import type { Db } from '../../../store/db.ts'
+import { areUnitsRelated } from '../../amounts/units.ts'
 import type { ChangeDraft } from '../../changes/change-log.ts'
 import { type AlreadyListedItem, diffItemContent, type ItemChange } from '../../changes/diff.ts'
 import { type LockedList, listWriter } from '../../changes/list-writer.ts'
+import type { SideEffects } from '../../changes/side-effects.ts'
 import { priceBasisQueries } from '../../prices/basis-choices.ts'
+import { storeLastPrices } from '../../prices/last-price-queries.ts'
 import { writeListCurrency } from '../../prices/list-currency.ts'
 import type { MergedRow } from '../merge.ts'
 import type { AdditionPlan } from './plan.ts'
@@ -35,16 +38,25 @@ const listDuplicates = ({ lines }: AdditionPlan, changes: Map<MergedRow, ItemCha
     return { index, item: { id, name, thousandths, unit, shop: (row.item ?? row.content).shop } }
   })
 
+async function writeSideEffects(tx: Db, list: LockedList, plan: AdditionPlan): Promise<SideEffects> {
+  const priceBases = []
+  for (const [key, basis] of plan.priceBases) priceBases.push(await priceBasisQueries.set(tx, list, key, basis))
+  // A row that gets another kind of unit no longer holds the last price for its former one.
+  const restated = plan.merged.flatMap(({ item, content }) =>
+    item.price !== null && !areUnitsRelated(item.unit, content.unit) ? item : []
+  )
+  const lastPrices = restated.length > 0 ? await storeLastPrices(tx, list, restated) : []
+  return { priceBases, lastPrices, ...(await writeListCurrency(tx, list, plan.currency)) }
+}
+
 /** Returns the change to record. */
 export async function writeAddition(
   tx: Db,
   list: LockedList,
   plan: AdditionPlan
 ): Promise<ChangeDraft<AdditionReport>> {
-  const { lines, currency } = plan
-  const sideEffects = await writeListCurrency(tx, list, currency)
-  const priceBases = []
-  for (const [key, basis] of plan.priceBases) priceBases.push(await priceBasisQueries.set(tx, list, key, basis))
+  const { lines, currency, multiplied } = plan
+  const sideEffects = await writeSideEffects(tx, list, plan)
   const removed = await listWriter.removeAll(tx, list, plan.removed)
   const changes = await writeRows(tx, list, plan)
 
@@ -58,10 +70,14 @@ export async function writeAddition(
       items: [...changes.values(), ...removed],
       ...(each.some((itemIndex, index) => itemIndex !== index) && { each }),
       ...(present.length > 0 && { present }),
-      ...(otherShops.some(Boolean) && { otherShops })
+      ...(otherShops.some(Boolean) && { otherShops }),
+      ...(multiplied.length > 0 && { multiplied })
     },
-    sideEffects: { ...sideEffects, ...(priceBases.length > 0 && { priceBases }) },
-    added: lines.filter(({ isDuplicate }) => !isDuplicate).map(({ content }) => content),
+    sideEffects,
+    // Without its row's shop, a merged item would make suggestions forget the usual one.
+    added: lines.flatMap(({ content, row, isDuplicate }) =>
+      isDuplicate ? [] : { ...content, shop: content.shop || row.content.shop }
+    ),
     report: {
       completed: lines.map(({ content }) => content),
       rows: [...changes.keys()].map(({ content }) => content),

@@ -26,7 +26,7 @@ describe('a price that is multiplied', () => {
   })
 
   test('is a doubt at any number that may be a size', () => {
-    assertDoubted('foil (5 m) £1\ncola (4 x 330ml) £3\nbeans (2 tins) £1', ['foil', 'cola'])
+    assertDoubted('foil (5 m) £1\ncola (4 servings) £3\nbeans (2 tins) £1', ['foil', 'cola'])
     assertDoubted('# Lidl\n- 4 pack cola £3', ['cola'])
     assertDoubted('- batatas (3 kg saco) 2,50 €', ['batatas'])
     assertDoubted('Item\tQty\tUnit\tUnit price\ncrisps\t150\tg bag\t£1', ['crisps'])
@@ -51,6 +51,9 @@ describe('a size with its container', () => {
     for (const text of [
       'crisps (150 g bag) £1.50',
       'crisps [150g bag] £1.50 each',
+      'foil (30 m roll) £1.50',
+      'bulb (60 W) £1.50',
+      'iogurte (4 x 125 g) 1,50€',
       '2 crisps (150 g bag) 75p',
       '# Lidl\n- wine (75 cl bottle) £1.50',
       'cola (12 fl oz can) $1.50',
