@@ -18,6 +18,8 @@ export const MAX_ITEMS_PER_LIST = 10_000
 export const MAX_ITEMS_AFTER_UNDO = 2 * MAX_ITEMS_PER_LIST
 /** The maximum number of characters in an item's note. */
 export const MAX_NOTE_LENGTH = 500
+/** The maximum number of further amounts in a note, which bounds the work of a merge. */
+export const MAX_FURTHER_AMOUNTS = 10
 
 /** The maximum number of aisle corrections that a list remembers, and of price bases. The oldest is deleted first. */
 export const MAX_PRODUCT_CHOICES_PER_LIST = 2000

@@ -3,7 +3,9 @@
  * stored, so it must not change. This module also runs in browsers.
  */
 
+import { memoize } from '../../shared/memoize.ts'
 import { truncate } from '../../shared/text.ts'
+import { MAX_FURTHER_AMOUNTS } from '../limits.ts'
 import {
   formatQuantity,
   formatQuantityWithUnit,
@@ -12,7 +14,7 @@ import {
   parseQuantityToThousandths,
   type QuantityLanguage
 } from './quantity.ts'
-import { type Amount, convertQuantity, findDimension, hasStatedAmount } from './units.ts'
+import { type Amount, addAmounts, convertQuantity, findDimension, hasStatedAmount, toUnitGroupKey } from './units.ts'
 
 export type RowAmounts = Amount & { note: string }
 
@@ -35,12 +37,18 @@ const formatLine = ({ thousandths, unit }: Amount, language: QuantityLanguage): 
     ? `+ ${formatQuantityWithUnit(thousandths, unit, language)}`
     : `+ ${formatQuantity(thousandths, language)} × ${unit}`
 
-export const readFurtherAmounts = (note: string): Amount[] => note.split('\n').flatMap(line => parseLine(line) ?? [])
+/** Splits a note into the user's words and its further amounts. A merge reads the same note many times. */
+const splitNote = memoize(note => {
+  const lines = note.split('\n')
+  const indexes = lines.flatMap((line, index) => (LINE.test(line) ? index : [])).slice(-MAX_FURTHER_AMOUNTS)
+  const amounts = lines.map((line, index) => (indexes.includes(index) ? parseLine(line) : undefined))
+  const words = lines.filter((_, index) => !amounts[index])
+  return { words: words.join('\n').trim(), amounts: amounts.flatMap(amount => amount ?? []) }
+}, 1000)
 
-export function removeFurtherAmounts(note: string): string {
-  const lines = note.split('\n').filter(line => !parseLine(line))
-  return lines.join('\n').trim()
-}
+export const readFurtherAmounts = (note: string): readonly Amount[] => splitNote(note).amounts
+
+export const removeFurtherAmounts = (note: string): string => splitNote(note).words
 
 export const appendFurtherAmounts = (note: string, amounts: readonly Amount[], language: QuantityLanguage): string =>
   [note, ...amounts.map(amount => formatLine(amount, language))].filter(Boolean).join('\n')
@@ -51,11 +59,23 @@ export const listAmounts = ({ thousandths, unit, note }: RowAmounts): Amount[] =
   ...readFurtherAmounts(note)
 ]
 
+/** Adds up the amounts whose units are related, in the order of their first ones. */
+export function sumByUnitGroup(amounts: readonly Amount[]): Map<string, Amount> {
+  const sums = new Map<string, Amount>()
+  for (const amount of amounts) {
+    const group = toUnitGroupKey(amount.unit)
+    const sum = sums.get(group)
+    sums.set(group, sum ? addAmounts(sum, amount) : amount)
+  }
+  return sums
+}
+
 /** Returns by how much each of a row's amounts has gone up. An amount that was restated in another unit has not. */
 export function listIncreases(before: RowAmounts, after: RowAmounts): Amount[] {
-  const earlier = listAmounts(before)
-  return listAmounts(after).flatMap(({ thousandths, unit }, index) => {
-    const [known] = earlier.flatMap(amount => convertQuantity(amount.thousandths, amount.unit, unit) ?? [])
+  const earlier = sumByUnitGroup(listAmounts(before))
+  return Array.from(sumByUnitGroup(listAmounts(after))).flatMap(([group, { thousandths, unit }], index) => {
+    const seen = earlier.get(group)
+    const known = seen && convertQuantity(seen.thousandths, seen.unit, unit)
     const isRestated = index === 0 && known === undefined && hasStatedAmount(before)
     const increase = Math.round(thousandths - (known ?? 0))
     return increase > 0 && !isRestated ? { thousandths: increase, unit: inflectUnit(increase, unit) } : []

@@ -5,11 +5,12 @@ import {
   appendFurtherAmounts,
   listAmounts,
   readFurtherAmounts,
-  removeFurtherAmounts
+  removeFurtherAmounts,
+  sumByUnitGroup
 } from '../amounts/further-amounts.ts'
 import { isValidQuantity, type QuantityLanguage } from '../amounts/quantity.ts'
-import { type Amount, addAmounts, areUnitsRelated, hasStatedAmount } from '../amounts/units.ts'
-import { MAX_NOTE_LENGTH } from '../limits.ts'
+import { type Amount, areUnitsRelated, hasStatedAmount } from '../amounts/units.ts'
+import { MAX_FURTHER_AMOUNTS, MAX_NOTE_LENGTH } from '../limits.ts'
 import { toPricePer } from '../prices/basis.ts'
 import { findPriceForTotal, toPriceInUnit } from '../prices/conversion.ts'
 import { applyPackPrice, type PriceBasisFinder } from '../prices/pack-price.ts'
@@ -38,17 +39,6 @@ const hasFurtherAmounts = ({ note }: MergeableItem): boolean => readFurtherAmoun
 const hasAmount = ({ content, isCounted }: MergeLine): boolean =>
   isCounted || hasStatedAmount(content) || hasFurtherAmounts(content)
 
-/** Adds up the amounts whose units are related. The first amount stays first. */
-function addUp(amounts: readonly Amount[]): Amount[] {
-  const sums: Amount[] = []
-  for (const amount of amounts) {
-    const sum = sums.find(({ unit }) => areUnitsRelated(unit, amount.unit))
-    if (sum) Object.assign(sum, addAmounts(sum, amount))
-    else sums.push({ ...amount })
-  }
-  return sums
-}
-
 function mergeAmounts(row: MergeRow & MergeLine, line: MergeLine, options: OneRowOptions): MergedAmounts | undefined {
   const [existing, added] = [row.content, line.content]
   const words = removeFurtherAmounts(existing.note)
@@ -56,21 +46,28 @@ function mergeAmounts(row: MergeRow & MergeLine, line: MergeLine, options: OneRo
     return { ...replaceAmount(existing, added), note: mergeNotes(words, added.note) }
 
   const { thousandths, unit } = existing
-  const duplicate: MergedAmounts = { thousandths, unit, note: mergeNotes(existing.note, added.note), isDuplicate: true }
+  const keepAmount = (): MergedAmounts => ({
+    thousandths,
+    unit,
+    note: mergeNotes(existing.note, added.note),
+    isDuplicate: true
+  })
   const isRelated = areUnitsRelated(unit, added.unit)
   // The lines of one text add up without a question, also if the first gave a listed row its amount.
   const isAmountListed = row.item?.doneAt === null && areUnitsRelated(row.item.unit, unit)
-  if (isAmountListed && !options.addsUp && (isRelated || !hasAmount(line))) return duplicate
+  if (isAmountListed && !options.addsUp && (isRelated || !hasAmount(line))) return keepAmount()
 
-  const parts = [row, line].filter(part => isRelated || hasAmount(part))
-  const [amount, ...further] = addUp(parts.flatMap(({ content }) => listAmounts(content))) as [Amount, ...Amount[]]
   const mergedWords = mergeNotes(words, removeFurtherAmounts(added.note))
   if (mergedWords === undefined) return undefined
-  const note = appendFurtherAmounts(mergedWords, further, options.language)
-  if (!hasMoreCodePointsThan(note, MAX_NOTE_LENGTH) && further.every(sum => isValidQuantity(sum.thousandths)))
-    return { ...amount, note, addsTotals: !isAmountListed || parts.length > 1 }
+  const parts = [row, line].filter(part => isRelated || hasAmount(part))
+  const [amount, ...further] = sumByUnitGroup(parts.flatMap(({ content }) => listAmounts(content))).values()
+  if (amount && further.length <= MAX_FURTHER_AMOUNTS && further.every(sum => isValidQuantity(sum.thousandths))) {
+    const note = appendFurtherAmounts(mergedWords, further, options.language)
+    const addsTotals = !isAmountListed || parts.length > 1
+    if (!hasMoreCodePointsThan(note, MAX_NOTE_LENGTH)) return { ...amount, note, addsTotals }
+  }
   // Only the line's own amount can be reported as left out.
-  return added.price !== null || hasFurtherAmounts(added) ? undefined : duplicate
+  return added.price !== null || hasFurtherAmounts(added) ? undefined : keepAmount()
 }
 
 /** Returns undefined if no valid price gives that total. */

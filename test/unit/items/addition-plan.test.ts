@@ -221,6 +221,16 @@ describe('typed additions', () => {
     fc.assert(property, { numRuns: 200 })
   })
 
+  test('give a row at most ten further amounts', () => {
+    const items = [...'abcdefghijk'].map(letter => buildItem({ unit: `size ${letter}` }))
+    const { lines } = plan([buildItem({ unit: 'kg' })], { items, ifListed: 'report' })
+    assert.equal(
+      lines.findIndex(({ isDuplicate }) => isDuplicate),
+      10
+    )
+    assert.equal(lines[0]?.row.content.note.split('\n').length, 10)
+  })
+
   test('with prices cost the sum of their lines', () => {
     const anyPricedLine = fc
       .tuple(anyLine, fc.integer({ min: 1, max: 2999 }))
