@@ -36,6 +36,7 @@ const KEY_PREFIXES = [
   'list.remove',
   'nav.login',
   'news.js.',
+  'offer.onlyHere',
   'offer.shop',
   'pending.leave',
   'pictures.add',

@@ -89,7 +89,7 @@ describe('the preview of several lines', BROWSER_SUITE_OPTIONS, () => {
     await page.goto('/carrinho/?loja=Lidl')
     await locateQuickEntryField(page).fill('kiwis\nsal @Aldi\nTesco:\nmel')
     await expectPreviewRows(page, [
-      'kiwis @Lidl',
+      'kiwis',
       'sal Já está na lista @Aldi',
       'Tesco Loja',
       'mel Também está na lista para comprar em Spar @Tesco'

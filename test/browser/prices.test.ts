@@ -192,7 +192,7 @@ describe('prices', BROWSER_SUITE_OPTIONS, () => {
     await expectPreview('sal $1', '.wrong', translateToPortuguese('currency.otherThan', { currency: 'EUR' }))
   })
 
-  test('cover the whole list on a cached page of another shop, which also takes shared text once', async t => {
+  test('cover only its items on a cached page of a shop, which also takes shared text once', async t => {
     const { page, proxy, client } = await openListBehindTestProxy(t, site, { items: [], serviceWorkers: 'allow' })
     await client.post('/carrinho/', { entry: 'azeite 6€ @Lidl\nsal 0,40€ @Aldi\npão 1€ @Lidl @Aldi' })
     await page.goto('/receber?text=ovos')
@@ -210,7 +210,7 @@ describe('prices', BROWSER_SUITE_OPTIONS, () => {
     await page.locator('outbox-state:not(:empty)').waitFor()
     await openCachedPage(page, '/carrinho/?loja=Aldi')
     await locateRow(page, 'azeite').waitFor({ state: 'detached' })
-    await expectSum(page, 'Cesto 6,00 € de 7,40 €, 1 sem preço')
+    await expectSum(page, 'Cesto 0,00 € de 1,40 €, 1 sem preço')
     await openCachedPage(page, '/receber?text=mel+3€')
     await page.locator('quick-hints .understood').waitFor()
     await locateQuickEntryButton(page).click()

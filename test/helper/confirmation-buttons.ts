@@ -137,6 +137,7 @@ const OFFERS = {
   'offer.isMany': ['It’s 2 items', typeOnce('coffee and cake @Lidl')],
   'offer.isOne': ['It’s one item', typeOnce('coffee, tea')],
   'offer.shop': ['Make it a shop', typeBelowHeading],
+  'offer.onlyHere': ['Only here', (list: ButtonList) => list.post('', { entry: 'coffee', loja: '', vista: 'Lidl' })],
   'offer.one': ['One more', typeAgain('coffee')],
   'offer.each': ['More of each', typeAgain('coffee\ntea')],
   'offer.amount': ['2 more', typeAgain('2 coffee')],

@@ -329,7 +329,7 @@ describe('the list form without JavaScript', () => {
     const { headers } = await submitRowForm(client, '/carrinho/quantidade', [...form, ['step', `${id}:1000`]])
     assert.equal(headers.location, '/carrinho/?loja=Pingo+Doce&pagina=2')
     const page = (await client.get('/carrinho/?loja=Mercado')).text
-    assert.equal(findHtmlInputByName(page, 'loja')?.value, 'Mercado')
+    assert.equal(findHtmlInputByName(page, 'vista')?.value, 'Mercado')
   })
 })
 

@@ -78,6 +78,21 @@ export const listTexts: Translations<typeof pt> = {
   'print.title': 'Print: {name}',
   'print.hint': 'To print, use the menu of your browser.',
   'print.js.print': 'Print',
+  'lists.oldBasket': 'Basket over a day old.',
+  'lists.clearOldBasket': 'Clear it',
+  'lists.leftInOtherShops': { one: '{count} item for another shop', other: '{count} items for other shops' },
+  'list.js.nothingHere': 'Nothing to buy here.',
+  'offer.onlyHere': 'Only here',
+  'flash.onlyHere': {
+    one: '{count} item is now bought only at {shop}.',
+    other: '{count} items are now bought only at {shop}.'
+  },
+  'flash.notOnlyHere': 'Nothing was changed: what you added has since been bought, removed or given a shop.',
+  'flash.lostShop': 'It was for {shops}; now it is for any shop.',
+  'flash.manyLostShop': {
+    one: '{count} was for {shops}, and is now for any shop.',
+    other: '{count} were for {shops}, and are now for any shop.'
+  },
   'print.empty': 'There is nothing to buy on this list.',
   'text.title': 'Send as a message: {name}',
   'text.label': 'The list as text',

@@ -3,6 +3,7 @@ import type { priceTexts as pt } from '../pt/prices.ts'
 
 export const priceTexts: Translations<typeof pt> = {
   'price.js.sum': 'Basket {basket} of {total}',
+  'price.js.own': '{sum}, your part {own}',
   'price.js.unpriced': '{sum}, {count} without a price',
   'price.js.each': '{price} each',
   'price.js.forCount': '{amount} for {price}',

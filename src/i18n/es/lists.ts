@@ -78,6 +78,21 @@ export const listTexts: Translations<typeof pt> = {
   'print.title': 'Imprimir: {name}',
   'print.hint': 'Para imprimir, usa el menú del navegador.',
   'print.js.print': 'Imprimir',
+  'lists.oldBasket': 'Cesta de hace más de un día.',
+  'lists.clearOldBasket': 'Vaciar',
+  'lists.leftInOtherShops': { one: '{count} artículo para otra tienda', other: '{count} artículos para otras tiendas' },
+  'list.js.nothingHere': 'Nada que comprar aquí.',
+  'offer.onlyHere': 'Solo aquí',
+  'flash.onlyHere': {
+    one: '{count} artículo se compra ahora solo en {shop}.',
+    other: '{count} artículos se compran ahora solo en {shop}.'
+  },
+  'flash.notOnlyHere': 'No ha cambiado nada: lo que añadiste ya tiene tienda o ya no está pendiente.',
+  'flash.lostShop': 'Se compraba en {shops}; ahora, en cualquier tienda.',
+  'flash.manyLostShop': {
+    one: '{count} se compraba en {shops}; ahora, en cualquier tienda.',
+    other: '{count} se compraban en {shops}; ahora, en cualquier tienda.'
+  },
   'print.empty': 'No hay nada por comprar en esta lista.',
   'text.title': 'Enviar por mensaje: {name}',
   'text.label': 'La lista en texto',

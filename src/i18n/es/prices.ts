@@ -3,6 +3,7 @@ import type { priceTexts as pt } from '../pt/prices.ts'
 
 export const priceTexts: Translations<typeof pt> = {
   'price.js.sum': 'Cesta {basket} de {total}',
+  'price.js.own': '{sum}, tu parte {own}',
   'price.js.unpriced': '{sum}, {count} sin precio',
   'price.js.each': '{price} la unidad',
   'price.js.forCount': '{amount} por {price}',

@@ -75,6 +75,21 @@ export const listTexts = {
   'print.title': 'Imprimir: {name}',
   'print.hint': 'Para imprimir, use o menu do navegador.',
   'print.js.print': 'Imprimir',
+  'lists.oldBasket': 'Cesto com mais de um dia.',
+  'lists.clearOldBasket': 'Limpar',
+  'lists.leftInOtherShops': { one: '{count} artigo para outra loja', other: '{count} artigos para outras lojas' },
+  'list.js.nothingHere': 'Nada para comprar aqui.',
+  'offer.onlyHere': 'Só aqui',
+  'flash.onlyHere': {
+    one: '{count} artigo passa a comprar-se só em {shop}.',
+    other: '{count} artigos passam a comprar-se só em {shop}.'
+  },
+  'flash.notOnlyHere': 'Nada foi alterado: o que adicionou já tem loja ou já não está por comprar.',
+  'flash.lostShop': 'Comprava-se em {shops}; agora, em qualquer loja.',
+  'flash.manyLostShop': {
+    one: '{count} comprava-se em {shops}; agora, em qualquer loja.',
+    other: '{count} compravam-se em {shops}; agora, em qualquer loja.'
+  },
   'print.empty': 'Não há nada por comprar nesta lista.',
   'text.title': 'Enviar por mensagem: {name}',
   'text.label': 'A lista em texto',

@@ -1,5 +1,6 @@
 export const priceTexts = {
   'price.js.sum': 'Cesto {basket} de {total}',
+  'price.js.own': '{sum}, a sua parte {own}',
   'price.js.unpriced': '{sum}, {count} sem preço',
   'price.js.each': '{price} cada',
   'price.js.forCount': '{amount} por {price}',

@@ -4,6 +4,7 @@ import { createBulkItemOperations } from './bulk.ts'
 import { createAdditionButtonOperations } from './buttons/additions.ts'
 import { createAmountAndPriceButtonOperations } from './buttons/amount-and-price.ts'
 import { createLabelOperations } from './buttons/labels.ts'
+import { createOnlyHereOperations } from './buttons/only-here.ts'
 import { createSingleItemOperations } from './edit.ts'
 import { createRowMergeOperations } from './merge-rows.ts'
 import { createItemMoveCopyOperations } from './move-copy.ts'
@@ -38,6 +39,7 @@ export const createItemService = (store: ListStore) => ({
   ...createAdditionButtonOperations(store),
   ...createAmountAndPriceButtonOperations(store),
   ...createLabelOperations(store),
+  ...createOnlyHereOperations(store),
   ...createRowMergeOperations(store),
   ...createItemMoveCopyOperations(store)
 })

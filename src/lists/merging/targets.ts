@@ -1,6 +1,7 @@
 // Decides which row each item of an addition goes into.
 
 import { hasStatedAmount } from '../amounts/units.ts'
+import { isInShopView } from '../shops/shop-view.ts'
 import { createMergeCandidates } from './candidates.ts'
 import { type MergeableItem, mergeShops } from './field-rules.ts'
 
@@ -10,6 +11,8 @@ export interface MergeLine<C = MergeableItem> {
   /** Set if its quantity is known to be a count. Otherwise 1 without a unit stands for no amount. */
   isCounted?: boolean | undefined
   isBasisAssumed?: boolean | undefined
+  /** The shop in whose view the item was entered, if it names no shop itself. */
+  viewedShop?: string | undefined
 }
 
 /** A row of the list as it will be. */
@@ -43,6 +46,15 @@ interface MergeRule<C> {
 const isOpen = ({ content }: MergeLine): boolean => content.doneAt === null
 
 /**
+ * Whether a line from a shop's view makes a listed row one for any shop: the view would not show it, or it returns from
+ * the basket as a new purchase. A shop that another line has just given it stays.
+ */
+function clearsShop({ item, content }: MergeRow, line: MergeLine): boolean {
+  if (line.viewedShop === undefined || !isOpen(line) || item?.shop !== content.shop) return false
+  return content.doneAt !== null || !isInShopView(content, line.viewedShop)
+}
+
+/**
  * Returns the row of each line: the best match among the listed rows and the earlier lines, or a new one. A row's sum
  * may exceed the maximum quantity.
  * @param listed the newest first; their contents are replaced
@@ -60,12 +72,14 @@ export function findMergeTargets<C extends MergeableItem, I extends C>(
 
   function place(line: MergeLine<C>): MergeTarget<C, I> {
     const rows = candidates.find(line.content)
+    const isInView = ({ content }: MergeRow) => isInShopView(content, line.viewedShop)
+    rows.sort((a, b) => Number(isInView(b)) - Number(isInView(a)))
     if (keepsOneRow) rows.sort((a, b) => Number(isOpen(b)) - Number(isOpen(a)))
     for (const row of rows) {
       if (isOpen(line) ? tickedRows.has(row) : isOpen(row)) continue
       const merged = merge({ ...row, isCounted: countedRows.has(row) }, line)
       if (!merged) continue
-      row.content = merged.content
+      row.content = clearsShop(row, line) ? { ...merged.content, shop: '' } : merged.content
       return { row, isDuplicate: merged.isDuplicate }
     }
     return { row: { content: line.content }, isDuplicate: false }

@@ -12,7 +12,7 @@ import {
 } from './price.ts'
 import type { PriceSum } from './sum.ts'
 
-type PriceText = 'each' | 'forCount' | 'sum' | 'unpriced' | `choice.${'each' | 'all' | 'unit' | 'amount'}`
+type PriceText = 'each' | 'forCount' | 'sum' | 'own' | 'unpriced' | `choice.${'each' | 'all' | 'unit' | 'amount'}`
 
 export interface PriceFormat {
   currency: string
@@ -67,10 +67,17 @@ export function formatItemPriceLabel(item: PricedAmount & Partial<ShelfPrice>, f
 export const appendUnpricedCount = (text: string, { unpricedCount }: PriceSum, { t }: PriceFormat): string =>
   unpricedCount > 0n ? t('price.js.unpriced', { sum: text, count: Number(unpricedCount) }) : text
 
+/** Appends what the user pays to the text of a sum, if others have ticked priced items. */
+export function appendOwnPart(text: string, { basket, othersPart }: PriceSum, format: PriceFormat): string {
+  if (othersPart === 0n) return text
+  const own = formatMoney(basket > othersPart ? basket - othersPart : 0n, format.currency, format.language)
+  return format.t('price.js.own', { sum: text, own })
+}
+
 /** Formats the line that sums up a list. Returns an empty string if no item has a price. */
 export function formatPriceSum(sum: PriceSum, format: PriceFormat): string {
   if (sum.pricedCount === 0n) return ''
   const toMoney = (cents: bigint) => formatMoney(cents, format.currency, format.language)
   const text = format.t('price.js.sum', { basket: toMoney(sum.basket), total: toMoney(sum.total) })
-  return appendUnpricedCount(text, sum, format)
+  return appendUnpricedCount(appendOwnPart(text, sum, format), sum, format)
 }

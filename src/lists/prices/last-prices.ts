@@ -15,6 +15,10 @@ export interface ProductAtShop {
   shop: string
 }
 
+/** Returns what an item's last price is looked up by: its own shop first, and then the one in whose view it was added. */
+export const listPriceSources = (item: ProductAtShop & { viewedShop?: string | undefined }): ProductAtShop[] =>
+  item.viewedShop ? [item, { ...item, shop: item.viewedShop }] : [item]
+
 /** A price that a list has seen, with the list version at that time. */
 export type LastPrice = ProductAtShop & ItemPrice & { version: number }
 

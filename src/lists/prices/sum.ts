@@ -5,22 +5,29 @@ import { computeRowTotal, type PricedAmount } from './price.ts'
 /** Amounts are in cents. All members are `bigint`, because ten rows can add up to more than 2^53. */
 export type PriceSum = Record<(typeof SUM_MEMBERS)[number], bigint>
 
-const SUM_MEMBERS = ['basket', 'total', 'pricedCount', 'unpricedCount'] as const
+/** `othersPart` is the part of the basket that other users ticked. Pages of earlier releases rely on this order. */
+const SUM_MEMBERS = ['basket', 'total', 'pricedCount', 'unpricedCount', 'othersPart'] as const
 
 const buildSum = (getMember: (name: keyof PriceSum, index: number) => bigint): PriceSum =>
   Object.fromEntries(SUM_MEMBERS.map((name, index) => [name, getMember(name, index)])) as PriceSum
 
 /** Sums the rows' totals, each of which is rounded first. */
-export function sumPrices<T extends PricedAmount>(items: readonly T[], isTicked: (item: T) => boolean): PriceSum {
-  let [basket, total, pricedCount] = [0n, 0n, 0]
+export function sumPrices<T extends PricedAmount>(
+  items: readonly T[],
+  isTicked: (item: T) => boolean,
+  isOthers?: (item: T) => boolean
+): PriceSum {
+  let [basket, othersPart, total, pricedCount] = [0n, 0n, 0n, 0]
   for (const item of items) {
     const cents = computeRowTotal(item)
     if (cents === null) continue
     pricedCount += 1
     total += BigInt(cents)
     if (isTicked(item)) basket += BigInt(cents)
+    if (isTicked(item) && isOthers?.(item)) othersPart += BigInt(cents)
   }
-  return { basket, total, pricedCount: BigInt(pricedCount), unpricedCount: BigInt(items.length - pricedCount) }
+  const unpricedCount = BigInt(items.length - pricedCount)
+  return { basket, othersPart, total, pricedCount: BigInt(pricedCount), unpricedCount }
 }
 
 export const addPriceSums = (a: PriceSum, b: PriceSum): PriceSum => buildSum(name => a[name] + b[name])

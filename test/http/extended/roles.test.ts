@@ -175,6 +175,7 @@ const ROUTES_BY_ACCESS = {
     POST /listas/:list/doses
     POST /listas/:list/sair
     GET /listas/:list/sugestoes
+    POST /listas/:list/so-aqui
     POST /listas/:list/tornar-loja`,
   owner: `
     DELETE PATCH /api/v1/lists/:list

@@ -118,6 +118,10 @@ const EXPECTATIONS: Record<ConfirmationButtonKey, Expectation> = {
     refusedAfter: SHOP,
     change: ({ name, note }) => name !== 'rice' && { shop: note.split('\n')[0], note: note.split('\n')[1] ?? '' }
   },
+  'offer.onlyHere': {
+    refusedAfter: ['tick', ...SHOP, ...REMOVAL],
+    change: (_, { isItem }) => isItem && { shop: 'Lidl' }
+  },
   'offer.one': adds(1),
   'offer.each': adds(1, 1),
   'offer.amount': adds(2),

@@ -9,6 +9,7 @@ import { readFormElementValues } from '../../shared/account.ts'
 import { createElement, querySelectorOrThrow } from '../../shared/dom.ts'
 import { isImeComposing } from '../../shared/ime-composition.ts'
 import { t } from '../../shared/texts.ts'
+import { readViewedShop } from '../list/viewed-shop.ts'
 import { discardInitialDraft } from './draft.ts'
 
 /** After this long, the form shows that it is still sending. */
@@ -84,7 +85,9 @@ class AddItem extends HTMLElement {
     const preview = document.querySelector('entry-preview')?.submission
     if (preview?.error) return this.showError(preview.error)
     const { csrf_token: _, operation: __, ...fields } = readFormElementValues(this.form)
-    Object.assign(fields, preview?.fields)
+    // The form of a cached page is that of the whole list.
+    const vista = readViewedShop()
+    Object.assign(fields, preview?.fields, vista !== undefined && { loja: '', vista })
     const { entry: text = '' } = fields
     // A double tap finds the field empty.
     if (!text.trim()) return this.sending.size > 0 ? undefined : this.showError(t('field.required'))

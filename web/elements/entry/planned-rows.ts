@@ -13,6 +13,7 @@ import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
 import type { ExpectedResult } from '../../outbox/entry.ts'
 import { getPageLanguage, t } from '../../shared/texts.ts'
 import { readDisplayedItem } from '../list/item-rows.ts'
+import { readViewedShop } from '../list/viewed-shop.ts'
 import { knownToAccount } from './known-to-account.ts'
 
 type EnteredItem = Pick<ParsedLine, 'name' | 'thousandths' | 'unit' | 'shop'> & Partial<ParsedLine>
@@ -21,9 +22,6 @@ type ListedRow = MergeableItem & { id: string }
 type PlannedItem = MergeTarget<MergeableItem, ListedRow> & { remark: string }
 
 const DEFAULTS = { thousandths: QUANTITY_SCALE, note: '', doneAt: null, ...NO_PRICE, ...NO_SHELF_PRICE }
-
-export const readViewedShop = (): string | undefined =>
-  document.querySelector<HTMLInputElement>('#quick [name="loja"]')?.value
 
 /** Returns the page's items and those in `offPage`, the newest first. An item with several shops has several rows. */
 export function readListedRows(offPage: PreviewResponse['listed'] = []): ListedRow[] {
@@ -49,9 +47,10 @@ function describe({ row, isDuplicate, otherShop }: Omit<PlannedItem, 'remark'>, 
 }
 
 export function planItems(items: readonly EnteredItem[], listed: readonly ListedRow[]): PlannedItem[] {
-  const viewedShop = readViewedShop() ?? ''
+  const viewedShop = readViewedShop()
   const lines = items.map(item => ({
-    content: normalizePrice({ ...DEFAULTS, ...item, shop: item.shop || viewedShop, doneAt: item.done ? 1 : null }),
+    content: normalizePrice({ ...DEFAULTS, ...item, doneAt: item.done ? 1 : null }),
+    viewedShop: item.shop ? undefined : viewedShop,
     isCounted: item.explicit?.quantity,
     isBasisAssumed: item.isBasisAssumed
   }))

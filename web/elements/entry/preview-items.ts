@@ -4,7 +4,8 @@ import type { PreviewResponse } from '../../../src/lists/items/preview-format.ts
 import { toDistinctFormKey } from '../../../src/lists/names/distinct-forms.ts'
 import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
-import { planItems, readListedRows, readViewedShop } from './planned-rows.ts'
+import { readViewedShop } from '../list/viewed-shop.ts'
+import { planItems, readListedRows } from './planned-rows.ts'
 
 export interface PreviewItem {
   entry: ParsedLine

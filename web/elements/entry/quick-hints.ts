@@ -8,6 +8,7 @@ import { readAccountIdFromPage } from '../../shared/account.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../../shared/dom.ts'
 import { fetchOwnAppResponse, parseOwnAppJsonResponse } from '../../shared/request.ts'
 import { getPageLanguage, t } from '../../shared/texts.ts'
+import { readViewedShop } from '../list/viewed-shop.ts'
 import { isShownAtEntryField, onEntryErrorChange } from './entry-error.ts'
 import { needsPreview } from './entry-preview.ts'
 import { readEntryText, toOptimisticRows } from './entry-reading.ts'
@@ -170,10 +171,11 @@ class QuickHints extends HTMLElement {
    * suggested name.
    */
   private createChip(
-    { name, shop, quantity, unit }: Suggestion,
+    { name, shop: usualShop, quantity, unit }: Suggestion,
     { explicit, ...entered }: ParsedLine,
     text: string
   ): HTMLLIElement {
+    const shop = readViewedShop() === undefined ? usualShop : ''
     // A typed price belongs to the typed unit.
     const hasOwnQuantity =
       (entered.price !== undefined && unit !== entered.unit) ||

@@ -11,7 +11,7 @@ import {
 } from '../../outbox/page-outbox.ts'
 import { readAccountIdFromPage } from '../../shared/account.ts'
 import type { ListIdAndVersion } from '../../shared/connectivity-check.ts'
-import { createElement, parseHtmlPage } from '../../shared/dom.ts'
+import { parseHtmlPage } from '../../shared/dom.ts'
 import { sleep } from '../../shared/request.ts'
 import { ItemActionsPanel } from '../editor/item-panel.ts'
 import { isTypingQuickEntryDraft, reloadPageKeepingDraft } from '../entry/draft.ts'
@@ -164,9 +164,7 @@ export class ItemListElement extends RefreshingListElement {
     const { filterByShop } = shop === null ? {} : await ItemListElement.loadShopFilter()
     if (shop !== null && filterByShop && isPageFromOfflineCache()) {
       this.serverHtml = filterByShop((document.getElementById('ways')?.outerHTML ?? '') + this.serverHtml, shop)
-      document
-        .getElementById('quick')
-        ?.append(Object.assign(createElement('input'), { type: 'hidden', name: 'loja', value: shop }))
+      for (const link of document.querySelectorAll<HTMLAnchorElement>('.fields a')) link.search = location.search
       await this.redraw()
     }
     await this.refresh()
@@ -191,6 +189,7 @@ export class ItemListElement extends RefreshingListElement {
     this.needsRedraw = false
     applyOutboxEntriesToListDom(fresh, entries)
     markRowsWithUnsentChanges(fresh, entries)
+    if (entries.some(({ fields }) => fields.done ?? fields.was)) fresh.querySelector('#old-basket')?.remove()
     if (this.isOffline) moveOfflineTickedRowsToBasket(fresh, entries)
     showFreshRows(this, fresh, createAuthorFinder(page, this.ownEntries), () => {
       if (morph) morph(this, fresh)

@@ -1,7 +1,7 @@
 // Reads and shows the prices of a list's rows.
 
 import { formatItemPriceLabel, type PriceFormat } from '../../../src/lists/prices/labels.ts'
-import { type PriceSum, parsePriceSum, serializePriceSum, sumPrices } from '../../../src/lists/prices/sum.ts'
+import { type PriceSum, parsePriceSum, sumPrices } from '../../../src/lists/prices/sum.ts'
 import { createElement, setElementTextIfChanged } from '../../shared/dom.ts'
 import { getPageLanguage, t } from '../../shared/texts.ts'
 import { type DisplayedItem, ITEM_ROW_CSS_CLASSES, readDisplayedItem } from './item-rows.ts'
@@ -15,18 +15,20 @@ export const createPriceFormat = (currency: string): PriceFormat => ({ currency,
 export const readExpectedCurrency = (list: Element): string =>
   list.getAttribute('data-currency') || (list.getAttribute('data-locale-currency') as string)
 
-export const sumItems = (items: readonly DisplayedItem[]): PriceSum => sumPrices(items, ({ isTicked }) => isTicked)
+export const sumItems = (items: readonly DisplayedItem[], othersTicks = new Set<string>()): PriceSum =>
+  sumPrices(
+    items,
+    ({ isTicked }) => isTicked,
+    ({ id }) => othersTicks.has(id)
+  )
 
 /** Sums the rows that are not being deleted. An item with a row under several shops counts once. */
-export function sumRows(list: ParentNode): PriceSum {
+export function sumRows(list: ParentNode, othersTicks: Set<string>): PriceSum {
   const items = Array.from(list.querySelectorAll('li[data-item]:not(.going)'), readDisplayedItem)
-  return sumItems(Array.from(new Map(items.map(item => [item.id, item])).values()))
+  return sumItems(Array.from(new Map(items.map(item => [item.id, item])).values()), othersTicks)
 }
 
 export const readSumElsewhere = (list: Element): PriceSum => parsePriceSum(list.getAttribute(ELSEWHERE_ATTRIBUTE) ?? '')
-
-export const writeSumElsewhere = (list: Element, sum: PriceSum): void =>
-  list.setAttribute(ELSEWHERE_ATTRIBUTE, serializePriceSum(sum))
 
 /** Updates a row's price text to its amount and its `data-` attributes. */
 export function showRowPrice(row: Element, format: PriceFormat): void {

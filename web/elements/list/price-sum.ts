@@ -1,6 +1,7 @@
 import { FALLBACK_CURRENCY, formatMoney } from '../../../src/lists/prices/currency.ts'
-import { formatPriceSum } from '../../../src/lists/prices/labels.ts'
+import { appendOwnPart, formatPriceSum } from '../../../src/lists/prices/labels.ts'
 import { addPriceSums, isEmptyPriceSum, type PriceSum, subtractPriceSums } from '../../../src/lists/prices/sum.ts'
+import { isInShopView } from '../../../src/lists/shops/shop-view.ts'
 import { isTemporaryItemId, type OutboxEntry } from '../../outbox/entry.ts'
 import { getOptimisticRowUpdates } from '../../outbox/optimistic-row-states.ts'
 import { setElementTextIfChanged } from '../../shared/dom.ts'
@@ -13,10 +14,11 @@ import {
   sumItems,
   sumRows
 } from './price-rows.ts'
+import { readViewedShop } from './viewed-shop.ts'
 
 /**
  * Returns the sum of the items without a row on this page, with the outbox applied: offline, the user may have changed
- * them on another page, or under another shop.
+ * them on another page.
  */
 function sumItemsElsewhere(list: Element, rows: readonly Element[], entries: readonly OutboxEntry[]): PriceSum {
   const sum = readSumElsewhere(list)
@@ -36,7 +38,9 @@ function sumItemsElsewhere(list: Element, rows: readonly Element[], entries: rea
     for (const update of getOptimisticRowUpdates(entry)) Object.assign(changed.get(update.id) ?? {}, update)
   }
   const remaining = Array.from(changed.values()).filter(({ isRemoved }) => !isRemoved)
-  return addPriceSums(subtractPriceSums(sum, sumItems(original)), sumItems(remaining))
+  const shop = readViewedShop()
+  const sumInView = (items: DisplayedItem[]) => sumItems(items.filter(item => isInShopView(item, shop)))
+  return addPriceSums(subtractPriceSums(sum, sumInView(original)), sumInView(remaining))
 }
 
 /**
@@ -68,9 +72,12 @@ class PriceSumElement extends HTMLElement {
     const rows = Array.from(list.querySelectorAll('li[data-item]'))
     const changedIds = new Set<string | null>(entries.flatMap(getOptimisticRowUpdates).map(({ id }) => id))
     for (const row of rows) if (changedIds.has(row.getAttribute('data-item'))) showRowPrice(row, format)
-    const sum = addPriceSums(sumRows(list), sumItemsElsewhere(list, rows, entries))
+    const othersTicks = new Set(list.getAttribute('data-others-ticks')?.split(','))
+    for (const { fields } of entries) othersTicks.delete(fields.open ?? '')
+    const sum = addPriceSums(sumRows(list, othersTicks), sumItemsElsewhere(list, rows, entries))
     setElementTextIfChanged(this, formatPriceSum(sum, format))
-    this.basketText = sum.basket > 0n ? formatMoney(sum.basket, this.currency, format.language) : ''
+    this.basketText =
+      sum.basket > 0n ? appendOwnPart(formatMoney(sum.basket, this.currency, format.language), sum, format) : ''
   }
 }
 

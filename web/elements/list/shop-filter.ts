@@ -1,11 +1,10 @@
-import { addPriceSums, subtractPriceSums } from '../../../src/lists/prices/sum.ts'
 import { splitShopNames } from '../../../src/lists/shops/shop-names.ts'
+import { isInShopView } from '../../../src/lists/shops/shop-view.ts'
 import { mergeIntoOneWalk } from '../../../src/lists/shops/walk.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import { createElement, parseHtmlPage, querySelectorOrThrow } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
 import { pinShopAndAisle, readDisplayedItem } from './item-rows.ts'
-import { readSumElsewhere, sumRows, writeSumElsewhere } from './price-rows.ts'
 
 const isSameShop = (name: string | null | undefined, other: string): boolean =>
   foldCaseAndAccents(name ?? '') === foldCaseAndAccents(other)
@@ -43,19 +42,22 @@ function mergeSections(list: Element, shop: string): void {
   for (const section of sections) section.remove()
 }
 
+function showNothingLeft(list: Element): void {
+  list.querySelector('.basket .head')?.classList.add('all-done')
+  list.querySelector('.basket h2')?.replaceChildren(t('list.js.allDone'))
+  const empty = Object.assign(createElement('p', 'empty', t('list.js.nothingHere')), { id: 'empty', tabIndex: -1 })
+  if (!list.querySelector('.basket')) list.querySelector('#items')?.replaceWith(empty)
+}
+
 /** Turns a list's HTML into the view of one shop, as the server would (src/features/items/presenters/list-view.ts). */
 export function filterByShop(html: string, shop: string): string {
   const page = parseHtmlPage(html)
   const list = querySelectorOrThrow(page, 'item-list')
-  const wholeSum = addPriceSums(sumRows(list), readSumElsewhere(list))
   const isChosen = (name: string | null) => isSameShop(name, shop)
   mergeSections(list, shop)
-  for (const row of page.querySelectorAll('.done li')) {
-    const shops = splitShopNames(row.getAttribute('data-shops') ?? '')
-    if (shops.length > 0 && !shops.some(isChosen)) row.remove()
-  }
-  if (!page.querySelector('.done li')) page.querySelector('.basket')?.remove()
-  writeSumElsewhere(list, subtractPriceSums(wholeSum, sumRows(list)))
+  for (const row of page.querySelectorAll('.done li')) if (!isInShopView(readDisplayedItem(row), shop)) row.remove()
+  if (!page.querySelector('.done li')) for (const part of page.querySelectorAll('.basket, #old-basket')) part.remove()
+  if (!list.querySelector('section[data-shop], .pages')) showNothingLeft(list)
 
   const withShop = (url: string | null) =>
     `${url}${url?.includes('?') ? '&' : '?'}${new URLSearchParams({ loja: shop })}`

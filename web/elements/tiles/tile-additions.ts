@@ -1,6 +1,7 @@
 // Knows which products are on the list, and which of them tiles have added. It outlasts the sheet.
 
 import { toDistinctFormKey } from '../../../src/lists/names/distinct-forms.ts'
+import { formatItemAsQuickEntry } from '../../../src/lists/quick-entry/format.ts'
 import {
   type AddedItemResult,
   createOutboxEntry,
@@ -10,9 +11,11 @@ import {
   type OutboxEntry
 } from '../../outbox/entry.ts'
 import { parseQuantityLabel } from '../../outbox/optimistic-row-states.ts'
+import { getPageLanguage } from '../../shared/texts.ts'
 import { predictResults } from '../entry/planned-rows.ts'
 import type { ItemListElement } from '../list/item-list.ts'
 import { type DisplayedItem, readDisplayedItem, readListVersion } from '../list/item-rows.ts'
+import { readViewedShop } from '../list/viewed-shop.ts'
 
 /**
  * `added`: a tile added the item, and may undo that. `changed`: a tile added it, but it was edited since. `listed`: it
@@ -105,14 +108,17 @@ export class TileAdditions {
 
   /**
    * Adds a product through the outbox. Resolves like `ListUserActionHandler.submit`.
-   * @param viewShop the shop of an item whose `text` names none
+   * In a shop's view, it leaves out the usual shop that `text` names.
    */
-  async add(text: string, row: EnteredNameAndAmount, viewShop: string): Promise<OutboxEntry | undefined> {
+  async add(text: string, row: EnteredNameAndAmount): Promise<OutboxEntry | undefined> {
     const key = toDistinctFormKey(row.type)
-    const [expected] = predictResults([{ name: row.type, shop: row.shop ?? '', ...parseQuantityLabel(row.amount) }])
+    const vista = readViewedShop()
+    const item = { name: row.type, shop: row.shop ?? '', note: '', done: false, ...parseQuantityLabel(row.amount) }
+    const [expected] = predictResults([item])
+    const inView = vista !== undefined && { entry: formatItemAsQuickEntry(item, getPageLanguage()), vista }
     const content = {
       action: '',
-      fields: { entry: text, loja: viewShop },
+      fields: { entry: text, loja: '', ...inView },
       name: row.type,
       rows: [{ ...row, expected }]
     }

@@ -3,6 +3,7 @@ import { toNewItem } from '../../../lists/items/service.ts'
 import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
 import { readButtonPress } from '../forms/button-press.ts'
+import { parseViewedShop } from '../forms/filter.ts'
 import { buildAdditionConfirmation } from '../presenters/add-response.ts'
 import { FOLLOW_UP_BUTTON_TARGET, parseFollowUpButtonValue } from '../presenters/follow-up-actions.ts'
 import { defineListAction } from './handler.ts'
@@ -23,18 +24,20 @@ export const addFollowUpAction = defineListAction({
     // *One more* is written without its quantity.
     const isCounted = insteadOf.length === 0
     const items = parsed.ok ? parsed.entries.map(entry => ({ ...toNewItem(entry), written: '', isCounted })) : []
-    return { addition: { items, insteadOf }, press, replay }
+    const viewedShop = insteadOf.length > 0 ? parseViewedShop(fields) : undefined
+    return { addition: { items, insteadOf, viewedShop }, press, replay }
   },
   async run({ itemService, legacyListJson, request, db, list }, { addition, press, replay }) {
     const result = replay ?? (await itemService.addFromButton(db, list, addition, press))
+    const input = { viewedShop: addition.viewedShop, isQuick: true }
     switch (result.status) {
       case 'applied':
       case 'replayed':
-        return { ...result, ...buildAdditionConfirmation(request, legacyListJson, result, { isQuick: true }) }
+        return { ...result, ...buildAdditionConfirmation(request, legacyListJson, result, input) }
       case 'allDuplicates':
         return {
           status: 'nothingToDo',
-          ...buildAdditionConfirmation(request, legacyListJson, result, { isQuick: true })
+          ...buildAdditionConfirmation(request, legacyListJson, result, input)
         }
       default:
         return result

@@ -10,6 +10,7 @@ import { rawValue } from '../../../shared/form-schema.ts'
 import { BASIS_BUTTON_TARGET, buildPriceBasisButton, parseBasisButtonValue } from '../forms/basis-button.ts'
 import { readButtonPress } from '../forms/button-press.ts'
 import { LABEL_BUTTON_TARGET, parseLabelButtonValue } from '../forms/label-button.ts'
+import { ONLY_HERE_BUTTON_TARGET, parseOnlyHereButtonValue } from '../forms/only-here-button.ts'
 import { joinFirstFew } from '../presenters/add-message.ts'
 import { type ActionContext, type ActionResult, defineListAction } from './handler.ts'
 
@@ -35,6 +36,16 @@ export const labelsToShopsAction = defineListAction({
     if (!isSuccess(result)) return result
     const shops = joinFirstFew(groups.map(({ label }) => label))
     return { ...result, message: { key: 'flash.madeShop', params: { count: result.count, shops } } }
+  }
+})
+
+export const onlyHereAction = defineListAction({
+  ...describeButton(ONLY_HERE_BUTTON_TARGET, parseOnlyHereButtonValue),
+  async run({ itemService, db, list }, { value: { ids, shop }, press }) {
+    const result = await itemService.restrictToShop(db, list, ids, shop, press.key)
+    if (result.status === 'nothingToDo') return { ...result, message: { key: 'flash.notOnlyHere' } }
+    if (!isSuccess(result)) return result
+    return { ...result, message: { key: 'flash.onlyHere', params: { count: result.count, shop } } }
   }
 })
 

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { addFollowUpAction } from './follow-up.ts'
 import { type ListActionDeps, registerListAction } from './handler.ts'
-import { labelsToShopsAction, mergeRowsAction, priceBasisAction } from './message-buttons.ts'
+import { labelsToShopsAction, mergeRowsAction, onlyHereAction, priceBasisAction } from './message-buttons.ts'
 import { quantityAction } from './quantity.ts'
 import { clearBasketAction, legacyRemoveAction, removeAction } from './remove.ts'
 import { tickAction } from './tick.ts'
@@ -15,6 +15,7 @@ const LIST_ACTIONS = [
   undoAction,
   addFollowUpAction,
   labelsToShopsAction,
+  onlyHereAction,
   mergeRowsAction,
   priceBasisAction
 ]

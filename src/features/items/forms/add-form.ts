@@ -21,11 +21,12 @@ import { encodePreLoginTicks } from './row-forms.ts'
 export const addForm: AnyFormDefinition = {
   fields: { ...quickEntryForm.fields, ...itemFieldsForm.fields },
   hidden: [...itemFieldsForm.hidden, 'merge', 'chosen'],
-  repeated: ['boxes', 'was', 'done', 'loja', SHOP_CHOICE_FIELD],
-  afterLogin: raw => ({
-    ...encodePreLoginTicks(raw),
-    inputs: [...(typeof raw.loja === 'string' ? [{ name: 'loja', value: raw.loja }] : []), ...getShopChoiceInputs(raw)]
-  })
+  repeated: ['boxes', 'was', 'done', 'loja', 'vista', SHOP_CHOICE_FIELD],
+  afterLogin: raw => {
+    const shop = raw.vista ?? raw.loja
+    const filter = typeof shop === 'string' ? [{ name: 'loja', value: shop }] : []
+    return { ...encodePreLoginTicks(raw), inputs: [...filter, ...getShopChoiceInputs(raw)] }
+  }
 }
 
 export type ParsedAddForm = QuickEntryParseInfo & { typed?: TypedRequest | undefined } & (

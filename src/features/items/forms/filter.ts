@@ -14,14 +14,22 @@ export interface PageAndShopFilter {
 
 /**
  * Parses the page and shop filter from a query string or a form's hidden fields. `?loja=Lidl` selects that shop, and
- * `?loja=` the items without a shop.
+ * `?loja=` the items without a shop. A form's `vista` takes precedence.
  */
 export function parsePageAndShopFilter(fields: unknown): PageAndShopFilter {
-  const { pagina, loja } = fields as RawFormValues
+  const values = fields as RawFormValues
+  const shop = values.vista ?? values.loja
   // No shop has such a long name, and comparing it would be slow.
-  if (typeof loja === 'string' && isTextTooLongToClean(loja, MAX_TEXT_FIELD_LENGTH)) throw badRequestError('bad_field')
-  return { page: parseNumericId(pagina) ?? 1, shop: typeof loja === 'string' ? loja : undefined }
+  if (typeof shop === 'string' && isTextTooLongToClean(shop, MAX_TEXT_FIELD_LENGTH)) throw badRequestError('bad_field')
+  return { page: parseNumericId(values.pagina) ?? 1, shop: typeof shop === 'string' ? shop : undefined }
 }
+
+/**
+ * Returns the shop in whose view an addition was entered, from `vista`. Without that field, `loja` becomes the shop of the
+ * added items. Servers up to release 1.2 know only `loja`, so forms that do nothing but add send it empty.
+ */
+export const parseViewedShop = (fields: RawFormValues): string | undefined =>
+  fields.vista === undefined ? undefined : parsePageAndShopFilter(fields).shop
 
 export const toShopQuery = (shop: string): string => `?loja=${encodeURIComponent(shop)}`
 
@@ -47,7 +55,7 @@ const MAX_URL_LENGTH = 3900
 export const getFilterAndDraftInputs = (fields: RawFormValues): { name: string; value: string }[] =>
   ['loja', 'pagina', ...DRAFT_FIELD_NAMES]
     .filter(name => (name === 'loja' ? typeof fields[name] === 'string' : rawValue(fields, name) !== ''))
-    .map(name => ({ name, value: rawValue(fields, name) }))
+    .map(name => ({ name, value: (name === 'loja' && rawValue(fields, 'vista')) || rawValue(fields, name) }))
 
 /**
  * Builds the URL of the list page on which a button was pressed, with the text that was typed there but not yet added.

@@ -31,6 +31,7 @@ export const itemRowButtonsForm: AnyFormDefinition = {
     'id',
     'artigo',
     'loja',
+    'vista',
     'pagina'
   ],
   repeated: ['done'],

@@ -7,6 +7,7 @@ import { getRawFormIdempotencyKey, isFromBrowserOutbox, rejectForm } from '../..
 import { type FormErrors, sendRejection } from '../../../http/response/respond.ts'
 import { hasStatedAmount } from '../../../lists/amounts/units.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
+import type { Addition } from '../../../lists/items/add/types.ts'
 import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { type FieldErrors, rawValue } from '../../../shared/form-schema.ts'
@@ -14,7 +15,7 @@ import { findRecipeLink } from '../../../shared/share-target.ts'
 import { addForm, isAddFormEmpty, type ParsedAddForm, parseAddForm, replayOrRejectForm } from '../forms/add-form.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
 import type { EntryTextDeps } from '../forms/entry-text.ts'
-import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
+import { buildFilteredListUrl, parsePageAndShopFilter, parseViewedShop } from '../forms/filter.ts'
 import { buildAdditionConfirmation } from '../presenters/add-response.ts'
 import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
 import { getAddItemFormState, type ListPageRenderer } from '../presenters/list-html.ts'
@@ -53,7 +54,7 @@ async function add(request: FastifyRequest, deps: AddItemDeps, form: ParsedAddFo
   // An addition of only duplicates normally records no change. The outbox needs one, so that its late retries are
   // recognised. So does a JSON response that offers to set the amount: that button finds its offer in the change log.
   const recordsEmptyChange = isFromBrowserOutbox(request) || (wantsJson(request) && items.some(hasStatedAmount))
-  const addition = { items, ifListed, shop: getShopFilter(request) } as const
+  const addition = { items, ifListed, ...getShops(request) } as const
   return deps.itemService.add(request.db, request.list, addition, { key, typed, recordsEmptyChange })
 }
 
@@ -76,7 +77,7 @@ function respond(
     case 'applied':
     case 'replayed':
     case 'allDuplicates': {
-      const input = { isQuick, parsed, shop: getShopFilter(request) }
+      const input = { isQuick, parsed, ...getShops(request) }
       const confirmation = buildAdditionConfirmation(request, legacyListJson, result, input)
       const buttons = [recipeLinks ? buildRecipeButton(request) : undefined, ...(confirmation.buttons ?? [])]
       return sendConfirmation(reply, { ...confirmation, buttons, redirectTo: getReturnUrl(request) })
@@ -100,6 +101,11 @@ function respond(
 }
 
 const getShopFilter = (request: FastifyRequest): string | undefined => parsePageAndShopFilter(getFormBody(request)).shop
+
+function getShops(request: FastifyRequest): Pick<Addition, 'shop' | 'viewedShop'> {
+  const viewedShop = parseViewedShop(getFormBody(request))
+  return viewedShop === undefined ? { shop: getShopFilter(request) } : { viewedShop }
+}
 
 /** Returns the URL of the list's first page, where new items appear, with the same shop filter. */
 const getReturnUrl = (request: FastifyRequest): string =>

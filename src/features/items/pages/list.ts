@@ -10,7 +10,6 @@ import type { RecipeService } from '../../../recipes/service.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { findRecipeLink } from '../../../shared/share-target.ts'
 import { parseEntryText } from '../forms/entry-text.ts'
-import { parsePageAndShopFilter } from '../forms/filter.ts'
 import { toNewItemFormValues } from '../forms/new-item.ts'
 import { loadExpectedCurrency } from '../forms/price-input.ts'
 import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
@@ -45,14 +44,13 @@ async function lineToFormFields(
   deps: ListPageDeps
 ): Promise<RawFormValues> {
   const { query } = request
-  const { name, thousandths, shop } = itemFieldsForm.fields
+  const { name, thousandths } = itemFieldsForm.fields
   const text = rawValue(query, 'entry')
   const parsed = await parseEntryText(request, deps, text)
-  const filterShop = parsePageAndShopFilter(query).shop ?? ''
   const [entry] = parsed.ok && parsed.entries.length === 1 ? parsed.entries : []
-  if (!entry) return { [name.name]: text, [thousandths.name]: '1', [shop.name]: filterShop }
+  if (!entry) return { [name.name]: text, [thousandths.name]: '1' }
   const currency = await loadExpectedCurrency(request, deps.itemService)
-  return toNewItemFormValues({ ...entry, shop: entry.shop || filterShop }, currency, getRequestLanguage(request))
+  return toNewItemFormValues(entry, currency, getRequestLanguage(request))
 }
 
 /** Registers a list's page and the routes that add items to it. */

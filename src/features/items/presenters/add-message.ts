@@ -54,7 +54,11 @@ export function buildItemsAddedMessage(
   if (only)
     messages.push(another ? describeMultipleAdditions(applied) : describeSingleAddition(only, language, isQuick))
   if (duplicates.length > 0) messages.push(describeDuplicates(duplicates, language))
-  messages.push(...describeDroppedAmounts(duplicates, language), ...describeOtherShops(items))
+  messages.push(
+    ...describeDroppedAmounts(duplicates, language),
+    ...describeOtherShops(items),
+    ...describeLostShops(items)
+  )
   const note = isQuick && items.length === 1 && items[0]?.requested.note && items[0].change?.after?.note
   if (note) messages.push({ key: 'flash.note', params: { note: joinFirstFew(note.split('\n')) } })
   if (parsed?.ignored.length) messages.push({ key: 'flash.left', params: { texts: joinFirstFew(parsed.ignored) } })
@@ -113,6 +117,12 @@ function describeOtherShops(items: readonly AddedItem[]): MessageDescriptor[] {
   const shop = items.length === 1 && items[0]?.otherShop
   if (shop) return [{ key: 'flash.otherShop', params: { shop: truncateName(shop) } }]
   return texts.length > 0 ? [{ key: 'flash.otherShops', params: { texts: joinFirstFew(texts) } }] : []
+}
+
+function describeLostShops(items: readonly AddedItem[]): MessageDescriptor[] {
+  const shops = listRowChanges(items).flatMap(({ before, after }) => (after?.shop === '' && before?.shop) || [])
+  const params = { count: shops.length, shops: joinFirstFew(shops) }
+  return shops.length > 0 ? [{ key: items.length > 1 ? 'flash.manyLostShop' : 'flash.lostShop', params }] : []
 }
 
 /** Builds the sentence for items that had no shop and have one now. */

@@ -3,10 +3,12 @@ import type { Confirmation } from '../../../http/response/confirmation.ts'
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
+import type { Addition } from '../../../lists/items/add/types.ts'
 import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import type { AcceptedAddition, AddedItem } from '../../../lists/items/service.ts'
 import type { LineRemark } from '../../../lists/quick-entry/remarks.ts'
 import type { TextEntry } from '../../../lists/quick-entry/text-reader.ts'
+import { buildOnlyHereButton } from '../forms/only-here-button.ts'
 import { listOpenDoubts } from './add-doubts.ts'
 import { buildItemsAddedMessage, describeDoubts, isQuantityDropped, type QuickEntryParseInfo } from './add-message.ts'
 import { buildPriceBasisButtons, describeAddedPrices } from './add-price-message.ts'
@@ -19,10 +21,7 @@ import {
 } from './follow-up-actions.ts'
 import type { LegacyListJsonPresenter } from './legacy-list-json.ts'
 
-interface AdditionInput extends QuickEntryParseInfo {
-  /** The shop filter of the page on which the items were entered. */
-  shop?: string | undefined
-}
+type AdditionInput = QuickEntryParseInfo & Pick<Addition, 'shop' | 'viewedShop'>
 
 /** The spelling of each item's status in the JSON. Clients depend on it, so it must not change. */
 const JSON_OUTCOMES = { created: 'created', merged: 'merged', duplicate: 'present', unknown: 'merged' } as const
@@ -98,6 +97,7 @@ export function buildAdditionConfirmation(
       ...basisButtons.doubted,
       buildLabelsToShopsButton(base, findLabelledItems(items, input.parsed?.entries ?? [])),
       isCreated && duplicates.length === 0 ? chooseCorrectionButton(context, items, input) : undefined,
+      buildOnlyHereButton(base, items, input.viewedShop),
       // What a price buys depends on the amount, so that question comes first.
       ...(quantityDropped ? [] : basisButtons.others)
     ],

@@ -13,6 +13,7 @@ import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { DAY_MS } from '../../../shared/time.ts'
 import { buildFilteredListUrl, parsePageAndShopFilter, toShopQuery } from '../forms/filter.ts'
 import { serializeChangeAuthors } from './change-authors.ts'
 import { presentListRows } from './list-rows.ts'
@@ -90,7 +91,10 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       quickFields: quickEntryForm.fields,
       ...presentListRows(pageView, format, { member: { base, mayWrite }, tickedBy }),
       mergeOffer: mayWrite && presentMergeOffer(base, view.items, pageView),
-      priceSum: presentPriceSum(view, pageView, format),
+      priceSum: presentPriceSum(view, pageView, format, mayWrite ? tickedBy : undefined),
+      isBasketOld: ticked > 0 && pageView.items.every(({ doneAt }) => doneAt === null || doneAt < Date.now() - DAY_MS),
+      hasItems: view.items.length > 0,
+      leftOnList: view.items.filter(({ doneAt }) => doneAt === null).length,
       ticked,
       pages: pageCount,
       operation: generateRandomId(),

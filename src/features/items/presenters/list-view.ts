@@ -3,8 +3,8 @@ import type { Item, ListInfo } from '../../../lists/items/service.ts'
 import { formatPriceSum, type PriceFormat } from '../../../lists/prices/labels.ts'
 import { hasAnyPrice } from '../../../lists/prices/price.ts'
 import { serializePriceSum, sumPrices } from '../../../lists/prices/sum.ts'
-import { findShopGroup, groupItemsByShop } from '../../../lists/shops/groups.ts'
 import { arrangeOpenItems, arrangeWalkThroughShop } from '../../../lists/shops/sections.ts'
+import { isInShopView } from '../../../lists/shops/shop-view.ts'
 import type { ShopAndItemOrdering } from '../../../lists/shops/sort-order-format.ts'
 import type { PageAndShopFilter } from '../forms/filter.ts'
 
@@ -20,6 +20,8 @@ export interface ListPageItemRow {
 }
 
 export interface ListPageView {
+  /** The items that the shop filter lets through, on all pages. */
+  items: Item[]
   /** The shops that have unticked items, on any page of the list. */
   shops: string[]
   groups: { shop: string; rows: ListPageItemRow[] }[]
@@ -36,22 +38,26 @@ export interface ListPageView {
 }
 
 /**
- * Formats the sum of a whole list for its page. The page's script adds its rows to `elsewhere`, the sum of the items that
+ * Formats the sum of a view, on all its pages. The page's script adds its rows to `elsewhere`, the sum of the items that
  * have no row there.
+ * @param othersTicks keyed by the ids of the items that other users ticked
  */
 export function presentPriceSum(
   { list, items }: { list: Pick<ListInfo, 'currency'>; items: readonly Item[] },
-  { groups, done }: ListPageView,
-  format: PriceFormat
+  { groups, done, items: inView }: ListPageView,
+  format: PriceFormat,
+  othersTicks: ReadonlyMap<number, unknown> = new Map()
 ) {
-  const sumItems = (part: readonly Item[]) => sumPrices(part, ({ doneAt }) => doneAt !== null)
+  const isOthers = ({ id }: Item) => othersTicks.has(id)
+  const sumItems = (part: readonly Item[]) => sumPrices(part, ({ doneAt }) => doneAt !== null, isOthers)
   const shown = new Set(done.map(({ item }) => item))
   for (const { rows } of groups) for (const { item } of rows) shown.add(item)
-  const sum = sumItems(items)
+  const sum = sumItems(inView)
   return {
     text: formatPriceSum(sum, format),
     hasPrices: items.some(hasAnyPrice),
-    elsewhere: serializePriceSum(sumItems(items.filter(item => !shown.has(item)))),
+    elsewhere: serializePriceSum(sumItems(inView.filter(item => !shown.has(item)))),
+    othersTicks: done.flatMap(({ item }) => (isOthers(item) ? item.id : [])).join(),
     currency: format.currency,
     isListCurrency: list.currency !== ''
   }
@@ -71,12 +77,10 @@ export function buildListPageView(
 ): ListPageView {
   const byAisle = showsAisles(list, items)
   const open = arrangeOpenItems(items, ordering, byAisle)
-  const ticked = items.filter(item => item.doneAt !== null)
   const { shop } = filter
   const groups = shop === undefined ? open : arrangeWalkThroughShop(items, ordering, byAisle, shop)
-  const isForShop = (item: Item, name: string) =>
-    item.shop === '' || findShopGroup(groupItemsByShop([item], ordering), name) !== undefined
-  const done = shop === undefined ? ticked : ticked.filter(item => isForShop(item, shop))
+  const inView = items.filter(item => isInShopView(item, shop))
+  const done = inView.filter(item => item.doneAt !== null)
 
   // Every page shows some ticked items; otherwise they could be cleared from the last page only.
   const rowCount = groups.reduce((sum, group) => sum + group.items.length, 0)
@@ -99,8 +103,9 @@ export function buildListPageView(
   }
   const inBasket = done.slice(basketStart, basketStart + TICKED_ROWS_PER_PAGE)
   const pageGroups = groups.map((group, index) => ({ shop: group.shop, rows: take(group.items, index) }))
-  const left = shop === undefined ? items.length - ticked.length : rowCount
+  const left = inView.length - done.length
   return {
+    items: inView,
     shops: open.flatMap(({ shop }) => shop || []),
     groups: pageGroups.filter(({ rows }) => rows.length > 0),
     isByAisle: byAisle,

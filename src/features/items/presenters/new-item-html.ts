@@ -1,7 +1,9 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
+import { getFormBody } from '../../../http/request/body-parser.ts'
 import type { FormErrors } from '../../../http/response/respond.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
 import { notFoundError } from '../../../shared/errors.ts'
+import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
 import { presentItemInputs } from './item-inputs.ts'
 import type { AddItemFormState } from './list-html.ts'
 
@@ -14,8 +16,11 @@ export async function renderNewItemPage(
   formErrors: FormErrors
 ) {
   if (!(await itemService.listExists(request.db, request.list))) throw notFoundError()
+  const filter = parsePageAndShopFilter(request.method === 'POST' ? getFormBody(request) : request.query)
   return reply.page('items/new-item', {
     base: request.list.base,
+    listUrl: buildFilteredListUrl(request.list, filter),
+    viewedShop: filter.shop,
     ...(await presentItemInputs(itemService, request, formState.form, formErrors, { isNew: true })),
     ...formState,
     ...formErrors

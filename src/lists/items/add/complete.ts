@@ -43,10 +43,10 @@ export function applyKnownNames(items: readonly NewItem[], known: readonly { nam
 
 /** Creates a check whether an item is to get its usual shop. A product that has a row, or a line with a shop, does not. */
 function createShopCheck(
-  { items, ifListed, shop }: Addition,
+  { items, ifListed, shop, viewedShop }: Addition,
   { listed, replaced }: KnownItems
 ): (item: NewItem) => boolean {
-  if (ifListed !== 'report' || shop !== undefined) return () => false
+  if (ifListed !== 'report' || shop !== undefined || viewedShop !== undefined) return () => false
   const placed = [...listed, ...replaced, ...items.filter(item => item.shop !== '')]
   const products = new Set(placed.map(({ name }) => toProductKey(name)))
   return item => item.shop === '' && !products.has(toProductKey(item.name))
@@ -78,6 +78,6 @@ export function completeItems(addition: Addition, known: KnownItems & Pick<ListS
   const usual = groupBy(remembered, ({ name }) => toProductKey(name))
   return applyKnownNames(applyListedSizes(addition, listed), [...listed, ...replaced, ...remembered]).map(item => {
     const shop = needsShop(item) ? usual.get(toProductKey(item.name))?.[0]?.shop : item.shop || addition.shop
-    return { ...item, shop: shop ?? '' }
+    return shop ? { ...item, shop } : { ...item, shop: '', viewedShop: addition.viewedShop }
   })
 }

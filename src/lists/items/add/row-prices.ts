@@ -6,7 +6,13 @@ import { areUnitsRelated } from '../../amounts/units.ts'
 import type { ItemContent } from '../../changes/diff.ts'
 import { mergePrices } from '../../merging/field-rules.ts'
 import { type PriceInUnit, toPriceInUnit } from '../../prices/conversion.ts'
-import { applyLastPrice, createLastPriceFinder, type LastPrice, listItemPrices } from '../../prices/last-prices.ts'
+import {
+  applyLastPrice,
+  createLastPriceFinder,
+  type LastPrice,
+  listItemPrices,
+  listPriceSources
+} from '../../prices/last-prices.ts'
 import { applyPackPrice, hasCount, mayBeSamePack, type PriceBasisFinder } from '../../prices/pack-price.ts'
 import { hasAnyPrice } from '../../prices/price.ts'
 import type { MergedRow } from '../merge.ts'
@@ -51,7 +57,8 @@ export function createRowPricer(addition: Addition, state: ListState, findBasis:
 
     const hasNewUnit = !item || !areUnitsRelated(item.unit, content.unit)
     const wantsLastPrice = hasNewUnit && content.pricePer === null && added.every(({ price }) => price !== null)
-    const [last] = wantsLastPrice || isTemplate ? findLastPrices(content) : []
+    const sources = listPriceSources({ ...content, viewedShop: content.shop ? undefined : added[0]?.viewedShop })
+    const [last] = wantsLastPrice || isTemplate ? sources.flatMap(findLastPrices) : []
     return last ? withPrice(applyLastPrice(last, content), last) : content
   }
 }

@@ -22,6 +22,8 @@ export type NewItem = SubmittedItemFields &
     isCounted?: boolean
     /** Set for an item of a text: its line, which as a whole may be a known name, or nothing if the name is settled. */
     written?: string
+    /** That of its addition, if the item names no shop. The server sets it. */
+    viewedShop?: string | undefined
   }
 
 /** What a request wants to add to a list. */
@@ -36,6 +38,8 @@ export interface Addition {
   source?: 'copy' | 'template' | undefined
   /** The shop of items that name none. If it is undefined, what a user enters gets its usual shop. */
   shop?: string | undefined
+  /** The shop whose view the user has open. Items that name no shop get none, and end up in that view. */
+  viewedShop?: string | undefined
   /** Ids of items to remove in the same change, because they came from another interpretation of the same text. */
   insteadOf?: readonly number[]
 }

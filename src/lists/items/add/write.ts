@@ -35,7 +35,9 @@ const listDuplicates = ({ lines }: AdditionPlan, changes: Map<MergedRow, ItemCha
     if (!isDuplicate) return []
     const { name, thousandths, unit } = row.content
     const { id } = row.item ?? (changes.get(row) as ItemChange)
-    return { index, item: { id, name, thousandths, unit, shop: (row.item ?? row.content).shop } }
+    // The buttons that add up repeat this shop, and must not bring back one that the row has lost.
+    const shop = row.content.shop && (row.item ?? row.content).shop
+    return { index, item: { id, name, thousandths, unit, shop } }
   })
 
 async function writeSideEffects(tx: Db, list: LockedList, plan: AdditionPlan): Promise<SideEffects> {

@@ -68,7 +68,7 @@ export function createAdditionButtonOperations(store: ListStore) {
     addFromButton(
       db: DbSession,
       access: ListAccess,
-      { items, insteadOf }: Pick<ButtonAddition, 'items' | 'insteadOf'>,
+      { items, insteadOf, viewedShop }: Pick<ButtonAddition, 'items' | 'insteadOf' | 'viewedShop'>,
       press: ButtonPress & { typed: TypedRequest }
     ) {
       const { actorId, language, localeCurrency: assumedCurrency } = access
@@ -76,7 +76,7 @@ export function createAdditionButtonOperations(store: ListStore) {
       const addition: ButtonAddition = { items, insteadOf, ifListed: insteadOf.length > 0 ? 'report' : adding }
       return addOnce<AddRejection | OutdatedButton>(db, access, addition, press, async (tx, list, at) => {
         const context = { actorId, at, language, assumedCurrency }
-        if (insteadOf.length > 0) return replace(tx, list, addition, context)
+        if (insteadOf.length > 0) return replace(tx, list, { ...addition, viewedShop }, context)
         const followed = await followListedItems(tx, list, items, { ...press, actorId })
         return addToLockedList(store, tx, list, { ...addition, items: followed }, context)
       })
