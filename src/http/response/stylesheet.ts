@@ -16,19 +16,27 @@ interface StylesheetDelivery {
 const isExternalNavigation = ({ headers }: FastifyRequest): boolean =>
   headers['sec-fetch-dest'] === 'document' && headers['sec-fetch-site'] !== 'same-origin'
 
-/**
- * Returns a function that chooses how a page gets the stylesheet. A visit's first page embeds it, because a link would
- * delay the first paint by a round trip. Every other page links the cached file.
- */
-export function createStylesheetChooser(assetNames: AssetManifest): (request: FastifyRequest) => StylesheetDelivery {
-  const fileName = assetNames.get('main.css') as string
+function createInlineDelivery(fileName: string): StylesheetDelivery {
   const css = readAssetText(fileName)
   const styleSources = `style-src 'self' 'sha256-${hash('sha256', css, 'base64')}'`
-  const inline = {
+  return {
     inlineCss: css,
     headers: { 'content-security-policy': `${SECURITY_HEADERS['content-security-policy']}; ${styleSources}` }
   }
+}
+
+/**
+ * Returns a function that chooses how a page gets the stylesheet. A visit's first page embeds it, because a link would
+ * delay the first paint by a round trip. Every other page links the cached file. A list embeds only its own styles.
+ */
+export function createStylesheetChooser(assetNames: AssetManifest) {
+  const fileName = assetNames.get('main.css') as string
+  const inline = createInlineDelivery(fileName)
+  const inlineOnList = createInlineDelivery(assetNames.get('list-page.css') as string)
   // The header lets the browser request the file before it parses the page.
   const linked = { inlineCss: null, headers: { link: `</static/${fileName}>; rel=preload; as=style` } }
-  return request => (isExternalNavigation(request) ? inline : linked)
+  return (request: FastifyRequest, isListPage: boolean): StylesheetDelivery => {
+    if (!isExternalNavigation(request)) return linked
+    return isListPage ? inlineOnList : inline
+  }
 }

@@ -126,7 +126,7 @@ export async function registerViews(
     const t = getTranslatorForLanguage(lang)
     const flash = request.routeOptions.config.ignoresSession ? undefined : consumeFlashMessage(request, this)
     const account = request.account
-    const { inlineCss, headers } = chooseStylesheet(request)
+    const { inlineCss, headers } = chooseStylesheet(request, name === 'items/list')
     this.header('cache-control', 'no-store').headers(headers)
     return this.viewAsync(name, {
       lang,
