@@ -33,17 +33,20 @@ const findGroceriesKey = (sections: readonly TileSection[]): string | undefined 
 const toEntry = ({ name, thousandths, unit, shop }: PurchasedItem, language: Language): string =>
   formatItemAsQuickEntry({ name, thousandths, unit, shop, note: '', done: false }, language)
 
-function presentTile(product: TileProduct, { listedKeys, undoableVersions }: TileSheet, language: Language) {
+function presentTile(product: TileProduct, section: TileSection, sheet: TileSheet, language: Language) {
+  const { sections, listedKeys, undoableVersions } = sheet
   const { name, shop, thousandths, unit } = product
   const key = toProductKey(name)
+  const isSecond = sections.find(({ products }) => products.includes(product)) !== section
   return {
-    id: toTileId(name),
+    id: toTileId(name, isSecond),
+    isSecond,
     name,
     shop,
     amount: formatItemQuantityLabel(thousandths, unit, language),
     entry: toEntry(product, language),
     icon: findProductIcon(product, language) ?? '',
-    initial: /[\p{L}\p{N}]/u.exec(name)?.[0].toLocaleUpperCase(language) ?? '',
+    aisle: product.aisle,
     isListed: listedKeys.has(key),
     undoVersion: undoableVersions.get(key) ?? 0
   }
@@ -72,7 +75,7 @@ export async function renderTileSheet(
     sections: sheet.sections.map(section => ({
       key: section.key,
       heading: getHeadingKey(section),
-      tiles: section.products.map(product => presentTile(product, sheet, language))
+      tiles: section.products.map(product => presentTile(product, section, sheet, language))
     })),
     groceriesKey: findGroceriesKey(sheet.sections),
     regulars: regulars

@@ -41,11 +41,13 @@ export const toSheetFields = ({ shop, query, addedVersions }: SheetState): Recor
   ...(addedVersions.length > 0 && { added: addedVersions.join('-') })
 })
 
-export const toTileId = (productName: string): string => `t-${toProductKey(productName).replace(/\s/g, '-')}`
+/** @param isSecond whether an earlier section has a tile for the same product */
+export const toTileId = (productName: string, isSecond: boolean): string =>
+  `t-${isSecond ? '-' : ''}${toProductKey(productName).replace(/\s/g, '-')}`
 
-/** @param productName the product whose tile the page is scrolled to */
-export function buildSheetUrl({ base }: { base: string }, state: SheetState, productName?: string): string {
+/** @param tileId the tile that the page is scrolled to */
+export function buildSheetUrl({ base }: { base: string }, state: SheetState, tileId?: string): string {
   const query = new URLSearchParams(toSheetFields(state))
-  const fragment = productName === undefined ? '' : `#${encodeURIComponent(toTileId(productName))}`
+  const fragment = tileId === undefined ? '' : `#${encodeURIComponent(tileId)}`
   return `${base}${SHEET_PATH}${query.size > 0 ? `?${query}` : ''}${fragment}`
 }

@@ -26,7 +26,7 @@ import { badRequestError, nothingToUndoError } from '../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { removeSuggestedNames, type SuggestionRemovalDeps } from './remove-names.ts'
 import { renderTileSheet, type TileSheetDeps } from './sheet-html.ts'
-import { buildSheetUrl, parseSheetState, SHEET_PATH, withAddedVersion } from './sheet-state.ts'
+import { buildSheetUrl, parseSheetState, SHEET_PATH, toTileId, withAddedVersion } from './sheet-state.ts'
 
 /**
  * Each `entry` is an item as a line of text. `seen` is when the latest of them was bought. `until` is the list's version
@@ -48,6 +48,10 @@ interface AdditionIdentity {
   key: string | undefined
   typed: TypedRequest
 }
+
+/** Returns the id of the tile that was pressed. A product's second tile posts with `?second`. */
+const getTileId = ({ query }: FastifyRequest, name: string): string =>
+  toTileId(name, 'second' in (query as RawFormValues))
 
 /** Registers a list's sheet of tiles, and the routes of its forms. */
 export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItemsDeps): void {
@@ -118,7 +122,7 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const params = { type: item.name }
     if (!result || result.status === 'allDuplicates') {
       return sendRedirect(reply, {
-        redirectTo: buildSheetUrl(list, state, item.name),
+        redirectTo: buildSheetUrl(list, state, getTileId(request, item.name)),
         flash: { kind: 'info', key: 'flash.again', params },
         json: { status: 'allDuplicates' }
       })
@@ -126,7 +130,7 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     if (!isSuccess(result)) return rejectForm(reply, result.status, { page: renderWithErrors(request, reply) })
     const { status, version } = result
     return sendRedirect(reply, {
-      redirectTo: buildSheetUrl(list, withAddedVersion(state, version), item.name),
+      redirectTo: buildSheetUrl(list, withAddedVersion(state, version), getTileId(request, item.name)),
       flash: { kind: 'success', key: 'flash.added', params },
       json: { status, version }
     })
@@ -158,7 +162,7 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     if (version === undefined) throw badRequestError('bad_field')
     const result = await historyService.undo(db, list, version, formIdempotencyKey(fields, 'undo', version))
     if (result.status === 'notFound') throw nothingToUndoError()
-    const redirectTo = buildSheetUrl(list, state, name)
+    const redirectTo = buildSheetUrl(list, state, getTileId(request, name))
     if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo })
     return sendRedirect(reply, {
       redirectTo,

@@ -9,7 +9,7 @@ import type { ItemSuggestion, PurchasedItem } from './service.ts'
 
 /** The number of regulars on the sheet. Further ones are found by searching. */
 export const MAX_SHOWN_REGULARS = 60
-/** The number of regulars in a section of their own. The others are in their aisles. It fills rows of three and of four. */
+/** The number of regulars in a section of their own. All are in their aisles too. It fills rows of three and of four. */
 const MAX_LEADING_REGULARS = 24
 /** What the most common product adds to its score. It is below 1, so that a second purchase counts for more. */
 const COMMONNESS_WEIGHT = 0.9
@@ -62,7 +62,7 @@ function fillAisle(aisle: Aisle, language: Language, regulars: ReadonlyMap<strin
 }
 
 /**
- * Divides ranked regulars and the common products into sections. Each product is in one.
+ * Divides ranked regulars and the common products into sections. Each product is in its aisle, and may also lead.
  * @param isForGroceries if false, food leads only if it was used on this list
  */
 export function arrangeTiles(
@@ -77,11 +77,7 @@ export function arrangeTiles(
   const fromOtherLists = selectLeading(({ isFromThisList }) => !isForGroceries && !isFromThisList)
 
   const regularsByKey = new Map(regulars.map(regular => [toProductKey(regular.name), regular]))
-  const placed = new Set<TileProduct>([...leading, ...fromOtherLists])
-  const toSection = (aisle: Aisle): TileSection => ({
-    key: aisle,
-    products: fillAisle(aisle, language, regularsByKey).filter(product => !placed.has(product))
-  })
+  const toSection = (aisle: Aisle): TileSection => ({ key: aisle, products: fillAisle(aisle, language, regularsByKey) })
   const firstAisles = isForGroceries ? [] : HARDWARE_AISLES
   const sections: TileSection[] = [
     { key: 'regulars', products: leading },
