@@ -4,6 +4,8 @@ import { registerAccountSettingsRoutes } from './features/accounts/account-page.
 import { registerLoginRoutes } from './features/accounts/login-page.ts'
 import { registerLogoutRoutes } from './features/accounts/logout-page.ts'
 import { registerSignupRoutes } from './features/accounts/signup-page.ts'
+import { registerAisleApiRoutes } from './features/aisles/api.ts'
+import { registerAisleRoutes } from './features/aisles/pages.ts'
 import { registerApiDocsRoute } from './features/api-docs/pages.ts'
 import { registerHealthRoutes } from './features/cluster/health.ts'
 import { registerClusterDemoPage } from './features/cluster/pages.ts'
@@ -77,6 +79,7 @@ export function registerApiRoutes(scope: FastifyInstance, services: Services): v
   registerImportExportApiRoutes(scope, services)
   registerSharingApiRoutes(scope, services)
   if (services.config.push) registerPushApiRoutes(scope, services)
+  registerAisleApiRoutes(scope, services)
   registerShopApiRoutes(scope, services)
   registerHistoryApiRoutes(scope, services)
   registerSuggestionApiRoute(scope, services)
@@ -138,6 +141,7 @@ async function registerListRoutes(scope: FastifyInstance, services: Services): P
   registerEditItemRoutes(scope, services)
   await registerPictureRoutes(scope, services)
   registerListOptionsRoutes(scope, services)
+  registerAisleRoutes(scope, services)
   registerSharingRoutes(scope, services)
   registerDirectInviteRoutes(scope, services)
   if (services.config.push) registerListNotificationRoutes(scope, services)

@@ -21,6 +21,7 @@ import { createHistoryService } from './lists/history/service.ts'
 import { createImportService } from './lists/import-export/service.ts'
 import { createItemService } from './lists/items/service.ts'
 import { createLastListService } from './lists/last-used/service.ts'
+import { createLayoutService } from './lists/layout/service.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORTED_EXPORT_BYTES, MAX_UPLOAD_MB } from './lists/limits.ts'
 import { getChangeTopics } from './lists/live/topics.ts'
 import { createListVersionWatcher } from './lists/live/watcher.ts'
@@ -109,6 +110,7 @@ export async function createServices(
     tokenService: createTokenService(store, createBackgroundFailureLogger(app, 'failed to record token use')),
     openId: createOpenIdDeps(config),
     itemService,
+    layoutService: createLayoutService(store, itemService),
     listService,
     lastListService: createLastListService(store, createBackgroundFailureLogger(app, 'failed to record the last list')),
     shopService,

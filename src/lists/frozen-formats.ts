@@ -3,6 +3,7 @@
 // it. In all of them an item's `name` is called `type`. The "later" fields are those added after release 1.0.
 
 import { computeSha256Digest } from '../shared/crypto.ts'
+import { getBuiltInAisle, isOwnAisle } from './aisles/item-aisle.ts'
 import type { ChangeDetail, ItemChange, ItemContent } from './changes/diff.ts'
 import type { ListData } from './import-export/types.ts'
 import {
@@ -42,6 +43,8 @@ const LATER_DEFAULTS = Object.fromEntries(POST_V1_ITEM_FIELD_KEYS.map(key => [ke
  */
 interface StoredItemChange extends ItemChange {
   later?: { before?: object; after?: object }
+  /** For the same reason, `later` has only the built-in aisle of an item in an own one. */
+  ownAisle?: { before?: string; after?: string }
 }
 
 type Side = 'before' | 'after'
@@ -51,8 +54,12 @@ const isLaterField = ([key]: [string, unknown]): boolean => key in LATER_DEFAULT
 function toStoredChange(change: ItemChange): StoredItemChange {
   const stored: StoredItemChange = { ...change }
   for (const side of SIDES) {
-    const content = change[side]
+    let content = change[side]
     if (!content) continue
+    if (content.aisle && isOwnAisle(content.aisle)) {
+      stored.ownAisle = { ...stored.ownAisle, [side]: content.aisle }
+      content = { ...content, aisle: getBuiltInAisle(content.aisle) }
+    }
     // A change that adds or removes an item holds all of it; any other holds the changed fields.
     const fields = Object.entries(change.before && change.after ? content : omitLaterDefaults(content))
     const later = fields.filter(isLaterField)
@@ -62,9 +69,15 @@ function toStoredChange(change: ItemChange): StoredItemChange {
   return stored
 }
 
-function fromStoredChange({ later, ...change }: StoredItemChange): ItemChange {
+function fromStoredChange({ later, ownAisle, ...change }: StoredItemChange): ItemChange {
   const defaults = change.before && change.after ? {} : LATER_DEFAULTS
-  const convert = (side: Side) => change[side] && { ...fromStoredItem(change[side]), ...defaults, ...later?.[side] }
+  const convert = (side: Side) =>
+    change[side] && {
+      ...fromStoredItem(change[side]),
+      ...defaults,
+      ...later?.[side],
+      ...(ownAisle?.[side] && { aisle: ownAisle[side] })
+    }
   return { ...change, before: convert('before'), after: convert('after') }
 }
 
@@ -97,7 +110,12 @@ const FROM_STORED: DetailMapping = {
 }
 
 /** Returns the text that is stored in `changes.detail`. */
-export const serializeChangeDetail = (detail: ChangeDetail): string => JSON.stringify(mapDetail(detail, TO_STORED))
+export function serializeChangeDetail(detail: ChangeDetail): string {
+  const stored = mapDetail(detail, TO_STORED)
+  // An older release would write these values into the column for built-in aisles when it undoes the change.
+  const hasOwnAisles = detail.aisles?.some(({ before, after }) => isOwnAisle(before ?? '') || isOwnAisle(after ?? ''))
+  return JSON.stringify(hasOwnAisles ? renameKey(stored, 'aisles', 'ownAisles') : stored)
+}
 
 /** The detail that release 0.2.0 stored for an added or removed item. */
 interface LegacyItemDetail {
@@ -116,7 +134,7 @@ interface StoredChange {
 /** Parses the stored `detail` of a change, including the formats that older releases wrote. */
 export function parseChangeDetail({ kind, itemId, detail }: StoredChange): ChangeDetail {
   if (detail === null) return { items: [] }
-  const parsed = JSON.parse(detail) as ChangeDetail | LegacyItemDetail
+  const parsed = renameKey(JSON.parse(detail), 'ownAisles', 'aisles') as ChangeDetail | LegacyItemDetail
   if ('items' in parsed) {
     // Older releases stored a new item's id in `itemId` alone.
     return mapDetail({ ...parsed, items: parsed.items.map(item => ({ ...item, id: item.id ?? itemId })) }, FROM_STORED)

@@ -26,6 +26,12 @@ export const MAX_PRODUCT_CHOICES_PER_LIST = 2000
 /** The maximum number of removed items whose price a list remembers. Beyond it, the oldest are deleted. */
 export const MAX_LAST_PRICES_PER_LIST = 2000
 
+/** The maximum number of aisles that a list may add to the built-in ones. */
+export const MAX_OWN_AISLES = 50
+export const MAX_AISLE_NAME_LENGTH = 60
+/** The maximum number of shops for which a list can store an order of aisles. */
+export const MAX_SHOPS_WITH_AISLE_ORDER = 50
+
 /** The maximum number of members of a list, not counting its owner. */
 export const MAX_MEMBERS_PER_LIST = 50
 /** The maximum number of valid links per list, including guest links. */

@@ -1,6 +1,6 @@
 // What a list's users chose for a product, such as its aisle. Choices change only under the list's lock.
 
-import { and, desc, eq, getTableColumns, inArray, lte, type SQLWrapper, sql } from 'drizzle-orm'
+import { and, desc, eq, inArray, lte, type SQLWrapper, sql } from 'drizzle-orm'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../store/db.ts'
 import type { ListMemoryTable } from '../store/tables.ts'
 import { MAX_PRODUCT_CHOICES_PER_LIST } from './limits.ts'
@@ -17,10 +17,19 @@ interface VersionedList {
   version: number
 }
 
-/** Creates the queries for a table of choices, whose column `valueKey` holds the choice. */
-export function createChoiceQueries<V extends string>(table: ListMemoryTable & { stem: SQLWrapper }, valueKey: string) {
+/** How a table stores a choice. */
+interface ChoiceColumns<V> {
+  value: SQLWrapper
+  toColumns(choice: V): Record<string, string>
+}
+
+/** Creates the queries for a table of choices. */
+export function createChoiceQueries<V extends string>(
+  table: ListMemoryTable & { stem: SQLWrapper },
+  { value, toColumns }: ChoiceColumns<V>
+) {
   const { listId, stem } = table
-  const fields = { stem: sql<string>`${stem}`, value: sql<V>`${getTableColumns(table)[valueKey]}` }
+  const fields = { stem: sql<string>`${stem}`, value: sql<V>`${value}` }
 
   async function findByStems(db: Db, id: number, stems: readonly string[]): Promise<Map<string, V>> {
     const found = new Map<string, V>()
@@ -36,7 +45,7 @@ export function createChoiceQueries<V extends string>(table: ListMemoryTable & {
     if (change.after === null) return
     await tx
       .insert(table)
-      .values({ listId: list.id, stem: change.stem, [valueKey]: change.after, version: list.version })
+      .values({ listId: list.id, stem: change.stem, ...toColumns(change.after), version: list.version })
   }
 
   return {

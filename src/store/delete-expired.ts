@@ -4,6 +4,7 @@ import { byteLengthSql, selectSizeLimitedBatch } from './batches.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from './db.ts'
 import {
   aisleCorrections,
+  aisleLayouts,
   changes,
   directInvitations,
   fileFolders,
@@ -95,6 +96,7 @@ async function deleteLists(db: Db, isExpired: SQL, limit: number): Promise<numbe
     invitations,
     directInvitations,
     aisleCorrections,
+    aisleLayouts,
     lastPrices,
     priceBases,
     hiddenSuggestions,

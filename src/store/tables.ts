@@ -47,6 +47,8 @@ export const items = table('compras', {
   note: text('note').notNull(),
   /** One of `AISLES`. Empty in rows that an older release wrote, which get a guess when they are read. */
   aisle: text('aisle').notNull(),
+  /** Empty unless the item is in one of its list's own aisles. See `toAisleColumns`. */
+  ownAisle: text('own_aisle').notNull(),
   /** The price in cents; null if the item has none. */
   price: number('price'),
   /** The quantity that the price buys, in thousandths; null for the unit's default. See `getPricePer`. */
@@ -91,8 +93,18 @@ export const aisleCorrections = table('aisle_corrections', {
   /** See `toProductKey`. */
   stem: text('stem').notNull(),
   aisle: text('aisle').notNull(),
+  ownAisle: text('own_aisle').notNull(),
   /** The list version that stored the correction. */
   version: number('version').notNull()
+})
+
+/** The names and orders of a list's aisles. A list that has neither may have no row. */
+export const aisleLayouts = table('aisle_layouts', {
+  listId: number('list_id').notNull(),
+  /** JSON, so that a page reads only this column. See `AisleLayout`. */
+  layout: text('layout').notNull(),
+  /** The aisles of the latest shopping trips, as JSON. See `ShoppingTrip`. */
+  trips: text('trips').notNull()
 })
 
 /** Whether a list's users chose that a product's typed price is for each piece or for all. */
@@ -197,6 +209,7 @@ export type ListChangeKind =
   | 'rename'
   | 'template'
   | 'aisles'
+  | 'layout'
   | 'currency'
   | 'away'
   | 'back'
@@ -280,7 +293,7 @@ export const shopOrders = table('shop_orders', {
   name: text('name').notNull(),
   /** JSON with the shop and its items' names in order, so that a page reads only this column. */
   ordered: text('ordered').notNull(),
-  /** 1 if the user set the order manually, so that learning needs more evidence to change it. */
+  /** 1 if the user set the order manually, so that learning leaves it alone. */
   byHand: number('by_hand').notNull(),
   /** The latest shopping trips since the order was last set manually, as JSON. See `ShoppingTrip`. */
   trips: text('trips').notNull(),
@@ -502,6 +515,7 @@ export type ListMemoryTable = PgTable & Record<'listId' | 'version', PgColumn>
 export const NON_LEGACY_TABLES: readonly PgTable[] = [
   lists,
   aisleCorrections,
+  aisleLayouts,
   lastPrices,
   priceBases,
   hiddenSuggestions,
@@ -676,6 +690,13 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     table: aisleCorrections,
     ownerColumn: aisleCorrections.listId,
     keyColumn: aisleCorrections.stem,
+    excludedFromExport: []
+  },
+  {
+    name: 'aisleLayouts',
+    table: aisleLayouts,
+    ownerColumn: aisleLayouts.listId,
+    keyColumn: aisleLayouts.listId,
     excludedFromExport: []
   },
   {

@@ -209,6 +209,13 @@ const authenticatedPages: PageCase[] = [
   { name: 'a snapshot of the list', open: page => page.goto('/carrinho/historico/2') },
   { name: 'the print view', open: page => page.goto('/carrinho/imprimir') },
   { name: 'the text view', open: page => page.goto('/carrinho/texto') },
+  {
+    name: 'the page of aisles, with a name to edit',
+    async open(page) {
+      await page.goto('/carrinho/corredores')
+      await page.locator('#bakery summary').click()
+    }
+  },
   { name: 'the shop order page', open: page => page.goto('/lojas') },
   { name: 'the item order page of a shop', open: page => page.goto('/lojas?loja=Mercado') },
   {

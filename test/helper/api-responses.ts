@@ -14,6 +14,7 @@ export interface ItemResponseBody {
   unit: string
   shop: string
   note: string
+  aisleId: string
   aisle: string
   price: number | null
   pricePer: number

@@ -9,6 +9,8 @@ import { type LockedList, listWriter } from '../../src/lists/changes/list-writer
 import { revertSideEffects } from '../../src/lists/history/undo-side-effects.ts'
 import { readNamesakes } from '../../src/lists/items/namesakes.ts'
 import { findItemIdsByUid } from '../../src/lists/items/uids.ts'
+import { learnAisleOrder } from '../../src/lists/layout/learning.ts'
+import { updateLayout } from '../../src/lists/layout/queries.ts'
 import { findReadableVersions } from '../../src/lists/live/queries.ts'
 import { priceBasisQueries } from '../../src/lists/prices/basis-choices.ts'
 import { hasLastPrices, readLastPrices, storeLastPrices } from '../../src/lists/prices/last-price-queries.ts'
@@ -447,7 +449,11 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
     await rows.update(tx, list, item.id, buildTestItemContent())
     await rows.tick(tx, list, [item.id], now)
     await rows.tickAll(tx, list, [item], { done: [item.id], at: now })
-    await rows.move(tx, list, otherList, [item])
+    await rows.setAisles(tx, list, [{ id: item.id, before: {}, after: { aisle: 'dairy' } }])
+    await updateLayout(tx, list, ({ names }) => names.set('dairy', 'Frio'))
+    const ticked = [now - 1, now].map(doneAt => ({ ...item, doneAt }))
+    await learnAisleOrder(tx, list, ticked, { actorId: id, shop: 'Lidl' })
+    await rows.move(tx, list, otherList, [item], [item])
     await rows.remove(tx, list, [item.id])
     await rows.removeAll(tx, list, [item])
     await rows.transferOwnership(tx, otherList, id, now)

@@ -26,7 +26,7 @@ export const RELEASE_1_1: EarlierRelease = {
   hasHouseholdData: true
 }
 
-const RELEASE_1_2: EarlierRelease = {
+export const RELEASE_1_2: EarlierRelease = {
   commit: '4faf3842',
   hasApi: true,
   hasSharing: true,

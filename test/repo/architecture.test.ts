@@ -192,6 +192,8 @@ const isIsomorphic = (path: string) =>
     'src/i18n/pt/aisles.ts',
     'src/lists/limits.ts',
     'src/lists/aisles/aisle.ts',
+    'src/lists/aisles/item-aisle.ts',
+    'src/lists/layout/names.ts',
     'src/lists/aisles/headings.ts',
     'src/lists/prices/basis.ts',
     'src/lists/prices/currency.ts',

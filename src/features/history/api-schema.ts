@@ -46,6 +46,7 @@ const itemFieldsSchema = Type.Object(
     pricePer: Type.Optional(
       Type.Unsafe({ type: ['number', 'null'], description: 'Null for the default of the unit.' })
     ),
+    aisleId: Type.Optional(Type.String()),
     done: Type.Optional(Type.Boolean()),
     pictures: Type.Optional(Type.Array(Type.String(), { description: 'The ids of its pictures.' }))
   },

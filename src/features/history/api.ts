@@ -7,6 +7,7 @@ import { getPublicItemId, toItemJson, toListIdAndVersionJson } from '../../http/
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { GUEST_ACTOR_ID } from '../../lists/access.ts'
+import { getAisleId } from '../../lists/aisles/item-aisle.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { ChangeWithUndoFlag, HistoryService } from '../../lists/history/service.ts'
@@ -31,7 +32,7 @@ const toItemFieldsJson = (content: Partial<ItemContent> | null) => {
   return {
     ...itemFieldsToApiJson(content),
     // Changes of older releases have no aisle.
-    aisle: content.aisle || undefined,
+    ...(content.aisle ? { aisleId: getAisleId(content.aisle) } : { aisle: undefined }),
     // The default `pricePer` depends on the unit, which a change holds only if that changed too.
     ...(content.pricePer === null && content.unit === undefined && { pricePer: null }),
     done: doneAt === undefined ? undefined : doneAt !== null,

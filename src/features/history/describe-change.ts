@@ -1,4 +1,5 @@
 import type { I18nMessageParams, Language, MessageKey, TranslateFunction } from '../../i18n/index.ts'
+import type { AisleNames } from '../../lists/aisles/item-aisle.ts'
 import { formatItemQuantityLabel, formatQuantityWithUnit, QUANTITY_SCALE } from '../../lists/amounts/quantity.ts'
 import {
   type ChangeDetail,
@@ -8,14 +9,17 @@ import {
   isEffectiveChange
 } from '../../lists/changes/diff.ts'
 import type { ChangeWithUndoFlag } from '../../lists/history/service.ts'
+import { isLayoutOnly } from '../../lists/history/undo-layout.ts'
 import {
   formatItemFieldValue,
   getItemFieldSpec,
   ITEM_FIELD_KEYS,
   type ItemFieldValue
 } from '../../lists/items/fields.ts'
+import { invertLayoutChange } from '../../lists/layout/layout.ts'
 import { isolateBidi } from '../../shared/text.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
+import { describeLayoutChange } from './describe-layout.ts'
 
 /** The language, and the item and list details that a change does not store, needed to describe a history entry. */
 export interface HistoryDescriptionContext {
@@ -26,6 +30,7 @@ export interface HistoryDescriptionContext {
   findListName(id: number): string | undefined
   /** The name to show for this list when it has none. */
   defaultListName: string
+  aisleNames: AisleNames
 }
 
 /** The maximum number of items that a sentence names. It counts the rest. */
@@ -43,7 +48,7 @@ const ITEM_MESSAGE_KEYS = {
 /** Describes a change as a translated sentence without a subject. */
 export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: HistoryDescriptionContext): string {
   const { t } = context
-  const { items, list, undoes, again: isRedo, pair, from } = entry.detail
+  const { items, list, layout, undoes, again: isRedo, pair, from } = entry.detail
   const touched = items.filter(isEffectiveChange)
   const describeItems = (action: keyof typeof ITEM_MESSAGE_KEYS, changed: readonly ItemChange[]) =>
     changed.length === 1
@@ -66,6 +71,9 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
       return t(list?.after.isTemplate ? 'history.isTemplate' : 'history.isNoTemplate')
     case 'aisles':
       return t(list?.after.hasAisles ? 'history.aislesOn' : 'history.aislesOff')
+    case 'layout':
+      if (layout) return describeLayoutChange(layout, context.lang)
+      break
     case 'currency':
       return t('history.currency', { currency: list?.after.currency ?? '' })
     case 'away':
@@ -135,16 +143,19 @@ function describeUndo(undone: ChangeWithUndoFlag, context: HistoryDescriptionCon
 
 /** Reconstructs the change that an undo reverted, by inverting the undo. */
 function invertEntry(entry: ChangeWithUndoFlag): ChangeWithUndoFlag {
-  const { items, list, pair } = entry.detail
+  const { items, list, layout, pair } = entry.detail
   const detail = {
     items: invertItemChanges(items),
     ...(pair && { pair }),
+    ...(layout && { layout: invertLayoutChange(layout) }),
     ...(list && { list: { before: list.after, after: list.before } })
   }
   return { ...entry, kind: inferChangeKind(detail), detail }
 }
 
-function inferChangeKind({ items, list, pair }: ChangeDetail): ListChangeKind {
+function inferChangeKind(detail: ChangeDetail): ListChangeKind {
+  const { items, list, pair } = detail
+  if (isLayoutOnly(detail)) return 'layout'
   if (list) {
     if ('name' in list.after) return 'rename'
     if ('isTemplate' in list.after) return 'template'
@@ -176,7 +187,7 @@ function formatItems(changes: readonly ItemChange[], context: HistoryDescription
 }
 
 /** Describes an edit of one item, with the old and new value of each changed field. */
-function describeEdit(change: ItemChange, { t, lang, findItem }: HistoryDescriptionContext): string {
+function describeEdit(change: ItemChange, { t, lang, findItem, aisleNames }: HistoryDescriptionContext): string {
   const { before, after } = change
   const content = { ...findItem(change.id), ...before }
   const parts: string[] = []
@@ -190,7 +201,8 @@ function describeEdit(change: ItemChange, { t, lang, findItem }: HistoryDescript
     const { historyText } = getItemFieldSpec(key)
     const [from, to] = [before?.[key], after?.[key]]
     if (historyText === null || to === undefined || from === to) continue
-    const format = (value: ItemFieldValue = '') => formatItemFieldValue(key, value, lang) || t('history.field.none')
+    const format = (value: ItemFieldValue = '') =>
+      formatItemFieldValue(key, value, lang, aisleNames) || t('history.field.none')
     parts.push(
       t(key === 'shop' && from === '' ? 'history.field.firstShop' : historyText, {
         before: format(from),

@@ -1,4 +1,4 @@
-import { type ItemChange, isEffectiveChange } from '../../lists/changes/diff.ts'
+import { changesList, type ItemChange, isEffectiveChange } from '../../lists/changes/diff.ts'
 import type { ChangeWithUndoFlag } from '../../lists/history/service.ts'
 import { MAX_TICK_CHANGES_PER_UNDO } from '../../lists/history/undo.ts'
 
@@ -14,10 +14,8 @@ export interface HistoryEntryGroup extends ChangeWithUndoFlag {
 const getChangedItems = ({ detail }: ChangeWithUndoFlag): ItemChange[] => detail.items.filter(isEffectiveChange)
 
 /** Returns false for a change that only set values to what they already were. Such a change is not shown. */
-function hasEffect(entry: ChangeWithUndoFlag): boolean {
-  const { list, member } = entry.detail
-  return list !== undefined || member?.before !== member?.after || getChangedItems(entry).length > 0
-}
+const hasEffect = ({ detail }: ChangeWithUndoFlag): boolean =>
+  changesList(detail) || detail.member?.before !== detail.member?.after
 
 /** Whether a change only ticked items (`isTicked`), or only unticked them. */
 const isUniformTick = (entry: ChangeWithUndoFlag, isTicked: boolean): boolean =>

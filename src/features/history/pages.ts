@@ -78,6 +78,7 @@ export function registerHistoryRoutes(
     const context: HistoryDescriptionContext = {
       t,
       lang,
+      aisleNames: await itemService.getAisleNames(request.db, request.list),
       findItem: id => itemStates.get(id),
       findListName(id) {
         const found = allLists.find(candidate => candidate.id === id)

@@ -15,16 +15,16 @@ import {
   createItemNotFoundProblem,
   type ItemPatchBody,
   LOCATION_HEADER_SCHEMA,
-  parseApiItemFields,
+  parseItemPatchBody,
   parseItemPathParam,
   parseNewItemBody,
   type QuantityAdjustmentBody,
-  toItemEdits,
   toItemJson,
   toListIdAndVersionJson
 } from '../../http/api/resources/item.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
+import { withResolvedAisle } from '../../lists/aisles/item-aisle.ts'
 import { MAX_QUANTITY, toThousandths } from '../../lists/amounts/quantity.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
@@ -79,7 +79,8 @@ export function registerItemApiRoutes(
     }
     if (outcome.status !== 'stale') return problemForReason(outcome.status)
     reply.header('etag', formatVersionEtag(outcome.item.version))
-    return problemForReason('stale', toItemJson(outcome.item, request.list.id))
+    const item = withResolvedAisle(outcome.item, await itemService.getAisleNames(request.db, request.list))
+    return problemForReason('stale', toItemJson(item, request.list.id))
   }
 
   operations.get<{ Querystring: Static<typeof pageQuerySchema> }>(
@@ -169,8 +170,7 @@ export function registerItemApiRoutes(
       success: { ...itemResponse, description: 'The item, as it is now.' }
     },
     async (request, reply) => {
-      const { done, ...rest } = request.body
-      const edits = toItemEdits(parseApiItemFields(rest), done)
+      const edits = parseItemPatchBody(request.body)
       const outcome = await itemService.edit(
         request.db,
         request.list,

@@ -5,6 +5,7 @@ import { getPriceFormat } from '../../http/response/price-format.ts'
 import { sendPage } from '../../http/response/respond.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
 import { showsAisles, splitByAisle } from '../../lists/aisles/groups.ts'
+import { formatAisle } from '../../lists/aisles/labels.ts'
 import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
 import type { Item, ItemService } from '../../lists/items/service.ts'
 import { formatMoney } from '../../lists/prices/currency.ts'
@@ -30,15 +31,24 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
     const view = await itemService.findListView(db, list)
     if (!view) throw notFoundError()
     const byAisle = showsAisles(view.list, view.items)
-    const groups = arrangeOpenItems(view.items, view.ordering, byAisle)
+    const groups = arrangeOpenItems(view, byAisle)
     // An item that may be bought in several shops is in each of their groups.
     const uniqueItems = [...new Set(groups.flatMap(group => group.items))]
     const format = getPriceFormat(request, view.list)
-    return { base: list.base, name: listDisplayName(request, view.list), groups, uniqueItems, byAisle, format }
+    const aisleNames = view.layout.names
+    return {
+      base: list.base,
+      name: listDisplayName(request, view.list),
+      groups,
+      uniqueItems,
+      byAisle,
+      aisleNames,
+      format
+    }
   }
 
   scope.get('/imprimir', async (request, reply) => {
-    const { base, name, groups, uniqueItems, byAisle, format } = await loadOpenItems(request)
+    const { base, name, groups, uniqueItems, byAisle, aisleNames, format } = await loadOpenItems(request)
     const lang = getRequestLanguage(request)
     return reply.page('lists/print', {
       base,
@@ -49,6 +59,8 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
         shop,
         aisles: (byAisle ? splitByAisle(shopItems) : [{ aisle: '', items: shopItems }]).map(({ aisle, items }) => ({
           aisle,
+          name: formatAisle(aisle, lang, aisleNames),
+          isNamedByUser: aisleNames.has(aisle),
           items: items.map(item => ({
             name: item.name,
             note: item.note,

@@ -41,6 +41,7 @@ export async function registerOpenApi(scope: FastifyInstance): Promise<() => obj
         { name: 'items', description: 'Items of a list.' },
         { name: 'files', description: 'Export and import of lists.' },
         { name: 'pictures', description: 'Pictures of items.' },
+        { name: 'aisles', description: 'The aisles of a list, and their order in each shop.' },
         { name: 'shops', description: "The order of the account's shops, and of the items within each shop." },
         { name: 'members', description: 'The members of a list, and invitations to it.' },
         { name: 'notifications', description: 'Web Push, unless the operator has turned it off.' },

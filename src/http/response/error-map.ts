@@ -7,9 +7,11 @@ import {
   MAX_JOINED_LISTS,
   MAX_LISTS_WITH_DELETED,
   MAX_MEMBERS_PER_LIST,
+  MAX_OWN_AISLES,
   MAX_OWNED_LISTS,
   MAX_PICTURES_PER_ACCOUNT,
   MAX_PICTURES_PER_ITEM,
+  MAX_SHOPS_WITH_AISLE_ORDER,
   MAX_SHOPS_WITH_SORT_ORDER,
   MAX_VALID_LINKS_PER_LIST
 } from '../../lists/limits.ts'
@@ -77,6 +79,21 @@ export const ERROR_MAP = {
     key: 'shops.tooMany',
     params: { max: MAX_SHOPS_WITH_SORT_ORDER }
   },
+  tooManyAisles: {
+    problem: 'aisles_full',
+    error: 'aisles_full',
+    key: 'problem.aisles_full.text',
+    params: { max: MAX_OWN_AISLES }
+  },
+  tooManyAisleOrders: {
+    problem: 'aisle_orders_full',
+    error: 'aisle_orders_full',
+    key: 'problem.aisle_orders_full.text',
+    params: { max: MAX_SHOPS_WITH_AISLE_ORDER }
+  },
+  aisleNameTaken: { problem: 'aisle_name_taken', error: 'aisle_name_taken', key: 'problem.aisle_name_taken.text' },
+  builtInAisle: { problem: 'built_in_aisle', error: 'built_in_aisle', key: 'problem.built_in_aisle.text' },
+  aisleNotFound: { problem: 'not_found', error: 'aisle_not_found', key: 'aisles.notFound' },
   orderFull: { error: 'order_full', key: 'shops.orderFull', params: { max: MAX_ITEM_NAMES_PER_SHOP_ORDER } },
   tooManyTokens: { error: 'tokens_full', key: 'tokens.full', params: { max: MAX_TOKENS_PER_ACCOUNT } },
   tooManyPictures: {

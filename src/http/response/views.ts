@@ -14,7 +14,6 @@ import {
   type TranslateFunction,
   translateMessage
 } from '../../i18n/index.ts'
-import { AISLES } from '../../lists/aisles/aisle.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { resolveFromPackageRoot } from '../../shared/release.ts'
 import { getRequestLanguage } from '../request/language.ts'
@@ -58,6 +57,7 @@ type PageName =
   | 'items/search'
   | 'items/shops'
   | 'items/suggestions'
+  | 'lists/aisles'
   | 'lists/history'
   | 'lists/import'
   | 'lists/list-options'
@@ -107,7 +107,6 @@ export async function registerViews(
           if (hashed === undefined) throw new Error(`no such asset: ${name}`)
           return `/static/${hashed}`
         })
-        env.addGlobal('aisles', AISLES)
         env.addGlobal('hasPush', config.push)
         // Load all templates now, because the release directory's storage may hang later.
         for (const file of listViewTemplatePaths()) env.getTemplate(file, compilesAtStart)

@@ -1,6 +1,7 @@
 import type { MessageCatalogue } from '../catalogue.ts'
 import { accountDataTexts } from './account-data.ts'
 import { accountTexts } from './accounts.ts'
+import { aisleLayoutTexts } from './aisle-layout.ts'
 import { aisleTexts } from './aisles.ts'
 import { apiTexts } from './api-docs.ts'
 import { clusterTexts } from './cluster.ts'
@@ -38,6 +39,7 @@ export const enCatalogue: MessageCatalogue = {
   ...entryPreviewTexts,
   ...itemFieldTexts,
   ...aisleTexts,
+  ...aisleLayoutTexts,
   ...priceTexts,
   ...shareTargetTexts,
   ...recipeTexts,

@@ -4,9 +4,9 @@ import { type Language, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
 import { memoize } from '../../shared/memoize.ts'
 import type { Db } from '../../store/db.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
-import type { Aisle } from './aisle.ts'
 import { findCorrectedAisle, readAisleCorrections } from './corrections.ts'
 import { guessAisle } from './guess.ts'
+import { isOwnAisleId, withAisleId } from './item-aisle.ts'
 
 /** An item whose aisle is empty if it has none yet. */
 interface NamedItem {
@@ -20,11 +20,12 @@ const FALLBACK_LANGUAGE: Language = 'pt'
 /** Rows without an aisle are guessed on every read, so their guesses are cached by name. */
 const getFallbackGuess = memoize(name => guessAisle(name, FALLBACK_LANGUAGE), MAX_ITEMS_PER_LIST)
 
-/** Returns the item with an aisle. Without a language, the guess is the same for every reader. */
-export const withGuessedAisle = <I extends NamedItem>(item: I, language?: Language): I =>
-  item.aisle === ''
-    ? { ...item, aisle: language ? guessAisle(item.name, language) : getFallbackGuess(item.name) }
-    : item
+/** Returns the item with a built-in aisle. Without a language, the guess is the same for every reader. */
+export function withGuessedAisle<I extends NamedItem>(item: I, language?: Language): I {
+  if (item.aisle !== '' && !isOwnAisleId(item.aisle)) return item
+  const guess = language ? guessAisle(item.name, language) : getFallbackGuess(item.name)
+  return { ...item, aisle: withAisleId(guess, item.aisle || guess) }
+}
 
 /** Gives items the list's corrected aisle for their names, where it has one. */
 export async function applyAisleCorrections<I extends NamedItem>(
@@ -44,11 +45,11 @@ export async function findAisleAfterRename(
   item: NamedItem,
   name: string,
   language: Language = FALLBACK_LANGUAGE
-): Promise<Aisle> {
+): Promise<string> {
   const corrections = await readAisleCorrections(db, listId, [name, item.name])
   const oldCorrection = findCorrectedAisle(corrections, item.name)
   // The user who added the item may have used another language.
   const wasGuessed =
     item.aisle !== oldCorrection && SUPPORTED_LANGUAGES.some(other => item.aisle === guessAisle(item.name, other))
-  return findCorrectedAisle(corrections, name) ?? (wasGuessed ? guessAisle(name, language) : (item.aisle as Aisle))
+  return findCorrectedAisle(corrections, name) ?? (wasGuessed ? guessAisle(name, language) : item.aisle)
 }

@@ -1,18 +1,25 @@
 // The aisles that a list's users chose for products.
 
+import { type SQL, sql } from 'drizzle-orm'
 import type { Db } from '../../store/db.ts'
 import { aisleCorrections } from '../../store/tables.ts'
 import { type ChoiceChange, createChoiceQueries } from '../product-choices.ts'
-import type { Aisle } from './aisle.ts'
+import { toAisleColumns } from './columns.ts'
 import { listStoredProductKeys } from './product-key.ts'
 
-export type AisleCorrectionChange = ChoiceChange<Aisle>
-export type AisleCorrections = ReadonlyMap<string, Aisle>
+export type AisleCorrectionChange = ChoiceChange<string>
+export type AisleCorrections = ReadonlyMap<string, string>
 
-export const aisleCorrectionQueries = createChoiceQueries<Aisle>(aisleCorrections, 'aisle')
+/** An older server replaces a correction's whole row, so its own aisle is never outdated. */
+export const correctedAisleSql: SQL<string> = sql`coalesce(nullif(${aisleCorrections.ownAisle}, ''), ${aisleCorrections.aisle})`
+
+export const aisleCorrectionQueries = createChoiceQueries(aisleCorrections, {
+  value: correctedAisleSql,
+  toColumns: toAisleColumns
+})
 
 export const readAisleCorrections = (db: Db, listId: number, names: readonly string[]): Promise<AisleCorrections> =>
   aisleCorrectionQueries.findByStems(db, listId, names.flatMap(listStoredProductKeys))
 
-export const findCorrectedAisle = (corrections: AisleCorrections, name: string): Aisle | undefined =>
+export const findCorrectedAisle = (corrections: AisleCorrections, name: string): string | undefined =>
   listStoredProductKeys(name).flatMap(key => corrections.get(key) ?? [])[0]

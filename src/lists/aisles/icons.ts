@@ -5,6 +5,7 @@ import { memoize } from '../../shared/memoize.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 import { AISLES, type Aisle, isAisle } from './aisle.ts'
 import { findHead, findNameProper, NON_FOOD, type Reading, readName } from './guess.ts'
+import { getBuiltInAisle } from './item-aisle.ts'
 import { findPhrase, type Phrase } from './phrases.ts'
 
 /** What one language makes of a name. */
@@ -118,7 +119,7 @@ const contradicts = (stored: string, guessed: Aisle | undefined): boolean =>
  * the item's aisle then tells which was meant: `salsa` is parsley in `produce`, and sauce in `pantry`.
  */
 export function findProductIcon(item: { name: string; aisle: string }, language: Language): string | undefined {
-  const { name, aisle } = item
+  const [name, aisle] = [item.name, getBuiltInAisle(item.aisle)]
   const own = DEPICTERS[language](name)
   if (own.knowsAllWords && (own.aisle === aisle || !isAisle(aisle))) return own.icon
   const all = [own, ...SUPPORTED_LANGUAGES.filter(other => other !== language).map(other => DEPICTERS[other](name))]

@@ -1,11 +1,12 @@
 import type { items, ListRole } from '../../store/tables.ts'
 import type { AisleCorrectionChange } from '../aisles/corrections.ts'
 import type { ItemRef } from '../ids.ts'
+import type { LayoutChange } from '../layout/layout.ts'
 
-/** An item's fields, without its id, list and version. */
+/** An item's fields, without its id, list and version. ../aisles/item-aisle.ts describes its `aisle`. */
 export type ItemContent = Omit<
   typeof items.$inferSelect,
-  'id' | 'accountId' | 'listId' | 'version' | 'quantity' | 'thousandths'
+  'id' | 'accountId' | 'listId' | 'version' | 'quantity' | 'thousandths' | 'ownAisle'
 > & { thousandths: number }
 
 /** The effect of a change on one item. `before` and `after` hold only the fields that changed. */
@@ -63,6 +64,7 @@ export interface ChangeDetail {
   conflicts?: FieldEditConflict[]
   /** The changes to the aisles that the list remembers. */
   aisles?: AisleCorrectionChange[]
+  layout?: LayoutChange
 }
 
 export interface AlreadyListedItem {
@@ -92,6 +94,10 @@ export const isEffectiveChange = ({ before, after }: ItemChange): boolean =>
   before === null ||
   after === null ||
   Object.keys(after).some(field => after[field as keyof ItemContent] !== before[field as keyof ItemContent])
+
+/** Returns whether a change affected the list's settings, aisles or items. */
+export const changesList = ({ list, layout, items }: ChangeDetail): boolean =>
+  list !== undefined || layout !== undefined || items.some(isEffectiveChange)
 
 /**
  * Returns whether the fields that a change set still have those values. The time of a tick is ignored, because clocks

@@ -1,4 +1,5 @@
 import { and, asc, count, eq, getTableColumns, inArray, type Placeholder, type SQL, sql } from 'drizzle-orm'
+import { groupBy } from '../../shared/group-by.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import {
@@ -18,6 +19,7 @@ import {
   matchesListSql
 } from '../access.ts'
 import { withGuessedAisle } from '../aisles/assign.ts'
+import { fromAisleColumns, toAisleColumns } from '../aisles/columns.ts'
 import { getRowQuantityInThousandths, toLegacyQuantity } from '../amounts/quantity.ts'
 import { type ItemRef, isItemId, isItemUid } from '../ids.ts'
 import { dropConflictingUids } from '../items/uids.ts'
@@ -36,11 +38,13 @@ const { accountId: _accountId, listId: _listId, ...columnsWithoutList } = getTab
 /** The columns that an item is read with: all but those that place it on a list. */
 export const ITEM_SELECT_COLUMNS = columnsWithoutList
 
-const { id: _id, version: _version, quantity: _quantity, ...contentColumns } = ITEM_SELECT_COLUMNS
+const { id: _id, version: _version, quantity: _quantity, ownAisle: _ownAisle, ...contentColumns } = ITEM_SELECT_COLUMNS
 const CONTENT_KEYS = Object.keys(contentColumns) as (keyof ItemContent)[]
 
-export const rowToItem = (row: Pick<typeof items.$inferSelect, keyof typeof ITEM_SELECT_COLUMNS>): Item =>
-  withGuessedAisle({ ...row, thousandths: getRowQuantityInThousandths(row) })
+export function rowToItem(row: Pick<typeof items.$inferSelect, keyof typeof ITEM_SELECT_COLUMNS>): Item {
+  const { ownAisle: _, ...item } = row
+  return withGuessedAisle({ ...item, aisle: fromAisleColumns(row), thousandths: getRowQuantityInThousandths(row) })
+}
 
 /** Picks the fields of an item that a change records. */
 export const toItemContent = (item: ItemContent): ItemContent =>
@@ -108,7 +112,7 @@ export const isOnLockedListSql: SQL | undefined = isOnList({
   itemListId: sql.placeholder('list.itemListId')
 })
 
-const STORED_KEYS = [...CONTENT_KEYS, 'quantity', 'version'] as const
+const STORED_KEYS = [...CONTENT_KEYS, 'ownAisle', 'quantity', 'version'] as const
 
 const createListPlaceholders = (isFirst: boolean): ListRefParams => ({
   ownerId: sql.placeholder('ref.ownerId'),
@@ -170,6 +174,7 @@ const tickItems = definePrebuiltSqlWrite((db, length: number) =>
 
 const toStoredColumns = ({ version }: LockedList, content: ItemContent) => ({
   ...content,
+  ...toAisleColumns(content.aisle),
   // Changes written by older releases have no `pictures`.
   pictures: content.pictures ?? null,
   quantity: toLegacyQuantity(content.thousandths),
@@ -333,6 +338,14 @@ export const listWriter = {
     await updateItem(tx, { list, id, row: toStoredColumns(list, content) })
   },
 
+  /** Gives each item the aisle in its entry's `after`. */
+  async setAisles(tx: Db, list: LockedList, moved: readonly ItemChange[]): Promise<void> {
+    for (const [aisle, entries] of groupBy(moved, ({ after }) => after?.aisle ?? '')) {
+      const [ids, columns] = [entries.map(({ id }) => id), { ...toAisleColumns(aisle), version: list.version }]
+      for (const condition of chunkConditions(list, ids)) await tx.update(items).set(columns).where(condition)
+    }
+  },
+
   async tick(tx: Db, list: LockedList, ids: readonly number[], doneAt: number | null): Promise<void> {
     for (const chunk of chunkSqlParams(ids).map(padSqlParamsToPowerOfTwo))
       await tickItems(tx, { list, ids: chunk, doneAt, version: list.version }, chunk.length)
@@ -369,21 +382,17 @@ export const listWriter = {
   },
 
   /**
-   * Moves items to another list, and returns the detail entries that record their arrival. Each item gets the uid from
-   * `getUid` if that is free.
+   * Moves items to another list, and returns the detail entries that record their arrival. Each item gets the aisle
+   * that it has in `arriving`, and that uid if it is free.
    */
   async move(
     tx: Db,
     from: LockedList,
     to: LockedList,
     moved: readonly Item[],
-    getUid: (item: Item) => string | null = ({ uid }) => uid
+    arriving: readonly Item[]
   ): Promise<ItemChange[]> {
-    const wanted = moved.map(item => ({
-      id: item.id,
-      before: null,
-      after: { ...toItemContent(item), uid: getUid(item) }
-    }))
+    const wanted = arriving.map(item => ({ id: item.id, before: null, after: toItemContent(item) }))
     const arrived = await dropConflictingUids(tx, to, wanted)
     const destination = { ...toListColumns(to), version: to.version }
     const idsByUid = new Map<string | null | undefined, number[]>()
@@ -400,6 +409,8 @@ export const listWriter = {
           .set({ ...destination, uid })
           .where(condition)
     }
+    const inOtherAisle = arrived.filter(({ after }, index) => after?.aisle !== moved[index]?.aisle)
+    await listWriter.setAisles(tx, to, inOtherAisle)
     return arrived
   },
 

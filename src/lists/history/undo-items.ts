@@ -1,8 +1,9 @@
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import { type ItemChange, type ItemContent, isUnchangedSince } from '../changes/diff.ts'
-import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import { type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { dropConflictingUids } from '../items/uids.ts'
+import { resolveItemAisles } from '../layout/queries.ts'
 import { MAX_ITEMS_AFTER_UNDO } from '../limits.ts'
 import { collectPictureHashes, copyPicturesToAccount } from '../pictures/quota.ts'
 
@@ -77,17 +78,22 @@ export async function revertItemMove(
 ): Promise<Record<'source' | 'target', ItemChange[]>> {
   const ids = source.items.map(({ id }) => id)
   const found = await listWriter.findByIds(tx, target.list, ids)
-  const moved = source.items.map(({ id, before }): Item => {
-    const item = found.get(id)
-    if (!item || !isUnchangedSince(item, before as ItemContent)) throw overtakenError()
-    return item
-  })
+  const departures = new Map(source.items.map(({ id, before }) => [id, before as ItemContent]))
+  const arrivals = new Map(target.items.map(({ id, after }) => [id, after as ItemContent]))
+  const moved = ids.flatMap(id => found.get(id) ?? [])
+  if (moved.length < ids.length) throw overtakenError()
+  // An older server leaves an item's own aisle in its row, and does not record it.
+  const resolved = await resolveItemAisles(tx, target.list, moved)
+  if (!resolved.every(item => isUnchangedSince(item, arrivals.get(item.id) ?? {}))) throw overtakenError()
   await assertUndoCapacity(tx, source.list, moved.length)
   const addition = { ownerId: source.list.ownerId, actorId, at, isExempt: true }
   await copyPicturesToAccount(tx, collectPictureHashes(moved), target.list.ownerId, addition)
-  const formerUids = new Map(source.items.map(({ id, before }) => [id, before?.uid ?? null]))
+  const returning = moved.map(item => {
+    const { uid = null, aisle } = departures.get(item.id) ?? item
+    return { ...item, uid, aisle: aisle === arrivals.get(item.id)?.aisle ? item.aisle : aisle }
+  })
   return {
-    source: await listWriter.move(tx, target.list, source.list, moved, ({ id }) => formerUids.get(id) ?? null),
+    source: await listWriter.move(tx, target.list, source.list, moved, returning),
     target: moved.map(item => ({ id: item.id, before: toItemContent(item), after: null }))
   }
 }

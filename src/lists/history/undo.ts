@@ -7,6 +7,7 @@ import { type AisleCorrectionChange, aisleCorrectionQueries } from '../aisles/co
 import { type ChangeDraft, createChangeRequest } from '../changes/change-log.ts'
 import {
   type ChangeDetail,
+  changesList,
   diffItemContent,
   type ItemChange,
   invertItemChanges,
@@ -16,10 +17,13 @@ import {
 } from '../changes/diff.ts'
 import { indexItemContentsById, type LockedList, listWriter, toListSettings } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, toChangeResult } from '../changes/results.ts'
+import { revertLayoutChange } from '../layout/layout.ts'
+import { type LayoutRejection, readLayout, updateLayout } from '../layout/queries.ts'
 import { hasAnyPrice } from '../prices/price.ts'
 import type { ListStore } from '../store.ts'
 import type { ChangeWithAuthor, HistoryChange } from './queries.ts'
 import { applyItemChanges, revertItemMove } from './undo-items.ts'
+import { isLayoutOnly, revertItemAisles, revertLayout } from './undo-layout.ts'
 import { revertSideEffects } from './undo-side-effects.ts'
 
 /** How long a change can be undone. */
@@ -31,7 +35,7 @@ export const UNDO_WINDOW_MS = 30 * DAY_MS
  * reverting to a version would undo only one side of a move between two lists. `undoFull`: a list would exceed
  * MAX_ITEMS_AFTER_UNDO.
  */
-type UndoRejection = { status: 'notFound' | 'undone' | 'tooOld' | 'overtaken' | 'moved' | 'undoFull' }
+type UndoRejection = { status: 'notFound' | 'undone' | 'tooOld' | 'overtaken' | 'moved' | 'undoFull' } | LayoutRejection
 
 /** The result of an undo. `who` names the author of the undone change, unless that is the caller. */
 type UndoOutcome =
@@ -54,7 +58,7 @@ const undoError = (status: UndoRejection['status']) => new Rollback<UndoRejectio
 
 /** The kinds of change to a list's settings, which can be undone although they affect no item. */
 const LIST_SETTING_KINDS: readonly ListChangeKind[] = ['rename', 'template', 'aisles', 'currency', 'away', 'back']
-/** The kinds of change that stay in effect when a list is reverted to a version, which affects only its items. */
+/** The kinds of change that stay in effect when a list is reverted to a version, which affects its items and aisles. */
 const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop', 'restore', 'member']
 
 /**
@@ -64,7 +68,7 @@ const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop',
 const isUndoable = ({ detail, kind }: HistoryChange, role: ListRole): boolean =>
   detail.list || kind === 'drop' || kind === 'restore'
     ? role === 'owner' && (LIST_SETTING_KINDS.includes(kind) || detail.items.some(isEffectiveChange))
-    : detail.items.some(isEffectiveChange)
+    : detail.layout !== undefined || detail.items.some(isEffectiveChange)
 
 /** Returns whether an undo may be attempted. It still fails if the same items were changed since. */
 export const canUndoChange = (change: HistoryChange, role: ListRole): boolean =>
@@ -207,16 +211,14 @@ export function createUndoOperations({ accounts, changes, history, items, member
           await recordChange(otherList, await finishUndo(tx, otherList, pairedChange, there, toPair(list)), 'pair')
           return recordChange(list, await finishUndo(tx, list, change, here, toPair(otherList)))
         }
-        const reverted = await applyItemChanges(
-          tx,
-          list,
-          invertItemChanges(change.detail.items),
-          () => pair !== undefined
-        )
+        const reverted = isLayoutOnly(change.detail)
+          ? await revertItemAisles(tx, list, change.detail.items)
+          : await applyItemChanges(tx, list, invertItemChanges(change.detail.items), () => pair !== undefined)
+        const layout = change.detail.layout && (await revertLayout(tx, list, change.detail.layout))
         const listChange = change.detail.list && { before: change.detail.list.after, after: change.detail.list.before }
         if (change.detail.list) await revertListSettings(tx, list, change.detail.list)
         const aisles = await revertAisleCorrections(tx, list, change.detail.aisles ?? [])
-        const settings = { ...(listChange && { list: listChange }), ...aisles }
+        const settings = { ...(listChange && { list: listChange }), ...aisles, ...layout }
         return recordChange(list, await finishUndo(tx, list, change, reverted, settings))
       })
       return toChangeResult(outcome, ({ detail }) => ({
@@ -244,7 +246,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
         // Keyed by item, so that memory use does not grow with the number of changes.
         const byItem = new Map<number, ItemChange>()
         for await (const change of history.iterateBackwards(tx, list.id, range)) {
-          if (!change.detail.list && !change.detail.items.some(isEffectiveChange)) continue
+          if (!changesList(change.detail)) continue
           if (change.kind !== 'tick') throw undoError('notFound')
           assertUndoable(change, changeRequest.at)
           if (byItem.size === 0) authorId = change.accountId
@@ -282,6 +284,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
         let oldest: Pick<HistoryChange, 'version' | 'at'> | undefined
         let isExempt = true
         const corrections: AisleCorrectionChange[] = []
+        const layoutThen = await readLayout(tx, list)
         for await (const { kind, detail, undoneBy, ...change } of history.iterateBackwards(tx, list.id, {
           after: version,
           before: list.version
@@ -290,6 +293,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
           oldest = change
           isExempt &&= kind !== 'undo'
           revertChanges(snapshot, detail.items)
+          if (detail.layout) revertLayoutChange(layoutThen, detail.layout)
           corrections.push(...(detail.aisles ?? []))
           if (!detail.pair) continue
           for (const { id } of detail.items)
@@ -312,8 +316,9 @@ export function createUndoOperations({ accounts, changes, history, items, member
         const applied = await applyItemChanges(tx, list, itemChanges, id => moved.has(id))
         await history.markUndone(tx, list, { after: version, before: list.version }, NON_ITEM_KINDS)
         const aisles = await revertAisleCorrections(tx, list, corrections)
+        const layout = await updateLayout(tx, list, present => Object.assign(present, layoutThen))
         const sideEffects = await revertSideEffects(tx, list, { first: version + 1, last: list.version - 1 }, applied)
-        return { kind: 'undo', detail: { items: applied, since: version, ...aisles }, sideEffects, isExempt }
+        return { kind: 'undo', detail: { items: applied, since: version, ...aisles, ...layout }, sideEffects, isExempt }
       })
       return toChangeResult(outcome, ({ detail }) => ({ kind: 'undo' as const, items: detail.items }))
     }

@@ -17,6 +17,8 @@ import {
 import { type Item, listWriter } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
 import type { ItemRef } from '../ids.ts'
+import { ALL_SHOPS } from '../layout/layout.ts'
+import { learnAisleOrder } from '../layout/learning.ts'
 import { storeLastPrices } from '../prices/last-price-queries.ts'
 import type { ListStore } from '../store.ts'
 import type { StaleItemRejection } from './edit.ts'
@@ -98,14 +100,15 @@ export function createBulkItemOperations({ changes }: ListStore) {
     /**
      * Removes ticked items, except those that are no longer at the expected version. If none qualifies, no change is
      * recorded: a retry could never succeed, because an item never returns to an old version. With `strict`, a change
-     * is recorded as long as one of the items exists, and otherwise the status is `notFound`.
+     * is recorded as long as one of the items exists, and otherwise the status is `notFound`. `shop` is the one
+     * whose view is cleared.
      */
     async clear<R extends ItemRef>(
       db: DbSession,
       list: ListAccess,
       expected: readonly { id: R; version: number }[],
       key?: string,
-      { strict = false }: StrictBulkChangeOption = {}
+      { strict = false, shop = ALL_SHOPS }: StrictBulkChangeOption & { shop?: string | undefined } = {}
     ): Promise<
       | ChangeApplied<{ removed: R[]; kept: R[]; missing: R[] }>
       | ChangeRejected
@@ -139,6 +142,7 @@ export function createBulkItemOperations({ changes }: ListStore) {
           const existing = dedupeItemsById(found.values())
           const cleared = existing.filter(({ id }) => unchangedIds.has(id))
           const sideEffects = { lastPrices: await storeLastPrices(tx, list, cleared) }
+          await learnAisleOrder(tx, list, cleared, { actorId: changeRequest.actorId, shop })
           const removed = await listWriter.removeAll(tx, list, cleared)
           const kept = existing.filter(({ id }) => !unchangedIds.has(id))
           return { kind: 'clear', detail: { items: [...removed, ...kept.map(toUnchangedEntry)] }, sideEffects }

@@ -1,11 +1,6 @@
-import type { Language } from '../../i18n/index.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
-import type { Aisle } from '../aisles/aisle.ts'
-import { findAisleAfterRename } from '../aisles/assign.ts'
-import { type AisleCorrectionChange, aisleCorrectionQueries } from '../aisles/corrections.ts'
-import { toProductKey } from '../aisles/product-key.ts'
 import { isValidQuantity, toUnitComparisonKey } from '../amounts/quantity.ts'
 import { convertQuantity } from '../amounts/units.ts'
 import {
@@ -34,6 +29,7 @@ import { updatePriceAfterEdit } from '../prices/conversion.ts'
 import { chooseListCurrency, type OtherCurrencyRejection, writeListCurrency } from '../prices/list-currency.ts'
 import type { ChoiceChange } from '../product-choices.ts'
 import type { ListStore } from '../store.ts'
+import { toStoredAisleEdit, updateAisle } from './edit-aisle.ts'
 import type { EditableItem, ItemFieldKey, ItemFieldValue } from './fields.ts'
 import { findMergeableIds } from './merge-rows.ts'
 import type { ItemWithSharedFlag } from './queries.ts'
@@ -48,11 +44,16 @@ interface FieldEdit<V> {
 }
 
 /** The fields of an item to set, and its ticked state. */
-export type ItemEdits = { [K in ItemFieldKey]?: FieldEdit<EditableItem[K]> } & { done?: FieldEdit<boolean> }
+export type ItemEdits = { [K in ItemFieldKey]?: FieldEdit<EditableItem[K]> } & {
+  done?: FieldEdit<boolean>
+  aisleId?: FieldEdit<string>
+}
 
 interface EditOptions extends Precondition {
   /** The sign or code of a typed price. */
   currency?: string | undefined
+  /** @see RequestedAisle */
+  seenAisleId?: string | undefined
   /** Runs first under the list's lock, and may reject the edit by throwing `Rollback`. */
   check?(tx: Db, list: LockedList, item: Item): Promise<void>
 }
@@ -135,7 +136,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
       ref: ItemRef,
       fields: ItemEdits,
       key?: string,
-      { currency: typedCurrency, check, ...precondition }: EditOptions = {}
+      { currency: typedCurrency, seenAisleId, check, ...precondition }: EditOptions = {}
     ): Promise<
       | ChangeApplied<{ id: number; item: ItemWithSharedFlag | undefined; report?: EditReport }>
       | {
@@ -167,8 +168,9 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
         async (tx, list, item) => {
           await check?.(tx, list, item)
           const before = toItemContent(item)
-          const { after, conflicts } = applyEdits(before, fields, changeRequest.at)
-          const aisles = await updateAisle(tx, list, { before, after }, fields.aisle !== undefined, language)
+          const aisle = await toStoredAisleEdit(tx, list, item.aisle, { ...fields, seenAisleId })
+          const { after, conflicts } = applyEdits(before, { ...fields, ...(aisle && { aisle }) }, changeRequest.at)
+          const aisles = await updateAisle(tx, list, { before, after }, aisle !== undefined, language)
           const diff = diffItemContent(before, after)
           if (conflicts.length > 0 && !diff) throw new Rollback<ConflictRejection>({ status: 'conflict', conflicts })
           if (!isValidQuantity(after.thousandths)) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
@@ -218,24 +220,6 @@ export async function rememberPriceBasis(
 }
 
 /**
- * Stores a changed aisle as the list's correction for the item's name, and returns that change. If the edit only renames
- * the item, sets `after.aisle` to suit the new name.
- */
-async function updateAisle(
-  tx: Db,
-  list: LockedList,
-  { before, after }: Record<'before' | 'after', ItemContent>,
-  hasAisleEdit: boolean,
-  language: Language | undefined
-): Promise<AisleCorrectionChange[] | undefined> {
-  if (after.aisle !== before.aisle)
-    return [await aisleCorrectionQueries.set(tx, list, toProductKey(after.name), after.aisle as Aisle)]
-  if (after.name !== before.name && !hasAisleEdit)
-    after.aisle = await findAisleAfterRename(tx, list.id, before, after.name, language)
-  return undefined
-}
-
-/**
  * Applies edits to an item's content. Fields that another user has changed in the meantime keep their value and are
  * listed in `conflicts`.
  */
@@ -244,7 +228,7 @@ function applyEdits(
   fields: ItemEdits,
   at: number
 ): { after: ItemContent; conflicts: FieldEditConflict[] } {
-  const { done, ...valueEdits } = fields
+  const { done, aisleId: _, ...valueEdits } = fields
   const after = { ...before }
   const conflicts: FieldEditConflict[] = []
   if (done) after.doneAt = done.value ? (before.doneAt ?? at) : null

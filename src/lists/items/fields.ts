@@ -12,7 +12,8 @@ import {
   textField
 } from '../../shared/form-schema.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import { AISLES, isAisle } from '../aisles/aisle.ts'
+import { AISLES } from '../aisles/aisle.ts'
+import { type AisleNames, getBuiltInAisle, isAisleId } from '../aisles/item-aisle.ts'
 import { formatAisle } from '../aisles/labels.ts'
 import {
   formatQuantity,
@@ -57,7 +58,7 @@ interface FieldSpec<V> {
   /** Parses a form value, if the limits in `form` are not enough. */
   parse?(raw: unknown): FieldValidationResult<V>
   /** Formats the value for forms, the history and CSV files. Not needed for text. */
-  format?(value: V, language: Language): string
+  format?(value: V, language: Language, aisleNames?: AisleNames): string
   /** Set if forms offer a choice of values, and so submit the value itself rather than its formatted text. */
   isChoice?: true
   /** The member's name in the API and in JSON exports. */
@@ -166,7 +167,9 @@ export const ITEM_FIELDS = {
     default: '',
     form: optionalTextField({ field: 'aisle', label: 'label.aisle' }),
     parse: (raw: unknown = ''): FieldValidationResult<string> =>
-      raw === '' || isAisle(raw) ? { value: raw } : createFieldErrorResult('field.aisle', { keys: AISLES.join(', ') }),
+      raw === '' || isAisleId(raw)
+        ? { value: raw }
+        : createFieldErrorResult('field.aisle', { keys: AISLES.join(', ') }),
     format: formatAisle,
     isChoice: true,
     apiName: 'aisle',
@@ -177,6 +180,7 @@ export const ITEM_FIELDS = {
         'words that differ between languages. The list remembers a changed aisle for that name.'
     }),
     apiExample: 'produce',
+    toJson: getBuiltInAisle,
     merge: mergeAisles,
     historyText: 'history.field.aisle',
     columnTitle: 'file.column.aisle'
@@ -302,8 +306,12 @@ export const withItemFieldDefaults = (item: Pick<EditableItem, 'name'> & Partial
   buildRecordFromItemFields((key, spec) => [key, item[key] === undefined ? spec.default : item[key]]) as EditableItem
 
 /** Formats a field's value as a user reads and types it. */
-export const formatItemFieldValue = (key: ItemFieldKey, value: ItemFieldValue, language: Language): string =>
-  getItemFieldSpec(key).format?.(value, language) ?? String(value ?? '')
+export const formatItemFieldValue = (
+  key: ItemFieldKey,
+  value: ItemFieldValue,
+  language: Language,
+  aisleNames?: AisleNames
+): string => getItemFieldSpec(key).format?.(value, language, aisleNames) ?? String(value ?? '')
 
 /** Returns a field's value as its form input holds it. */
 export const toItemFormValue = (key: ItemFieldKey, value: ItemFieldValue, language: Language): string =>

@@ -6,6 +6,7 @@ import { filterItemRefsNotInChange, type ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent, toLockedList } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
 import type { ItemRef } from '../ids.ts'
+import { matchAislesByName } from '../layout/other-lists.ts'
 import { collectPictureHashes, copyPicturesToAccount, type PictureQuotaExceeded } from '../pictures/quota.ts'
 import { storeLastPrices } from '../prices/last-price-queries.ts'
 import { chooseListCurrency, writeListCurrency } from '../prices/list-currency.ts'
@@ -71,7 +72,13 @@ export function createItemMoveCopyOperations(store: ListStore) {
             target,
             chooseListCurrency(target.currency, found, from.currency)
           )
-          const arrived = await listWriter.move(tx, from, target, found)
+          const arrived = await listWriter.move(
+            tx,
+            from,
+            target,
+            found,
+            await matchAislesByName(tx, from, target, found)
+          )
           if (strict && arrived.some(({ after }, index) => after?.uid !== found[index]?.uid)) {
             throw new Rollback<MoveRejection>({ status: 'uidTaken' })
           }
@@ -169,7 +176,7 @@ export function createItemMoveCopyOperations(store: ListStore) {
         const found = await readItems(tx, toLockedList(from))
         if (found.length === 0 && !strict) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
         const addition: Addition = {
-          items: found.map(toCopy),
+          items: (await matchAislesByName(tx, from, list, found)).map(toCopy),
           ifListed: merge ? 'sum' : 'separate',
           source: isFill || from.isTemplate ? 'template' : 'copy'
         }

@@ -5,8 +5,7 @@ import { and, eq, inArray, sql } from 'drizzle-orm'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { createArrayPlaceholders, definePrebuiltSqlUnion } from '../../store/prebuilt-statements.ts'
 import { aisleCorrections, items } from '../../store/tables.ts'
-import type { Aisle } from '../aisles/aisle.ts'
-import { type AisleCorrections, aisleCorrectionQueries } from '../aisles/corrections.ts'
+import { type AisleCorrections, aisleCorrectionQueries, correctedAisleSql } from '../aisles/corrections.ts'
 import { listStoredProductKeys, toProductKey } from '../aisles/product-key.ts'
 import { type Item, isOnLockedListSql, type LockedList, listWriter } from '../changes/list-writer.ts'
 
@@ -20,14 +19,17 @@ export interface Namesakes {
 }
 
 const selectNamesAndCorrections = definePrebuiltSqlUnion((_db, length: number) => {
-  const { listId, stem, aisle } = aisleCorrections
+  const { listId, stem } = aisleCorrections
   const isWanted = and(eq(listId, sql.placeholder('list.id')), inArray(stem, createArrayPlaceholders('stems', length)))
   return {
     listed: {
       fields: { id: items.id, name: items.name },
       query: select => select.from(items).where(isOnLockedListSql)
     },
-    corrected: { fields: { stem, aisle }, query: select => select.from(aisleCorrections).where(isWanted) }
+    corrected: {
+      fields: { stem, aisle: correctedAisleSql },
+      query: select => select.from(aisleCorrections).where(isWanted)
+    }
   }
 })
 
@@ -38,7 +40,7 @@ export async function readNamesakes(tx: Db, list: LockedList, names: readonly st
   const stems = padSqlParamsToPowerOfTwo(firstChunk)
   const { listed, corrected } = await selectNamesAndCorrections(tx, { list, stems }, stems.length)
   const corrections = await aisleCorrectionQueries.findByStems(tx, list.id, otherChunks.flat())
-  for (const { stem, aisle } of corrected) corrections.set(stem, aisle as Aisle)
+  for (const { stem, aisle } of corrected) corrections.set(stem, aisle)
   const ids = listed.filter(({ name }) => wanted.has(toProductKey(name))).map(({ id }) => id)
   const found = await listWriter.findByIds(tx, list, ids)
   return { items: [...found.values()].sort((a, b) => b.id - a.id), corrections, itemCount: listed.length }

@@ -1,7 +1,7 @@
 import { and, desc, eq, getTableColumns, gt, gte, inArray, lt, ne, type SQL, sql } from 'drizzle-orm'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { definePrebuiltSqlQuery, definePrebuiltSqlUnion } from '../../store/prebuilt-statements.ts'
-import { accounts, changes, items, lists, shopOrders } from '../../store/tables.ts'
+import { accounts, aisleLayouts, changes, items, lists, shopOrders } from '../../store/tables.ts'
 import {
   GUEST_ACTOR_ID,
   hasMemberOrGuestLinkSql,
@@ -11,6 +11,7 @@ import {
   type ListRef,
   matchesListSql
 } from '../access.ts'
+import { withResolvedAisle } from '../aisles/item-aisle.ts'
 import {
   ITEM_SELECT_COLUMNS,
   type Item,
@@ -19,7 +20,10 @@ import {
   rowToItem
 } from '../changes/list-writer.ts'
 import { selectLastListId } from '../last-used/queries.ts'
+import { type AisleLayout, parseLayout } from '../layout/layout.ts'
+import { resolveItemAisles } from '../layout/queries.ts'
 import { selectLatestInvitationExpiry } from '../sharing/direct-queries.ts'
+import type { StoredShopOrder } from '../shops/sort-order-format.ts'
 
 /** What the list page needs to know about the account that views it. */
 export interface ViewerState {
@@ -62,7 +66,7 @@ export function createItemQueries() {
      */
     async findListWithItems(db: Db, list: ListRef, since?: number): Promise<ListWithItems | undefined> {
       const condition = since === undefined ? undefined : gt(items.version, since)
-      return toListWithItems(await selectListWithItems(db, list, condition), list)
+      return toListWithItems(db, await selectListWithItems(db, list, condition), list)
     },
 
     /** Returns the distinct shop fields of a list's items. */
@@ -88,13 +92,13 @@ export function createItemQueries() {
       list: ListRef,
       { before, limit }: { before: number; limit: number }
     ): Promise<ListWithItems | undefined> =>
-      toListWithItems(await selectListWithItems(db, list, lt(items.id, before)).limit(limit), list),
+      toListWithItems(db, await selectListWithItems(db, list, lt(items.id, before)).limit(limit), list),
 
     /** Returns the items of a list that have one of these ids. */
     async findByIds(db: Db, list: ListRef, ids: readonly number[]): Promise<Item[]> {
       return ids.length === 0
         ? []
-        : extractItems(await selectListWithItems(db, list, inArray(items.id, padSqlParamsToPowerOfTwo(ids))))
+        : extractItems(db, list, await selectListWithItems(db, list, inArray(items.id, padSqlParamsToPowerOfTwo(ids))))
     },
 
     /** Maps these item ids to their uids, across all of the account's lists. */
@@ -107,22 +111,27 @@ export function createItemQueries() {
       return new Map(rows.flatMap(({ id, uid }) => (uid === null ? [] : [[id, uid]])))
     },
 
-    /** Returns a list, all its items, and the actor's shop orders (as stored JSON) and `ViewerState` in one query. */
+    /** Returns a list, its items and layout, and the actor's shop orders and `ViewerState` in one query. */
     async findListWithOrders(
       db: Db,
       list: ListAccess
-    ): Promise<(ListWithItems & { isShared: boolean; orders: string[]; viewer: ViewerState }) | undefined> {
+    ): Promise<
+      | (ListWithItems & { isShared: boolean; orders: StoredShopOrder[]; layout: AisleLayout; viewer: ViewerState })
+      | undefined
+    > {
       const page = await selectPage(db, { ...list }, isFirstListId(list.id))
       const [header] = page.header
       if (!header) return undefined
-      const { accountId: _, isShared, lastListId, invitationExpiry, ...joinedList } = header
+      const { accountId: _, isShared, lastListId, invitationExpiry, storedLayout, ...joinedList } = header
+      const layout = parseLayout(storedLayout)
       const listRow = joinedList.id === null ? findPlaceholderList(list) : joinedList
       return (
         listRow && {
           list: listRow,
           isShared: Boolean(isShared),
-          items: page.items.map(rowToItem).sort((a, b) => b.id - a.id),
-          orders: page.orders.map(({ ordered }) => ordered),
+          items: page.items.map(row => withResolvedAisle(rowToItem(row), layout.names)).sort((a, b) => b.id - a.id),
+          orders: page.orders.map(({ ordered, byHand }) => ({ ordered, byHand: Number(byHand) })),
+          layout,
           viewer: { lastListId, mayHaveInvitations: Number(invitationExpiry) > Date.now() }
         }
       )
@@ -145,7 +154,7 @@ export function createItemQueries() {
         .from(items)
         .leftJoin(lists, matchesListSql(list))
         .where(and(matchesRef, isOnList(list)))
-      return found && { ...rowToItem(found.item), isShared: found.isShared }
+      return found && (await resolveItemAisles(db, list, [{ ...rowToItem(found.item), isShared: found.isShared }]))[0]
     },
 
     /** Returns the item ids that belong to another account. Only the security log may use this. */
@@ -178,11 +187,16 @@ const selectListWithItems = (db: Db, list: ListRef, condition?: SQL) =>
 
 type JoinedRows = Awaited<ReturnType<typeof selectListWithItems>>
 
-const extractItems = (rows: JoinedRows): Item[] => rows.flatMap(({ item }) => (item ? [rowToItem(item)] : []))
+const extractItems = (db: Db, list: ListRef, rows: JoinedRows): Promise<Item[]> =>
+  resolveItemAisles(
+    db,
+    list,
+    rows.flatMap(({ item }) => (item ? [rowToItem(item)] : []))
+  )
 
-function toListWithItems(rows: JoinedRows, list: ListRef): ListWithItems | undefined {
+async function toListWithItems(db: Db, rows: JoinedRows, list: ListRef): Promise<ListWithItems | undefined> {
   const row = rows[0]?.list ?? findPlaceholderList(list)
-  return row && { list: row, items: extractItems(rows) }
+  return row && { list: row, items: await extractItems(db, list, rows) }
 }
 
 const findPlaceholderList = ({ ownerId, id }: ListRef) =>
@@ -202,18 +216,24 @@ const selectPage = definePrebuiltSqlUnion((db, isFirst: boolean) => {
       fields: {
         accountId: accounts.id,
         ...getTableColumns(lists),
+        storedLayout: aisleLayouts.layout,
         isShared: hasMemberOrGuestLinkSql(db),
         lastListId: sql<number | null>`${selectLastListId(db, actorId)}`,
         invitationExpiry: sql`${selectLatestInvitationExpiry(db, actorId)}`
       },
-      query: select => select.from(accounts).leftJoin(lists, matchesListSql(list)).where(eq(accounts.id, list.ownerId))
+      query: select =>
+        select
+          .from(accounts)
+          .leftJoin(lists, matchesListSql(list))
+          .leftJoin(aisleLayouts, eq(aisleLayouts.listId, lists.id))
+          .where(eq(accounts.id, list.ownerId))
     },
     items: {
       fields: ITEM_SELECT_COLUMNS,
       query: select => select.from(items).where(and(eq(items.accountId, list.ownerId), eq(items.listId, itemListId)))
     },
     orders: {
-      fields: { ordered: shopOrders.ordered },
+      fields: { ordered: shopOrders.ordered, byHand: sql`case when ${shopOrders.byHand} = 1 then '1' else '0' end` },
       query: select => select.from(shopOrders).where(eq(shopOrders.accountId, actorId))
     }
   }

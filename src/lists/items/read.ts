@@ -1,6 +1,9 @@
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
+import type { AisleNames } from '../aisles/item-aisle.ts'
 import type { Item, ListRow } from '../changes/list-writer.ts'
+import { type AisleLayout, listShopsWithOrder } from '../layout/layout.ts'
+import { readLayout } from '../layout/queries.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
 import { MAX_SHOP_BUTTONS } from '../shops/shop-choices.ts'
@@ -112,7 +115,14 @@ export function createItemReadOperations(store: ListStore) {
       db: DbSession,
       list: ListAccess
     ): Promise<
-      | { list: ListInfo; isShared: boolean; items: Item[]; ordering: ShopAndItemOrdering; viewer: ViewerState }
+      | {
+          list: ListInfo
+          isShared: boolean
+          items: Item[]
+          ordering: ShopAndItemOrdering
+          layout: AisleLayout
+          viewer: ViewerState
+        }
       | undefined
     > {
       const found = await items.findListWithOrders(db, list)
@@ -124,6 +134,7 @@ export function createItemReadOperations(store: ListStore) {
         list: toListInfo(found.list, list),
         isShared: found.isShared,
         viewer: found.viewer,
+        layout: found.layout,
         items: [...open, ...done],
         ordering: buildShopAndItemOrdering(found.orders)
       }
@@ -146,12 +157,14 @@ export function createItemReadOperations(store: ListStore) {
     getCurrency: async (db: DbSession, list: ListAccess): Promise<string> =>
       (await items.findList(db, list))?.currency ?? '',
 
+    getAisleNames: async (db: DbSession, list: ListAccess): Promise<AisleNames> => (await readLayout(db, list)).names,
+
     findShopNames: async (db: DbSession, list: ListAccess): Promise<string[]> =>
       (await items.findShopFields(db, list)).flatMap(splitShopNames),
 
     /**
-     * Returns the shops that editors offer: those of the list's items, and then those that the actor has used on it
-     * before. Other lists' shops may be private.
+     * Returns the shops that editors offer: those of the list's items and orders, and then those that the actor has
+     * used on it before. Other lists' shops may be private.
      */
     async findOfferedShops(db: DbSession, access: ListAccess): Promise<string[]> {
       const list = await items.findList(db, access)
@@ -160,7 +173,8 @@ export function createItemReadOperations(store: ListStore) {
       const past = list?.id
         ? await store.shopOrders.findPastShopFields(db, access.actorId, list.id, MAX_SHOP_BUTTONS)
         : []
-      return splitShopNames([...current.sort(), ...past].join())
+      const arranged = listShopsWithOrder(await readLayout(db, access))
+      return splitShopNames([...current.sort(), ...arranged, ...past].join())
     },
 
     async findRememberedNames(db: DbSession, access: ListAccess, names: readonly string[]): Promise<RememberedName[]> {

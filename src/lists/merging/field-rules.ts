@@ -1,6 +1,7 @@
 // How each field of an item is combined when an addition is merged into an existing item.
 
 import { hasMoreCodePointsThan } from '../../shared/text.ts'
+import { withAisleId } from '../aisles/item-aisle.ts'
 import { inflectUnit } from '../amounts/quantity.ts'
 import { type Amount, toCanonicalUnit } from '../amounts/units.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
@@ -29,7 +30,8 @@ export const mergeShops: ItemFieldMergeRule<string> = (existing, added) => {
 }
 
 /** An addition has an aisle only if a user chose it, so that one wins over a guess. */
-export const mergeAisles: ItemFieldMergeRule<string> = (existing, added) => added || existing
+export const mergeAisles: ItemFieldMergeRule<string> = (existing, added) =>
+  added ? withAisleId(existing, added) : existing
 
 /** Appends the lines of the added note that the existing one lacks. Notes that do not fit together conflict. */
 export const mergeNotes: ItemFieldMergeRule<string> = (existing, added) => {

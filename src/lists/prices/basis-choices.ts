@@ -7,7 +7,10 @@ import { toStoredKey } from '../names/stems.ts'
 import { createChoiceQueries } from '../product-choices.ts'
 import type { PriceBasis } from './basis.ts'
 
-export const priceBasisQueries = createChoiceQueries<PriceBasis>(priceBases, 'basis')
+export const priceBasisQueries = createChoiceQueries<PriceBasis>(priceBases, {
+  value: priceBases.basis,
+  toColumns: basis => ({ basis })
+})
 
 /** Returns the stored key of a choice. It has the unit, as a choice for `12 eggs` says nothing about `2 boxes`. */
 export const toPriceBasisKey = ({ name, unit }: { name: string; unit: string }): string =>

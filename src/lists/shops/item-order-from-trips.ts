@@ -25,11 +25,8 @@ const TRIP_GAP_MS = 3 * HOUR_MS
 const NEARBY_TICK_MS = HOUR_MS / 2
 /** The time after which a trip's weight has halved. */
 const TRIP_HALF_LIFE_MS = 60 * 24 * HOUR_MS
-/**
- * The evidence needed to swap two items in a shop's order: about two trips if the user set the order, a fraction of one
- * if it was learned.
- */
-export const ITEM_SWAP_EVIDENCE_THRESHOLDS = { byHand: 1.5, learned: 0.25 } as const
+/** The evidence needed to swap two names in a shop's order, in trips. */
+const SWAP_THRESHOLD = 0.25
 /** The maximum number of item names in a shop's order. */
 export const MAX_ITEM_NAMES_PER_SHOP_ORDER = 300
 /** The tolerance for comparing scores. */
@@ -133,14 +130,13 @@ function weighEvidence(known: readonly string[], trips: readonly ShoppingTrip[],
 
 /**
  * Computes a shop's new item order from the known order and the trips since. A pair is swapped only if the trips with
- * both items favour that by more than `threshold`; names on no trip keep their position. A new name goes after the
+ * both items favour that by more than SWAP_THRESHOLD; names on no trip keep their position. A new name goes after the
  * names that it followed on trips, or else before those that followed it.
  */
 export function learnItemOrderFromTrips(
   known: readonly string[],
   trips: readonly ShoppingTrip[],
-  now: number,
-  threshold: number
+  now: number
 ): string[] {
   const knownNames = [...new Set(known)]
   const { names, recent, net, isKnown } = weighEvidence(knownNames, trips, now)
@@ -148,7 +144,7 @@ export function learnItemOrderFromTrips(
   const score: Score = (a, b) => {
     const pairIndex = a * size + b
     if (!isKnown[pairIndex]) return 0
-    const bias = a >= knownNames.length || b >= knownNames.length ? 0 : a < b ? threshold : -threshold
+    const bias = a >= knownNames.length || b >= knownNames.length ? 0 : a < b ? SWAP_THRESHOLD : -SWAP_THRESHOLD
     return (net[pairIndex] ?? 0) + bias
   }
 

@@ -3,12 +3,7 @@ import { toProductKey } from '../aisles/product-key.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
 import { MAX_SHOPS_WITH_SORT_ORDER } from '../limits.ts'
 import type { ListStore } from '../store.ts'
-import {
-  groupTicksIntoTrips,
-  ITEM_SWAP_EVIDENCE_THRESHOLDS,
-  learnItemOrderFromTrips,
-  type ShoppingTrip
-} from './item-order-from-trips.ts'
+import { groupTicksIntoTrips, learnItemOrderFromTrips, type ShoppingTrip } from './item-order-from-trips.ts'
 import { splitShopNames } from './shop-names.ts'
 import { ANY_SHOP_ROW_KEY, ORDER_OF_SHOPS_ROW_KEY, serializeShopSortOrder } from './sort-order-format.ts'
 import {
@@ -90,15 +85,14 @@ export function createShopOrderLearner(store: ListStore, onError: (error: unknow
       known.add(shop)
       await updateOrder(db, accountId, shop, row => {
         const earlierTrips = parseStoredShoppingTrips(row.trips)
-        if (earlierTrips.some(trip => trip.at === at)) return undefined
+        if (row.byHand || earlierTrips.some(trip => trip.at === at)) return undefined
         const latestTrips = [{ shop, at, stops: truncateStops(stops) }, ...earlierTrips]
           .sort((a, b) => b.at - a.at)
           .slice(0, MAX_TRIPS)
         const names = dedupeProductNames(parseShopSortOrderNames(row.ordered))
         const spellings = indexSpellings(names)
         const tripSpellings = indexSpellings(latestTrips.flatMap(trip => trip.stops.flat()))
-        const threshold = row.byHand ? ITEM_SWAP_EVIDENCE_THRESHOLDS.byHand : ITEM_SWAP_EVIDENCE_THRESHOLDS.learned
-        const keys = learnItemOrderFromTrips(names.map(toProductKey), latestTrips.map(toProductTrip), at, threshold)
+        const keys = learnItemOrderFromTrips(names.map(toProductKey), latestTrips.map(toProductTrip), at)
         const next = keys.map(key => spellings.get(key) ?? tickedSpellings.get(key) ?? tripSpellings.get(key) ?? key)
         return {
           ...row,

@@ -1,8 +1,11 @@
 import { sortItemsByAisle } from '../aisles/groups.ts'
 import type { Item } from '../changes/list-writer.ts'
+import type { AisleLayout } from '../layout/layout.ts'
+import { listAisleIds } from '../layout/names.ts'
+import { findAisleOrder } from '../layout/order.ts'
 import { findShopGroup, groupItemsByShop } from './groups.ts'
 import type { ShopAndItemOrdering } from './sort-order-format.ts'
-import { mergeIntoOneWalk } from './walk.ts'
+import { listAisles, mergeIntoOneWalk } from './walk.ts'
 
 /** The items to buy in one shop, in the order of the walk through it. */
 interface ShopSection {
@@ -10,12 +13,28 @@ interface ShopSection {
   items: Item[]
 }
 
+/** A list's items, with the viewer's order of shops and products, and the list's order of aisles. */
+export interface OrderedItems {
+  items: readonly Item[]
+  ordering: ShopAndItemOrdering
+  layout: AisleLayout
+}
+
+/** Returns the ids of all aisles in the list's order for a shop; undefined if none applies. */
+export function findOrderedAisleIds({ ordering, layout }: OrderedItems, shop: string): string[] | undefined {
+  const order = findAisleOrder(layout, shop, ordering.setShops)
+  return order && listAisleIds(layout.names, order.aisles)
+}
+
 /** Ticked items count towards their aisle's place, so that no aisle moves during a trip. */
-const arrangeItems = (items: readonly Item[], ordering: ShopAndItemOrdering, byAisle: boolean): ShopSection[] =>
-  groupItemsByShop(items, ordering).map(({ shop, items: shopItems, placedCount }) => ({
-    shop,
-    items: byAisle ? sortItemsByAisle(shopItems, placedCount) : shopItems
-  }))
+function arrangeItems(view: OrderedItems, byAisle: boolean): ShopSection[] {
+  const usualOrder = listAisleIds(view.layout.names)
+  return groupItemsByShop(view.items, view.ordering).map(({ shop, items, placedCount }) => {
+    if (!byAisle || items.length < 2) return { shop, items }
+    const order = findOrderedAisleIds(view, shop)
+    return { shop, items: order ? sortItemsByAisle(items, order) : sortItemsByAisle(items, usualOrder, placedCount) }
+  })
+}
 
 const keepOpenItems = (sections: readonly ShopSection[]): ShopSection[] =>
   sections
@@ -23,22 +42,35 @@ const keepOpenItems = (sections: readonly ShopSection[]): ShopSection[] =>
     .filter(({ items }) => items.length > 0)
 
 /** Arranges a list's unticked items by shop and aisle. */
-export const arrangeOpenItems = (
-  items: readonly Item[],
-  ordering: ShopAndItemOrdering,
-  byAisle: boolean
-): ShopSection[] => keepOpenItems(arrangeItems(items, ordering, byAisle))
+export const arrangeOpenItems = (view: OrderedItems, byAisle: boolean): ShopSection[] =>
+  keepOpenItems(arrangeItems(view, byAisle))
 
-/** Arranges the unticked items of one shop, and those for any shop, in one section. Returns none if there is no such item. */
-export function arrangeWalkThroughShop(
-  items: readonly Item[],
-  ordering: ShopAndItemOrdering,
-  byAisle: boolean,
-  shop: string
-): ShopSection[] {
-  const sections = arrangeItems(items, ordering, byAisle)
+function arrangeShop(view: OrderedItems, byAisle: boolean, shop: string): ShopSection {
+  const sections = arrangeItems(view, byAisle)
   const own = (shop !== '' && findShopGroup(sections, shop)) || { shop, items: [] }
   const ofAnyShop = findShopGroup(sections, '')?.items ?? []
-  const walk = byAisle ? mergeIntoOneWalk(own.items, ofAnyShop) : [...own.items, ...ofAnyShop]
-  return keepOpenItems([{ shop: own.shop, items: walk }])
+  const order = findOrderedAisleIds(view, shop)
+  return {
+    shop: own.shop,
+    items: byAisle ? mergeIntoOneWalk(own.items, ofAnyShop, order) : [...own.items, ...ofAnyShop]
+  }
+}
+
+/** Arranges the unticked items of one shop, and those for any shop, in one section. Returns none if there is no such item. */
+export const arrangeWalkThroughShop = (view: OrderedItems, byAisle: boolean, shop: string): ShopSection[] =>
+  keepOpenItems([arrangeShop(view, byAisle, shop)])
+
+/**
+ * Returns the ids of all aisles as the viewer passes them in a shop. While the list has no order, those with items stand
+ * as on its page, and each other one follows all that usually precede it.
+ */
+export function listAislesInWalkingOrder(view: OrderedItems, shop: string): string[] {
+  const order = findOrderedAisleIds(view, shop)
+  if (order) return order
+  const usualOrder = listAisleIds(view.layout.names)
+  const walk = listAisles(arrangeShop(view, true, shop).items).filter(id => usualOrder.includes(id))
+  for (const [place, id] of usualOrder.entries()) {
+    if (!walk.includes(id)) walk.splice(walk.findLastIndex(other => usualOrder.indexOf(other) < place) + 1, 0, id)
+  }
+  return walk
 }

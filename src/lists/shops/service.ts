@@ -18,7 +18,6 @@ import {
   ANY_SHOP_ROW_KEY,
   buildShopAndItemOrdering,
   ORDER_OF_SHOPS_ROW_KEY,
-  type ShopAndItemOrdering,
   serializeShopSortOrder
 } from './sort-order-format.ts'
 import {
@@ -70,14 +69,11 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
   const { shopOrders, changes } = store
   const updateOrder = createShopSortOrderUpdater(store)
 
-  const toOrdering = (rows: readonly Pick<ShopSortOrderRow, 'ordered'>[]): ShopAndItemOrdering =>
-    buildShopAndItemOrdering(rows.map(({ ordered }) => ordered))
-
   /** Loads an account's shop orders and groups the items of all its lists by shop. */
   const loadShopData = async (db: DbSession, accountId: number) => {
     const rows = await shopOrders.findAll(db, accountId)
     const onLists = await shopOrders.findItemShops(db, accountId)
-    const ordering = toOrdering(rows)
+    const ordering = buildShopAndItemOrdering(rows)
     const withOrder = rows.filter(({ shop }) => shop !== ORDER_OF_SHOPS_ROW_KEY).map(({ name }) => name)
     // A shop keeps its position in the order even while it has no items.
     const orderedShops = [...withOrder, ...ordering.shops].map(shop => ({ name: '', shop }))
@@ -122,7 +118,11 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
     async findKnownNames(db: DbSession, accountId: number): Promise<string[]> {
       const ordered = await shopOrders.findAll(db, accountId)
       const fields = await shopOrders.findShopFields(db, accountId)
-      return [...ordered.map(({ name }) => name), ...toOrdering(ordered).shops, ...fields.flatMap(splitShopNames)]
+      return [
+        ...ordered.map(({ name }) => name),
+        ...buildShopAndItemOrdering(ordered).shops,
+        ...fields.flatMap(splitShopNames)
+      ]
     },
 
     /**
@@ -185,7 +185,6 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
         const shown = toShopView({ ...shopData, ordering: { shops: [], names } }, shop)?.names ?? []
         order = moveInOrder(shown, names.get(key) ?? [], name, target, toProductKey)
         if (!order) return undefined
-        // The user has corrected the order learned so far, so learning restarts.
         return { ...row, name: found.shop, ordered: serializeShopSortOrder(row.shop, order), byHand: 1, trips: '[]' }
       })
       return order ? { status: 'moved', order } : { status: 'orderFull' }
@@ -249,7 +248,6 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
         )
         const ordered = serializeShopSortOrder(shopKey, names, latest)
         if (shopKey === ORDER_OF_SHOPS_ROW_KEY) return { ...row, ordered }
-        // The user has corrected the order learned so far, so learning restarts.
         return {
           ...row,
           name: row.version > 0 ? row.name : shop,

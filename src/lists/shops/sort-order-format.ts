@@ -6,6 +6,13 @@ export interface ShopAndItemOrdering {
   shops: readonly string[]
   /** Item names in order, keyed by the shop's folded name or ANY_SHOP_ROW_KEY. */
   names: ReadonlyMap<string, readonly string[]>
+  /** The keys in `names` of the orders that the user set. The others were learned. */
+  setShops?: ReadonlySet<string>
+}
+
+export interface StoredShopOrder {
+  ordered: string
+  byHand?: number
 }
 
 export const EMPTY_SHOP_ORDERING: ShopAndItemOrdering = { shops: [], names: new Map() }
@@ -54,13 +61,15 @@ export function parseShopSortOrder(json: string): ShopOrder | undefined {
   }
 }
 
-export function buildShopAndItemOrdering(orders: readonly string[]): ShopAndItemOrdering {
+export function buildShopAndItemOrdering(orders: readonly StoredShopOrder[]): ShopAndItemOrdering {
   const names = new Map<string, readonly string[]>()
-  for (const json of orders) {
-    const order = parseShopSortOrder(json)
+  const setShops = new Set<string>()
+  for (const { ordered, byHand } of orders) {
+    const order = parseShopSortOrder(ordered)
     if (order) names.set(order.shop, order.names)
+    if (order && byHand) setShops.add(order.shop)
   }
   const shops = names.get(ORDER_OF_SHOPS_ROW_KEY) ?? []
   names.delete(ORDER_OF_SHOPS_ROW_KEY)
-  return { shops, names }
+  return { shops, names, setShops }
 }

@@ -109,6 +109,7 @@ const ROUTES_BY_ACCESS = {
   reader: `
     GET /api/v1/lists/:list
     GET /api/v1/lists/:list/changes
+    GET /api/v1/lists/:list/aisles
     GET /api/v1/lists/:list/export
     GET /api/v1/lists/:list/history
     GET /api/v1/lists/:list/items
@@ -122,6 +123,7 @@ const ROUTES_BY_ACCESS = {
     GET /listas/:list/
     GET /listas/:list/artigo/:item
     GET /listas/:list/artigo/:item/fotografias
+    GET /listas/:list/corredores
     GET /listas/:list/ficheiro.:type
     GET /listas/:list/fotografia/:hash
     GET /listas/:list/fotografia/:hash/pequena
@@ -136,6 +138,9 @@ const ROUTES_BY_ACCESS = {
     GET /listas/:list/texto`,
   writer: `
     POST /api/v1/lists/:list/add
+    POST /api/v1/lists/:list/aisles
+    DELETE PATCH /api/v1/lists/:list/aisles/:id
+    PUT /api/v1/lists/:list/aisles/order
     POST /api/v1/lists/:list/announcements
     POST /api/v1/lists/:list/changes/:version/undo
     POST /api/v1/lists/:list/clear
@@ -155,6 +160,11 @@ const ROUTES_BY_ACCESS = {
     POST /listas/:list/artigo/:item/fotografias
     POST /listas/:list/artigo/:item/fotografias/apagar
     POST /listas/:list/avisar
+    POST /listas/:list/corredores/anular
+    POST /listas/:list/corredores/apagar
+    POST /listas/:list/corredores/esquecer
+    POST /listas/:list/corredores/mover
+    POST /listas/:list/corredores/nome
     GET POST /listas/:list/habituais
     POST /listas/:list/habituais/anular
     POST /listas/:list/habituais/esquecer

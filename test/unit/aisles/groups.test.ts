@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { AISLES } from '../../../src/lists/aisles/aisle.ts'
 import { showsAisles, sortItemsByAisle, splitByAisle } from '../../../src/lists/aisles/groups.ts'
 
 const toItems = (aisles: string) => aisles.split(' ').map((aisle, index) => ({ aisle, index }))
 const arrange = (aisles: string, placedCount: number) =>
-  splitByAisle(sortItemsByAisle(toItems(aisles), placedCount)).map(
+  splitByAisle(sortItemsByAisle(toItems(aisles), AISLES, placedCount)).map(
     ({ aisle, items }) => `${aisle} ${items.map(({ index }) => index)}`
   )
 

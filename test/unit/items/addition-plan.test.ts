@@ -47,7 +47,13 @@ const buildItem = (fields: Partial<NewItem>): NewItem => ({
 /** Plans with frozen inputs, so that any change of them throws. */
 function plan(existing: NewItem[], addition: Addition) {
   const listed = existing.map((item, id) => Object.freeze({ ...toContent(item), id, version: 1, quantity: 1 }))
-  const memory = { corrections: new Map(), remembered: [], storedPrices: [], priceBases: new Map() }
+  const memory = {
+    corrections: new Map(),
+    aisleNames: new Map(),
+    remembered: [],
+    storedPrices: [],
+    priceBases: new Map()
+  }
   const state = { currency: 'EUR', itemCount: listed.length, listed: Object.freeze(listed), replaced: [], ...memory }
   return planAddition({ ...addition, items: addition.items.map(item => Object.freeze(item)) }, state, {
     actorId: 1,

@@ -13,7 +13,13 @@ const repeat = <T>(length: number, build: (index: number) => T) => Array.from({ 
 /** The id of a listed row is its index. */
 function plan(existing: Fields[], added: Fields[], ifListed: Addition['ifListed'] = 'sum') {
   const listed = existing.map((fields, id) => ({ ...toContent(buildItem(fields)), id, version: 1, quantity: 1 }))
-  const memory = { corrections: new Map(), remembered: [], storedPrices: [], priceBases: new Map() }
+  const memory = {
+    corrections: new Map(),
+    aisleNames: new Map(),
+    remembered: [],
+    storedPrices: [],
+    priceBases: new Map()
+  }
   const state = { currency: 'EUR', itemCount: listed.length, listed, replaced: [], ...memory }
   return planAddition({ items: added.map(buildItem), ifListed }, state, { actorId: 1, at: 1 })
 }

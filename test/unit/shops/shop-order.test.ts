@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import {
   groupTicksIntoTrips,
-  ITEM_SWAP_EVIDENCE_THRESHOLDS,
   learnItemOrderFromTrips,
   MAX_ITEM_NAMES_PER_SHOP_ORDER,
   type ShoppingTrip
@@ -20,8 +19,8 @@ const trip = (names: string, daysAgo = 1): ShoppingTrip => ({
   at: now - daysAgo * DAY_MS,
   stops: (names.match(/\([^)]*\)|\S+/g) ?? []).map(stop => stop.replace(/[()]/g, '').split(' '))
 })
-const learnOrder = (known: string, trips: ShoppingTrip[], hold: number = ITEM_SWAP_EVIDENCE_THRESHOLDS.learned) =>
-  learnItemOrderFromTrips(known ? known.split(' ') : [], trips, now, hold).join(' ')
+const learnOrder = (known: string, trips: ShoppingTrip[]) =>
+  learnItemOrderFromTrips(known ? known.split(' ') : [], trips, now).join(' ')
 
 describe('deriving trips from ticks', () => {
   const at = (minutes: number) => now + minutes * MINUTE_MS
@@ -83,14 +82,6 @@ describe("learning a shop's order", () => {
     assert.equal(learnOrder('a b c', [first, trip('c b a', 14), trip('c b a', 7)]), 'c b a')
   })
 
-  test('changes a manual order after two contradicting trips, but not after one', () => {
-    assert.equal(learnOrder('a b c', [trip('c a b')], ITEM_SWAP_EVIDENCE_THRESHOLDS.byHand), 'a b c')
-    assert.equal(
-      learnOrder('a b c', [trip('c a b', 8), trip('c a b', 1)], ITEM_SWAP_EVIDENCE_THRESHOLDS.byHand),
-      'c a b'
-    )
-  })
-
   test('inserts new names where the trip had them', () => {
     assert.equal(learnOrder('a u v b', [trip('a x b')]), 'a x u v b')
     assert.equal(learnOrder('a u v b', [trip('x b')]), 'a u v x b')
@@ -98,19 +89,13 @@ describe("learning a shop's order", () => {
   })
 
   test('keeps the order of names that no trip includes', () => {
-    assert.equal(
-      learnOrder('u a v b w', [trip('b a'), trip('b a', 3)], ITEM_SWAP_EVIDENCE_THRESHOLDS.byHand).replace(
-        /[ab ]/g,
-        ''
-      ),
-      'uvw'
-    )
+    assert.equal(learnOrder('u a v b w', [trip('b a'), trip('b a', 3)]).replace(/[ab ]/g, ''), 'uvw')
     assert.equal(learnOrder('u v w', [trip('a b')]), 'u v w a b')
   })
 
   test('moves one name past all the names in between', () => {
     const trips = [trip('z a b c d'), trip('z a b c d', 2)]
-    assert.equal(learnOrder('a b c d z', trips, ITEM_SWAP_EVIDENCE_THRESHOLDS.byHand), 'z a b c d')
+    assert.equal(learnOrder('a b c d z', trips), 'z a b c d')
   })
 
   test('weights recent trips more than old ones', () => {
@@ -129,7 +114,7 @@ describe("learning a shop's order", () => {
 
   test(`keeps at most ${MAX_ITEM_NAMES_PER_SHOP_ORDER} names, preferring recently bought ones`, () => {
     const fullOrder = Array.from({ length: MAX_ITEM_NAMES_PER_SHOP_ORDER }, (_, index) => `n${index}`)
-    const order = learnItemOrderFromTrips(fullOrder, [trip('x y')], now, ITEM_SWAP_EVIDENCE_THRESHOLDS.learned)
+    const order = learnItemOrderFromTrips(fullOrder, [trip('x y')], now)
     assert.equal(order.length, MAX_ITEM_NAMES_PER_SHOP_ORDER)
     assert.deepEqual(order.slice(-2), ['x', 'y'])
     assert.deepEqual(order.slice(0, -2), fullOrder.slice(0, -2))
@@ -144,22 +129,17 @@ describe("learning a shop's order", () => {
 
   test('is deterministic, and returns every name exactly once', () => {
     fc.assert(
-      fc.property(
-        anyOrder,
-        anyTrips,
-        fc.constantFrom(...Object.values(ITEM_SWAP_EVIDENCE_THRESHOLDS)),
-        (known, trips, hold) => {
-          const order = learnItemOrderFromTrips(known, trips, now, hold)
-          const names = new Set([...known, ...trips.flatMap(({ stops }) => stops.flat())])
-          assert.deepEqual([...order].sort(), [...names].sort())
-          assert.deepEqual(learnItemOrderFromTrips(known, trips, now, hold), order)
-          const unvisited = known.filter(entry => !trips.some(({ stops }) => stops.flat().includes(entry)))
-          assert.deepEqual(
-            order.filter(entry => unvisited.includes(entry)),
-            unvisited
-          )
-        }
-      ),
+      fc.property(anyOrder, anyTrips, (known, trips) => {
+        const order = learnItemOrderFromTrips(known, trips, now)
+        const names = new Set([...known, ...trips.flatMap(({ stops }) => stops.flat())])
+        assert.deepEqual([...order].sort(), [...names].sort())
+        assert.deepEqual(learnItemOrderFromTrips(known, trips, now), order)
+        const unvisited = known.filter(entry => !trips.some(({ stops }) => stops.flat().includes(entry)))
+        assert.deepEqual(
+          order.filter(entry => unvisited.includes(entry)),
+          unvisited
+        )
+      }),
       { numRuns: reduceCaseCountInQuickRun(2000) }
     )
   })
@@ -172,7 +152,7 @@ describe("learning a shop's order", () => {
           ...trip('', index),
           stops: known.filter((_, position) => walk[position]).map(entry => [entry])
         }))
-        assert.deepEqual(learnItemOrderFromTrips(known, trips, now, ITEM_SWAP_EVIDENCE_THRESHOLDS.learned), known)
+        assert.deepEqual(learnItemOrderFromTrips(known, trips, now), known)
       })
     )
   })
@@ -180,18 +160,13 @@ describe("learning a shop's order", () => {
   test('recovers the true order from partial trips, whatever the starting order', () => {
     const permutations = fc.shuffledSubarray([...'abcdefgh'], { minLength: 8 })
     fc.assert(
-      fc.property(
-        permutations,
-        permutations,
-        fc.constantFrom(...Object.values(ITEM_SWAP_EVIDENCE_THRESHOLDS)),
-        (known, route, hold) => {
-          const trips = Array.from({ length: 12 }, (_, index) => ({
-            ...trip('', index),
-            stops: route.filter((_, position) => (position + index) % 3 > 0).map(entry => [entry])
-          }))
-          assert.deepEqual(learnItemOrderFromTrips(known, trips, now, hold), route)
-        }
-      )
+      fc.property(permutations, permutations, (known, route) => {
+        const trips = Array.from({ length: 12 }, (_, index) => ({
+          ...trip('', index),
+          stops: route.filter((_, position) => (position + index) % 3 > 0).map(entry => [entry])
+        }))
+        assert.deepEqual(learnItemOrderFromTrips(known, trips, now), route)
+      })
     )
   })
 })

@@ -1,6 +1,6 @@
 // The editors and the aisle picker, which open in a row's panel.
 
-import { AISLES } from '../../../src/lists/aisles/aisle.ts'
+import { SEEN_AISLE_ID_FIELD, toUnchangedAisleInput } from '../../../src/lists/aisles/item-aisle.ts'
 import {
   formatQuantity,
   MAX_QUANTITY,
@@ -19,6 +19,7 @@ import { isImeComposing } from '../../shared/ime-composition.ts'
 import { ACCEPTED_IMAGE_TYPES, downscaleImageBeforeUpload } from '../../shared/resize-image.ts'
 import { getPageLanguage, type MessageKey, t } from '../../shared/texts.ts'
 import { type DisplayedItem, hasListPrices } from '../list/item-rows.ts'
+import { listAisles } from '../list/list-aisles.ts'
 import { keepAboveKeyboard, scrollIntoViewWithFocus } from './above-keyboard.ts'
 import { PriceEditor, predictPrices } from './price-editor.ts'
 import { ShopEditor } from './shop-editor.ts'
@@ -57,7 +58,14 @@ function buildEditFields(item: DisplayedItem, edited: DisplayedItem, entered?: E
   const prices = Object.entries(buildPriceEditFields(item, edited, entered, getPageLanguage())).filter(
     ([name]) => !(isPriceUnknown && name.startsWith('seen_'))
   )
-  return { ...toFormFields(edited), ...Object.fromEntries([...seen, ...prices]) }
+  const seenAisle = toUnchangedAisleInput(item.aisle)
+  return {
+    ...toFormFields(edited),
+    ...Object.fromEntries([...seen, ...prices]),
+    aisle: edited.aisle === item.aisle ? seenAisle : edited.aisle,
+    seen_aisle: seenAisle,
+    [SEEN_AISLE_ID_FIELD]: item.aisle
+  }
 }
 
 function saveChanges({ item, save, close }: ItemEditorHost, edited: DisplayedItem, entered?: EnteredPrice): void {
@@ -92,7 +100,8 @@ function createAisleSelect({ aisle }: DisplayedItem): HTMLSelectElement {
   const select = createElement('select')
   // An unsent item has no aisle yet.
   if (aisle === '') select.append(Object.assign(createElement('option', '', t('aisles.automatic')), { value: '' }))
-  for (const value of AISLES) select.append(Object.assign(createElement('option', '', t(`aisle.${value}`)), { value }))
+  for (const { id, name, isNamedByUser } of listAisles())
+    select.append(Object.assign(createElement('option', '', name), { value: id, translate: !isNamedByUser }))
   return select
 }
 
@@ -193,11 +202,11 @@ class ItemEditor {
 
   /** Shows the value of each folded field, or its label if it has none. */
   private showSummary(): void {
-    const aisle = AISLES.find(key => key === this.controls.aisle.value)
+    const aisle = listAisles().find(({ id }) => id === this.controls.aisle.value)
     const parts = [
       this.shops.value || t('file.column.shop'),
       hasListPrices() && (this.prices.summary || t('file.column.price')),
-      this.host.hasAisles && t(aisle ? `aisle.${aisle}` : 'file.column.aisle')
+      this.host.hasAisles && (aisle?.name ?? t('file.column.aisle'))
     ]
     setElementTextIfChanged(this.summary, parts.filter(Boolean).join(' · '))
   }
@@ -289,8 +298,9 @@ export const showPriceEditor = (panel: Element, host: ItemEditorHost): void => s
 /** Replaces a panel's buttons with one for each aisle, which saves at once. */
 export function showAislePicker(panel: Element, host: ItemEditorHost): void {
   const picker = createElement('div', 'editor aisle-picker')
-  for (const aisle of AISLES) {
-    const button = createNonSubmitButton('', t(`aisle.${aisle}`), () => saveChanges(host, { ...host.item, aisle }))
+  for (const { id: aisle, name, isNamedByUser } of listAisles()) {
+    const button = createNonSubmitButton('', name, () => saveChanges(host, { ...host.item, aisle }))
+    button.translate = !isNamedByUser
     button.dataset.aisle = aisle
     button.setAttribute('aria-pressed', String(aisle === host.item.aisle))
     picker.append(button)

@@ -5,6 +5,7 @@ import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import { createElement, parseHtmlPage, querySelectorOrThrow } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
 import { pinShopAndAisle, readDisplayedItem } from './item-rows.ts'
+import { readAisleOrder } from './list-aisles.ts'
 
 const isSameShop = (name: string | null | undefined, other: string): boolean =>
   foldCaseAndAccents(name ?? '') === foldCaseAndAccents(other)
@@ -24,7 +25,8 @@ function mergeSections(list: Element, shop: string): void {
       .flatMap(section => Array.from(section.querySelectorAll('li'), row => ({ row, ...readDisplayedItem(row) })))
   const [ofShop, ofAnyShop] = [shop === '' ? [] : readRows(shop), readRows('')]
   const headings = new Map(Array.from(list.querySelectorAll('h3'), heading => [heading.dataset.aisle, heading]))
-  const walk = headings.size > 0 ? mergeIntoOneWalk(ofShop, ofAnyShop) : [...ofShop, ...ofAnyShop]
+  const walk =
+    headings.size > 0 ? mergeIntoOneWalk(ofShop, ofAnyShop, readAisleOrder(list, shop)) : [...ofShop, ...ofAnyShop]
   for (const { row } of walk) pinShopAndAisle(row)
 
   const merged = createElement('section')

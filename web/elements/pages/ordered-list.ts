@@ -56,9 +56,9 @@ class OrderedList extends HTMLElement {
 
   /** Submits the row's form with its new position. */
   private send(row: HTMLLIElement): void {
-    const form = row.querySelector('form')
+    const form = row.querySelector<HTMLFormElement>(':scope > form')
     if (!form) return
-    const next = row.nextElementSibling?.querySelector<HTMLInputElement>('input[name="name"]')
+    const next = row.nextElementSibling?.querySelector<HTMLInputElement>(':scope > form [name="name"]')
     const positionInput = document.createElement('input')
     Object.assign(positionInput, next ? { name: 'before', value: next.value } : { name: 'end', value: '1' }, {
       type: 'hidden'

@@ -1,6 +1,7 @@
 import { logSecurityEvent } from '../../../http/logging/security-log.ts'
 import { isSuccess, type SuccessStatus } from '../../../lists/changes/results.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
+import { parseOrderShop } from '../../../lists/layout/schema.ts'
 import { getRowButtonIdempotencyKey, isSubmittedFromListPage, parseItemIdVersionPairs } from '../forms/row-forms.ts'
 import { type ActionResult, defineListAction } from './handler.ts'
 
@@ -61,7 +62,8 @@ export const clearBasketAction = defineListAction({
   parse: ({ fields }) => (fields.was === undefined ? undefined : parseItemIdVersionPairs(fields.was)),
   async run({ itemService, db, list, fields }, seenItems) {
     if (seenItems.length === 0) return nothingCleared([])
-    const result = await itemService.clear(db, list, seenItems, getRowButtonIdempotencyKey(fields, 'clear'))
+    const shop = parseOrderShop(fields.loja).value
+    const result = await itemService.clear(db, list, seenItems, getRowButtonIdempotencyKey(fields, 'clear'), { shop })
     if (result.status === 'nothingToDo') return nothingCleared(result.kept)
     if (!isSuccess(result)) return result
     const { status, version, removed, kept } = result

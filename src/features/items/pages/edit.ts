@@ -4,52 +4,45 @@ import { getFormBody } from '../../../http/request/body-parser.ts'
 import { runWithHistoryReadLimit } from '../../../http/request/history-concurrency.ts'
 import { getRequestLanguage, getRequestTranslator, wantsJson } from '../../../http/request/language.ts'
 import { sendConfirmation } from '../../../http/response/confirmation.ts'
-import { formIdempotencyKey, rejectAction, rejectForm } from '../../../http/response/form-actions.ts'
+import { rejectAction, rejectForm } from '../../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRejection } from '../../../http/response/respond.ts'
 import { hasRole } from '../../../lists/access.ts'
+import { getAisleId, toUnchangedAisleInput } from '../../../lists/aisles/item-aisle.ts'
 import { formatQuantityWithUnit, getQuantityStep } from '../../../lists/amounts/quantity.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
-import { parseNumericId } from '../../../lists/ids.ts'
 import {
   buildRecordFromItemFields,
   formatItemFieldValue,
   getItemFieldSpec,
-  ITEM_FIELD_KEYS,
   type ItemFieldKey,
   type ItemFieldValue,
   toItemFormValue
 } from '../../../lists/items/fields.ts'
-import { itemFieldsForm, parseItemForm, readItemInputs } from '../../../lists/items/schema.ts'
+import { itemFieldsForm, readItemInputs } from '../../../lists/items/schema.ts'
 import type { Item, ItemService, ItemWithSharedFlag } from '../../../lists/items/service.ts'
-import {
-  getShopChoiceInputs,
-  resolveShopChoices,
-  SEEN_SHOPS_FIELD,
-  SHOP_CHOICE_FIELD
-} from '../../../lists/items/shop-fields.ts'
+import { resolveShopChoices } from '../../../lists/items/shop-fields.ts'
 import { parsePictureHashes } from '../../../lists/pictures/hashes.ts'
 import { hasBasisChoice } from '../../../lists/prices/basis.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
-import { type AnyFormDefinition, type FieldErrors, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
+import { type FieldErrors, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { getFirstName } from '../../../shared/text.ts'
-import { PRICE_KEYS, resolvePriceChoice } from '../forms/price-choice.ts'
+import {
+  editForm,
+  findChangedFields,
+  getEditIdempotencyKey,
+  getSeenValues,
+  hasSeenValue,
+  parseItemIdParam,
+  readSeenAisleId,
+  toSeenFields,
+  withBothPriceFields
+} from '../forms/edit-form.ts'
+import { resolvePriceChoice } from '../forms/price-choice.ts'
 import { readItemFormValues } from '../forms/price-input.ts'
 import { buildEditConfirmation } from '../presenters/edit-response.ts'
 import { presentItemInputs } from '../presenters/item-inputs.ts'
 import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
-
-/** The item's edit form. `seen_…` holds a field's initial value, and `pick_…` the value chosen after a conflict. */
-const editForm: AnyFormDefinition = {
-  fields: itemFieldsForm.fields,
-  hidden: [
-    ...itemFieldsForm.hidden,
-    SEEN_SHOPS_FIELD,
-    ...Object.values(itemFieldsForm.fields).flatMap(({ name }) => [`seen_${name}`, `pick_${name}`])
-  ],
-  repeated: [SHOP_CHOICE_FIELD],
-  afterLogin: raw => ({ inputs: getShopChoiceInputs(raw) })
-}
 
 /** A field that two users changed concurrently, with both values formatted for display. */
 interface FieldConflict {
@@ -67,11 +60,14 @@ export function registerEditItemRoutes(
   { itemService, historyService, config }: { itemService: ItemService; historyService: HistoryService; config: Config }
 ): void {
   /** Returns an item's values as form inputs, keyed by field name. */
-  const toFormValues = (request: FastifyRequest, item: Item): Record<string, string> =>
-    buildRecordFromItemFields((key, { form }) => [
+  const toFormValues = (request: FastifyRequest, item: Item): Record<string, string> => ({
+    ...buildRecordFromItemFields((key, { form }) => [
       form.field,
       toItemFormValue(key, item[key], getRequestLanguage(request))
-    ])
+    ]),
+    aisle: toUnchangedAisleInput(item.aisle),
+    aisle_id: getAisleId(item.aisle)
+  })
 
   interface EditPageState {
     item: ItemWithSharedFlag
@@ -98,7 +94,8 @@ export function registerEditItemRoutes(
       const { name } = itemFieldsForm.fields[field]
       const label = getRequestTranslator(request)(field === 'name' ? 'label.name' : getItemFieldSpec(field).columnTitle)
       const author = authors?.others[field]
-      return { name, label, theirs, yours, seen: savedValues[name], who: author && getFirstName(author) }
+      const seen = field === 'aisle' ? getAisleId(item.aisle) : savedValues[name]
+      return { name, label, theirs, yours, seen, who: author && getFirstName(author) }
     })
   }
 
@@ -218,14 +215,21 @@ export function registerEditItemRoutes(
         })
       )
       const result = await itemService.edit(request.db, list, id, edits, getEditIdempotencyKey(request, fields), {
-        currency
+        currency,
+        seenAisleId: readSeenAisleId(fields)
       })
       switch (result.status) {
         case 'applied':
         case 'replayed': {
           const name = result.item?.name ?? checked.value.name
-          const correctedAisle = changed.join() === 'aisle' ? checked.value.aisle : undefined
-          return sendConfirmation(reply, buildEditConfirmation(request, result, name, correctedAisle))
+          const aisle = changed.includes('aisle')
+            ? {
+                id: checked.value.aisle,
+                isOnlyEdit: changed.length === 1,
+                names: await itemService.getAisleNames(request.db, list)
+              }
+            : undefined
+          return sendConfirmation(reply, buildEditConfirmation(request, result, name, aisle))
         }
         case 'otherCurrency':
           return rejectFields({ price: { key: 'currency.otherThan', params: { currency: result.currency } } })
@@ -240,9 +244,11 @@ export function registerEditItemRoutes(
           const { item } = result
           if (!item) return respondItemRemoved(request, reply)
           const savedValues = toFormValues(request, item)
+          const aisleNames = await itemService.getAisleNames(request.db, list)
           const choices = result.conflicts.map(conflict => {
             const field = conflict.field as ItemFieldKey
-            const format = (value: ItemFieldValue) => formatItemFieldValue(field, value, getRequestLanguage(request))
+            const format = (value: ItemFieldValue) =>
+              formatItemFieldValue(field, value, getRequestLanguage(request), aisleNames)
             return { field, theirs: format(item[field]), yours: format(checked.value[field]) }
           })
           // All other fields show the item as it is now, or the next save would put their old values back.
@@ -262,56 +268,3 @@ export function registerEditItemRoutes(
     }
   )
 }
-
-const parseItemIdParam = ({ params }: FastifyRequest): number | undefined =>
-  parseNumericId((params as { item: string }).item)
-
-/** Whether the page knew a field's value. A row that was added offline does not know the aisle and price that it gets. */
-function hasSeenValue(fields: RawFormValues, key: ItemFieldKey): boolean {
-  const name = `seen_${itemFieldsForm.fields[key].name}`
-  if (key === 'aisle') return rawValue(fields, name) !== ''
-  return !PRICE_KEYS.some(priceKey => priceKey === key) || fields[name] !== undefined
-}
-
-/** Adds the other of `price` and `pricePer` if one was changed, so that another user's change of it is a conflict. */
-function withBothPriceFields(changed: readonly ItemFieldKey[], fields: RawFormValues): ItemFieldKey[] {
-  const pair: ItemFieldKey[] = ['price', 'pricePer']
-  if (!pair.some(key => changed.includes(key))) return [...changed]
-  const isUnchangedInput = (key: ItemFieldKey) => {
-    const { name } = itemFieldsForm.fields[key]
-    return fields[name] !== undefined && fields[name] === fields[`seen_${name}`]
-  }
-  return [...changed, ...pair.filter(isUnchangedInput)]
-}
-
-/** Returns the fields that the user changed and did not discard after a conflict. None if the form is invalid. */
-function findChangedFields(fields: RawFormValues): ItemFieldKey[] {
-  const [before, after] = [itemFieldsForm.check(getSeenValues(fields)), parseItemForm(fields)]
-  if (!after.ok) return []
-  return ITEM_FIELD_KEYS.filter(name => {
-    if (after.value[name] === undefined) return false
-    if (rawValue(fields, `pick_${itemFieldsForm.fields[name].name}`) === 'theirs') return false
-    return !before.ok || before.value[name] !== after.value[name]
-  })
-}
-
-function getEditIdempotencyKey(
-  request: FastifyRequest,
-  fields = resolvePriceChoice(resolveShopChoices(getFormBody(request)), getRequestLanguage(request))
-): string | undefined {
-  const checked = itemFieldsForm.check(fields)
-  if (!checked.ok) return undefined
-  return formIdempotencyKey(
-    fields,
-    'edit',
-    parseItemIdParam(request) ?? 0,
-    ...findChangedFields(fields).map(name => checked.value[name])
-  )
-}
-
-const toSeenFields = (values: Record<string, string>): Record<string, string> =>
-  Object.fromEntries(Object.entries(values).map(([name, value]) => [`seen_${name}`, value]))
-
-/** Returns the values that the page initially showed, keyed by field name. */
-const getSeenValues = (fields: RawFormValues): Record<string, string> =>
-  Object.fromEntries(Object.values(itemFieldsForm.fields).map(({ name }) => [name, rawValue(fields, `seen_${name}`)]))

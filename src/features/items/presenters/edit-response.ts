@@ -4,9 +4,10 @@ import type { Confirmation } from '../../../http/response/confirmation.ts'
 import { buildMergeButton } from '../../../http/response/merge-button.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
+import { type AisleNames, resolveAisle } from '../../../lists/aisles/item-aisle.ts'
 import { formatAisle } from '../../../lists/aisles/labels.ts'
 import { areUnitsRelated, toCanonicalUnit } from '../../../lists/amounts/units.ts'
-import type { ChangeApplied, EditReport } from '../../../lists/items/service.ts'
+import type { ChangeApplied, EditReport, Item } from '../../../lists/items/service.ts'
 import { formatItemPriceLabel } from '../../../lists/prices/labels.ts'
 import { computeRowTotal } from '../../../lists/prices/price.ts'
 import { buildPriceBasisButton } from '../forms/basis-button.ts'
@@ -31,25 +32,36 @@ export function describeNewTotal(request: FastifyRequest, id: number, report: Ed
   return { also, action: buildPriceBasisButton(request.list.base, { ...report.after, id }, format) }
 }
 
-/**
- * Builds the confirmation of an edit. The JSON has a message only if there is more to say than the script's own text.
- * @param correctedAisle the new aisle, if the edit changed nothing else
- */
+/** The aisle that an edit chose. */
+interface ChosenAisle {
+  id: string
+  isOnlyEdit: boolean
+  names: AisleNames
+}
+
+function describeAisle(
+  request: FastifyRequest,
+  { name, aisle }: Pick<Item, 'name' | 'aisle'>,
+  { id, isOnlyEdit, names }: ChosenAisle
+): MessageDescriptor | undefined {
+  const isDeleted = resolveAisle(id, names) === ''
+  const params = { type: name, aisle: formatAisle(isDeleted ? aisle : id, getRequestLanguage(request), names) }
+  if (isDeleted) return { key: 'aisles.fellBack', params }
+  return isOnlyEdit ? { key: 'aisles.corrected', params } : undefined
+}
+
+/** Builds the confirmation of an edit. The JSON has a message only if there is more to say than the script's own text. */
 export function buildEditConfirmation(
   request: FastifyRequest,
-  { status, version, id, report }: ChangeApplied<{ id: number; report?: EditReport }>,
+  { status, version, id, item, report }: ChangeApplied<{ id: number; item: Item | undefined; report?: EditReport }>,
   name: string,
-  correctedAisle: string | undefined
+  chosenAisle: ChosenAisle | undefined
 ): Confirmation {
   const also = report ? describePriceInNewUnit(request, report) : []
   if (report?.canMerge) also.push({ key: 'flash.listedTwice' })
-  const message: MessageDescriptor = correctedAisle
-    ? {
-        key: 'aisles.corrected',
-        params: { type: name, aisle: formatAisle(correctedAisle, getRequestLanguage(request)) }
-      }
-    : { key: 'flash.edited', params: { type: name }, also }
-  const hasNews = Boolean(correctedAisle) || also.length > 0
+  const aboutAisle = chosenAisle && describeAisle(request, { name, aisle: item?.aisle ?? 'other' }, chosenAisle)
+  const message: MessageDescriptor = { key: 'flash.edited', params: { type: name }, ...aboutAisle, also }
+  const hasNews = aboutAisle !== undefined || also.length > 0
   return {
     message,
     undoVersion: version,

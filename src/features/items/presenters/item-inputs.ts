@@ -3,10 +3,12 @@ import { getRequestLanguage, getRequestTranslator } from '../../../http/request/
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import type { FormErrors } from '../../../http/response/respond.ts'
 import { getTranslatorForLanguage, type Language } from '../../../i18n/index.ts'
-import { isAisle } from '../../../lists/aisles/aisle.ts'
+import { type AisleNames, SEEN_AISLE_ID_FIELD, toUnchangedAisleInput } from '../../../lists/aisles/item-aisle.ts'
+import { formatAisle } from '../../../lists/aisles/labels.ts'
 import { itemFieldsForm } from '../../../lists/items/schema.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
 import { SEEN_SHOPS_FIELD, SHOP_CHOICE_FIELD } from '../../../lists/items/shop-fields.ts'
+import { listAisleIds } from '../../../lists/layout/names.ts'
 import type { PriceBasis } from '../../../lists/prices/basis.ts'
 import { resolveCurrency } from '../../../lists/prices/currency.ts'
 import {
@@ -75,6 +77,18 @@ function presentShops(fields: RawFormValues, known: readonly string[]) {
   return { name: SHOP_CHOICE_FIELD, seenName: SEEN_SHOPS_FIELD, buttons, typed }
 }
 
+/** Returns a radio button for each of the list's aisles. */
+function presentAisles(fields: RawFormValues, names: AisleNames, language: Language) {
+  const seenId = rawValue(fields, SEEN_AISLE_ID_FIELD)
+  return listAisleIds(names).map(id => ({
+    id,
+    value: id === seenId ? toUnchangedAisleInput(id) : id,
+    name: formatAisle(id, language, names),
+    isNamedByUser: names.has(id),
+    isChecked: id === (rawValue(fields, 'aisle') || seenId)
+  }))
+}
+
 /** Formats a form's price for the summary of its details. Returns an empty or invalid one as it is. */
 async function summarizePrice(
   itemService: ItemService,
@@ -99,11 +113,11 @@ export async function presentItemInputs(
 ) {
   const [t, language] = [getRequestTranslator(request), getRequestLanguage(request)]
   const { values, priceChoices } = presentPrice(fields, formErrors, language, options)
-  const aisle = rawValue(values, 'aisle')
+  const aisles = presentAisles(fields, await itemService.getAisleNames(request.db, request.list), language)
   const summary = [
     rawValue(values, 'local') || t('label.shop'),
     (await summarizePrice(itemService, request, values)) || t('label.price'),
-    t(isAisle(aisle) ? `aisle.${aisle}` : 'label.aisle')
+    aisles.find(({ isChecked }) => isChecked)?.name ?? t('label.aisle')
   ].join(' · ')
   const detailFields = Object.entries(itemFieldsForm.fields).filter(([key]) => !MAIN_FIELD_KEYS.includes(key))
   const isOpen = detailFields.some(([, { name }]) => name in formErrors.errors || options.conflicts?.includes(name))
@@ -113,6 +127,7 @@ export async function presentItemInputs(
       isNew: options.isNew === true,
       values,
       priceChoices,
+      aisles,
       shopChoices: presentShops(fields, await itemService.findOfferedShops(request.db, request.list)),
       details: { fields: Object.fromEntries(detailFields), summary, isOpen }
     }

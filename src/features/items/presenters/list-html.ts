@@ -16,6 +16,7 @@ import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { DAY_MS } from '../../../shared/time.ts'
 import { buildFilteredListUrl, parsePageAndShopFilter, toShopQuery } from '../forms/filter.ts'
 import { serializeChangeAuthors } from './change-authors.ts'
+import { presentListAisles } from './list-aisles.ts'
 import { presentListRows } from './list-rows.ts'
 import { buildListPageView, presentPriceSum } from './list-view.ts'
 import { presentMergeOffer } from './merge-offer.ts'
@@ -79,7 +80,9 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       mayWrite,
       isShared: view.isShared,
       hasAisles: view.list.hasAisles,
+      aisles: presentListAisles(view, pageView),
       base,
+      aislesUrl: `${base}/corredores${shopQuery}`,
       tilesUrl: `${base}/habituais${shopQuery}`,
       newItemUrl: `${base}/novo${shopQuery}`,
       shops: listShopLinks(shops, filter.shop).map(({ shop, isHere }) => ({

@@ -1,5 +1,6 @@
 import { getTranslatorForLanguage } from '../../../i18n/index.ts'
 import { findProductIcon } from '../../../lists/aisles/icons.ts'
+import { type AisleNames, getAisleId } from '../../../lists/aisles/item-aisle.ts'
 import { formatAisle } from '../../../lists/aisles/labels.ts'
 import { formatItemQuantityLabel } from '../../../lists/amounts/quantity.ts'
 import type { Item } from '../../../lists/items/service.ts'
@@ -32,6 +33,7 @@ interface ItemView {
   aisle: string
   /** The aisle's name if the row is the first of its aisle. */
   heading: string
+  isHeadingByUser: boolean
   /** The product's icon, as HTML. */
   icon: string
   amount: string
@@ -54,6 +56,7 @@ interface RowContext {
   shop: string
   isByAisle: boolean
   isOneShop: boolean
+  aisleNames?: AisleNames
 }
 
 const BASKET: RowContext = { shop: '', isByAisle: false, isOneShop: false }
@@ -68,7 +71,7 @@ function toCharacterReferences(text: string): string {
 /** Returns the values that web/elements/list/item-rows.ts cannot read from a row's text or from its headings. */
 function listRowData(item: Item, context: RowContext): RowDetails['data'] {
   return {
-    ...(!context.isByAisle && { aisle: item.aisle }),
+    ...(!context.isByAisle && { aisle: getAisleId(item.aisle) }),
     ...(item.shop !== context.shop && { shops: item.shop }),
     ...(item.price !== null && { price: item.price }),
     ...(item.pricePer !== null && { 'price-per': item.pricePer }),
@@ -102,7 +105,8 @@ function formatRow(
   format: PriceFormat,
   { member, tickedBy }: ListRowsOptions
 ): ItemView {
-  const { id, name, aisle } = item
+  const { id, name } = item
+  const aisle = getAisleId(item.aisle)
   const { language } = format
   const t = getTranslatorForLanguage(language)
   const amount = formatItemQuantityLabel(item.thousandths, item.unit, language)
@@ -113,7 +117,8 @@ function formatRow(
     isTicked: item.doneAt !== null,
     name,
     aisle,
-    heading: startsAisle ? formatAisle(aisle, language) : '',
+    heading: startsAisle ? formatAisle(aisle, language, context.aisleNames) : '',
+    isHeadingByUser: context.aisleNames?.has(aisle) ?? false,
     icon: toCharacterReferences(findProductIcon(item, language) ?? ''),
     amount,
     label,
@@ -128,7 +133,7 @@ function formatRow(
 
 /** Formats a page's rows for the templates of the list and of its guest page. */
 export function presentListRows(
-  { groups, done, left, leftElsewhere, isByAisle, isOneShop }: ListPageView,
+  { groups, done, left, leftElsewhere, isByAisle, isOneShop, aisleNames }: ListPageView,
   format: PriceFormat,
   options: ListRowsOptions = {}
 ) {
@@ -143,7 +148,7 @@ export function presentListRows(
         name: shop || getTranslatorForLanguage(format.language)('list.anywhere'),
         isNamed,
         url: isNamed && options.member ? `${options.member.base}/${toShopQuery(shop)}` : '',
-        rows: present(rows, { shop, isByAisle, isOneShop })
+        rows: present(rows, { shop, isByAisle, isOneShop, aisleNames })
       }
     }),
     basket: present(done, BASKET),

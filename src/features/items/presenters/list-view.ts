@@ -1,11 +1,13 @@
 import { showsAisles } from '../../../lists/aisles/groups.ts'
+import { type AisleNames, getAisleId } from '../../../lists/aisles/item-aisle.ts'
 import type { Item, ListInfo } from '../../../lists/items/service.ts'
+import { listShopsWithOrder } from '../../../lists/layout/layout.ts'
 import { formatPriceSum, type PriceFormat } from '../../../lists/prices/labels.ts'
 import { hasAnyPrice } from '../../../lists/prices/price.ts'
 import { serializePriceSum, sumPrices } from '../../../lists/prices/sum.ts'
-import { arrangeOpenItems, arrangeWalkThroughShop } from '../../../lists/shops/sections.ts'
+import { arrangeOpenItems, arrangeWalkThroughShop, type OrderedItems } from '../../../lists/shops/sections.ts'
+import { splitShopNames } from '../../../lists/shops/shop-names.ts'
 import { isInShopView } from '../../../lists/shops/shop-view.ts'
-import type { ShopAndItemOrdering } from '../../../lists/shops/sort-order-format.ts'
 import type { PageAndShopFilter } from '../forms/filter.ts'
 
 /** The number of unticked rows on one page of a long list. Ticked rows, shown below them, have their own limit. */
@@ -22,8 +24,9 @@ export interface ListPageItemRow {
 export interface ListPageView {
   /** The items that the shop filter lets through, on all pages. */
   items: Item[]
-  /** The shops that have unticked items, on any page of the list. */
+  /** The shops that have unticked items, on any page of the list, and then those with an order of aisles. */
   shops: string[]
+  aisleNames: AisleNames
   groups: { shop: string; rows: ListPageItemRow[] }[]
   isByAisle: boolean
   isOneShop: boolean
@@ -64,21 +67,18 @@ export function presentPriceSum(
 }
 
 /**
- * Builds one page of a list: unticked items grouped by shop and aisle in the account's order, then ticked items.
+ * Builds one page of a list: unticked items grouped by shop and aisle, then ticked items.
  * With a shop filter, that shop's items and those without a shop make one group.
  */
 export function buildListPageView(
-  {
-    list,
-    items,
-    ordering
-  }: { list: Pick<ListInfo, 'hasAisles'>; items: readonly Item[]; ordering: ShopAndItemOrdering },
+  view: OrderedItems & { list: Pick<ListInfo, 'hasAisles'> },
   filter: PageAndShopFilter
 ): ListPageView {
+  const { list, items, layout } = view
   const byAisle = showsAisles(list, items)
-  const open = arrangeOpenItems(items, ordering, byAisle)
+  const open = arrangeOpenItems(view, byAisle)
   const { shop } = filter
-  const groups = shop === undefined ? open : arrangeWalkThroughShop(items, ordering, byAisle, shop)
+  const groups = shop === undefined ? open : arrangeWalkThroughShop(view, byAisle, shop)
   const inView = items.filter(item => isInShopView(item, shop))
   const done = inView.filter(item => item.doneAt !== null)
 
@@ -98,7 +98,7 @@ export function buildListPageView(
     return part.map((item, index) => {
       const row = renderedIds.has(item.id) ? `item-${item.id}-${groupIndex}` : `item-${item.id}`
       renderedIds.add(item.id)
-      return { row, item, startsAisle: byAisle && item.aisle !== part[index - 1]?.aisle }
+      return { row, item, startsAisle: byAisle && getAisleId(item.aisle) !== getAisleId(part[index - 1]?.aisle ?? '') }
     })
   }
   const inBasket = done.slice(basketStart, basketStart + TICKED_ROWS_PER_PAGE)
@@ -106,7 +106,8 @@ export function buildListPageView(
   const left = inView.length - done.length
   return {
     items: inView,
-    shops: open.flatMap(({ shop }) => shop || []),
+    shops: splitShopNames([...open.map(({ shop }) => shop), ...listShopsWithOrder(layout)].join()),
+    aisleNames: layout.names,
     groups: pageGroups.filter(({ rows }) => rows.length > 0),
     isByAisle: byAisle,
     isOneShop: shop !== undefined,

@@ -4,6 +4,7 @@ import { groupBy } from '../../../shared/group-by.ts'
 import { Rollback } from '../../../store/errors.ts'
 import { withGuessedAisle } from '../../aisles/assign.ts'
 import { findCorrectedAisle } from '../../aisles/corrections.ts'
+import { resolveAisle, withAisleId } from '../../aisles/item-aisle.ts'
 import { isValidQuantity } from '../../amounts/quantity.ts'
 import type { ItemContent } from '../../changes/diff.ts'
 import type { Item } from '../../changes/list-writer.ts'
@@ -35,10 +36,16 @@ export interface AdditionPlan {
 }
 
 /** Gives an item the aisle and the price basis that the list's users chose for its product. */
-function applyChoices(item: NewItem, { source }: Addition, { corrections, priceBases }: ListState): NewItem {
-  const aisle = source || !item.aisle ? findCorrectedAisle(corrections, item.name) : undefined
+function applyChoices(
+  item: NewItem,
+  { source }: Addition,
+  { corrections, aisleNames, priceBases }: ListState
+): NewItem {
+  const given = resolveAisle(item.aisle ?? '', aisleNames)
+  const corrected = resolveAisle(findCorrectedAisle(corrections, item.name) ?? '', aisleNames)
+  const aisle = withAisleId(corrected, source ? corrected || given : given || corrected)
   const basis = item.isBasisAssumed && priceBases.get(toPriceBasisKey(item))
-  return { ...item, ...(aisle && { aisle }), ...(basis && { pricePer: toPricePer(basis, item) }) }
+  return { ...item, aisle, ...(basis && { pricePer: toPricePer(basis, item) }) }
 }
 
 /** @throws `Rollback` with status `otherCurrency`, `outOfBounds` or `full` */

@@ -3,6 +3,7 @@
 import type { Db } from '../../../store/db.ts'
 import { readAisleCorrections } from '../../aisles/corrections.ts'
 import { type LockedList, listWriter } from '../../changes/list-writer.ts'
+import { readNamesToResolve } from '../../layout/queries.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../../prices/basis-choices.ts'
 import { readLastPrices } from '../../prices/last-price-queries.ts'
 import { createLastPriceFinder, listItemPrices } from '../../prices/last-prices.ts'
@@ -36,6 +37,8 @@ export async function readListState(
   { actorId }: AdditionContext
 ): Promise<ListState> {
   const { items: namesakes, corrections, itemCount } = await readListedProducts(tx, list, addition)
+  const aisles = [...addition.items.map(({ aisle }) => aisle), ...corrections.values()]
+  const aisleNames = await readNamesToResolve(tx, list, aisles)
   const replacedById = await listWriter.findByIds(tx, list, addition.insteadOf ?? [])
   const replaced = [...replacedById.values()]
   const listed = namesakes.filter(({ id }) => !replacedById.has(id))
@@ -53,5 +56,15 @@ export async function readListState(
   const mayBeSamePack = createSamePackCheck([...listedPrices, ...storedPrices])
   const basisKeys = items.filter(item => item.isBasisAssumed || mayBeSamePack(item)).map(toPriceBasisKey)
   const priceBases = await priceBasisQueries.findByStems(tx, list.id, basisKeys)
-  return { currency: list.currency, itemCount, listed, replaced, corrections, remembered, storedPrices, priceBases }
+  return {
+    currency: list.currency,
+    itemCount,
+    listed,
+    replaced,
+    corrections,
+    aisleNames,
+    remembered,
+    storedPrices,
+    priceBases
+  }
 }

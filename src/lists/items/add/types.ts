@@ -1,5 +1,6 @@
 import type { Language } from '../../../i18n/index.ts'
 import type { AisleCorrections } from '../../aisles/corrections.ts'
+import type { AisleNames } from '../../aisles/item-aisle.ts'
 import type { ItemContent } from '../../changes/diff.ts'
 import type { Item } from '../../changes/list-writer.ts'
 import type { PriceBasis } from '../../prices/basis.ts'
@@ -63,6 +64,7 @@ export interface ListState {
   listed: readonly Item[]
   replaced: readonly Item[]
   corrections: AisleCorrections
+  aisleNames: AisleNames
   remembered: readonly RememberedName[]
   /** The prices of items that have left the list, newest first. */
   storedPrices: readonly LastPrice[]

@@ -1,0 +1,11 @@
+-- serves: 0.2.0
+-- A list's own aisles, its names for the built-in ones, and their order in each shop.
+alter table compras add column if not exists own_aisle varchar(32) not null default '';
+alter table aisle_corrections add column if not exists own_aisle varchar(32) not null default '';
+
+create table if not exists aisle_layouts (
+  list_id int not null,
+  layout mediumtext not null,
+  trips mediumtext not null,
+  primary key (list_id)
+) engine = InnoDB default charset = utf8mb4 collate = utf8mb4_unicode_ci;

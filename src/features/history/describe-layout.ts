@@ -1,0 +1,19 @@
+import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
+import { isAisle } from '../../lists/aisles/aisle.ts'
+import { formatAisle } from '../../lists/aisles/labels.ts'
+import type { LayoutChange } from '../../lists/layout/layout.ts'
+
+/** Describes a change of a list's aisles as translated sentences without a subject. */
+export function describeLayoutChange({ names, orders }: LayoutChange, language: Language): string {
+  const t = getTranslatorForLanguage(language)
+  const aboutNames = names.map(({ key, before, after }) => {
+    const params = { before: before ?? formatAisle(key, language), after: after ?? formatAisle(key, language) }
+    if (isAisle(key) || (before && after)) return t('history.aisleRenamed', params)
+    return t(after ? 'history.aisleAdded' : 'history.aisleDeleted', params)
+  })
+  const aboutOrders = orders.map(({ before, after }) => {
+    const shop = (after ?? before)?.shop || t('history.allShops')
+    return t(after ? 'history.aisleOrderSet' : 'history.aisleOrderForgotten', { shop })
+  })
+  return [...aboutNames, ...aboutOrders].join(' ')
+}

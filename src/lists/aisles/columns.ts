@@ -1,0 +1,12 @@
+// How items and corrections store an aisle. Releases before 1.3 read and write only the column `aisle`.
+
+import { getBuiltInAisle, isOwnAisle } from './item-aisle.ts'
+
+export type AisleColumns = Record<'aisle' | 'ownAisle', string>
+
+export const toAisleColumns = (aisle: string): AisleColumns =>
+  isOwnAisle(aisle) ? { aisle: getBuiltInAisle(aisle), ownAisle: aisle } : { aisle, ownAisle: '' }
+
+/** Ignores an own aisle whose fallback differs from `aisle`, because an older server has moved the item since. */
+export const fromAisleColumns = ({ aisle, ownAisle }: AisleColumns): string =>
+  ownAisle !== '' && getBuiltInAisle(ownAisle) === aisle ? ownAisle : aisle

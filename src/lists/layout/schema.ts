@@ -1,0 +1,29 @@
+import Type from 'typebox'
+import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
+import { defineForm, optionalTextField, textField } from '../../shared/form-schema.ts'
+import { MAX_AISLE_NAME_LENGTH } from '../limits.ts'
+import { splitShopNames } from '../shops/shop-names.ts'
+
+const hidden = ['operation', 'loja', 'id']
+
+/** Names a new aisle, or the one in `id`. `loja` is the shop whose order the page shows. */
+export const aisleNameForm = defineForm(
+  Type.Object({ name: textField({ label: 'aisles.name', maxLength: MAX_AISLE_NAME_LENGTH }) }),
+  { hidden }
+)
+
+/** The form of the page's buttons. The fields that move an aisle are those of `shopReorderForm`. */
+export const aisleButtonForm = defineForm(Type.Object({}), { hidden: [...hidden, 'name', 'before', 'end', 'version'] })
+
+export const aisleShopForm = defineForm(
+  Type.Object({ shop: optionalTextField({ field: 'loja', label: 'list.js.shopName' }) })
+)
+
+/** Validates the name of the shop that an order is for; empty for ALL_SHOPS. */
+export function parseOrderShop(raw: unknown = ''): FieldValidationResult<string> {
+  const checked = aisleShopForm.checkField('shop', raw) as FieldValidationResult<string>
+  if (checked.error) return checked
+  // In an item's shop field a comma separates shops, so no shop's name has one.
+  const [shop = '', another] = splitShopNames(checked.value)
+  return another ? createFieldErrorResult('aisles.oneShop') : { value: shop }
+}
