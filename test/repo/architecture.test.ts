@@ -205,7 +205,8 @@ const isIsomorphic = (path: string) =>
     'src/lists/prices/sum.ts',
     'src/lists/prices/conversion.ts',
     'src/lists/shops/shop-choices.ts',
-    'src/lists/shops/shop-names.ts'
+    'src/lists/shops/shop-names.ts',
+    'src/lists/shops/shop-view.ts'
   ].includes(path)
 
 describe('the browser’s layers', () => {
