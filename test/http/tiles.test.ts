@@ -45,8 +45,8 @@ async function buy(list: TestList, ...items: Parameters<TestList['add']>): Promi
 }
 
 /** Presses a tile on a page of the sheet, and follows the redirect. */
-async function tap({ user, base }: TestList, page: string, name: string) {
-  const tile = readTiles(page).find(other => other.name === name) ?? assert.fail(`no tile for ${name}`)
+async function tap({ user, base }: TestList, page: string, name: string, position = 0) {
+  const tile = readTiles(page).filter(other => other.name === name)[position] ?? assert.fail(`no tile for ${name}`)
   const form = new RegExp(`<form method="post" action="${base}/habituais">.*?<section`, 's').exec(page)?.[0] ?? ''
   const fields = Object.fromEntries(findHtmlTagAttributes(form, 'input').map(input => [input.name, input.value]))
   const response = await user.postRaw(tile.action ?? `${base}/habituais`, { ...fields, [tile.field]: tile.entry })
@@ -68,8 +68,31 @@ describe('the sheet of tiles without scripts', () => {
       page = await tap(list, page, name)
       assert.deepEqual(pluckNames(readTiles(page)), order, name)
     }
-    assert.deepEqual(getMarkedNames(page), ['ovos', 'parafusos'])
+    assert.deepEqual(getMarkedNames(page), ['ovos', 'ovos', 'parafusos'])
     assert.deepEqual(await describeItems(list), ['1 parafusos', '6 ovos @Mercado'])
+  })
+
+  test('keeps a regular in its aisle too, where it has the same state and adds once', async t => {
+    const list = await createPrivateList(t)
+    await buy(list, { name: 'bananas', quantity: 6 })
+    const page = await list.getPage('/habituais')
+    const tiles = readTiles(page)
+    assert.deepEqual(
+      tiles.filter(({ name }) => name === 'bananas').map(({ section }) => section),
+      ['regulars', 'produce']
+    )
+    assert.equal(new Set(tiles.map(({ id }) => id)).size, tiles.length)
+    await tap(list, page, 'bananas')
+    const marked = await tap(list, page, 'bananas', 1)
+    assert.deepEqual(getMarkedNames(marked), ['bananas', 'bananas'])
+    assert.deepEqual(await describeItems(list), ['6 bananas'])
+    assert.deepEqual(getMarkedNames(await tap(list, marked, 'bananas', 1)), [])
+  })
+
+  test('shows the aisle’s icon on a tile without an emoji', async t => {
+    const page = await (await createPrivateList(t)).getPage('/habituais')
+    assert.match(page, /data-aisle="pantry"><\/span><bdi class="tile-name">farinha/)
+    assert.match(page, /aria-hidden="true">🍌/)
   })
 
   test('adds once if a tap is sent twice, and can still take it back', async t => {
@@ -221,7 +244,7 @@ describe('the order of the tiles', () => {
         assert.equal(staples.length, 2)
         for (const name of staples) assert.ok(names.slice(0, 6).includes(name), `${name} in ${names}`)
         for (const name of ingredients) assert.ok(names.indexOf(name) >= 6, `${name} in ${names}`)
-        assert.equal(new Set(names).size, names.length, 'no product is repeated')
+        assert.equal(new Set(names).size, names.length - 24, 'only the leading regulars are repeated')
         for (const name of all) assert.ok(names.includes(name), `${name} has a tile`)
       })
     }
