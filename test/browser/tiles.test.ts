@@ -3,13 +3,14 @@ import { describe, type TestContext, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
 import { expectFocus, findAxeViolations, findCoveredElements, findSmallTapTargets } from './accessibility.ts'
-import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
 import { expectText, locateRow, openFamilyList, refreshListNow, WEEKLY_LIST } from './family.ts'
 import { expectItemsOnServer } from './list-page.ts'
 import {
   clickButton,
   dropAllRequests,
   expectOutboxDrained,
+  expectUnsentChangeCount,
   openCachedPage,
   openListBehindTestProxy,
   waitUntilTappable
@@ -17,7 +18,7 @@ import {
 
 const locateSheet = (page: Page) => page.getByRole('dialog', { name: translateToPortuguese('suggestions.open') })
 const locateTile = (page: Page, name: string) =>
-  page.locator('.tile', { has: page.locator('.tile-name').getByText(name, { exact: true }) })
+  page.locator('.tile', { has: page.locator('.tile-name').getByText(name, { exact: true }) }).first()
 const locateStatus = (page: Page) => locateSheet(page).getByRole('status')
 
 async function openSheet(page: Page): Promise<void> {
@@ -29,7 +30,10 @@ const closeSheet = (page: Page) => clickButton(locateSheet(page), translateToPor
 
 const expectMarked = (page: Page, names: string[]) =>
   eventually(async () =>
-    assert.deepEqual((await page.locator('.tile[aria-pressed="true"] .tile-name').allTextContents()).sort(), names)
+    assert.deepEqual(
+      [...new Set(await page.locator('.tile[aria-pressed="true"] .tile-name').allTextContents())].sort(),
+      names
+    )
   )
 
 describe('the sheet of tiles', BROWSER_SUITE_OPTIONS, () => {
@@ -146,10 +150,52 @@ describe('the sheet of tiles', BROWSER_SUITE_OPTIONS, () => {
     assert.equal((await ana.items()).find(({ tipo }) => tipo === 'leite')?.local, 'Lidl')
   })
 
-  test('repeats the last trip, and offers to undo that on the list', async t => {
-    const { page, ana } = await openAfterTrip(t, ['arroz', '6 ovos'])
+  test('shows one state on both tiles of a regular', async t => {
+    const { page, ana } = await openAfterTrip(t, ['6 ovos'])
     await openSheet(page)
-    await clickButton(locateSheet(page), translateToPortuguese('usual.again', { count: 2 }))
+    await locateTile(page, 'ovos').tap()
+    await expectItemsOnServer(ana, ['6 ovos'])
+    assert.equal(await page.locator('.tile.added').count(), 2)
+    await page.locator('#tiles-dairy .added').tap()
+    await expectItemsOnServer(ana, [])
+    await expectMarked(page, [])
+  })
+
+  test('previews the last trip without scripts', async t => {
+    const { ana } = await openAfterTrip(t, ['arroz', 'velas', '6 ovos'])
+    const page = await openIsolatedPage(t, site, { as: ana, javaScriptEnabled: false })
+    await page.goto('/carrinho/habituais')
+    await page.getByText(translateToPortuguese('usual.again', { count: 3 })).click()
+    await page.getByRole('checkbox', { name: 'velas' }).uncheck()
+    await page.locator('.trip-actions button').click()
+    await expectItemsOnServer(ana, ['1 arroz', '6 ovos'])
+  })
+
+  test('marks what is listed in the last trip’s preview, and sends a choice that was made offline', async t => {
+    const { page, ana } = await openAfterTrip(t, WEEKLY_LIST)
+    await openSheet(page)
+    await locateTile(page, 'arroz').tap()
+    await locateRow(page, 'arroz').waitFor()
+    await page.context().setOffline(true)
+    await page.locator('.last-trip summary').tap()
+    await page.getByRole('checkbox', { name: `arroz ${translateToPortuguese('preview.js.listed')}` }).waitFor()
+    await clickButton(locateSheet(page), translateToPortuguese('preview.js.none'))
+    assert.ok(await page.locator('.trip-actions button').isDisabled())
+    await page.getByRole('checkbox', { name: '12 ovos' }).check()
+    await page.locator('.trip-actions button').tap()
+    await expectUnsentChangeCount(page, 1)
+    await page.context().setOffline(false)
+    await expectItemsOnServer(ana, ['1 arroz', '12 ovos'])
+  })
+
+  test('previews the last trip, adds what is chosen, and offers to undo that on the list', async t => {
+    const { page, ana } = await openAfterTrip(t, ['arroz', 'velas', '6 ovos'])
+    await openSheet(page)
+    await page.getByText(translateToPortuguese('usual.again', { count: 3 })).tap()
+    await page.getByRole('checkbox', { name: 'velas' }).uncheck()
+    assert.deepEqual([...(await findAxeViolations(page)), ...(await findSmallTapTargets(page))], [])
+    await expectItemsOnServer(ana, [])
+    await clickButton(locateSheet(page), `${translateToPortuguese('quick.add')} (2)`)
     await expectItemsOnServer(ana, ['1 arroz', '6 ovos'])
     await clickButton(page.locator('toast-region'), translateToPortuguese('undo.button'))
     await expectItemsOnServer(ana, [])
@@ -202,7 +248,7 @@ describe('the sheet of tiles', BROWSER_SUITE_OPTIONS, () => {
     await page.emulateMedia({ colorScheme: 'dark' })
     assert.deepEqual(await findAxeViolations(page, 'colours'), [])
     // Choosing a regular hides Done, and collapsing the regulars then hides the button that replaced it.
-    const summary = locateSheet(page).locator('summary')
+    const summary = locateSheet(page).locator('#tiles-manage summary')
     await summary.press('Enter')
     await locateSheet(page).getByRole('checkbox', { name: 'arroz' }).press('Space')
     await page.locator('.tile-forget').press('Tab')

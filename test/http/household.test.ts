@@ -189,7 +189,7 @@ forEachEngine('a household', engine => {
     await ana.buy('leite')
     assert.equal((await repeat()).status, 303)
     assert.deepEqual(await describeItems(ana), ['2kg arroz'])
-    assert.equal((await repeat({ until: 'x' })).status, 400)
+    assert.equal((await repeat({ trip: 'x' })).status, 400)
   })
 
   test('“same as last time” keeps each shop’s row, and takes no shop from a private list', async () => {

@@ -9,6 +9,7 @@ import { toProductKey } from '../../lists/aisles/product-key.ts'
 import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { formatItemAsQuickEntry } from '../../lists/quick-entry/format.ts'
+import { type Purchase, toPurchaseId } from '../../lists/suggestions/purchases.ts'
 import type { PurchasedItem } from '../../lists/suggestions/service.ts'
 import type { TileService, TileSheet } from '../../lists/suggestions/tile-service.ts'
 import type { TileProduct, TileSection } from '../../lists/suggestions/tiles.ts'
@@ -52,6 +53,14 @@ function presentTile(product: TileProduct, section: TileSection, sheet: TileShee
   }
 }
 
+const presentPurchase = (purchase: Purchase, { listedKeys }: TileSheet, language: Language) => ({
+  id: toPurchaseId(purchase),
+  name: purchase.name,
+  amount: formatItemQuantityLabel(purchase.thousandths, purchase.unit, language),
+  details: [...purchase.note.split('\n'), purchase.shop && `@${purchase.shop}`].filter(Boolean).join(' · '),
+  isListed: listedKeys.has(toProductKey(purchase.name))
+})
+
 /** Renders the sheet of tiles. It is a page of its own, which a list's script shows on top of the list. */
 export async function renderTileSheet(
   { itemService, tileService }: TileSheetDeps,
@@ -82,7 +91,7 @@ export async function renderTileSheet(
       .map(regular => ({ name: regular.name, entry: toEntry(regular, language) }))
       .sort((a, b) => a.name.localeCompare(b.name, language)),
     seen: Math.max(0, ...regulars.map(({ boughtAt }) => boughtAt)),
-    lastTripCount: sheet.lastTripCount,
+    lastTrip: sheet.lastTrip.map(purchase => presentPurchase(purchase, sheet, language)),
     search: searchForm.fields,
     query: state.query,
     shopQuery: state.shop === undefined ? '' : `?${new URLSearchParams({ loja: state.shop })}`,

@@ -20,6 +20,7 @@ import {
 import { MAX_QUICK_ENTRY_LINES, parseQuickEntryText } from '../../lists/quick-entry/entries.ts'
 import type { ParsedLine } from '../../lists/quick-entry/line.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
+import { toPurchaseId } from '../../lists/suggestions/purchases.ts'
 import { parseEpochMs } from '../../lists/suggestions/schema.ts'
 import { MAX_SHOWN_REGULARS } from '../../lists/suggestions/tiles.ts'
 import { badRequestError, nothingToUndoError } from '../../shared/errors.ts'
@@ -32,11 +33,14 @@ import { buildSheetUrl, parseSheetState, SHEET_PATH, toTileId, withAddedVersion 
  * Each `entry` is an item as a line of text. `seen` is when the latest of them was bought. `until` is the list's version
  * for repeating its last trip. `undo` is the version of a tile's addition, a colon and the product's name. `added`, `loja`
  * and `q` are the sheet's state. `offer` marks the buttons that release 1.1 showed on an empty list.
+ *
+ * With `trip` in place of `until`, only the purchases in `picked` are repeated; commas may join their ids. The name differs
+ * so that a server of release 1.2 rejects the request, and does not add the whole trip.
  */
 const usualForm: AnyFormDefinition = {
   fields: {},
-  hidden: ['operation', 'seen', 'until', 'offer', 'undo', 'added', 'loja', 'q'],
-  repeated: ['entry']
+  hidden: ['operation', 'seen', 'until', 'trip', 'offer', 'undo', 'added', 'loja', 'q'],
+  repeated: ['entry', 'picked']
 }
 
 interface UsualItemsDeps extends SuggestionRemovalDeps, TileSheetDeps {
@@ -173,11 +177,13 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
 
   scope.post(`${SHEET_PATH}/repetir`, options, async (request, reply) => {
     const fields = getFormBody(request)
-    const version = parseListVersion(fields.until)
+    const version = parseListVersion(fields.trip ?? fields.until)
     if (version === undefined) throw badRequestError('bad_field')
-    const purchases = await listSuggestionService.findLastTrip(request.db, request.list, version)
+    const trip = await listSuggestionService.findLastTrip(request.db, request.list, version)
+    const picked = parsePickedIds(fields)
+    const purchases = fields.trip === undefined ? trip : trip.filter(purchase => picked.has(toPurchaseId(purchase)))
     const items = purchases.map(({ name, thousandths, unit, shop, note }) => ({ name, thousandths, unit, shop, note }))
-    return addAndRespond(request, reply, items, { key: formIdempotencyKey(fields, 'last trip', version) })
+    return addAndRespond(request, reply, items, { key: formIdempotencyKey(fields, 'last trip', version, ...picked) })
   })
 
   scope.post(`${SHEET_PATH}/esquecer`, options, async (request, reply) => {
@@ -207,6 +213,9 @@ function describeAddedRegulars(items: readonly AddedItem[]): MessageDescriptor {
   const also: MessageDescriptor[] = kept > 0 ? [{ key: 'flash.manyKept', params: { count: kept } }] : []
   return { key: 'flash.filled', params: { count: listRowChanges(items).length }, also }
 }
+
+const parsePickedIds = ({ picked }: RawFormValues): Set<string> =>
+  new Set([picked].flat().flatMap(ids => (typeof ids === 'string' ? ids.split(',') : [])))
 
 const getEntryValues = ({ entry = [] }: RawFormValues): unknown[] => [entry].flat()
 

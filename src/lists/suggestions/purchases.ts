@@ -1,5 +1,6 @@
 // Reads what was bought on a list from its history, which every member can see anyway.
 
+import { hash } from 'node:crypto'
 import { DAY_MS } from '../../shared/time.ts'
 import type { Db } from '../../store/db-session.ts'
 import { toProductKey } from '../aisles/product-key.ts'
@@ -69,3 +70,7 @@ export function selectLastTrip(purchases: readonly Purchase[]): Purchase[] {
     [toProductKey(name), toUnitComparisonKey(unit), toShopsComparisonKey(shop)].join('\n')
   return [...new Map(trip.map(item => [toKey(item), item])).values()]
 }
+
+/** Identifies a purchase within a trip. Its position would not do: undoing a clear changes the trip. */
+export const toPurchaseId = ({ name, unit, shop }: Purchase): string =>
+  hash('sha256', JSON.stringify([name, unit, shop]), 'base64url').slice(0, 8)

@@ -46,7 +46,7 @@ export interface TileSheet {
   isVisibleToOthers: boolean
   sections: TileSection[]
   regulars: ItemSuggestion[]
-  lastTripCount: number
+  lastTrip: Purchase[]
   /** The keys of the products that are still to buy. */
   listedKeys: Set<string>
   /** By product key, the versions of the tiles' additions whose items are unchanged, and can be undone. */
@@ -165,7 +165,7 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
       return {
         ...(await (query === '' ? browse() : search())),
         isVisibleToOthers,
-        lastTripCount: selectLastTrip(past).length,
+        lastTrip: selectLastTrip(past),
         listedKeys: toOpenKeys(items),
         undoableVersions: new Map(added.map(({ name, version }) => [toProductKey(name), version]))
       }

@@ -8,6 +8,7 @@ import type { MessageKey } from '../../shared/texts.ts'
 import type { ItemListElement } from '../list/item-list.ts'
 import type { TileAdditions } from './tile-additions.ts'
 import type { TileSheetCopy, TileSheetSource } from './tile-sheet-source.ts'
+import { enhanceTripPreview, readTripFields } from './trip-preview.ts'
 
 /** A section is the current one from this distance below the top. */
 const SECTION_LEAD_PX = 60
@@ -48,7 +49,9 @@ export class TileDialog {
     sheet.addEventListener('click', event => this.onClick(event))
     sheet.addEventListener('submit', event => this.onSubmit(event))
     // What it opens is below the end of the sheet.
-    sheet.querySelector('details')?.addEventListener('toggle', ({ target }) => (target as Element).scrollIntoView())
+    sheet
+      .querySelector('#tiles-manage details')
+      ?.addEventListener('toggle', ({ target }) => (target as Element).scrollIntoView())
     list.addEventListener('items-changed', this.onListChange)
     this.toastObserver.observe(querySelectorOrThrow(document, 'toast-region'), { childList: true })
     this.onListChange()
@@ -72,6 +75,8 @@ export class TileDialog {
     title.replaceWith(Object.assign(createElement('h2', '', title.firstChild?.textContent ?? ''), { id: title.id }))
     const done = querySelectorOrThrow(sheet, '.tile-foot a')
     done.replaceWith(createElement('button', 'tile-done', done.textContent ?? ''))
+    const tripPreview = sheet.querySelector('.last-trip')
+    if (tripPreview) enhanceTripPreview(tripPreview, this.deps.copy)
     this.status.className = ''
     this.say('tiles.hint')
     const token = querySelectorOrThrow<HTMLInputElement>(document, '[name="csrf_token"]').value
@@ -103,6 +108,8 @@ export class TileDialog {
       tile.setAttribute('aria-pressed', String(state !== 'absent'))
       tile.classList.toggle('added', state === 'added')
     }
+    for (const row of this.sheet.querySelectorAll('.last-trip label'))
+      querySelectorOrThrow(row, 'small').hidden = additions.getState(readText(row, 'bdi')) === 'absent'
   }
 
   private onClick(event: MouseEvent): void {
@@ -120,7 +127,7 @@ export class TileDialog {
 
   private onSubmit(event: Event): void {
     const form = event.target as HTMLFormElement
-    if (form.matches('.tile-repeat')) {
+    if (form.action.endsWith('/repetir')) {
       event.preventDefault()
       void this.repeatLastTrip(form)
     } else this.requireConnection(event)
@@ -191,8 +198,8 @@ export class TileDialog {
   /** Closes the sheet, so that the list shows the result with its Undo button. */
   private async repeatLastTrip(form: HTMLFormElement): Promise<void> {
     const { list } = this.deps
-    const fields = { until: querySelectorOrThrow<HTMLInputElement>(form, '[name="until"]').value }
-    const content = { action: 'habituais/repetir', fields, name: readText(form, 'button') }
+    const name = readText(this.sheet, '.last-trip summary, .tile-repeat button')
+    const content = { action: 'habituais/repetir', fields: readTripFields(form), name }
     this.close()
     const entry = await list.changes.submit(createOutboxEntry({ ...list.entryTarget, ...content }))
     if (!entry?.outcome) return
