@@ -113,3 +113,24 @@ export async function setBrowserFontSize(page: Page, percent: number): Promise<v
   const size = Math.round((16 * percent) / 100)
   await devtools.send('Page.setFontSizes', { fontSizes: { standard: size, fixed: size } })
 }
+
+/** Returns the words and numbers that are split across lines. Longer words than `maxLength` may not fit any line. */
+export const findBrokenWords = (page: Page, maxLength = 13): Promise<string[]> =>
+  page.locator('body *:not(textarea, code, code *)').evaluateAll(
+    (elements, limit) =>
+      elements
+        .filter(element => element.checkVisibility() && !element.closest('.unseen, .compact p, [inert]'))
+        .flatMap(element => [...element.childNodes].filter(node => node.nodeType === node.TEXT_NODE))
+        .flatMap(node =>
+          [...node.data.matchAll(/\p{L}+|\d+(?:[.,]\d+)*/gu)].flatMap(({ 0: word, index }) => {
+            const range = node.ownerDocument.createRange()
+            range.setStart(node, index)
+            range.setEnd(node, index + word.length)
+            const lines = new Set([...range.getClientRects()].map(({ top }) => Math.round(top)))
+            // An e-mail address or a URL has to break somewhere.
+            const isBroken = lines.size > 1 && word.length <= limit && !/\S[@/]\S{6}/.test(node.data)
+            return isBroken ? `${word} in ${node.parentElement.cloneNode().outerHTML}` : []
+          })
+        ),
+    maxLength
+  )
