@@ -1,7 +1,7 @@
 import { createHmac, hkdfSync, timingSafeEqual } from 'node:crypto'
 
 /** Each purpose has its own signing key, so that a signature for one is not valid for another. */
-type SigningPurpose = 'session' | 'form' | 'flash' | 'known' | 'openid' | 'hint'
+type SigningPurpose = 'session' | 'form' | 'flash' | 'known' | 'openid' | 'hint' | 'guest undo'
 
 /** Derives one signing key per secret for this purpose. The first key signs, and all keys verify. */
 export const deriveSigningKeys = (purpose: SigningPurpose, secrets: string[]): Buffer[] =>

@@ -128,8 +128,9 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
       await page.getByText(translateToPortuguese('flash.goneOne', { type })).waitFor()
       await page.getByRole('button', { name: translateToPortuguese('undo.button') }).click()
       await page.getByText(translateToPortuguese('undo.done')).waitFor()
-      await expectListRows(page, untickedRows)
-      await eventually(async () => assert.equal(await locateItemCheckbox(page, type).isChecked(), false))
+      const isTicked = action === 'ticked'
+      await expectListRows(page, isTicked ? ['5 Pão Mercado', '5 Sal Mercado', '✓ Leite 5 · Mercado'] : untickedRows)
+      await eventually(async () => assert.equal(await locateItemCheckbox(page, type).isChecked(), isTicked))
     })
   }
 

@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import type { ListAccess, MemberRole } from '../../src/lists/access.ts'
 import type { ListChangeEvent } from '../../src/lists/changes/change-log.ts'
 import { isSuccess } from '../../src/lists/changes/results.ts'
+import { createHistoryService } from '../../src/lists/history/service.ts'
 import { createItemService } from '../../src/lists/items/service.ts'
 import { createSharingService } from '../../src/lists/sharing/service.ts'
 import { buildItem, createListHelpers } from '../helper/list-services.ts'
@@ -28,6 +29,16 @@ forEachEngine('a guest', engine => {
     assert.equal(await revoke(), true)
     assert.equal((await deviceB.itemService.addItems(deviceB.db, guest, [buildItem('Sal')])).status, 'listNotFound')
     assert.deepEqual(await describeItems(access), ['Pão 2', 'Leite 2'])
+  })
+
+  test('cannot undo an addition once the link is revoked, even with access granted before that', async () => {
+    const { access } = await createAccountWithItems('Leite')
+    const { guest, revoke } = await admitGuest(access, 'writer')
+    const added = await deviceA.itemService.addItems(deviceA.db, guest, [buildItem('Pão')])
+    assert.ok(isSuccess(added))
+    await revoke()
+    const result = await createHistoryService(site.stores[0]).undo(deviceA.db, guest, added.version)
+    assert.equal(result.status, 'listNotFound')
   })
 
   test('cannot write with a read-only link, or to another list', async () => {

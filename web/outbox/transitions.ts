@@ -15,9 +15,9 @@ function hasPresentItem(json: JsonObject): boolean {
 
 /** Whether the user has to read the outcome or decide something, for which a toast is not enough. */
 function needsAttention({ action, hasWaited }: OutboxEntry, { isAccepted, json }: OutboxEntryOutcome): boolean {
-  const { status, deleted, quantityDropped, quantityRaised } = json
+  const { status, deleted, quantityDropped, quantityRaised, alreadyTicked } = json
   const { removed, kept } = json as Record<string, unknown[] | undefined>
-  if (!isAccepted || quantityDropped === true || quantityRaised === true || kept?.length) return true
+  if (!isAccepted || quantityDropped === true || quantityRaised === true || alreadyTicked || kept?.length) return true
   // The list was already as the user wanted it. Like a doubt, that needs a notice only if the user is no longer watching.
   const wasUnnecessary = status === 'again' || deleted === false || removed?.length === 0 || hasPresentItem(json)
   const isEditWithOffer = action.startsWith('artigo/') && json.action !== undefined

@@ -14,6 +14,8 @@ export interface Confirmation {
   undoVersion?: number | undefined
   /** The path of the list that has that change, if it is not the request's list. */
   undoBase?: string
+  /** Further fields that Undo posts. */
+  undoFields?: Record<string, string> | undefined
   /** The default is `success` if there is an Undo, and otherwise `info`. */
   kind?: FlashMessage['kind']
   /** Further buttons, the most urgent first. */
@@ -29,7 +31,7 @@ export interface Confirmation {
 /** Redirects a browser to a page that shows the confirmation, or sends it as JSON. */
 export function sendConfirmation(reply: FastifyReply, confirmation: Confirmation): unknown {
   const { request } = reply
-  const { message, undoVersion, undoBase, kind, buttons = [], redirectTo, json, isCreated } = confirmation
+  const { message, undoVersion, undoBase, undoFields, kind, buttons = [], redirectTo, json, isCreated } = confirmation
   const [action, ...moreActions] = buttons.filter(button => button !== undefined).slice(0, MAX_BUTTONS)
   const hasUndo = undoVersion !== undefined
   return sendRedirect(reply, {
@@ -37,7 +39,9 @@ export function sendConfirmation(reply: FastifyReply, confirmation: Confirmation
     flash: {
       kind: kind ?? (hasUndo ? 'success' : 'info'),
       ...message,
-      ...(hasUndo && { undo: { path: `${undoBase ?? request.list.base}/anular`, version: undoVersion } }),
+      ...(hasUndo && {
+        undo: { path: `${undoBase ?? request.list.base}/anular`, version: undoVersion, fields: undoFields }
+      }),
       ...(action && { action }),
       ...(moreActions.length > 0 && { moreActions })
     },

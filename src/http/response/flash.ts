@@ -39,8 +39,8 @@ export type FlashButtonLabel = Pick<FlashActionButton, 'key' | 'params'>
 
 export interface FlashMessage extends MessageDescriptor {
   kind: 'success' | 'info' | 'error'
-  /** The version of the change that was made, and the path that undoes it. */
-  undo?: { path: string; version: number }
+  /** The version of the change that was made, the path that undoes it, and further fields to post there. */
+  undo?: { path: string; version: number; fields?: Record<string, string> | undefined }
   /** A follow-up action to offer. JSON responses carry it as `action`. */
   action?: FlashActionButton
   /** Less urgent actions. JSON responses carry them as `moreActions`. */

@@ -157,7 +157,13 @@ function toFlashView(flash: FlashMessage, t: TranslateFunction) {
     ...getFlashButtons(flash).map(action => ({ ...translateFlashButton(t, action), isUndo: false })),
     ...(undo ? [{ text: t('undo.button'), path: undo.path, name: 'version', value: undo.version, isUndo: true }] : [])
   ]
-  return { kind, text: translateMessage(t, flash), actions, operation: generateRandomId() }
+  return {
+    kind,
+    text: translateMessage(t, flash),
+    actions,
+    undoFields: undo?.fields ?? {},
+    operation: generateRandomId()
+  }
 }
 
 const perLanguage = <T>(create: (language: Language) => T): Record<Language, T> => ({

@@ -140,6 +140,15 @@ export const itemTexts: Translations<typeof pt> = {
   'flash.goneElsewhere': '“{type}” is no longer on this list: it was moved to another one meanwhile.',
   'flash.goneMany':
     'Those {count} items are no longer on the list: they were taken off meanwhile, perhaps on another device.',
+  'flash.alreadyTicked': {
+    one: '{who} already has “{names}” in their basket.',
+    other: '{who} already has these in their basket: {names}.'
+  },
+  'flash.alreadyBought': {
+    one: '{who} has already bought “{names}”.',
+    other: '{who} has already bought these: {names}.'
+  },
+  'guest.js.undoOffline': 'Undo needs a connection. Try again when you’re connected.',
   'guest.title': 'Shopping list',
   'pending.title': 'Save what you ticked?',
   'pending.text': 'The session had ended when you sent it, and nothing has changed on the list yet.',

@@ -144,6 +144,12 @@ export const itemTexts: Translations<typeof pt> = {
   'flash.goneElsewhere': '«{type}» ya no está en esta lista: se ha movido entretanto a otra.',
   'flash.goneMany':
     'Esos {count} artículos ya no están en la lista: se han quitado entretanto, quizá en otro dispositivo.',
+  'flash.alreadyTicked': {
+    one: '{who} ya tiene «{names}» en su cesta.',
+    other: '{who} ya tiene en su cesta: {names}.'
+  },
+  'flash.alreadyBought': { one: '{who} ya ha comprado «{names}».', other: '{who} ya ha comprado: {names}.' },
+  'guest.js.undoOffline': 'Para deshacer hace falta conexión. Vuelve a intentarlo cuando la tengas.',
   'guest.title': 'Lista de la compra',
   'pending.title': '¿Guardar lo que has marcado?',
   'pending.text': 'La sesión había terminado cuando lo enviaste, y en la lista todavía no ha cambiado nada.',

@@ -9,12 +9,12 @@ import type { ChangeWithAuthor } from './queries.ts'
 /** An open page that has missed more than this learns only that the list changed. */
 const SCAN_LIMITS = { maxRows: 200, maxSize: 200_000, maxChangeSize: 200_000 }
 
-type ItemEventKind = 'added' | 'removed' | 'ticked' | 'edited'
+type ItemEventKind = 'added' | 'restored' | 'removed' | 'ticked' | 'edited'
 
 interface ItemEventAuthor extends ChangeAuthor {
   version: number
   itemId: number
-  /** `ticked` includes unticking. */
+  /** `ticked` includes unticking. A restored item is also `added`, which is all that pages up to release 1.2 know. */
   kind: ItemEventKind
 }
 
@@ -26,8 +26,8 @@ export function formatAuthorName(t: TranslateFunction, { accountId, who }: Chang
   return who === null ? t('news.somebody') : getFirstName(who)
 }
 
-function getEventKinds({ before, after }: ItemChange): ItemEventKind[] {
-  if (before === null) return ['added']
+function getEventKinds({ before, after }: ItemChange, isUndo: boolean): ItemEventKind[] {
+  if (before === null) return isUndo ? ['added', 'restored'] : ['added']
   if (after === null) return ['removed']
   return [...new Set(Object.keys(after).map((field): ItemEventKind => (field === 'doneAt' ? 'ticked' : 'edited')))]
 }
@@ -41,9 +41,13 @@ export async function findItemEventAuthors(
 ): Promise<ItemEventAuthor[]> {
   const latest = new Map<string, ItemEventAuthor>()
   const search = { after: since, before: list.version + 1, ...SCAN_LIMITS }
-  for await (const { version, accountId, who, detail } of history.iterateBackwards(db, list.id, search)) {
+  for await (const { version, accountId, who, detail, kind: changeKind } of history.iterateBackwards(
+    db,
+    list.id,
+    search
+  )) {
     for (const item of detail.items.filter(isEffectiveChange)) {
-      for (const kind of getEventKinds(item)) {
+      for (const kind of getEventKinds(item, changeKind === 'undo')) {
         const key = `${kind} ${item.id}`
         if (!latest.has(key)) latest.set(key, { itemId: item.id, kind, version, accountId, who })
       }

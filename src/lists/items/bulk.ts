@@ -1,6 +1,6 @@
 import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
-import type { ListAccess } from '../access.ts'
+import { GUEST_ACTOR_ID, type ListAccess } from '../access.ts'
 import {
   createChangeRequest,
   failsVersionPrecondition,
@@ -12,10 +12,18 @@ import {
   type ChangeDetail,
   filterItemRefsInChange,
   filterItemRefsNotInChange,
-  type ItemChange
+  type ItemChange,
+  isEffectiveChange
 } from '../changes/diff.ts'
 import { type Item, listWriter } from '../changes/list-writer.ts'
-import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
+import {
+  type ChangeApplied,
+  type ChangeRejected,
+  isSuccess,
+  type NothingToDoResult,
+  toChangeResult
+} from '../changes/results.ts'
+import { type EarlierTick, findEarlierTicks } from '../history/earlier-ticks.ts'
 import type { ItemRef } from '../ids.ts'
 import { ALL_SHOPS } from '../layout/layout.ts'
 import { learnAisleOrder } from '../layout/learning.ts'
@@ -32,20 +40,29 @@ export interface StrictBulkChangeOption {
   strict?: boolean
 }
 
+export interface TickReport {
+  missing: number[]
+  /** The items that this change ticked, as they were before. A retry leaves out those that have changed since. */
+  ticked: Item[]
+  /** The ticks that others had made first. Guests cannot be told apart, so for a guest every tick is another's. */
+  doubleTicks: EarlierTick[]
+  namesById: Map<number, string>
+  hasChanged: boolean
+}
+
 /** Creates the operations that tick, remove or clear any number of items as one change. */
-export function createBulkItemOperations({ changes }: ListStore) {
+export function createBulkItemOperations({ changes, history }: ListStore) {
   return {
     /**
      * Ticks the items in `done` and unticks those in `open`. An item already in that state is left alone, as two users
-     * may tick the same item. `ticked` has the items that this change ticked, as they were before; a retry leaves out
-     * those that have changed since.
+     * may tick the same item.
      */
     async tick(
       db: DbSession,
       list: ListAccess,
       { done = [], open = [] }: { done?: readonly number[]; open?: readonly number[] },
       key?: string
-    ): Promise<ChangeApplied<{ missing: number[]; ticked: Item[] }> | ChangeRejected> {
+    ): Promise<ChangeApplied<TickReport> | ChangeRejected> {
       const changeRequest = createChangeRequest(list.actorId, key, 'tick', list.id, done.join(), open.join())
       const ids = [...new Set([...done, ...open])]
       let found: Item[] = []
@@ -56,12 +73,20 @@ export function createBulkItemOperations({ changes }: ListStore) {
           detail: { items: await listWriter.tickAll(tx, list, found, { done, at: changeRequest.at }) }
         }
       })
+      const earlierTicks = isSuccess(outcome) ? await findEarlierTicks({ history }, db, outcome, done) : []
       return toChangeResult(outcome, ({ detail, version }) => {
         const tickedIds = new Set(
           detail.items.flatMap(({ id, before, after }) => (after?.doneAt && !before?.doneAt ? id : []))
         )
-        const ticked = found.filter(item => tickedIds.has(item.id) && item.version <= version)
-        return { missing: filterItemRefsNotInChange(ids, detail), ticked }
+        return {
+          missing: filterItemRefsNotInChange(ids, detail),
+          ticked: found.filter(item => tickedIds.has(item.id) && item.version <= version),
+          doubleTicks: earlierTicks.filter(
+            ({ accountId }) => accountId !== list.actorId || accountId === GUEST_ACTOR_ID
+          ),
+          namesById: new Map(found.map(({ id, name }) => [id, name])),
+          hasChanged: detail.items.some(isEffectiveChange)
+        }
       })
     },
 

@@ -58,6 +58,7 @@ const ROUTES_BY_ACCESS = {
     GET POST /convite/:token
     GET POST /p/:token
     GET /p/:token/eventos
+    POST /p/:token/anular
     POST /p/:token/marcar
     GET POST /recuperar/:token`,
   'signed in': `

@@ -5,7 +5,7 @@ import type { AuthoredKind } from './remote-changes.ts'
 
 interface ChangeAuthor {
   id: string
-  kind: AuthoredKind
+  kind: AuthoredKind | 'restored'
   version: number
   /** Empty for the user's own account. */
   who: string
@@ -26,7 +26,7 @@ export function createAuthorFinder(page: Document, ownEntries: readonly OutboxEn
   const ownVersions = new Set(ownEntries.map(getOutboxEntryListVersion))
   // A change may be saved before its response arrives.
   const mayBeOwn = ({ version }: ChangeAuthor) => ownVersions.has(version) || ownEntries.some(isPendingOutboxEntry)
-  return (id: string, kind: AuthoredKind): string | undefined => {
+  return (id: string, kind: ChangeAuthor['kind']): string | undefined => {
     const author = byChange.get(`${kind} ${id}`)
     return author && (author.who !== '' || !mayBeOwn(author)) ? author.who : undefined
   }

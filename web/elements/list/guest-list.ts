@@ -22,19 +22,21 @@ const SEND_TIMEOUT_MS = 3_000
 const showFieldError = (text: string): void => setElementTextIfChanged(document.getElementById('e-entry'), text)
 
 /** Removes an added text from the field, shows the message of the server's page, and renews the idempotency key. */
-function showAdditionResult(page: Document, text: string): void {
+function showFormResult(page: Document, text: string): void {
   const field = querySelectorOrThrow<HTMLInputElement>(document, '#f-entry')
   if (field.value.startsWith(text)) field.value = field.value.slice(text.length)
   for (const name of ['aria-invalid', 'aria-describedby']) field.removeAttribute(name)
   showFieldError('')
   document.querySelector('.summary')?.remove()
   querySelectorOrThrow(document, 'toast-region').replaceChildren(...querySelectorOrThrow(page, 'toast-region').children)
-  querySelectorOrThrow<HTMLInputElement>(document, '[name="operation"]').value = generateIdempotencyKey()
+  // After an undo, the field may hold an addition that still has to be retried with its key.
+  if (text !== '')
+    querySelectorOrThrow<HTMLInputElement>(document, 'main > form [name="operation"]').value = generateIdempotencyKey()
 }
 
 /** The list as shown to a guest. Ticks go through the outbox. */
 class GuestList extends PollingListElement {
-  private isAdding = false
+  private isPosting = false
   private copy!: RenderedListStamp
 
   connectedCallback(): void {
@@ -44,14 +46,8 @@ class GuestList extends PollingListElement {
     this.closest('form')?.classList.add('saves-ticks')
     attachKeyboardNavigation(this)
     for (const box of this.checkboxes) if (box.checked !== box.defaultChecked) this.tick(box)
-    this.closest('form')?.addEventListener('submit', event => {
-      event.preventDefault()
-      if (this.isAdding) return
-      this.isAdding = true
-      void this.add(event.target as HTMLFormElement).finally(() => {
-        this.isAdding = false
-      })
-    })
+    this.handleSubmit(this.closest('form'), form => this.add(form))
+    this.handleSubmit(document.querySelector('toast-region'), form => this.undoAddition(form))
     onOutboxChange(() => this.showOutbox())
     void pruneCompletedOutboxEntries(this.copy)
     this.startPolling()
@@ -59,6 +55,17 @@ class GuestList extends PollingListElement {
       onUpdate: ({ version }) => {
         if (version !== this.copy.version) this.catchUp()
       }
+    })
+  }
+
+  private handleSubmit(target: Element | null, post: (form: HTMLFormElement) => Promise<void>): void {
+    target?.addEventListener('submit', event => {
+      event.preventDefault()
+      if (this.isPosting) return
+      this.isPosting = true
+      void post(event.target as HTMLFormElement).finally(() => {
+        this.isPosting = false
+      })
     })
   }
 
@@ -92,18 +99,32 @@ class GuestList extends PollingListElement {
     const { entry = '' } = fields
     const earlier = await this.findUnsentTick(entry)
     if (earlier) return showFieldError(t('list.js.tickFirst', { type: earlier.name }))
+    await this.post(form, fields, t('list.js.needsConnection'))
+  }
+
+  private async undoAddition(form: HTMLFormElement): Promise<void> {
+    const { name, value } = querySelectorOrThrow<HTMLButtonElement>(form, 'button')
+    // `submitForErrorPage` submits the form without its button.
+    if (!form.querySelector(`input[name="${name}"]`))
+      form.append(Object.assign(document.createElement('input'), { type: 'hidden', name, value }))
+    await this.post(form, readFormElementValues(form), t('guest.js.undoOffline'))
+    if (document.activeElement === document.body) document.getElementById('f-entry')?.focus()
+  }
+
+  /** Posts a form, and shows the message and the list of the page that the server responds with. */
+  private async post(form: HTMLFormElement, fields: Record<string, string>, offlineText: string): Promise<void> {
     const requestedAt = Date.now()
-    const response = await fetchBufferedWithTimeout(this.basePath, {
+    const response = await fetchBufferedWithTimeout(form.action, {
       method: 'POST',
       headers: { accept: 'text/html' },
       body: new URLSearchParams(fields),
       timeoutMs: TIMEOUT_MS
     })
-    if (!response || !isOwnAppHtmlResponse(response)) return showFieldError(t('list.js.needsConnection'))
+    if (!response || !isOwnAppHtmlResponse(response)) return showFieldError(offlineText)
     const page = parseHtmlPage(response.text)
     const fresh = page.querySelector('guest-list')
     if (!response.ok || !fresh) return this.submitForErrorPage(form)
-    showAdditionResult(page, entry)
+    showFormResult(page, fields.entry ?? '')
     this.show(fresh, requestedAt)
   }
 
@@ -116,7 +137,7 @@ class GuestList extends PollingListElement {
     return find()
   }
 
-  /** Repeats a rejected addition as a navigation, which shows the server's page with the reason and the text. */
+  /** Repeats a rejected form as a navigation, which shows the server's page with the reason and the text. */
   private submitForErrorPage(form: HTMLFormElement): void {
     const inputs = Array.from(this.querySelectorAll('input'))
     for (const input of inputs) input.disabled = true
@@ -154,7 +175,7 @@ class GuestList extends PollingListElement {
     this.copy = this.toListCopy(fresh, requestedAt)
     this.applyOutbox(fresh)
     // A guest does not get the members' names. The guest's own ticks are already in the rows.
-    const findAuthor = this.isAdding ? undefined : () => ''
+    const findAuthor = this.isPosting ? undefined : () => ''
     // Most polls change nothing, and then leave the elements alone.
     if (fresh.innerHTML !== this.innerHTML) {
       showFreshRows(this, fresh, findAuthor, () => this.replaceChildren(...fresh.childNodes))
@@ -165,7 +186,7 @@ class GuestList extends PollingListElement {
   }
 
   protected get holdMs(): number {
-    return this.isAdding ? TAP_PAUSE_MS : this.taps.remainingMs
+    return this.isPosting ? TAP_PAUSE_MS : this.taps.remainingMs
   }
 
   get ownEntries(): OutboxEntry[] {

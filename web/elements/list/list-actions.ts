@@ -8,7 +8,7 @@ import {
   type OutboxEntry,
   type OutboxEntryContent
 } from '../../outbox/entry.ts'
-import { getRowStatesToUndoEntry } from '../../outbox/optimistic-row-states.ts'
+import { getOptimisticRowUpdates, getRowStatesToUndoEntry } from '../../outbox/optimistic-row-states.ts'
 import { hasMemoryOnlyOutboxEntries, pageOutbox, pageOutboxStore } from '../../outbox/page-outbox.ts'
 import type { JsonObject } from '../../shared/request.ts'
 import { t } from '../../shared/texts.ts'
@@ -234,12 +234,14 @@ export class ListUserActionHandler {
 
   /**
    * Undoes an entry, whether or not it was sent. With `version`, undoes that change by another user to the entry's item
-   * instead.
+   * instead, and saves the tick that it had prevented.
    */
   async undo(entry: OutboxEntry, version = getOutboxEntryListVersion(entry)): Promise<void> {
     this.undoable.delete(entry.key)
-    const after = getRowStatesToUndoEntry(entry)
-    const fields = { version: String(version ?? entry.key) }
+    const isLostTick = entry.action === 'marcar' && entry.outcome?.isAccepted === false
+    const { done = '', open = '' } = entry.fields
+    const after = isLostTick ? getOptimisticRowUpdates(entry) : getRowStatesToUndoEntry(entry)
+    const fields = { version: String(version ?? entry.key), ...(isLostTick && { then_done: done, then_open: open }) }
     const name = `${t('undo.button')}: ${entry.name}`
     const { list, rows } = entry
     const undoing = this.send({ list, action: 'anular', fields, name, after, ...(rows && { rows }) })
@@ -279,7 +281,8 @@ export class ListUserActionHandler {
     }
     const show = async () => document.querySelector<HTMLElement>(`#questions [data-keys="${key}"] button`)?.focus()
     const text = t('list.js.seeNotice', { type: getNoticeSubject(entry) })
-    showToast(text, 'info', this.findUndo(entry), [{ text: t('list.js.show'), onClick: show }])
+    if (outcome?.json.alreadyTicked) showToast(refusal, 'info')
+    else showToast(text, 'info', this.findUndo(entry), [{ text: t('list.js.show'), onClick: show }])
   }
 
   /** Shows a toast for an accepted entry, with Undo and the buttons that the server offers. */
@@ -340,7 +343,7 @@ export class ListUserActionHandler {
     if (settled?.refusal === undefined) return settled
     this.reportNotice(settled)
     // A tick was saved, and its neighbours must not move under the next tap.
-    if (!settled.outcome?.json.quantityRaised) await this.list.refreshNow()
+    if (settled.action !== 'marcar' || !settled.outcome?.isAccepted) await this.list.refreshNow()
     return undefined
   }
 }

@@ -49,7 +49,7 @@ const EDITABLE_FIELDS = [
 export function findRemoteChanges(
   before: ItemSnapshot,
   after: ItemSnapshot,
-  findAuthor: (id: string, kind: AuthoredKind) => string | undefined
+  findAuthor: (id: string, kind: AuthoredKind | 'restored') => string | undefined
 ): RemoteChange[] {
   const changes: RemoteChange[] = []
   const add = (authored: AuthoredKind, item: DisplayedItem, details: Partial<RemoteChange> = {}) => {
@@ -58,7 +58,8 @@ export function findRemoteChanges(
   }
   for (const [id, item] of after) {
     const earlier = before.get(id)
-    if (!earlier) add(item.isTicked ? 'ticked' : 'added', item)
+    if (!earlier && !item.isTicked && findAuthor(id, 'restored')) add('added', item, { kind: 'unticked' })
+    else if (!earlier) add(item.isTicked ? 'ticked' : 'added', item)
     else if (earlier.isTicked !== item.isTicked) add('ticked', item, item.isTicked ? {} : { kind: 'unticked' })
     else if (EDITABLE_FIELDS.some(field => earlier[field] !== item[field])) add('edited', item, { earlier })
   }

@@ -115,6 +115,8 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
   }
   const createDismissButton = (text: string) => createButton(text, () => pageOutbox.discard([entry]))
 
+  if (outcome?.json.alreadyTicked)
+    return createLine('', refusal ?? '', [entry], createDismissButton(t('list.js.forget')))
   const conflict = describeConflicts(entry)
   if (conflict && changes) {
     const overwrite = createResolveButton(t('list.js.keepYours'), () => changes.overwrite(entry, conflict.overwrite))

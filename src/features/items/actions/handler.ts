@@ -14,7 +14,7 @@ import { parseNumericId } from '../../../lists/ids.ts'
 import type { ItemService, OutdatedButton } from '../../../lists/items/service.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 import type { RawFormValues } from '../../../shared/form-schema.ts'
-import { saveTicksSentWithOtherAction } from '../forms/checkboxes.ts'
+import { saveTicksSentWithOtherAction, type Ticks } from '../forms/checkboxes.ts'
 import { buildListUrlWithDraft } from '../forms/filter.ts'
 import { itemRowButtonsForm } from '../forms/row-forms.ts'
 import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
@@ -38,8 +38,8 @@ export type ActionResult =
   | ({ status: 'nothingToDo' } & Confirmation)
   // Returns to the page without a message.
   | { status: 'ignored' }
-  // Tells the user who removed these items meanwhile.
-  | { status: 'itemsRemoved'; ids: readonly number[]; json: ActionJson }
+  // Tells the user who removed these items meanwhile. Restoring them saves `ticks`.
+  | { status: 'itemsRemoved'; ids: readonly number[]; ticks?: Ticks; json: ActionJson }
   | OutdatedButton
   | { status: Exclude<ServiceRejectionReason, 'nothingToDo'> }
 
@@ -107,7 +107,7 @@ function respond(
     case 'ignored':
       return reply.redirect(redirectTo, 303)
     case 'itemsRemoved':
-      return respondItemsAlreadyRemoved(historyService, request, reply, result.ids, result.json)
+      return respondItemsAlreadyRemoved(historyService, request, reply, result.ids, result.json, result.ticks)
     case 'outdated': {
       // Clients know this rejection as `overtaken`, and texts call an item's name `type`.
       const params = { type: result.name }

@@ -18,18 +18,20 @@ export const tickAction = defineListAction({
       return { ...result, message: { key: 'flash.nothingTicked' }, json: message => ({ status: 'applied', message }) }
     }
     if (!isSuccess(result)) return result
-    const { status, version, missing, requestedIds } = result
-    if (missing.length === requestedIds.length)
-      return { status: 'itemsRemoved', ids: missing, json: { status, missing } }
+    const { status, version, missing, ticks, hasChanged } = result
+    const isDouble = result.doubleTicks.length > 0
+    if (!isDouble && missing.length === ticks.done.length + ticks.open.length)
+      return { status: 'itemsRemoved', ids: missing, ticks, json: { status, missing } }
+    const json = (message: string) => ({ status, missing, version, ...(isDouble && { alreadyTicked: true, message }) })
     const offer = await buildKeepRestOffer(historyService, request, result)
-    if (!offer) return { ...result, json: () => ({ status, missing, version }) }
+    if (!offer) return { ...result, undoVersion: hasChanged ? version : undefined, json }
     // The script has its own text for the tick.
     const offerText = translateMessage(getRequestTranslator(request), offer.message)
     return {
       ...result,
       message: appendMessages(result.message, [offer.message]),
       buttons: [offer.action],
-      json: () => ({ status, missing, version, quantityRaised: true, message: offerText })
+      json: message => ({ quantityRaised: true, message: offerText, ...json(message) })
     }
   }
 })

@@ -1,34 +1,54 @@
 import { getRequestLanguage } from '../../../http/request/language.ts'
+import { formIdempotencyKey } from '../../../http/response/form-actions.ts'
 import { appendMessages, type Language, type MessageDescriptor } from '../../../i18n/index.ts'
 import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../lists/amounts/quantity.ts'
 import type { ItemChange } from '../../../lists/changes/diff.ts'
-import { isSuccess } from '../../../lists/changes/results.ts'
-import { parseListVersion } from '../../../lists/ids.ts'
+import { type ChangeApplied, isSuccess } from '../../../lists/changes/results.ts'
+import { parseListVersion, parseNumericIds } from '../../../lists/ids.ts'
 import type { Item } from '../../../lists/items/service.ts'
 import { nothingToUndoError } from '../../../shared/errors.ts'
-import { saveTicksSentWithOtherAction } from '../forms/checkboxes.ts'
+import { rawValue } from '../../../shared/form-schema.ts'
+import { saveTicks, saveTicksSentWithOtherAction } from '../forms/checkboxes.ts'
 import { getRowButtonIdempotencyKey } from '../forms/row-forms.ts'
-import { defineListAction } from './handler.ts'
+import { type ActionResult, defineListAction } from './handler.ts'
 
+/** Undoes a change. `then_done` and `then_open` are the ticks that failed because it had removed their items. */
 export const undoAction = defineListAction({
   path: 'anular',
   savesTicks: true,
   config: { readsHistory: true },
-  parse: ({ fields }) => parseListVersion(fields.version),
-  async run({ historyService, itemService, request, db, list, fields }, version) {
+  parse({ fields }) {
+    const version = parseListVersion(fields.version)
+    const [done, open] = ['then_done', 'then_open'].map(name =>
+      parseNumericIds(rawValue(fields, name).split(',').filter(Boolean))
+    )
+    return version !== undefined && done && open ? { version, ticks: { done, open } } : undefined
+  },
+  async run({ historyService, itemService, request, db, list, fields }, { version, ticks }) {
     const result = await historyService.undo(db, list, version, getRowButtonIdempotencyKey(fields, 'undo', version))
+    // The items are also back if the change was undone before, as for another of its items.
+    const isRestored = isSuccess(result) || result.status === 'undone'
+    const saved = isRestored
+      ? await saveTicks(itemService, request, ticks, formIdempotencyKey(fields, 'tick restored', version))
+      : undefined
+    const tick = saved && isSuccess(saved) && saved.namesById.size > 0 ? saved : undefined
     // The checkboxes are saved after the undo, so that a box that was pressed since wins over it.
     const tickNotices = await saveTicksSentWithOtherAction(itemService, request)
     if (result.status === 'notFound') throw nothingToUndoError()
-    if (!isSuccess(result)) return result
-    const summary = await buildUndoMessage(result, getRequestLanguage(request), id => itemService.find(db, list, id))
-    return {
-      ...result,
+    const confirm = ({ status, version }: ChangeApplied, summary: MessageDescriptor): ActionResult => ({
+      status,
+      version,
       message: appendMessages(summary, tickNotices),
       kind: 'success',
       undoVersion: undefined,
-      json: message => ({ status: result.status, message, change: result.version })
-    }
+      json: message => ({ status, message, change: version })
+    })
+    if (!isSuccess(result)) return tick ? confirm(tick, tick.message) : result
+    const rest = { ...result, items: result.items.filter(({ id }) => !tick?.namesById.has(id)) }
+    const summary = await buildUndoMessage(rest, getRequestLanguage(request), id => itemService.find(db, list, id))
+    if (!tick) return confirm(result, summary)
+    const { also = [], ...ticked } = tick.message
+    return confirm(tick, appendMessages(summary, [ticked, ...also]))
   }
 })
 
@@ -37,7 +57,7 @@ export const undoAction = defineListAction({
  * that were restored, removed or reverted: a single item by name, several by their count. `findItem` loads the fields
  * that the change does not store.
  */
-async function buildUndoMessage(
+export async function buildUndoMessage(
   { items, who }: { items: readonly ItemChange[]; who?: string | undefined },
   language: Language,
   findItem: (id: number) => Promise<Item | undefined>

@@ -1,79 +1,82 @@
 import type { FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
-import { wantsJson } from '../../../http/request/language.ts'
 import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
 import { isSuccess, type NothingToDoResult } from '../../../lists/changes/results.ts'
-import type { ChangeApplied, ChangeRejected, Item, ItemService } from '../../../lists/items/service.ts'
+import type { TickReport } from '../../../lists/items/bulk.ts'
+import type { ChangeApplied, ChangeRejected, ItemService } from '../../../lists/items/service.ts'
 import { badRequestError } from '../../../shared/errors.ts'
+import { describeDoubleTicks } from '../presenters/double-ticks.ts'
 import { getRowButtonIdempotencyKey, parseTickedAndUntickedIds } from './row-forms.ts'
 
-type SaveTicksResult =
-  | ChangeApplied<{ missing: number[]; ticked: Item[]; requestedIds: number[]; message: MessageDescriptor }>
-  | ChangeRejected
-  | NothingToDoResult
+export type Ticks = Record<'done' | 'open', number[]>
+
+interface SavedTicks extends TickReport {
+  ticks: Ticks
+  message: MessageDescriptor
+  /** What the user must be told even if the ticks came with another button. */
+  notices: MessageDescriptor[]
+}
+
+type SaveTicksResult = ChangeApplied<SavedTicks> | ChangeRejected | NothingToDoResult
 
 /**
  * Ticks and unticks items according to a request's checkboxes, under a separate idempotency key. Without scripts every
  * button of the list submits the checkboxes, so each button saves them first.
  */
 export async function saveSubmittedTicks(itemService: ItemService, request: FastifyRequest): Promise<SaveTicksResult> {
-  const { db, list } = request
   const fields = getFormBody(request)
   const ticks = parseTickedAndUntickedIds(fields)
   if (!ticks) throw badRequestError()
-  const { done, open } = ticks
-  const requestedIds = [...done, ...open]
-  if (requestedIds.length === 0) return { status: 'nothingToDo' }
-  const result = await itemService.tick(
-    db,
-    list,
+  return saveTicks(
+    itemService,
+    request,
     ticks,
-    getRowButtonIdempotencyKey(fields, 'tick', ...done, '|', ...open)
+    getRowButtonIdempotencyKey(fields, 'tick', ...ticks.done, '|', ...ticks.open)
   )
-  if (!isSuccess(result)) return result
-  const { missing } = result
-  const count = missing.length
-  if (count === requestedIds.length) {
-    return {
-      ...result,
-      requestedIds,
-      message: { key: count === 1 ? 'flash.gone' : 'flash.goneMany', params: { count } }
-    }
-  }
-  const missingIds = new Set(missing)
-  const exists = (id: number) => !missingIds.has(id)
-  const message = await describeTicks(itemService, request, done.filter(exists), open.filter(exists))
-  return { ...result, requestedIds, message: appendMessages(message, describeMissingItems(missing)) }
 }
 
-/** Names a single item, and counts several. Scripts know the names, so JSON requests skip the lookup. */
-async function describeTicks(
+export async function saveTicks(
   itemService: ItemService,
   request: FastifyRequest,
+  ticks: Ticks,
+  key: string | undefined
+): Promise<SaveTicksResult> {
+  if (ticks.done.length + ticks.open.length === 0) return { status: 'nothingToDo' }
+  const result = await itemService.tick(request.db, request.list, ticks, key)
+  if (!isSuccess(result)) return result
+  const { missing, doubleTicks, namesById } = result
+  const unsavedIds = new Set([...missing, ...doubleTicks.map(({ id }) => id)])
+  const isSaved = (id: number) => !unsavedIds.has(id)
+  const summary = describeTicks(ticks.done.filter(isSaved), ticks.open.filter(isSaved), namesById)
+  const notices = describeDoubleTicks(request, doubleTicks, namesById)
+  const count = unsavedIds.size - doubleTicks.length
+  if (count > 0) notices.push({ key: 'flash.goneToo', params: { count } })
+  const [first, ...others] = summary ? [summary, ...notices] : doubleTicks.length > 0 ? notices : []
+  const allGone: MessageDescriptor = { key: count === 1 ? 'flash.gone' : 'flash.goneMany', params: { count } }
+  return { ...result, ticks, notices, message: first ? appendMessages(first, others) : allGone }
+}
+
+/** Names a single item, and counts several. Returns undefined if there are none. */
+function describeTicks(
   done: number[],
-  open: number[]
-): Promise<MessageDescriptor> {
+  open: number[],
+  namesById: ReadonlyMap<number, string>
+): MessageDescriptor | undefined {
   const [only, second] = [...done, ...open]
-  const item = only && !second && !wantsJson(request) && (await itemService.find(request.db, request.list, only))
-  if (item) return { key: done.length > 0 ? 'list.js.ticked' : 'list.js.unticked', params: { type: item.name } }
+  if (only === undefined) return undefined
+  const name = !second && namesById.get(only)
+  if (name) return { key: done.length > 0 ? 'list.js.ticked' : 'list.js.unticked', params: { type: name } }
   const unticked: MessageDescriptor = { key: 'flash.untickedMany', params: { count: open.length } }
   if (done.length === 0) return unticked
   return { key: 'flash.tickedMany', params: { count: done.length }, also: open.length > 0 ? [unticked] : [] }
 }
 
-/**
- * Saves the checkboxes that were submitted with another button. Returns a notice if some of their items are no longer
- * on the list.
- */
+/** Saves the checkboxes that were submitted with another button, and returns their notices. */
 export async function saveTicksSentWithOtherAction(
   itemService: ItemService,
   request: FastifyRequest
 ): Promise<MessageDescriptor[]> {
   if (getFormBody(request).boxes === undefined) return []
   const saved = await saveSubmittedTicks(itemService, request)
-  return isSuccess(saved) ? describeMissingItems(saved.missing) : []
+  return isSuccess(saved) ? saved.notices : []
 }
-
-/** Builds the notice of how many of the ticked items are no longer on the list. */
-const describeMissingItems = (missing: readonly number[]): MessageDescriptor[] =>
-  missing.length > 0 ? [{ key: 'flash.goneToo', params: { count: missing.length } }] : []

@@ -28,6 +28,8 @@ export const itemRowButtonsForm: AnyFormDefinition = {
     'step',
     'step_unit',
     'version',
+    'then_done',
+    'then_open',
     'id',
     'artigo',
     'loja',

@@ -1,20 +1,25 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { Config } from '../../../config/config.ts'
 import { requireGuestAccess } from '../../../http/auth/list-access.ts'
 import { registerPublicLinkGuards } from '../../../http/auth/public-links.ts'
 import { type AccountRateLimits, registerAccountRateLimits } from '../../../http/request/account-limits.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
-import { getRequestTranslator } from '../../../http/request/language.ts'
+import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
 import { sendConfirmation } from '../../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../../http/response/form-actions.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
-import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRejection } from '../../../http/response/respond.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
+import type { HistoryService } from '../../../lists/history/service.ts'
+import { parseListVersion } from '../../../lists/ids.ts'
 import { quickEntryForm } from '../../../lists/items/schema.ts'
 import type { SharingService } from '../../../lists/sharing/service.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
-import { badRequestError, notFoundError } from '../../../shared/errors.ts'
+import { badRequestError, notFoundError, nothingToUndoError } from '../../../shared/errors.ts'
 import { type AnyFormDefinition, type FieldErrors, rawValue } from '../../../shared/form-schema.ts'
+import { createHmacSigner, deriveSigningKeys } from '../../../shared/signing.ts'
+import { buildUndoMessage } from '../actions/undo.ts'
 import { parseAddText, replayOrRejectForm } from '../forms/add-form.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
 import type { EntryTextDeps } from '../forms/entry-text.ts'
@@ -30,12 +35,31 @@ const guestForm: AnyFormDefinition = {
   repeated: ['done']
 }
 
+const undoForm: AnyFormDefinition = { fields: {}, hidden: ['version', 'signature'] }
+
+/**
+ * Builds the text whose signature lets a guest undo an addition. The change log does not tell guests apart, so the text
+ * names the link and the browser.
+ */
+function buildUndoClaim(reply: FastifyReply, version: number): string {
+  // This sets `formSecret` from the browser's cookie.
+  reply.formToken()
+  const { list, formSecret } = reply.request
+  return `${list.guestLink} ${formSecret} ${version}`
+}
+
 /** Registers the pages of a guest link, which show a list without a login and may also allow ticking and adding. */
 export async function registerGuestLinkRoutes(
   scope: FastifyInstance,
-  deps: EntryTextDeps & { sharingService: SharingService; rateLimits: AccountRateLimits }
+  deps: EntryTextDeps & {
+    config: Config
+    historyService: HistoryService
+    sharingService: SharingService
+    rateLimits: AccountRateLimits
+  }
 ): Promise<void> {
-  const { itemService, sharingService, rateLimits } = deps
+  const { config, historyService, itemService, sharingService, rateLimits } = deps
+  const undoSigner = createHmacSigner(deriveSigningKeys('guest undo', config.sessionSecrets))
   const buildPageUrl = ({ list }: FastifyRequest, page: number) =>
     page === 1 ? list.base : `${list.base}?pagina=${page}`
 
@@ -92,8 +116,29 @@ export async function registerGuestLinkRoutes(
       if (saved.status === 'nothingToDo') throw badRequestError()
       if (!isSuccess(saved)) return rejectAction(reply, saved.status, { redirectTo })
       const { status, version, missing } = saved
-      const json = (message: string) => ({ status, version, missing, message })
+      const isDouble = saved.doubleTicks.length > 0
+      const json = (message: string) => ({
+        status,
+        version,
+        missing,
+        message,
+        ...(isDouble && { alreadyTicked: true })
+      })
       return sendConfirmation(reply, { kind: 'success', message: saved.message, redirectTo, json })
+    })
+
+    const undoOptions = { ...options, config: { ...options.config, form: undoForm } }
+    guestScope.post('/p/:token/anular', undoOptions, async (request, reply) => {
+      const { db, list } = request
+      const fields = getFormBody(request)
+      const version = parseListVersion(fields.version)
+      if (version === undefined) throw badRequestError()
+      const signature = rawValue(fields, 'signature')
+      if (undoSigner.findSigningKey(buildUndoClaim(reply, version), signature) === undefined) throw nothingToUndoError()
+      const result = await historyService.undo(db, list, version, signature)
+      if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo: list.base })
+      const message = await buildUndoMessage(result, getRequestLanguage(request), id => itemService.find(db, list, id))
+      return sendConfirmation(reply, { kind: 'success', message, redirectTo: list.base })
     })
 
     guestScope.post('/p/:token', options, async (request, reply) => {
@@ -102,11 +147,16 @@ export async function registerGuestLinkRoutes(
       const page = (formErrors: FormErrors) => renderPage(request, reply, entry, formErrors)
       const rejectFields = (errors: FieldErrors) =>
         sendRejection(reply, { status: 400, error: 'invalid', errors, page })
-      const confirm = (messages: MessageDescriptor[]) => {
+      const confirm = (messages: MessageDescriptor[], undoVersion?: number) => {
         const [first, ...others] = messages.flatMap(({ also = [], ...message }) => [message, ...also])
-        return sendRedirect(reply, {
+        return sendConfirmation(reply, {
           redirectTo: buildPageUrl(request, parsePageAndShopFilter(fields).page),
-          flash: first ? { kind: 'success', ...first, also: others } : { kind: 'info', key: 'flash.nothingTicked' }
+          kind: first ? 'success' : 'info',
+          message: first ? { ...first, also: others } : { key: 'flash.nothingTicked' },
+          ...(undoVersion !== undefined && {
+            undoVersion,
+            undoFields: { signature: undoSigner.sign(buildUndoClaim(reply, undoVersion)) }
+          })
         })
       }
 
@@ -118,6 +168,7 @@ export async function registerGuestLinkRoutes(
       switch (result.status) {
         case 'applied':
         case 'replayed':
+          return confirm([describeAddition(request, result, form), ...tickMessages], result.version)
         case 'allDuplicates':
           return confirm([describeAddition(request, result, form), ...tickMessages])
         case 'invalid':

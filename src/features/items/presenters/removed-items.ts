@@ -6,7 +6,13 @@ import type { ActionJson } from '../../../http/response/respond.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
 import { hasRole } from '../../../lists/access.ts'
 import type { HistoryService, ItemRemovalSummary } from '../../../lists/history/service.ts'
+import type { Ticks } from '../forms/checkboxes.ts'
 import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
+
+/** More ids might not fit into the flash cookie. */
+const MAX_RESTORED_TICKS = 80
+
+const joinIds = (ids: readonly number[]): string => ids.slice(0, MAX_RESTORED_TICKS).join()
 
 /** Builds the message that explains how items left the list. */
 function describeRemoval(removal: ItemRemovalSummary | undefined, count: number): MessageDescriptor {
@@ -21,14 +27,15 @@ function describeRemoval(removal: ItemRemovalSummary | undefined, count: number)
 
 /**
  * Responds to a request that had no effect because its items were removed from the list meanwhile. If the change that
- * removed them is known, users who may write are offered an undo.
+ * removed them is known, users who may write are offered an undo, which also saves `ticks`.
  */
 export async function respondItemsAlreadyRemoved(
   historyService: HistoryService,
   request: FastifyRequest,
   reply: FastifyReply,
   ids: readonly number[],
-  json?: ActionJson
+  json?: ActionJson,
+  ticks?: Ticks
 ): Promise<unknown> {
   const { db, list } = request
   const removal = await runWithHistoryReadLimit(request, () => historyService.findRemoval(db, list, ids))
@@ -36,6 +43,7 @@ export async function respondItemsAlreadyRemoved(
     message: describeRemoval(removal, ids.length),
     kind: 'info',
     undoVersion: hasRole(list.role, 'writer') ? removal?.version : undefined,
+    undoFields: ticks && { then_done: joinIds(ticks.done), then_open: joinIds(ticks.open) },
     redirectTo: buildFilteredListUrl(list, parsePageAndShopFilter(getFormBody(request))),
     json: json && (message => ({ ...json, message, removedBy: removal?.version }))
   })
