@@ -14,7 +14,19 @@ forEachEngine('item operations', engine => {
     const [id = 0] = ids
     const open = await getItem(access, id)
     const done = await deviceA.itemService.tick(deviceA.db, access, { done: [id] })
-    assert.deepEqual({ ...done, listId: 0 }, { status: 'applied', listId: 0, version: 2, missing: [], ticked: [open] })
+    assert.deepEqual(
+      { ...done, listId: 0 },
+      {
+        status: 'applied',
+        listId: 0,
+        version: 2,
+        missing: [],
+        doubleTicks: [],
+        hasChanged: true,
+        namesById: new Map([[ids[0], 'Leite']]),
+        ticked: [open]
+      }
+    )
     const ticked = await getItem(access, id)
     assert.ok(ticked.doneAt)
     assert.equal(ticked.version, 2)
