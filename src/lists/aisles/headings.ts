@@ -3,6 +3,7 @@
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { stemItemName } from '../names/stems.ts'
 import { AISLES, type Aisle } from './aisle.ts'
+import type { AisleNames } from './item-aisle.ts'
 
 /** The folded names of each aisle besides its key, in singular or plural. A heading may combine several with "and". */
 const NAMES: Readonly<Record<Aisle, string>> = {
@@ -64,6 +65,22 @@ export function findAislesByHeading(text: string): Aisle[] {
  * it names several. Many names are also products (`pão`), so the caller must know that the text is no item.
  */
 export const findAisleByHeading = (text: string): Aisle | undefined => findAislesByHeading(text)[0]
+
+const toWords = (folded: string): string => folded.replace(/[^\p{L}\p{M}\p{N}@"]+/gu, ' ').trim()
+
+/** Creates a function that finds the id of the aisle to which a list has given the name in a heading or category. */
+export function createNamedAisleFinder(names: AisleNames = new Map()): (text: string) => string | undefined {
+  const exact = Array.from(names, ([id, name]) => [foldCaseAndAccents(name), id] as const)
+  const ids = new Map([...exact.map(([name, id]) => [toWords(name) || name, id] as const), ...exact])
+  return text => {
+    if (ids.size === 0 || text.length > MAX_TEXT_FIELD_LENGTH) return undefined
+    const folded = foldCaseAndAccents(text)
+    const bare = folded.replace(DECORATION, '')
+    // The fullest form comes first, because what decorates one name may be part of another: `Aisle 5`, `Fresh fish`.
+    const forms = [folded, ...[folded, bare, bare.replace(FILLER_WORDS, '')].map(toWords)]
+    return forms.map(form => ids.get(form)).find(Boolean)
+  }
+}
 
 /** Returns whether a heading is only an aisle's number: `Aisle 5`. */
 export const isAisleNumber = (text: string): boolean => /^(?:aisle|corredor|pasillo) \d+$/i.test(text)

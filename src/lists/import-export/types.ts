@@ -1,5 +1,6 @@
 import type { FieldError } from '../../shared/field-error.ts'
 import type { SubmittedItemFields } from '../items/fields.ts'
+import type { PlaceNames } from '../quick-entry/headings.ts'
 import type { LineRemark } from '../quick-entry/remarks.ts'
 
 /** Format-independent types for importing and exporting lists. */
@@ -57,15 +58,13 @@ export interface DecodedFile {
   sheetNotes?: readonly SheetNote[] | undefined
 }
 
-export interface ImportParseOptions {
+export interface ImportParseOptions extends PlaceNames {
   /** The notes of the workbook that the text comes from. */
   sheetNotes?: readonly SheetNote[] | undefined
   /** The roles that the user chose, by the ids of `summarizeImportTables`. */
   columns?: Readonly<Record<string, ColumnRole>>
   /** The separator that the user chose after being prompted because of `ParsedFile.decimal`. */
   decimal?: DecimalSeparator
-  /** The account's known shops. A heading that matches one is that shop, even if it also names an aisle. */
-  shops?: readonly string[]
   /** The currency of the target list, or else of the user's locale. It decides between the meanings of `$`. */
   expectedCurrency?: string | undefined
 }

@@ -46,5 +46,7 @@ export type ChosenItem = [
   shelfPrice?: number | null,
   shelfUnit?: string,
   isCounted?: boolean,
-  chosenBasis?: PriceBasis | ''
+  chosenBasis?: PriceBasis | '',
+  /** Stands apart from `aisle`, where a server of release 1.2 would reject it. */
+  ownAisleId?: string
 ]

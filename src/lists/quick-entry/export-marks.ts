@@ -15,7 +15,8 @@ export const unescapeMarkdownHeading = (text: string): string =>
 /** `pricePer` is only for an item without a price. */
 export type ItemMarks = Pick<ParsedLine, 'aisle' | 'pricePer'>
 
-const AISLES_BY_NAME = new Map(
+/** The names under which our exports write the built-in aisles. */
+export const AISLES_BY_NAME = new Map(
   [pt, en, es].flatMap(texts => AISLES.map(aisle => [texts[`aisle.${aisle}`], aisle] as const))
 )
 const PRICE_PER_MARK = / — \*\?\/([\d.,]{1,8})\*$/

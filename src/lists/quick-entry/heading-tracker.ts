@@ -1,4 +1,3 @@
-import type { Aisle } from '../aisles/aisle.ts'
 import { isAisleNumber } from '../aisles/headings.ts'
 import { createKnownShopCheck, type Heading, isExplicit, labelToNote } from './headings.ts'
 import type { LineRemark } from './remarks.ts'
@@ -16,7 +15,7 @@ export interface TrackedHeading extends Heading {
 /** What the headings above an item say about it. */
 interface HeadingContext {
   shop: string
-  aisle: Aisle | undefined
+  aisle: string | undefined
   /** The text for the item's note. */
   label: string
 }
@@ -64,7 +63,7 @@ export function createHeadingTracker() {
       return {
         shop: hasOwnShop ? '' : (use('shop')?.text ?? ''),
         aisle,
-        label: labelToNote(use('label')?.text ?? (isAisleNumber(text) ? text : ''))
+        label: labelToNote(use('label')?.text ?? (!aisle && isAisleNumber(text) ? text : ''))
       }
     }
   }

@@ -1,8 +1,14 @@
 /** Decides what one heading names, in a text or a table. */
 
 import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import type { Aisle } from '../aisles/aisle.ts'
-import { findAisleByHeading, findAislesByHeading, isAisleNumber, pickOnlyAisle } from '../aisles/headings.ts'
+import {
+  createNamedAisleFinder,
+  findAisleByHeading,
+  findAislesByHeading,
+  isAisleNumber,
+  pickOnlyAisle
+} from '../aisles/headings.ts'
+import type { AisleNames } from '../aisles/item-aisle.ts'
 import { joinShopNames } from '../shops/shop-names.ts'
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
 import type { HeadingKind } from './remarks.ts'
@@ -22,18 +28,40 @@ interface MarkedHeading {
 
 export interface Heading extends MarkedHeading {
   kind: HeadingKind
-  /** Undefined for a heading of several aisles, such as `Meat & fish`. */
-  aisle?: Aisle | undefined
+  /** The id. Undefined for a heading of several aisles, such as `Meat & fish`. */
+  aisle?: string | undefined
 }
 
-export type ShopPredicate = (name: string) => boolean
+export interface PlaceNames {
+  /** The account's known shops. A heading that matches one is that shop, even if it also names a built-in aisle. */
+  shops?: readonly string[]
+  /** The names that the receiving list has given to aisles. They come before those of shops. */
+  aisleNames?: AisleNames | undefined
+}
 
-export function createKnownShopCheck(shops: Iterable<string>): ShopPredicate {
+export interface KnownPlaces {
+  isShop(name: string): boolean
+  /** @see createNamedAisleFinder */
+  findNamedAisle(text: string): string | undefined
+}
+
+export function createKnownShopCheck(shops: Iterable<string>): KnownPlaces['isShop'] {
   const folded = new Set(Array.from(shops, foldCaseAndAccents))
   // A heading may name several: `Lidl, Aldi:`.
   const isKnown = (name: string) => folded.has(foldCaseAndAccents(name))
   return name =>
     name !== '' && name.length <= 2 * MAX_TEXT_FIELD_LENGTH && (isKnown(name) || name.split(',').every(isKnown))
+}
+
+/** @param certainShops are shops even if an aisle has their name */
+export function createKnownPlaces(
+  { shops = [], aisleNames }: PlaceNames = {},
+  certainShops: readonly string[] = []
+): KnownPlaces {
+  const isKnownShop = createKnownShopCheck([...shops, ...certainShops])
+  const isCertainShop = createKnownShopCheck(certainShops)
+  const findNamedAisle = createNamedAisleFinder(aisleNames)
+  return { isShop: name => isKnownShop(name) && (!findNamedAisle(name) || isCertainShop(name)), findNamedAisle }
 }
 
 const HASHES = /^(#{1,6})(?:\s+(?:\*\*([^*]+)\*\*|(.+)))?$/
@@ -86,12 +114,14 @@ export const isListTitle = (text: string): boolean => LIST_TITLE.test(toHeadingW
 export const isNameHeader = (text: string): boolean => OUTLINE_WORDS.nameHeaders.has(foldCaseAndAccents(text))
 
 /**
- * A heading is a known shop first, then a part of a recipe, then an aisle, and otherwise a label.
+ * A heading is a known place first, then a part of a recipe, then a built-in aisle, and otherwise a label.
  * @param acceptsNewShop makes an unknown heading with explicit marks a shop
  */
-export function classifyHeading(heading: MarkedHeading, isShop: ShopPredicate, acceptsNewShop = false): Heading {
+export function classifyHeading(heading: MarkedHeading, places = createKnownPlaces(), acceptsNewShop = false): Heading {
   const { text, mark } = heading
-  if (mark === 'atSign' || isShop(text)) return { ...heading, kind: 'shop' }
+  if (mark === 'atSign' || places.isShop(text)) return { ...heading, kind: 'shop' }
+  const aisle = places.findNamedAisle(text)
+  if (aisle) return { ...heading, kind: 'aisle', aisle }
   // The recipe's `Molho` and `Massa` come before the aisles `Molhos` and `Massas`, whose stems they share.
   if (RECIPE_SECTION.test(toHeadingWords(text)) && !/["@]|[:：]./.test(text)) return { ...heading, kind: 'section' }
   const aisles = findAislesByHeading(text)
@@ -102,9 +132,11 @@ export function classifyHeading(heading: MarkedHeading, isShop: ShopPredicate, a
 /** Returns what a text without marks can name, if a shop or an aisle is among its meanings. */
 export function classifyPlace(
   text: string,
-  isShop?: ShopPredicate
+  places: KnownPlaces
 ): 'shop' | 'aisle' | 'aisleOrShop' | 'aisleOrProduct' | undefined {
-  if (isShop?.(text)) return 'shop'
+  if (places.isShop(text)) return 'shop'
+  // In `2 Timber`, the number is more likely a quantity.
+  if (places.findNamedAisle(text)) return /^\W*\d+ +\p{L}/u.test(text) ? 'aisleOrProduct' : 'aisle'
   if (!findAisleByHeading(text)) return undefined
   const words = foldCaseAndAccents(text).split(/\P{L}+/u)
   if (words.some(word => OUTLINE_WORDS.departments.has(word))) return 'aisle'
@@ -113,9 +145,15 @@ export function classifyPlace(
   return isCombined ? 'aisle' : 'aisleOrProduct'
 }
 
+export const namesAisle = (text: string, places: KnownPlaces): boolean =>
+  Boolean(places.findNamedAisle(text) ?? findAisleByHeading(text))
+
+export const isOnlyAisle = (text: string, places: KnownPlaces): boolean =>
+  isOnlyPlace(text, { ...places, isShop: () => false })
+
 /** Returns whether a text names a shop or an aisle, and no product. */
-export const isOnlyPlace = (text: string, isShop?: ShopPredicate): boolean =>
-  (classifyPlace(text, isShop) ?? 'aisleOrProduct') !== 'aisleOrProduct'
+export const isOnlyPlace = (text: string, places: KnownPlaces): boolean =>
+  (classifyPlace(text, places) ?? 'aisleOrProduct') !== 'aisleOrProduct'
 
 /** Matches other applications' "no label" placeholders, in all three languages. */
 const NO_LABEL = /^(?:no|sem|sin|nenhuma) .*(?:label|categor|etiqueta|marcador|r[óo]tulo)/i

@@ -6,8 +6,8 @@ import {
   isListTitle,
   isNameHeader,
   isOnlyPlace,
+  type KnownPlaces,
   parseHeadingMarks,
-  type ShopPredicate,
   toTitle,
   toUnmarkedHeading
 } from './headings.ts'
@@ -19,7 +19,7 @@ import { isTotalLine } from './totals.ts'
 import { classifyUnmarkedAisles } from './unmarked-headings.ts'
 
 interface OutlineOptions {
-  isShop: ShopPredicate
+  places: KnownPlaces
   /** In a file, an unknown heading is a new shop, and a likely title names the list. Typed text needs more evidence. */
   isFile: boolean
   ownLayout: OwnLayout | undefined
@@ -29,7 +29,7 @@ type Lines = readonly ClassifiedLine[]
 
 const isTopLevel = ({ content }: TextLine): boolean => /^#(?:\s|$)/.test(content)
 
-function classifyMarkedHeadings(lines: Lines, { isShop, isFile, ownLayout }: OutlineOptions): void {
+function classifyMarkedHeadings(lines: Lines, { places, isFile, ownLayout }: OutlineOptions): void {
   const topLevel = lines.filter(isTopLevel)
   const hasCheckboxes = lines.some(({ content }) => /^[-*+] \[[ xX]\] /.test(content))
   const standsApart = (next?: TextLine) => !next || next.startsParagraph || next.content.startsWith('#')
@@ -42,18 +42,19 @@ function classifyMarkedHeadings(lines: Lines, { isShop, isFile, ownLayout }: Out
     const next = lines[index + 1]
     if (!marked) continue
     const isEmphasisOnly = marked.mark === 'emphasis' && !/:\**$/.test(line.content)
-    if (isEmphasisOnly && !(next && (isFile || next.item || isListEntry(next) || isOnlyPlace(marked.text, isShop))))
+    if (isEmphasisOnly && !(next && (isFile || next.item || isListEntry(next) || isOnlyPlace(marked.text, places))))
       continue
     // Mealie writes its categories with a hash, directly above checkboxes.
     const isCategory = marked.mark === 'hashes' && hasCheckboxes && !hashesNameLists
     const isTitle = (index === 0 || marked.mark === 'colon') && marked.mark !== 'atSign' && isListTitle(marked.text)
-    line.heading =
-      isTitle && !isShop(marked.text) ? toTitle(marked) : classifyHeading(marked, isShop, isFile && !isCategory)
+    const isKnown = places.isShop(marked.text) || places.findNamedAisle(marked.text)
+    line.heading = isTitle && !isKnown ? toTitle(marked) : classifyHeading(marked, places, isFile && !isCategory)
   }
   const keepsPlaces = topLevel.filter(({ heading }) => heading?.kind === 'aisle').length > 1
   for (const line of hashesNameLists ? topLevel : []) {
     const { heading } = line
-    const isPlace = heading?.kind === 'aisle' ? keepsPlaces : (keepsPlaces || !isFile) && isShop(heading?.text ?? '')
+    const isPlace =
+      heading?.kind === 'aisle' ? keepsPlaces : (keepsPlaces || !isFile) && places.isShop(heading?.text ?? '')
     if (heading && !isPlace) line.heading = toTitle(heading)
   }
 }
@@ -68,11 +69,11 @@ function classifyTotals(lines: Lines): void {
   }
 }
 
-function classifyFirstLine([first, second, ...others]: Lines, { isShop, isFile }: OutlineOptions): void {
+function classifyFirstLine([first, second, ...others]: Lines, { places, isFile }: OutlineOptions): void {
   if (!first || !second || first.isAside || first.item || isListEntry(first)) return
   const marked = first.heading ?? toUnmarkedHeading(stripMarkdownEmphasis(first.content))
   const { text, mark, level } = marked
-  if (isShop(text) || mark === 'atSign' || first.heading?.kind === 'aisle') return
+  if (places.isShop(text) || mark === 'atSign' || first.heading?.kind === 'aisle') return
   const rest = [second, ...others]
   if (isNameHeader(text)) markAsAside(first)
   else if (first.heading) {
@@ -93,17 +94,17 @@ function classifyFirstLine([first, second, ...others]: Lines, { isShop, isFile }
 }
 
 /** Finds known shops on lines of their own, and the plain lines of a text in which each stands above a list. */
-function classifyBareHeadings(lines: Lines, { isShop, isFile }: OutlineOptions): void {
+function classifyBareHeadings(lines: Lines, { places, isFile }: OutlineOptions): void {
   const bare = lines.flatMap((line, index) =>
     isPlainLine(line) && !isListEntry(line) ? { line, next: lines[index + 1] } : []
   )
   const areHeadings =
     bare.length >= (isFile ? 1 : 2) && bare.every(({ line, next }) => line.startsParagraph && isListEntry(next))
-  const shops = bare.filter(({ line, next }) => next && isShop(line.content))
+  const shops = bare.filter(({ line, next }) => next && places.isShop(line.content))
   const isDivided = areHeadings || shops.length > 1 || lines.some(({ heading }) => heading)
   for (const { line, next } of areHeadings ? bare : shops) {
     if (isDivided || isListEntry(next))
-      line.heading = classifyHeading(toUnmarkedHeading(stripMarkdownEmphasis(line.content)), isShop)
+      line.heading = classifyHeading(toUnmarkedHeading(stripMarkdownEmphasis(line.content)), places)
     else line.mayBeHeading = true
   }
 }
@@ -117,8 +118,8 @@ export function classifyLines(textLines: readonly TextLine[], options: OutlineOp
     return lines
   }
   classifyTotals(lines)
-  classifyRecipeLines(lines, options.isShop)
-  classifyUnmarkedAisles(lines, options.isShop)
+  classifyRecipeLines(lines, options.places)
+  classifyUnmarkedAisles(lines, options.places)
   classifyFirstLine(lines, options)
   classifyBareHeadings(lines, options)
   return lines

@@ -1,6 +1,14 @@
 /** Recognises the texts that we write by their layout, as they have no marker. In them, `# Padaria` is no aisle. */
 
-import { classifyHeading, formatExplicitShopHeading, toHeadingWords, toUnmarkedHeading } from './headings.ts'
+import { createNamedAisleFinder } from '../aisles/headings.ts'
+import {
+  classifyHeading,
+  createKnownShopCheck,
+  formatExplicitShopHeading,
+  type PlaceNames,
+  toHeadingWords,
+  toUnmarkedHeading
+} from './headings.ts'
 import type { TextLine } from './text-lines.ts'
 import { OUTLINE_WORDS } from './words/index.ts'
 
@@ -11,7 +19,7 @@ export interface OwnLayout {
 }
 
 export const isLikelyShop = (name: string): boolean =>
-  classifyHeading(toUnmarkedHeading(name), () => false).kind === 'label' ||
+  classifyHeading(toUnmarkedHeading(name)).kind === 'label' ||
   !formatExplicitShopHeading(name) ||
   toHeadingWords(name)
     .split(' ')
@@ -28,9 +36,16 @@ function isLineOfExport({ content }: TextLine, index: number, lines: readonly Te
   return isHeading && (lines[index + 1]?.startsParagraph ?? index > 0)
 }
 
-export function findOwnLayout(lines: readonly TextLine[]): OwnLayout | undefined {
+export function findOwnLayout(
+  lines: readonly TextLine[],
+  { shops: knownShops = [], aisleNames }: PlaceNames = {}
+): OwnLayout | undefined {
   const kind = lines.every(isLineOfSentList) ? 'sentList' : lines.every(isLineOfExport) ? 'export' : undefined
   if (!kind) return undefined
-  const shops = lines.flatMap(({ content }) => (kind === 'export' ? /^## (.+)/ : /^# (.+)/).exec(content)?.[1] ?? [])
-  return { kind, shops: shops.some(isLikelyShop) ? shops : [] }
+  const headings = lines.flatMap(({ content }) => (kind === 'export' ? /^## (.+)/ : /^# (.+)/).exec(content)?.[1] ?? [])
+  // In these layouts, a known shop comes before a list's aisle of the same name.
+  const findNamedAisle = createNamedAisleFinder(aisleNames)
+  const isKnownShop = createKnownShopCheck(headings.some(findNamedAisle) ? knownShops : [])
+  const shops = headings.filter(name => !findNamedAisle(name) || isKnownShop(name))
+  return { kind, shops: shops.some(name => findNamedAisle(name) || isLikelyShop(name)) ? shops : [] }
 }

@@ -3,7 +3,7 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { parseAmountOnlyText } from './amount.ts'
 import { stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
-import { type ShopPredicate, toHeadingWords, toTitle, toUnmarkedHeading } from './headings.ts'
+import { type KnownPlaces, toHeadingWords, toTitle, toUnmarkedHeading } from './headings.ts'
 import { type ClassifiedLine, isCapitalised, isItemLine, isListEntry, isPlainLine, markAsAside } from './line-roles.ts'
 import { OUTLINE_WORDS, toPattern } from './words/index.ts'
 
@@ -43,7 +43,7 @@ function getSectionWords(line: ClassifiedLine): string {
 const MAX_INTRODUCTION_LINES = 20
 
 /** Marks a recipe's title, and what stands between it and `start`. Other short lines may be the items of a list. */
-function classifyIntroduction(lines: Lines, start: number, isShop: ShopPredicate): void {
+function classifyIntroduction(lines: Lines, start: number, places: KnownPlaces): void {
   const above = lines.slice(Math.max(0, start - MAX_INTRODUCTION_LINES), start)
   const isIngredient = (line: ClassifiedLine) =>
     line.item || isListEntry(line) || hasAmount(line.content) || line.content.includes('@')
@@ -52,7 +52,7 @@ function classifyIntroduction(lines: Lines, start: number, isShop: ShopPredicate
   for (let line = above.pop(); line; line = above.pop()) {
     const { content, heading, startsParagraph } = line
     if (line.isAside) continue
-    if (heading && heading.kind !== 'section' && heading.mark !== 'atSign' && !isShop(heading.text))
+    if (heading && heading.kind !== 'section' && heading.mark !== 'atSign' && !places.isShop(heading.text))
       line.heading = toTitle(heading)
     if (heading || (isIngredient(line) && !(hasFacts && above.length === 0 && lines[start]?.heading))) return
     const followsFact = !startsParagraph && above[above.length - 1]?.isAside
@@ -78,7 +78,7 @@ function classifySteps(lines: Lines, start: number): void {
   }
 }
 
-export function classifyRecipeLines(lines: Lines, isShop: ShopPredicate): void {
+export function classifyRecipeLines(lines: Lines, places: KnownPlaces): void {
   let isRecipe = false
   /** `Massa` above an amount may be a part of the recipe, or an ingredient. */
   const possibleParts: ClassifiedLine[] = []
@@ -88,7 +88,7 @@ export function classifyRecipeLines(lines: Lines, isShop: ShopPredicate): void {
   for (const [index, line] of lines.entries()) {
     const { content } = line
     const [previous, next, words] = [lines[index - 1], lines[index + 1]?.content ?? '', getSectionWords(line)]
-    if (line.item || line.isAside) continue
+    if (line.item || line.isAside || line.heading?.aisle) continue
     if (method.has(words) && !/\d/.test(content) && !isRecipeFact(next) && (isRecipe || isStep(next))) {
       markSection(line)
       classifySteps(lines, index + 1)
@@ -98,14 +98,14 @@ export function classifyRecipeLines(lines: Lines, isShop: ShopPredicate): void {
       (previous?.isAside && /^[\d-]+$/.test(content))
     ) {
       markAsAside(line)
-      if (!isRecipe && next) classifyIntroduction(lines, index + 1, isShop)
+      if (!isRecipe && next) classifyIntroduction(lines, index + 1, places)
       isRecipe = true
     } else if (
       INGREDIENTS.test(hasAmount(next) ? words.replace(/ d[aeo]l? .*/, '') : words) ||
       (line.heading?.kind === 'section' && previous?.heading)
     ) {
       markSection(line)
-      classifyIntroduction(lines, index, isShop)
+      classifyIntroduction(lines, index, places)
       isRecipe = true
     } else if (UNMARKED_SECTION.test(words) || (isRecipe && SECTION_IN_RECIPE.test(words))) markSection(line)
     else if (isRecipe && NUMBERED_STEP.test(content) && /^\S+ \p{Lu}.* .*\.$/u.test(content)) markAsAside(line)

@@ -4,7 +4,7 @@ import type { FieldValidationResult } from '../../shared/field-error.ts'
 import { foldCaseAndAccents, hasVisibleCharacters } from '../../shared/text.ts'
 import { areLinesNumbered, stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
 import { createHeadingTracker, type TrackedHeading } from './heading-tracker.ts'
-import { createKnownShopCheck } from './headings.ts'
+import { createKnownPlaces, type PlaceNames } from './headings.ts'
 import {
   EMPTY_MULTI_ITEM_RESULT,
   LINE_WITH_OWN_PRICE,
@@ -25,10 +25,7 @@ import type { LineRemark, OutlineLine } from './remarks.ts'
 import { isSizeUnit } from './sizes.ts'
 import type { DecodedText } from './text-lines.ts'
 
-export interface TextReadOptions extends Pick<LineParseOptions, 'readsPrices' | 'expectedCurrency'> {
-  /** The account's known shops. */
-  shops?: readonly string[]
-}
+export type TextReadOptions = PlaceNames & Pick<LineParseOptions, 'readsPrices' | 'expectedCurrency'>
 
 /** `label` is the unknown heading above the item, which is also the last line of its note. */
 export type TextEntry = ParsedLine & { label?: string }
@@ -84,13 +81,13 @@ export function readLine(
 
 export function readText(
   decoded: DecodedText,
-  { shops = [], ...options }: TextReadOptions,
+  { shops = [], aisleNames, ...options }: TextReadOptions,
   isFile: boolean
 ): TextReading {
-  const ownLayout = findOwnLayout(decoded.lines)
+  const ownLayout = findOwnLayout(decoded.lines, { shops, aisleNames })
   const ownShops = ownLayout?.shops ?? []
-  const isShop = createKnownShopCheck([...shops, ...ownShops])
-  const lines = classifyLines(decoded.lines, { isShop, isFile, ownLayout })
+  const places = createKnownPlaces({ shops, aisleNames }, ownShops)
+  const lines = classifyLines(decoded.lines, { places, isFile, ownLayout })
   const itemTexts = lines.filter(isItemLine).map(({ content, item }) => (item ? '' : content))
   const isNumbered = areLinesNumbered(itemTexts.map(text => stripBulletsAndCheckboxes(text).text))
   // If every line has a check mark, the marks are bullets.

@@ -3,10 +3,10 @@
  * the layout must repeat, or the name must be one that nobody would buy.
  */
 
-import { findAisleByHeading, isAisleNumber } from '../aisles/headings.ts'
+import { isAisleNumber } from '../aisles/headings.ts'
 import { parseAmountOnlyText } from './amount.ts'
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
-import { classifyHeading, isOnlyPlace, type ShopPredicate, toUnmarkedHeading } from './headings.ts'
+import { classifyHeading, isOnlyAisle, type KnownPlaces, namesAisle, toUnmarkedHeading } from './headings.ts'
 import { type ClassifiedLine, isCapitalised, isInCapitals, isListEntry, isPlainLine } from './line-roles.ts'
 import { stripPrice } from './prices.ts'
 
@@ -17,9 +17,9 @@ const INLINE_ITEMS = /^([^:]{2,60}): *(\S.*)$/
 const WEAK_LAYOUTS = ['inline', 'counted', 'paragraph'] as const
 type Layout = 'numbered' | 'underlined' | 'aboveList' | 'capitals' | (typeof WEAK_LAYOUTS)[number]
 
-function findLayout(line: ClassifiedLine, next: ClassifiedLine | undefined): Layout | undefined {
+function findLayout(line: ClassifiedLine, next: ClassifiedLine | undefined, places: KnownPlaces): Layout | undefined {
   const { content } = line
-  if (AISLE_NUMBER.test(content) && findAisleByHeading(content)) return 'numbered'
+  if (AISLE_NUMBER.test(content) && namesAisle(content, places)) return 'numbered'
   if (INLINE_ITEMS.test(content)) return 'inline'
   if (!next || /\[[ xX]\]/.test(content)) return undefined
   if (/^\d+ \p{Ll}/u.test(content)) return 'counted'
@@ -39,32 +39,32 @@ interface Candidate {
   inlineItems?: string
 }
 
-function toCandidate(line: ClassifiedLine, layout: Layout): Candidate | undefined {
+function toCandidate(line: ClassifiedLine, layout: Layout, places: KnownPlaces): Candidate | undefined {
   const plain = stripMarkdownEmphasis(stripBulletsAndCheckboxes(line.content).text)
   if (layout !== 'inline') return { line, text: plain }
   const [, text = '', inlineItems = ''] = INLINE_ITEMS.exec(plain) ?? []
-  const named = findAisleByHeading(text) ? stripPrice(`_ ${inlineItems}`).slice(2) : ''
+  const named = namesAisle(text, places) ? stripPrice(`_ ${inlineItems}`).slice(2) : ''
   // `Carne: 2 kg` is an item.
   return /\p{L}/u.test(named) && !parseAmountOnlyText(named) ? { line, text, inlineItems } : undefined
 }
 
 /** Where aisles are underlined or in capitals, other lines of that layout are headings too. */
-export function classifyUnmarkedAisles(lines: readonly ClassifiedLine[], isShop: ShopPredicate): void {
+export function classifyUnmarkedAisles(lines: readonly ClassifiedLine[], places: KnownPlaces): void {
   const isTable = lines.some(({ item }) => item)
   const byLayout = new Map<Layout, Candidate[]>()
   for (const [index, line] of lines.entries()) {
     // The aisles that a table's reader has found show the layout of its other headings.
     const layout =
-      isPlainLine(line) || (isTable && line.heading?.aisle) ? findLayout(line, lines[index + 1]) : undefined
-    const candidate = layout && toCandidate(line, layout)
+      isPlainLine(line) || (isTable && line.heading?.aisle) ? findLayout(line, lines[index + 1], places) : undefined
+    const candidate = layout && toCandidate(line, layout, places)
     if (!candidate) continue
     if (!byLayout.has(layout)) byLayout.set(layout, [])
     byLayout.get(layout)?.push(candidate)
   }
   for (const [layout, candidates] of byLayout) {
-    const aisles = candidates.filter(({ text }) => findAisleByHeading(text))
+    const aisles = candidates.filter(({ text }) => namesAisle(text, places))
     const isWeak = WEAK_LAYOUTS.some(weak => weak === layout)
-    const placeCount = aisles.filter(({ text }) => isOnlyPlace(text)).length
+    const placeCount = aisles.filter(({ text }) => isOnlyAisle(text, places)).length
     const isRepeated = aisles.filter(({ text }) => isCapitalised(text)).length > 1
     // `1 Produce`, `2 Dairy`. Other numbers are more likely quantities.
     const areCounted = aisles.length > 1 && aisles.every(({ text }, index) => Number.parseInt(text, 10) === index + 1)
@@ -75,11 +75,11 @@ export function classifyUnmarkedAisles(lines: readonly ClassifiedLine[], isShop:
       (layout === 'aboveList' && /^\d+[.)]/.test(text)) ||
       ((line.startsParagraph || isTable) && line !== lines[0] && (layout === 'underlined' || isInCapitals(text)))
     for (const { line, text, inlineItems } of [...(isWeak ? [] : candidates.filter(isPeer)), ...aisles])
-      Object.assign(line, { heading: classifyHeading(toUnmarkedHeading(text), isShop), inlineItems })
+      Object.assign(line, { heading: classifyHeading(toUnmarkedHeading(text), places), inlineItems })
   }
-  const namesPlace = (text: string) => isAisleNumber(text) || isOnlyPlace(text.replace(/^[A-Z]{1,3}[.)] /, ''))
-  const places = lines.filter(
+  const namesPlace = (text: string) => isAisleNumber(text) || isOnlyAisle(text.replace(/^[A-Z]{1,3}[.)] /, ''), places)
+  const placeLines = lines.filter(
     line => isPlainLine(line) && /^\P{L}*\p{Lu}[^:]*$/u.test(line.content) && namesPlace(line.content)
   )
-  for (const line of places) line.mayBeHeading ||= places.length > 1 || /\d/.test(line.content)
+  for (const line of placeLines) line.mayBeHeading ||= placeLines.length > 1 || /\d/.test(line.content)
 }

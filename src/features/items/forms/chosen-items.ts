@@ -24,10 +24,16 @@ function parseShelfPrice(shelfPrice: unknown, shelfUnit: unknown) {
 
 function parseChosenItem(raw: unknown): NewItem {
   if (!Array.isArray(raw)) throw badRequestError()
-  const [name, thousandths, unit, shop, note, aisle, done, ...prices] = raw as unknown[]
-  const [price, pricePer, currency, isBasisAssumed = false, shelfPrice = null, shelfUnit, isCounted, chosenBasis] =
-    prices
-  const checked = parseItemForm({ product_type: name, quantity: '1', unit, local: shop, note, aisle })
+  const [name, thousandths, unit, shop, note, aisle, done, price, pricePer, currency, ...optional] = raw as unknown[]
+  const [isBasisAssumed = false, shelfPrice = null, shelfUnit, isCounted, chosenBasis, ownAisleId] = optional
+  const checked = parseItemForm({
+    product_type: name,
+    quantity: '1',
+    unit,
+    local: shop,
+    note,
+    aisle: ownAisleId ?? aisle
+  })
   if (!checked.ok || !isQuantity(thousandths) || typeof done !== 'boolean') throw badRequestError()
   const item = {
     ...checked.value,

@@ -36,14 +36,16 @@ async function loadKnownShops({ db, list }: FastifyRequest, { itemService, shopS
   return [own, onList].flatMap(names => names.slice(0, MAX_KNOWN_SHOPS))
 }
 
-/** Loads the known shops and the list's currency, each only if it can change how this text is read. */
+/** Loads the known shops, and the list's aisles and currency, each only if it can change how this text is read. */
 export async function loadParseOptions(request: FastifyRequest, deps: EntryTextDeps, text: string) {
-  const isPasted = LINE_BREAK.test(text.trim()) || mayBeTable(text)
+  const hasLines = LINE_BREAK.test(text.trim())
+  const isPasted = hasLines || mayBeTable(text)
   const needsShops = isPasted || LEADING_SHOP.test(text) || POSSIBLE_SHOP_MENTION_REGEX.test(text)
   const needsCurrency = isPasted ? /\d/.test(text) : mayHavePrice(text.trim())
   const currency = needsCurrency ? await deps.itemService.getCurrency(request.db, request.list) : ''
   return {
     shops: needsShops ? await loadKnownShops(request, deps) : [],
+    aisleNames: hasLines ? await deps.itemService.getAisleNames(request.db, request.list) : undefined,
     expectedCurrency: currency || getRequestCurrency(request)
   }
 }

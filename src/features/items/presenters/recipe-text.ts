@@ -23,7 +23,7 @@ function formatIngredient(ingredient: string, isLast: boolean, t: TranslateFunct
   // The bullet keeps a line with commas from being split, or read as a table's row.
   if (!heading || isLast || /^[\d¼-¾⅐-⅞]/.test(text)) return `- ${heading?.text ?? text}`
   // Any other heading would become a shop, an aisle or a note of all lines below it.
-  const isSection = classifyHeading(heading, () => false).kind === 'section'
+  const isSection = classifyHeading(heading).kind === 'section'
   return isSection ? `${heading.text}:` : `${t('recipe.ingredients')} (${heading.text}):`
 }
 

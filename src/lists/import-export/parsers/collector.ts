@@ -9,7 +9,7 @@ import { MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH, MAX_NOTE_LENGTH, MAX_OWNED_LI
 import { FALLBACK_CURRENCY, resolveCurrency } from '../../prices/currency.ts'
 import { centsToDecimal, hasAnyPrice } from '../../prices/price.ts'
 import type { ItemMarks } from '../../quick-entry/export-marks.ts'
-import { labelToNote } from '../../quick-entry/headings.ts'
+import { type KnownPlaces, labelToNote } from '../../quick-entry/headings.ts'
 import type { ParsedLine } from '../../quick-entry/line.ts'
 import type { ClassifiedLine } from '../../quick-entry/line-roles.ts'
 import { joinItemNotes } from '../../quick-entry/text-reader.ts'
@@ -66,7 +66,12 @@ const cleanName = (name: string): string =>
 export const sanitizeListName = (name: string): string => truncate(cleanName(name), MAX_LIST_NAME_LENGTH)
 
 /** Returns the aisle and the note that a category gives. */
-export function interpretCategory(category: string): { aisle?: string | undefined; label: string } {
+export function interpretCategory(
+  category: string,
+  places?: KnownPlaces
+): { aisle?: string | undefined; label: string } {
+  const aisle = places?.findNamedAisle(category)
+  if (aisle) return { aisle, label: '' }
   const aisles = category ? findAislesByHeading(category) : []
   return aisles.length > 0 ? { aisle: pickOnlyAisle(aisles), label: '' } : { label: labelToNote(category) }
 }

@@ -1,9 +1,10 @@
 import type { FieldError } from '../../../shared/field-error.ts'
-import { findAisleByHeading } from '../../aisles/headings.ts'
+import { isAisle } from '../../aisles/aisle.ts'
 import { getRowQuantityInThousandths, QUANTITY_SCALE, toThousandths } from '../../amounts/quantity.ts'
 import { resolveCurrency } from '../../prices/currency.ts'
 import { getDefaultPricePer, parsePriceField, SHELF_UNITS } from '../../prices/price.ts'
 import { parseAmountOnlyText } from '../../quick-entry/amount.ts'
+import { type KnownPlaces, namesAisle } from '../../quick-entry/headings.ts'
 import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from '../../quick-entry/price-doubts.ts'
 import { applyPriceBasis, type PriceFields } from '../../quick-entry/price-fields.ts'
 import { joinItemNotes } from '../../quick-entry/text-reader.ts'
@@ -34,6 +35,7 @@ export interface ItemGroup {
   /** A sign or code. */
   currency: string
   expectedCurrency: string
+  places: KnownPlaces
 }
 
 /** Reports a doubt, and adds the value that fits no field to the note. */
@@ -103,9 +105,10 @@ export function collectJsonItem(collector: ImportCollector, list: ListData, valu
   if (isPriceForEachDoubtful(item)) collector.reportWarning(item.name, PRICE_FOR_EACH_DOUBT)
   const categories = (['aisle', 'category', 'label'] as const).map(getText)
   const category =
-    [...categories, getText('categories'), getText('type')].find(name => name && findAisleByHeading(name)) ??
+    [...categories, getText('categories'), getText('type')].find(name => name && namesAisle(name, group.places)) ??
     [...categories, group.category].find(name => /\p{L}/u.test(name))
-  const { aisle, label } = interpretCategory(category ?? '')
+  // The key `pantry` of an export does not name an own aisle `Pantry`.
+  const { aisle, label } = interpretCategory(category ?? '', isAisle(object.aisle) ? undefined : group.places)
   notes.push(label)
   const price = { ...parsePrice(members, item, expectedCurrency, reportDoubt), ...parseShelfPrice(object, reportDoubt) }
   const done = parseDone(members, reportDoubt) || item.done || group.done === true

@@ -1,8 +1,7 @@
 import { hasVisibleCharacters } from '../../../shared/text.ts'
-import { findAisleByHeading } from '../../aisles/headings.ts'
 import { MAX_IMPORT_LINES } from '../../limits.ts'
 import { FALLBACK_CURRENCY, resolveCurrency } from '../../prices/currency.ts'
-import { createKnownShopCheck } from '../../quick-entry/headings.ts'
+import { createKnownPlaces, namesAisle } from '../../quick-entry/headings.ts'
 import type { ImportParseOptions, ListData } from '../types.ts'
 import type { ImportCollector } from './collector.ts'
 import {
@@ -78,10 +77,11 @@ const enter = (context: Context, role: GroupRole, name: string, isTemplate = fal
 })
 
 export function collectJsonLists(root: JsonObject, collector: ImportCollector, options: ImportParseOptions): void {
-  const { shops = [], expectedCurrency = FALLBACK_CURRENCY } = options
+  const { expectedCurrency = FALLBACK_CURRENCY } = options
   const foundBranches = new Map<unknown, Branch>()
-  const isShop = createKnownShopCheck(shops)
-  const findPlaceRole = (name: string) => (isShop(name) ? 'shop' : findAisleByHeading(name) && 'category')
+  const places = createKnownPlaces(options)
+  const findPlaceRole = (name: string) =>
+    places.isShop(name) ? 'shop' : namesAisle(name, places) ? 'category' : undefined
 
   /** Returns undefined if a member holds no items. */
   function toBranch(key: string, value: unknown, depth: number): Branch | undefined {
@@ -202,5 +202,5 @@ export function collectJsonLists(root: JsonObject, collector: ImportCollector, o
   const { name, quantity } = pickJsonMembers(root)
   const isItem = name !== undefined && quantity !== undefined
   const group = findBranches(root).length > 0 ? root : { items: isItem ? [root] : toKeyedItems(root, false) }
-  collectGroup(group, { list: { name: '' }, shop: '', category: '', currency: '', expectedCurrency }, 'list')
+  collectGroup(group, { list: { name: '' }, shop: '', category: '', currency: '', expectedCurrency, places }, 'list')
 }

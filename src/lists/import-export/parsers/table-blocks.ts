@@ -1,4 +1,4 @@
-import { classifyPlace, type ShopPredicate, stripHeadingMarks } from '../../quick-entry/headings.ts'
+import { classifyPlace, type KnownPlaces, stripHeadingMarks } from '../../quick-entry/headings.ts'
 import type { ColumnRole } from '../types.ts'
 import { areAmounts, areProducts, assignColumnKinds, findPlaceKind } from './table-columns.ts'
 import type { TableHeader } from './table-headers.ts'
@@ -37,8 +37,8 @@ function findRepeatedTitles(columns: readonly TableColumn[]): TableColumn[] {
 }
 
 /** Returns the columns of products in a table without a header. Either each has its own quantities, or none has. */
-function findProductColumns(columns: readonly TableColumn[], isShop: ShopPredicate): TableColumn[] {
-  const names = columns.filter(({ cells }) => areProducts(cells) && !findPlaceKind(cells, isShop))
+function findProductColumns(columns: readonly TableColumn[], places: KnownPlaces): TableColumn[] {
+  const names = columns.filter(({ cells }) => areProducts(cells) && !findPlaceKind(cells, places))
   const amountCount = columns.filter(({ cells }) => areAmounts(cells)).length
   return amountCount % names.length === 0 ? names : []
 }
@@ -47,27 +47,27 @@ function findProductColumns(columns: readonly TableColumn[], isShop: ShopPredica
 export function divideIntoBlocks(
   columns: readonly TableColumn[],
   header: TableHeader | undefined,
-  isShop: ShopPredicate
+  places: KnownPlaces
 ): ColumnBlock[] {
   if (header?.kind === 'places') {
     const names = columns.filter(({ title, cells, meaning }) => title && !areAmounts(cells) && !meaning?.isCertain)
-    const isDoubtful = !names.every(({ title }) => classifyPlace(stripHeadingMarks(title), isShop))
+    const isDoubtful = !names.every(({ title }) => classifyPlace(stripHeadingMarks(title), places))
     for (const name of names) Object.assign(name, { kind: 'name', isDoubtful })
     return splitAt(columns, names).map(part => ({
       heading: findName(part)?.title,
-      columns: assignColumnKinds(part, isShop)
+      columns: assignColumnKinds(part, places)
     }))
   }
-  const anchors = header ? findRepeatedTitles(columns) : findProductColumns(columns, isShop)
-  const parts = splitAt(columns, anchors).map(part => assignColumnKinds(part, isShop))
+  const anchors = header ? findRepeatedTitles(columns) : findProductColumns(columns, places)
+  const parts = splitAt(columns, anchors).map(part => assignColumnKinds(part, places))
   const isDivided =
     parts.filter(findName).length > 1 &&
     parts.every(part => findName(part) || part.every(({ cells }) => cells.length === 0))
-  return (isDivided ? parts : [assignColumnKinds(columns, isShop)]).map(part => {
+  return (isDivided ? parts : [assignColumnKinds(columns, places)]).map(part => {
     const name = findName(part)
     if (name && isDivided && !header) name.isDoubtful = true
     const title = name?.title ?? ''
-    const place = name?.meaning?.isCertain ? undefined : classifyPlace(stripHeadingMarks(title), isShop)
+    const place = name?.meaning?.isCertain ? undefined : classifyPlace(stripHeadingMarks(title), places)
     return { columns: part, ...(place && { heading: title }) }
   })
 }

@@ -2,7 +2,7 @@ import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { findAisleByHeading } from '../../aisles/headings.ts'
 import { POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { looksLikePrice, parseAmountOnlyText } from '../../quick-entry/amount.ts'
-import { classifyPlace, type ShopPredicate } from '../../quick-entry/headings.ts'
+import { classifyPlace, type KnownPlaces } from '../../quick-entry/headings.ts'
 import { isCapitalised } from '../../quick-entry/line-roles.ts'
 import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
 import { isUnitWord } from './amount-cells.ts'
@@ -68,13 +68,12 @@ export const areProducts = (cells: readonly string[]): boolean =>
   isMostly(cells, cell => isProduct(cell) && isText(cell))
 
 /** Returns whether the cells name aisles or shops. `Padaria` and `Talho` alone count as shops. */
-export function findPlaceKind(cells: readonly string[], isShop: ShopPredicate): 'aisle' | 'shop' | undefined {
-  const places = cells.map(cell => classifyPlace(cell, isShop))
-  const isMajority = (...kinds: typeof places) =>
-    2 * places.filter(place => kinds.includes(place)).length > cells.length
-  if (places.includes('aisle') && isMajority('aisle', 'aisleOrShop', 'aisleOrProduct')) return 'aisle'
-  const mayBeShop = (cell: string, index: number) => places[index] || (isCapitalised(cell) && !areProducts([cell]))
-  const isAmongShops = places.includes('shop') && cells.every(mayBeShop)
+export function findPlaceKind(cells: readonly string[], places: KnownPlaces): 'aisle' | 'shop' | undefined {
+  const found = cells.map(cell => classifyPlace(cell, places))
+  const isMajority = (...kinds: typeof found) => 2 * found.filter(place => kinds.includes(place)).length > cells.length
+  if (found.includes('aisle') && isMajority('aisle', 'aisleOrShop', 'aisleOrProduct')) return 'aisle'
+  const mayBeShop = (cell: string, index: number) => found[index] || (isCapitalised(cell) && !areProducts([cell]))
+  const isAmongShops = found.includes('shop') && cells.every(mayBeShop)
   return isAmongShops || isMajority('shop', 'aisleOrShop') ? 'shop' : undefined
 }
 
@@ -111,7 +110,7 @@ function createAssignment(source: readonly TableColumn[]) {
 type Assignment = ReturnType<typeof createAssignment>
 
 /** Assigns the columns whose titles are known, and whose cells do not contradict them. */
-function assignByTitles({ columns, open, find, assign }: Assignment, isShop: ShopPredicate): void {
+function assignByTitles({ columns, open, find, assign }: Assignment, places: KnownPlaces): void {
   const assignTitled = (
     kind: ImportColumnKind,
     titleKinds: readonly ColumnTitle['kind'][],
@@ -174,9 +173,9 @@ function assignByTitles({ columns, open, find, assign }: Assignment, isShop: Sho
     cells => cells.length === 0 || isMostly(cells, cell => isBoughtCell(cell) || parseBoughtCell(cell) === true)
   )
   assignTitled('aisle', ['aisle'], (cells, { isCertain }) => isCertain || areTexts(cells))
-  assignTitled('aisle', ['group'], cells => findPlaceKind(cells, isShop) === 'aisle')
+  assignTitled('aisle', ['group'], cells => findPlaceKind(cells, places) === 'aisle')
   assignTitled('shop', ['shop'], (cells, { isCertain }) => isCertain || areTexts(cells))
-  assignTitled('shop', ['group'], cells => findPlaceKind(cells, isShop) === 'shop')
+  assignTitled('shop', ['group'], cells => findPlaceKind(cells, places) === 'shop')
   for (const kind of UNCHECKED_KINDS) assignTitled(kind, [kind])
   for (const column of open) {
     // Other titles may still be those of the names: `Bought for the party`, `Tipo`.
@@ -186,11 +185,11 @@ function assignByTitles({ columns, open, find, assign }: Assignment, isShop: Sho
 }
 
 /** Assigns the remaining columns by their cells. Under an unknown title, bare numbers and ticks may mean anything. */
-function assignByCells({ columns, open, find, assign }: Assignment, isShop: ShopPredicate): void {
+function assignByCells({ columns, open, find, assign }: Assignment, places: KnownPlaces): void {
   const hasKnownTitle = open.size < columns.length
   const isUntitled = ({ title }: TableColumn) => title === '' || !hasKnownTitle
   const texts = [...open].filter(({ cells }) => areTexts(cells))
-  const isPlace = ({ cells }: TableColumn) => findPlaceKind(cells, isShop) !== undefined
+  const isPlace = ({ cells }: TableColumn) => findPlaceKind(cells, places) !== undefined
   const [left = texts[0], right] = texts.filter(column => !isPlace(column) && !areAmounts(column.cells))
   // What groups the items, such as a day or a category, stands before them.
   const isGrouping = ({ cells }: TableColumn) =>
@@ -233,7 +232,7 @@ function assignByCells({ columns, open, find, assign }: Assignment, isShop: Shop
     (isUntitled(column) && isMostly(column.cells, isPlainNumber) && column.cells.some(cell => /[.,]/.test(cell)))
   if (!find('unitPrice')) assign('price', isPrice)
   assign('total', column => isUntitled(column) && isPrice(column))
-  for (const kind of ['aisle', 'shop'] as const) assign(kind, ({ cells }) => findPlaceKind(cells, isShop) === kind)
+  for (const kind of ['aisle', 'shop'] as const) assign(kind, ({ cells }) => findPlaceKind(cells, places) === kind)
   // What is left has not been recognised. After a quantity, proper names are most likely shops.
   for (const column of open) {
     const { title, cells, index } = column
@@ -246,9 +245,9 @@ function assignByCells({ columns, open, find, assign }: Assignment, isShop: Shop
 }
 
 /** Returns the columns with their meanings. No two have the same, except for notes. */
-export function assignColumnKinds(columns: readonly TableColumn[], isShop: ShopPredicate): TableColumn[] {
+export function assignColumnKinds(columns: readonly TableColumn[], places: KnownPlaces): TableColumn[] {
   const assignment = createAssignment(columns)
-  assignByTitles(assignment, isShop)
-  assignByCells(assignment, isShop)
+  assignByTitles(assignment, places)
+  assignByCells(assignment, places)
   return assignment.columns
 }

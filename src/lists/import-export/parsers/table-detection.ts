@@ -10,7 +10,7 @@ import {
   isVagueAmount
 } from './table-columns.ts'
 import { countFilledCells, findFirstHeader, findFirstItem, isOwnExport, rateTitles } from './table-headers.ts'
-import { createShopPredicate } from './table-headings.ts'
+import { createTablePlaces } from './table-headings.ts'
 import { convertTodoistRows } from './table-todoist.ts'
 
 /** Detects whether a text is a table, as a spreadsheet saves it or as Markdown, and splits it into cells. */
@@ -58,8 +58,8 @@ function parseMarkdownTable(text: string): DetectedImportTable {
 
 /** Returns whether lines without a header are a table. Plain text may also contain commas. */
 function isHeaderlessTable({ rows: allRows, delimiter, prose }: DetectedImportTable, isSpaced: boolean): boolean {
-  const isShop = createShopPredicate()
-  const rows = allRows.slice(findFirstItem(allRows, isShop)).filter(row => countFilledCells(row) > 0)
+  const places = createTablePlaces()
+  const rows = allRows.slice(findFirstItem(allRows, places)).filter(row => countFilledCells(row) > 0)
   const wide = rows.filter(({ length }) => length > 1)
   if (prose.size > 0 || rows.length < 2 || wide.length === 0) return false
   if (rows.some(row => row.length > MAX_CELLS || isMarkdownLine(row[0] ?? ''))) return false
@@ -67,10 +67,10 @@ function isHeaderlessTable({ rows: allRows, delimiter, prose }: DetectedImportTa
   const splitsNumber = ([first = '', next = '', third]: string[]) =>
     /(?:^|[\s\p{Sc}])\d+$/u.test(first) && /^\d/.test(next) && (third === undefined || /\D/.test(first + next))
   if (delimiter === ',' && 2 * wide.filter(splitsNumber).length > wide.length) return false
-  const columns = assignColumnKinds(createColumns([], rows), isShop)
+  const columns = assignColumnKinds(createColumns([], rows), places)
   const amounts = columns.filter(({ kind }) => ['quantity', 'price', 'done'].includes(kind))
   if (!columns.some(({ kind }) => kind === 'name')) return false
-  if (!isSpaced && columns.some(({ cells }) => cells.length > 1 && findPlaceKind(cells, isShop))) return true
+  if (!isSpaced && columns.some(({ cells }) => cells.length > 1 && findPlaceKind(cells, places))) return true
   const isValue = (cell = '') => cell === '' || isNumberCell(cell) || isVagueAmount(cell)
   const isRegular = amounts.some(
     ({ index, kind }) => 2 * wide.filter(row => kind === 'done' || isValue(row[index])).length > wide.length
@@ -92,7 +92,7 @@ function findTable(source: string): DetectedImportTable | undefined {
     delimiter === '|' && isMarkdown
       ? parseMarkdownTable(table)
       : toCsvTable(convertTodoistRows([...iterateCsvRows(table, delimiter)]), delimiter)
-  const isShop = createShopPredicate()
+  const places = createTablePlaces()
   const candidates = (declared ? [declared] : DELIMITERS)
     .filter(delimiter => lines.some(line => line.includes(delimiter)))
     .map(delimiter => {
@@ -100,7 +100,7 @@ function findTable(source: string): DetectedImportTable | undefined {
       const rows = sample.rows.map(row => (isMarkdownLine(row[0] ?? '') && row[0] !== '#' ? [] : row))
       const spacedCount = lines.filter(line => /, /.test(line.replace(/"[^"]*"/g, ''))).length
       const isSpaced = delimiter === ',' && 2 * spacedCount > lines.filter(line => line.includes(',')).length
-      const header = findFirstHeader(rows, isShop)
+      const header = findFirstHeader(rows, places)
       const isCertain = header !== undefined && rateTitles(rows[header.index] ?? []) === 'certain'
       // A single known word before a comma could be part of a sentence.
       const isCredible = isCertain || (header !== undefined && header.kind !== 'guess' && !isSpaced)

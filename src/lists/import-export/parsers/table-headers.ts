@@ -6,7 +6,7 @@ import {
   classifyPlace,
   isListTitle,
   isOnlyPlace,
-  type ShopPredicate,
+  type KnownPlaces,
   stripHeadingMarks
 } from '../../quick-entry/headings.ts'
 import { isCapitalised } from '../../quick-entry/line-roles.ts'
@@ -79,17 +79,17 @@ export function rateTitles(row: readonly string[]): 'certain' | 'weak' | 'none' 
  * Returns whether a row has a heading above each column of items: aisles, shops, or days. `leite;Laticínios` is an item
  * with its aisle, and `Dairy,milk,butter` an aisle with its items.
  */
-export function isPlacesHeader(row: readonly string[], below: Rows, isShop: ShopPredicate): boolean {
+export function isPlacesHeader(row: readonly string[], below: Rows, places: KnownPlaces): boolean {
   const titles = row.filter(cell => cell !== '' && !parseColumnTitle(cell)?.isCertain).map(stripHeadingMarks)
   if (titles.length < 2 || row.length > MAX_CELLS || row.some(isNumberCell)) return false
   if (new Set(titles.map(isCapitalised)).size > 1) return false
   const columns = createColumns(row, below).filter(({ title }) => titles.includes(stripHeadingMarks(title)))
-  if (columns.some(({ cells }) => findPlaceKind(cells, isShop)) || !columns.some(({ cells }) => areTexts(cells)))
+  if (columns.some(({ cells }) => findPlaceKind(cells, places)) || !columns.some(({ cells }) => areTexts(cells)))
     return false
   // `Bread;Meat;Fish` may be products, but not above items of those aisles.
   const headed = columns.filter(
     ({ title, cells }) =>
-      isOnlyPlace(stripHeadingMarks(title), isShop) ||
+      isOnlyPlace(stripHeadingMarks(title), places) ||
       (isCapitalised(title) && isInAisle(cells[0] ?? '', findAisleByHeading(title))) ||
       (!areProducts([title]) && areProducts(cells))
   )
@@ -117,7 +117,7 @@ function isAboveNumbers(row: readonly string[], below: Rows): boolean {
 }
 
 /** Finds the first header of a table whose cells are trimmed. */
-export function findFirstHeader(rows: Rows, isShop: ShopPredicate): TableHeader | undefined {
+export function findFirstHeader(rows: Rows, places: KnownPlaces): TableHeader | undefined {
   let weak: TableHeader | undefined
   let isFirst = true
   for (const [index, row] of rows.slice(0, MAX_HEADER_SEARCH_ROWS).entries()) {
@@ -128,7 +128,7 @@ export function findFirstHeader(rows: Rows, isShop: ShopPredicate): TableHeader 
     const hasNumbers = row.some(isNumberCell)
     // A weak header yields to a certain one only until its items start.
     if (weak && hasNumbers) break
-    if (!weak && isFirst && isPlacesHeader(row, below, isShop)) weak = { index, kind: 'places' }
+    if (!weak && isFirst && isPlacesHeader(row, below, places)) weak = { index, kind: 'places' }
     else if (!weak && rating === 'weak' && (isFirst || row.some(cell => parseColumnTitle(cell)?.kind === 'name')))
       weak = { index, kind: 'titles' }
     else if (!weak && isFirst && isAboveNumbers(row, below)) weak = { index, kind: 'guess' }
@@ -138,12 +138,12 @@ export function findFirstHeader(rows: Rows, isShop: ShopPredicate): TableHeader 
 }
 
 /** Returns the index of the first item in a table without a header, which may have a title and other lines above it. */
-export function findFirstItem(rows: Rows, isShop: ShopPredicate): number {
+export function findFirstItem(rows: Rows, places: KnownPlaces): number {
   const isTitle = ([text = '', another]: readonly string[], next: readonly string[] = []) =>
     !another &&
     (/^$|^# /.test(text) ||
       isListTitle(stripHeadingMarks(text)) ||
-      (/^\p{Lu}.* /u.test(text) && countFilledCells(next) === 0 && !classifyPlace(stripHeadingMarks(text), isShop)))
+      (/^\p{Lu}.* /u.test(text) && countFilledCells(next) === 0 && !classifyPlace(stripHeadingMarks(text), places)))
   return Math.max(
     0,
     rows.slice(0, MAX_HEADER_SEARCH_ROWS).findIndex((row, at) => !isTitle(row.filter(Boolean), rows[at + 1]))

@@ -3,6 +3,8 @@
 import type { FieldError } from '../../../shared/field-error.ts'
 import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { areLinesNumbered } from '../../quick-entry/bullets-and-checkboxes.ts'
+import { AISLES_BY_NAME } from '../../quick-entry/export-marks.ts'
+import type { KnownPlaces } from '../../quick-entry/headings.ts'
 import { stripMarkersAndNumbering, validateItemNameAndShop } from '../../quick-entry/line.ts'
 import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from '../../quick-entry/price-doubts.ts'
 import type { LineRemark } from '../../quick-entry/remarks.ts'
@@ -39,7 +41,7 @@ const getUnitText = ({ getCell, getColumn }: TableRow): string =>
  */
 export function createItemReader(
   rows: readonly TableRow[],
-  { delimiter, isLiteral }: { delimiter: string; isLiteral: boolean },
+  { delimiter, isLiteral, places }: { delimiter: string; isLiteral: boolean; places: KnownPlaces },
   options: ImportParseOptions,
   doubts: LineRemark[]
 ) {
@@ -80,7 +82,8 @@ export function createItemReader(
       warn('file.tick')
       unused.push('done')
     }
-    const { aisle, label } = interpretCategory(getCell('aisle'))
+    const isExported = isLiteral && AISLES_BY_NAME.has(getCell('aisle'))
+    const { aisle, label } = interpretCategory(getCell('aisle'), isExported ? undefined : places)
     if (label) {
       warn('import.aisle', label)
       unused.push('aisle')

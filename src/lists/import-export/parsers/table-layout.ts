@@ -1,6 +1,6 @@
 import { computeSha256Digest } from '../../../shared/crypto.ts'
 import { hasVisibleCharacters } from '../../../shared/text.ts'
-import { isOnlyPlace, type ShopPredicate, stripHeadingMarks } from '../../quick-entry/headings.ts'
+import { isOnlyPlace, type KnownPlaces, stripHeadingMarks } from '../../quick-entry/headings.ts'
 import { isInCapitals } from '../../quick-entry/line-roles.ts'
 import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
@@ -17,7 +17,7 @@ import {
   rateTitles,
   type TableHeader
 } from './table-headers.ts'
-import { createShopPredicate, isProduct } from './table-headings.ts'
+import { createTablePlaces, isProduct } from './table-headings.ts'
 import { parseColumnTitle } from './table-titles.ts'
 import type { ImportColumnKind, TableColumn, TableRow } from './table-types.ts'
 
@@ -53,8 +53,8 @@ const PLACEHOLDER = /^(?:(?:R\$)?[-\p{Sc}\s0.,]*|false|falso|☐)$/iu
 /** How many cells of a row below the first header are searched for titles. */
 const MAX_LATER_TITLES = 12
 
-function findHeaders({ rows, ruledRows }: DetectedImportTable, isShop: ShopPredicate, maxRows: number): TableHeader[] {
-  const first = findFirstHeader(rows, isShop)
+function findHeaders({ rows, ruledRows }: DetectedImportTable, places: KnownPlaces, maxRows: number): TableHeader[] {
+  const first = findFirstHeader(rows, places)
   if (first && isOwnExport(rows)) return [first]
   const firstRow = rows[first?.index ?? -1] ?? []
   const findKind = (row: readonly string[], index: number): TableHeader['kind'] | undefined => {
@@ -62,7 +62,7 @@ function findHeaders({ rows, ruledRows }: DetectedImportTable, isShop: ShopPredi
     const isRuled = ruledRows.has(index)
     if (!isRuled && (!first || index < first.index || countFilledCells(row) < 2)) return undefined
     const cells = row.slice(0, MAX_LATER_TITLES)
-    if ((isRuled || first?.kind === 'places') && isPlacesHeader(cells, rows.slice(index + 1, index + 10), isShop))
+    if ((isRuled || first?.kind === 'places') && isPlacesHeader(cells, rows.slice(index + 1, index + 10), places))
       return 'places'
     if (row.some(cell => /^\d/.test(cell))) return undefined
     const rating = rateTitles(cells)
@@ -87,7 +87,7 @@ function findHeaders({ rows, ruledRows }: DetectedImportTable, isShop: ShopPredi
 }
 
 /** Returns the index at which the lines start that introduce a header, and do not belong to the table above it. */
-function findPreambleStart(table: DetectedImportTable, from: number, header: number, isShop: ShopPredicate): number {
+function findPreambleStart(table: DetectedImportTable, from: number, header: number, places: KnownPlaces): number {
   const { rows } = table
   const skipEmpty = (end: number) => {
     let index = end
@@ -98,7 +98,7 @@ function findPreambleStart(table: DetectedImportTable, from: number, header: num
   const cells = end > from && table.ruledRows.size === 0 ? (rows[end - 1] ?? []).filter(Boolean) : []
   if (cells.length === 0 || cells.some(isNumberCell)) return end
   const isHeading = (cell: string) =>
-    stripHeadingMarks(cell) !== cell || isInCapitals(cell) || isOnlyPlace(cell, isShop)
+    stripHeadingMarks(cell) !== cell || isInCapitals(cell) || isOnlyPlace(cell, places)
   const standsApart = skipEmpty(end - 1) < end - 1 && (cells.length === 1 || end === header)
   return standsApart || (end === header && cells.every(isHeading)) ? skipEmpty(end - 1) : end
 }
@@ -140,9 +140,9 @@ export function divideIntoSections(
   options: ImportParseOptions,
   maxRows: number
 ): TableSection[] {
-  const isShop = createShopPredicate(options.shops)
+  const places = createTablePlaces(options)
   const { rows, prose } = table
-  const headers: (TableHeader | undefined)[] = findHeaders(table, isShop, maxRows)
+  const headers: (TableHeader | undefined)[] = findHeaders(table, places, maxRows)
   // Sorting a sheet can move items above its header.
   const isItem = ([name = '', amount = '']: readonly string[]) => isNumberCell(amount) && isProduct(name)
   if (!headers[0] || rows.slice(0, Math.min(headers[0].index, SAMPLE_ROWS)).some(isItem)) headers.unshift(undefined)
@@ -154,9 +154,9 @@ export function divideIntoSections(
   let from = 0
   let rowCount = 0
   const sections = headers.map((header, position): TableSection => {
-    const start = header ? header.index + 1 : findFirstItem(rows, isShop)
+    const start = header ? header.index + 1 : findFirstItem(rows, places)
     const next = headers[position + 1]
-    let end = next ? findPreambleStart(table, start, next.index, isShop) : rows.length
+    let end = next ? findPreambleStart(table, start, next.index, places) : rows.length
     while (end > start && countFilledCells(rows[end - 1] ?? []) === 0) end -= 1
     const titles = rows[header?.index ?? -1] ?? []
     const sample = rows.slice(start, Math.min(end, start + SAMPLE_ROWS))
@@ -165,7 +165,7 @@ export function divideIntoSections(
     const choices = Object.entries(options.columns ?? {})
       .filter(([id]) => id.startsWith(`${tableId}-`))
       .map(([id, role]) => [Number(id.slice(tableId.length + 1)), role] as const)
-    const blocks = applyColumnChoices(divideIntoBlocks(columns, header, isShop), choices)
+    const blocks = applyColumnChoices(divideIntoBlocks(columns, header, places), choices)
     const preamble = listLines(from, header?.index ?? start)
     // Blocks side by side may each have a heading in the row above the header.
     const hasHeadings = blocks.length > 1 && preamble.at(-1)?.cellCount === blocks.length && !blocks[0]?.heading

@@ -25,7 +25,7 @@ import { parseBoughtCell } from './bought-column.ts'
 import type { FileLine } from './collector.ts'
 import type { DetectedImportTable } from './table-detection.ts'
 import { isOwnExport } from './table-headers.ts'
-import { createShopPredicate, isProduct, markHeadingRows } from './table-headings.ts'
+import { createTablePlaces, isProduct, markHeadingRows } from './table-headings.ts'
 import { createItemReader } from './table-items.ts'
 import { divideIntoSections, joinCells, type OutsideLine, type TableLine } from './table-layout.ts'
 import { isTotalRow } from './table-totals.ts'
@@ -57,7 +57,7 @@ export function readTable(
   options: ImportParseOptions,
   isFile: boolean
 ): TableReading | undefined {
-  const isShop = createShopPredicate(options.shops)
+  const places = createTablePlaces(options)
   const isLiteral = isOwnExport(table.rows)
   // This allows for any headings and sums.
   const maxRows = 3 * (isFile ? MAX_ITEMS_PER_LIST : MAX_QUICK_ENTRY_LINES)
@@ -68,7 +68,7 @@ export function readTable(
   const addDoubt = ({ line, text }: TableLine, key: FieldError['key']) => doubts.push({ line, text, why: { key } })
   const asides: OutlineLine[] = []
   const lines: FileLine[] = []
-  const items = createItemReader(allRows, { delimiter: table.delimiter, isLiteral }, options, doubts)
+  const items = createItemReader(allRows, { delimiter: table.delimiter, isLiteral, places }, options, doubts)
   let canHaveTitle = !allRows.some(findNamedList)
 
   function toLine({ line, text }: TableLine): FileLine {
@@ -76,10 +76,10 @@ export function readTable(
     return { line, content, indent: 0, notes: [], startsParagraph: !table.rows[line - 2]?.some(Boolean) }
   }
 
-  function toHeadingLine(source: TableLine, isOwnShop = isShop): FileLine {
+  function toHeadingLine(source: TableLine, isShop = places.isShop): FileLine {
     const line = toLine(source)
     const marked = parseHeadingMarks(line.content) ?? toUnmarkedHeading(line.content)
-    return { ...line, heading: classifyHeading(marked, isOwnShop, isFile && marked.mark === 'hashes') }
+    return { ...line, heading: classifyHeading(marked, { ...places, isShop }, isFile && marked.mark === 'hashes') }
   }
 
   /** Text outside the tables is a title, a heading or an aside, unless it is written like an item. */
@@ -90,7 +90,7 @@ export function readTable(
     if (isListEntry(line) || (!isMarked && !isCapitalised(line.content) && isProduct(line.content))) return line
     const headsOneOfSeveral = isAboveTable && sections.length > 2 && sections[1]?.preamble.length !== 0
     const isPlace =
-      heading.mark === 'atSign' || (isMarked && classifyPlace(heading.text, isShop)) || isShop(heading.text)
+      heading.mark === 'atSign' || (isMarked && classifyPlace(heading.text, places)) || places.isShop(heading.text)
     const isLabel = headsOneOfSeveral || (!isFile && heading.mark === 'colon' && !isListTitle(heading.text))
     // Outside Markdown, further lines with a hash are comments.
     if (heading.level === 1 && table.prose.size === 0 && !canHaveTitle && !isPlace && !isLabel)
@@ -98,7 +98,7 @@ export function readTable(
     const isTitle = !isPlace && (heading.level === 1 || (canHaveTitle && !isLabel))
     canHaveTitle &&= !isTitle
     if (isTitle) return { ...line, heading: toTitle(heading) }
-    const isHeading = isMarked || headsOneOfSeveral || (isAboveTable && classifyPlace(heading.text, isShop))
+    const isHeading = isMarked || headsOneOfSeveral || (isAboveTable && classifyPlace(heading.text, places))
     return isHeading ? { ...line, heading } : { ...line, isAside: true }
   }
 
@@ -108,7 +108,7 @@ export function readTable(
     if (getCell('list') === KOFFAN_HISTORY_MARKER && row.getColumn('unsure'))
       return { ...line, content: KOFFAN_HISTORY_MARKER, isAside: true }
     // Every row that we export has a quantity, so one without it was added in a spreadsheet.
-    const isTotal = !(isLiteral && getCell('quantity')) && isTotalRow(row, isShop)
+    const isTotal = !(isLiteral && getCell('quantity')) && isTotalRow(row, places)
     if (isTotal) return { ...line, isAside: true }
     if (isTotal === undefined) addDoubt(row, 'import.total')
     if (namedList) asides.push({ line: row.line, text: namedList.name, kind: 'title' })
@@ -118,7 +118,7 @@ export function readTable(
     const isOnlyCell = [row.cells[0], getCell('aisle'), getCell('shop')].includes(text) && /\p{L}{2}/u.test(text)
     if (!isOnlyCell)
       return isFile ? { ...line, item: createFieldErrorResult('file.noName') } : { ...line, isAside: true }
-    return hasHeader ? toHeadingLine(row, other => isShop(other) || getCell('shop') === text) : line
+    return hasHeader ? toHeadingLine(row, other => places.isShop(other) || getCell('shop') === text) : line
   }
 
   for (const { preamble, header, blocks } of sections) {
@@ -133,7 +133,7 @@ export function readTable(
       // An empty heading ends that of the block before.
       if (heading || blocks.length > 1) lines.push(toHeadingLine({ line: header?.line ?? 1, text: heading ?? '' }))
       const rowLines = rows.map(row => decodeRow(row, header !== undefined))
-      lines.push(...markHeadingRows(rowLines, isShop))
+      lines.push(...markHeadingRows(rowLines, places))
     }
   }
   const decoded = { lines: lines.filter(({ content, heading }) => content || heading), longLines: [], asides }

@@ -1,21 +1,18 @@
-import { isOnlyPlace, type ShopPredicate } from '../../quick-entry/headings.ts'
+import { isOnlyPlace, type KnownPlaces } from '../../quick-entry/headings.ts'
 import { isTotalLabel, splitTotalLabel } from '../../quick-entry/totals.ts'
 import { OUTLINE_WORDS } from '../../quick-entry/words/index.ts'
 import { isProduct } from './table-headings.ts'
 import type { TableRow } from './table-types.ts'
 
 /** Returns whether a row adds up the others; undefined if its name, such as `Total Ana`, leaves that open. */
-export function isTotalRow(
-  { getCell, getColumn, cells, isBare }: TableRow,
-  isShop: ShopPredicate
-): boolean | undefined {
+export function isTotalRow({ getCell, getColumn, cells, isBare }: TableRow, places: KnownPlaces): boolean | undefined {
   const name = getCell('name')
   if (!/\p{L}/u.test(name)) return cells.some(cell => isTotalLabel(cell))
   if (getCell('list') !== '' || (getCell('shop') !== '' && getCell('quantity') !== '')) return false
   const { words, others } = splitTotalLabel(name)
   if (others.length === 0) return isTotalLabel(name)
   if (!words.some(word => OUTLINE_WORDS.sums.has(word))) return false
-  if (words.some(word => word.startsWith('subtota')) || isOnlyPlace(others.join(' '), isShop)) return true
+  if (words.some(word => word.startsWith('subtota')) || isOnlyPlace(others.join(' '), places)) return true
   // `Colgate Total` is a product.
   if (words[0] === others[0]) return isProduct(others.join(' ')) ? false : undefined
   const lacksQuantity = getColumn('quantity') !== undefined && getCell('quantity') === '' && !isBare
