@@ -1,5 +1,5 @@
 import Type from 'typebox'
-import { itemFieldSchemas, OPENAPI_EXAMPLE_ITEM } from '../../http/api/resources/item.ts'
+import { aisleIdSchema, itemFieldSchemas, OPENAPI_EXAMPLE_ITEM } from '../../http/api/resources/item.ts'
 import { remarkSchema } from '../../http/api/resources/remark.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { EXPORT_FORMATS } from '../../lists/import-export/writers/write.ts'
@@ -13,6 +13,22 @@ const remarkProperties = {
 }
 const { id: _, ...exampleItem } = OPENAPI_EXAMPLE_ITEM
 
+const settingsSchema = Type.Object(
+  {
+    aisles: Type.Array(Type.Object({ id: aisleIdSchema, name: Type.String() }), {
+      description: 'Own aisles, and renamed built-in ones. An import matches them by name, and chooses new ids.'
+    }),
+    aisleOrders: Type.Array(
+      Type.Object({
+        shop: Type.String({ description: 'Empty for all shops.' }),
+        aisles: Type.Array(aisleIdSchema, { description: 'In walking order.' }),
+        isSet: Type.Boolean({ description: 'False if the order was learned.' })
+      })
+    )
+  },
+  { description: 'Only for a list that has named or ordered its aisles, as in a JSON export.' }
+)
+
 const previewSchema = Type.Object(
   {
     lists: Type.Array(
@@ -20,9 +36,11 @@ const previewSchema = Type.Object(
         name: Type.String({ description: 'Empty if the file does not name the list.' }),
         isTemplate: Type.Boolean({ description: 'Whether the list is a template.' }),
         currency: Type.Optional(Type.String({ description: 'The ISO 4217 code of the prices, if the file names it.' })),
+        settings: Type.Optional(settingsSchema),
         items: Type.Array(
           Type.Object({
             ...itemFieldSchemas,
+            aisleId: Type.Optional(Type.String({ description: 'An own aisle in `settings`, or of the list in `to`.' })),
             done: Type.Boolean({ description: 'Whether it is ticked off.' })
           }),
           { description: 'In the order of the file.' }

@@ -17,7 +17,7 @@ import { isSuccess } from '../../lists/changes/results.ts'
 import { TOO_LARGE_FAILURE } from '../../lists/import-export/parsers/own-exports.ts'
 import { readImportQueued } from '../../lists/import-export/parsers/queue.ts'
 import { computeImportTextDigest } from '../../lists/import-export/replay.ts'
-import { type ImportService, toItemsForExistingList, withGuessedAisles } from '../../lists/import-export/service.ts'
+import { type ImportService, withGuessedAisles } from '../../lists/import-export/service.ts'
 import type { DecimalSeparator, ImportParseOptions, ListData, ParsedFile } from '../../lists/import-export/types.ts'
 import { type ExportFormat, toListExportJson } from '../../lists/import-export/writers/write.ts'
 import type { ItemService } from '../../lists/items/service.ts'
@@ -150,6 +150,7 @@ export function registerImportExportApiRoutes(
     return parseUpload(accountId, request.body, {
       ...(decimal && { decimal: decimal as DecimalSeparator }),
       shops: knownShops,
+      aisleNames: target && (await itemService.getAisleNames(request.db, target.access)),
       expectedCurrency: target?.currency || getRequestCurrency(request)
     }).finally(() => request.db.resetDeadline())
   }
@@ -201,10 +202,10 @@ export function registerImportExportApiRoutes(
     lists: readonly ListData[],
     textDigest: string
   ) {
-    const items = toItemsForExistingList(lists)
-    if (!items?.length) throw invalidBodyProblem({ key: items ? 'file.nothing' : 'file.tooLargeToAdd' })
-    const options = { key: getIdempotencyKey(request), merge: true, source: 'copy', textDigest } as const
-    const outcome = await itemService.addItems(request.db, access, items, options)
+    if (lists.every(({ items }) => items.length === 0)) throw invalidBodyProblem({ key: 'file.nothing' })
+    const key = getIdempotencyKey(request)
+    const outcome = await importService.importIntoList(request.db, access, lists, { key, textDigest })
+    if (outcome.status === 'tooLargeToAdd') throw invalidBodyProblem({ key: 'file.tooLargeToAdd' })
     if (!isSuccess(outcome)) throw problemForReason(outcome.status)
     return { status: outcome.status, lists: [await listService.findAtVersion(request.db, access, outcome)] }
   }

@@ -55,7 +55,7 @@ import { getExpectedCurrency, type ImportTarget, loadImportTargets } from './imp
 
 interface ImportRoutesDeps {
   importService: ImportService
-  itemService: Pick<ItemService, 'addItems'>
+  itemService: Pick<ItemService, 'getAisleNames'>
   listService: Pick<ListService, 'findAll'>
   shopService: Pick<ShopService, 'findKnownNames'>
   importUploadLimiter: UploadLimiter
@@ -114,11 +114,15 @@ export async function registerImportRoutes(
       const { id: accountId } = getSignedInAccount(request)
       const knownShops = await shopService.findKnownNames(request.db, accountId)
       input.targets = await loadImportTargets(request, listService)
+      const target = input.targets.find(({ id }) => String(id) === input.to)
+      if (target)
+        input.aisleNames = await itemService.getAisleNames(request.db, await checkListAccess(request, target.id))
       input.choices = parseColumnChoices(fields)
       const parseOptions = {
         ...getDecimalOption(fields),
         sheetNotes: input.sheetNotes,
         shops: knownShops,
+        aisleNames: input.aisleNames,
         columns: input.choices.roles,
         expectedCurrency: getExpectedCurrency(request, input.targets, input.to)
       }
@@ -152,7 +156,6 @@ export async function registerImportRoutes(
       }
       if (parsed.lists.length === 0) return rejectField(TEXT_FIELD, { key: 'import.nothing' })
       if (input.to !== '') {
-        const target = input.targets.find(({ id }) => String(id) === input.to)
         if (!target) return rejectField('to', { key: 'import.noTarget' })
         if (countItems(parsed.lists) === 0) return rejectField(TEXT_FIELD, { key: 'file.nothing' })
         return addToList(reply, target, parsed.lists, importRequest, page)
@@ -214,20 +217,16 @@ export async function registerImportRoutes(
     const { request } = reply
     const rejectTarget = (fieldError: FieldError, error: string) =>
       sendRejection(reply, { status: 409, error, errors: { to: fieldError }, page })
-    const items = toItemsForExistingList(lists)
-    if (!items) return rejectTarget({ key: 'file.tooLargeToAdd' }, 'too_large')
-    const result = await itemService.addItems(request.db, await checkListAccess(request, target.id), items, {
-      ...importRequest,
-      merge: true,
-      source: 'copy'
-    })
+    const access = await checkListAccess(request, target.id)
+    const result = await importService.importIntoList(request.db, access, lists, importRequest)
+    if (result.status === 'tooLargeToAdd') return rejectTarget({ key: 'file.tooLargeToAdd' }, 'too_large')
     if (result.status === 'otherCurrency') {
-      const [currency = '', another] = new Set(items.flatMap(item => item.currency ?? []))
+      const [currency = '', another] = new Set(toItemsForExistingList(lists).flatMap(item => item.currency ?? []))
       const key = another ? 'import.severalCurrencies' : 'import.otherCurrency'
       return rejectTarget({ key, params: { currency } }, 'other_currency')
     }
     if (!isSuccess(result)) return rejectOrReplay(reply, result.status, importRequest, page)
-    return sendConfirmation(reply, buildAddedConfirmation(target, { ...result, count: items.length }))
+    return sendConfirmation(reply, buildAddedConfirmation(target, { ...result, count: countItems(lists) }))
   }
 
   /**

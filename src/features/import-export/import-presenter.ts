@@ -4,6 +4,7 @@ import { getRequestLanguage } from '../../http/request/language.ts'
 import type { Confirmation } from '../../http/response/confirmation.ts'
 import type { FormErrors } from '../../http/response/respond.ts'
 import type { Language } from '../../i18n/index.ts'
+import type { AisleNames } from '../../lists/aisles/item-aisle.ts'
 import { formatAisle } from '../../lists/aisles/labels.ts'
 import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
 import type { ChangeApplied } from '../../lists/changes/results.ts'
@@ -12,6 +13,7 @@ import { listBasePath } from '../../lists/ids.ts'
 import { isSheetRemark, toSheetRemark } from '../../lists/import-export/parsers/sheet-notes.ts'
 import type { ColumnSummary } from '../../lists/import-export/parsers/table-summary.ts'
 import type { ImportExportItem, ListData, ParsedFile, SheetNote } from '../../lists/import-export/types.ts'
+import { toOwnAisleJson } from '../../lists/import-export/writers/write.ts'
 import { withItemFieldDefaults } from '../../lists/items/fields.ts'
 import { MAX_IMPORT_MB } from '../../lists/limits.ts'
 import { formatMoney } from '../../lists/prices/currency.ts'
@@ -38,18 +40,20 @@ export interface ImportInput {
   tables?: ColumnSummary[][]
   parsed?: ParsedFile
   targets?: ImportTarget[]
+  /** Those of the list in `to`. */
+  aisleNames?: AisleNames
 }
 
 export const EMPTY_INPUT: ImportInput = { text: '', name: '', to: '' }
 
-function presentItem(item: ImportExportItem, currency: string, language: Language) {
+function presentItem(item: ImportExportItem, currency: string, language: Language, aisleNames: AisleNames) {
   const { shelfPrice, shelfUnit, ...fields } = withItemFieldDefaults(item)
   const total = computeRowTotal(fields)
   const shelfLabel = shelfPrice === null ? '' : `${formatMoney(shelfPrice, currency, language)}/${shelfUnit}`
   return {
     ...item,
     amount: formatItemQuantityLabel(item.thousandths, item.unit, language),
-    aisle: formatAisle(item.aisle ?? '', language),
+    aisle: formatAisle(item.aisle ?? '', language, aisleNames),
     total: total === null ? shelfLabel : formatMoney(total, currency, language)
   }
 }
@@ -57,7 +61,9 @@ function presentItem(item: ImportExportItem, currency: string, language: Languag
 export const countItems = (lists: readonly ListData[]): number =>
   lists.reduce((sum, { items }) => sum + items.length, 0)
 
-function presentPreview(parsed: ParsedFile, expectedCurrency: string, language: Language) {
+function presentPreview(parsed: ParsedFile, expectedCurrency: string, language: Language, targetNames?: AisleNames) {
+  const getAisleNames = ({ layout }: ListData): AisleNames =>
+    new Map([...(layout?.aisles ?? []).map(({ id, name }) => [id, name] as const), ...(targetNames ?? [])])
   return {
     ...parsed,
     layoutDoubt: parsed.doubts.find(isLayoutDoubt)?.why,
@@ -69,7 +75,7 @@ function presentPreview(parsed: ParsedFile, expectedCurrency: string, language: 
       ...list,
       items: list.items
         .slice(0, MAX_PREVIEW_ROWS)
-        .map(item => presentItem(item, list.currency ?? expectedCurrency, language)),
+        .map(item => presentItem(item, list.currency ?? expectedCurrency, language, getAisleNames(list))),
       more: Math.max(0, list.items.length - MAX_PREVIEW_ROWS)
     }))
   }
@@ -77,7 +83,7 @@ function presentPreview(parsed: ParsedFile, expectedCurrency: string, language: 
 
 export async function renderImportPage(
   reply: FastifyReply,
-  { text, name, to, sheetNotes = [], choices, tables = [], parsed, targets = [] }: ImportInput,
+  { text, name, to, sheetNotes = [], choices, tables = [], parsed, targets = [], aisleNames }: ImportInput,
   formErrors: FormErrors,
   isLost = false
 ) {
@@ -97,13 +103,15 @@ export async function renderImportPage(
     form: { name, to },
     targets,
     columns: presentColumnChooser(tables, choices),
-    read: parsed && presentPreview(parsed, expectedCurrency, language),
+    read: parsed && presentPreview(parsed, expectedCurrency, language, aisleNames),
     ...formErrors
   })
 }
 
 export const toPreviewJson = ({ lists, unread, doubts, decimal }: ParsedFile) => ({
-  lists: toFrozenImportFormat(lists),
+  lists: toFrozenImportFormat(
+    lists.map(list => ({ ...list, items: list.items.map(item => ({ ...item, ...toOwnAisleJson(item) })) }))
+  ),
   unread,
   doubts,
   decimal

@@ -2,6 +2,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify'
 import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import type { ListAccess } from '../../lists/access.ts'
+import { toFileLayout } from '../../lists/import-export/file-layout.ts'
 import type { ListData } from '../../lists/import-export/types.ts'
 import { type ExportFormat, iterateExportChunks } from '../../lists/import-export/writers/write.ts'
 import { withItemFieldDefaults } from '../../lists/items/fields.ts'
@@ -37,6 +38,7 @@ export async function loadListForExport(
     name: listDisplayName(request, view.list),
     isTemplate: view.list.isTemplate,
     ...(view.list.currency && { currency: view.list.currency }),
+    ...toFileLayout(view.layout),
     items: view.items.map(item => ({ ...withItemFieldDefaults(item), done: item.doneAt !== null }))
   }
 }

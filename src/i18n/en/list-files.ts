@@ -48,5 +48,11 @@ export const listFileTexts: Translations<typeof portuguese> = {
   'file.thousands': 'This may mean thousands or decimals. Check that the quantity is right.',
   'file.moreCells': 'This line has more columns than the header. Check that everything is in its place.',
   'file.tick': 'It is not clear whether this means that it was bought. It is still to buy.',
+  'file.badAisle':
+    'This aisle was left out. Each needs a valid id and a name of up to {max} characters that no other has.',
+  'file.tooManyAisles': 'This aisle was left out: a list may have {max} aisles of its own.',
+  'file.badAisleOrder': 'This order of aisles is invalid or repeated, and was left out.',
+  'file.tooManyAisleOrders': 'This order was left out: a list may have an order of aisles for {max} shops.',
+  'file.unknownAisle': 'This item’s aisle is not among the imported ones, so it goes into a standard aisle.',
   'file.part': 'The file has only a part of the list: its oldest items are missing.'
 }

@@ -51,5 +51,12 @@ export const listFileTexts: Translations<typeof portuguese> = {
   'file.thousands': 'Puede querer decir miles o decimales. Mira si la cantidad es correcta.',
   'file.moreCells': 'Esta línea tiene más columnas que la cabecera. Mira si todo está en su sitio.',
   'file.tick': 'No se sabe si esto quiere decir que ya está comprado. Queda por comprar.',
+  'file.badAisle':
+    'Este pasillo se ha omitido. Cada uno necesita un id válido y un nombre único de hasta {max} caracteres.',
+  'file.tooManyAisles': 'Este pasillo se ha omitido: una lista puede tener hasta {max} pasillos propios.',
+  'file.badAisleOrder': 'Este orden de pasillos no es válido o está repetido, y se ha omitido.',
+  'file.tooManyAisleOrders':
+    'Este orden se ha omitido: una lista puede guardar el orden de los pasillos de {max} tiendas.',
+  'file.unknownAisle': 'El pasillo de este artículo no está entre los importados, así que va a uno predefinido.',
   'file.part': 'El archivo solo tiene una parte de la lista: faltan los artículos más antiguos.'
 }

@@ -47,5 +47,12 @@ export const listFileTexts = {
   'file.thousands': 'Pode querer dizer milhares ou casas decimais. Veja se a quantidade está certa.',
   'file.moreCells': 'Esta linha tem mais colunas do que o cabeçalho. Veja se tudo ficou no seu lugar.',
   'file.tick': 'Não se sabe se isto quer dizer que já foi comprado. Fica por comprar.',
+  'file.badAisle':
+    'Este corredor ficou de fora. Cada um precisa de um id válido e de um nome único, com até {max} caracteres.',
+  'file.tooManyAisles': 'Este corredor ficou de fora: uma lista pode ter até {max} corredores próprios.',
+  'file.badAisleOrder': 'Esta ordem de corredores é inválida ou repetida e ficou de fora.',
+  'file.tooManyAisleOrders': 'Esta ordem ficou de fora: uma lista pode guardar a ordem dos corredores de {max} lojas.',
+  'file.unknownAisle':
+    'O corredor deste artigo não está entre os importados, por isso o artigo fica num corredor predefinido.',
   'file.part': 'O ficheiro só tem uma parte da lista: faltam os artigos mais antigos.'
 }

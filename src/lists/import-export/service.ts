@@ -2,15 +2,18 @@ import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { Language } from '../../i18n/index.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { createOwnerListAccess } from '../access.ts'
+import { createOwnerListAccess, type ListAccess } from '../access.ts'
 import { withGuessedAisle } from '../aisles/assign.ts'
 import { createChangeRequest } from '../changes/change-log.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { listWriter } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type RecordedChange, toChangeResult } from '../changes/results.ts'
 import { toFrozenImportFormat } from '../frozen-formats.ts'
+import { createRetryRecognizer } from '../items/add/retries.ts'
+import { type AddRejection, addToLockedList } from '../items/add/service.ts'
 import type { NewItem } from '../items/add/types.ts'
 import { withItemFieldDefaults } from '../items/fields.ts'
+import type { LayoutRejection } from '../layout/queries.ts'
 import { assertCanOwnMoreLists, type ListLimitExceeded } from '../list-quota.ts'
 import { normalizePrice } from '../prices/conversion.ts'
 import { FALLBACK_CURRENCY } from '../prices/currency.ts'
@@ -18,7 +21,8 @@ import { hasAnyPrice } from '../prices/price.ts'
 import type { ListService } from '../service.ts'
 import type { ListStore } from '../store.ts'
 import { splitIntoChanges } from './change-batches.ts'
-import { createImportReplayOperations, formatAdditionPart } from './replay.ts'
+import { importLayouts } from './merge-layouts.ts'
+import { createImportReplayOperations, formatAdditionPart, type ImportRequest } from './replay.ts'
 import type { ImportExportItem, ListData } from './types.ts'
 
 export type ImportService = ReturnType<typeof createImportService>
@@ -26,17 +30,11 @@ export type ImportService = ReturnType<typeof createImportService>
 /** Lists show the highest id first, so a file's first item is added last. */
 const toAdditions = ({ items }: ListData) => splitIntoChanges(items.toReversed())
 
-/**
- * Returns the items of a file's lists for adding them to an existing list as one change. Returns undefined if they are
- * too large for that.
- */
-export function toItemsForExistingList(lists: readonly ListData[]): NewItem[] | undefined {
-  const items = lists.flatMap(({ items, currency }) =>
-    items.map(item => (currency && hasAnyPrice(item) ? { ...item, currency } : item))
-  )
-  const [batch = [], another] = splitIntoChanges(items.toReversed())
-  return another ? undefined : batch
-}
+/** Returns the items of a file's lists for adding them to an existing list. */
+export const toItemsForExistingList = (lists: readonly ListData[]): (NewItem & ImportExportItem)[] =>
+  lists
+    .flatMap(({ items, currency }) => items.map(item => (currency && hasAnyPrice(item) ? { ...item, currency } : item)))
+    .reverse()
 
 /**
  * Returns the digest input of an import. One that needs several changes, which no earlier release could record, is
@@ -83,9 +81,23 @@ const toImportedContent = (item: ImportExportItem, at: number): ItemContent =>
 /** Creates the service that imports lists atomically and undoes imports. */
 export function createImportService(store: ListStore, { remove }: Pick<ListService, 'remove'>) {
   const { lists, changes, history } = store
+  const { addOnce } = createRetryRecognizer(store)
 
   return {
     ...createImportReplayOperations(store),
+
+    /** Merges the items and aisles of a file's lists into an existing list, as one change. */
+    async importIntoList(db: DbSession, list: ListAccess, importedLists: readonly ListData[], request: ImportRequest) {
+      const addition = { items: toItemsForExistingList(importedLists), source: 'copy', ifListed: 'sum' } as const
+      if (splitIntoChanges(addition.items).length > 1) return { status: 'tooLargeToAdd' } as const
+      const { actorId, language, localeCurrency: assumedCurrency } = list
+      return addOnce<AddRejection | LayoutRejection>(db, list, addition, request, async (tx, locked, at) => {
+        const merged = await importLayouts(tx, locked, importedLists)
+        const matched = { ...addition, items: toItemsForExistingList(merged.lists) }
+        const change = await addToLockedList(store, tx, locked, matched, { actorId, at, language, assumedCurrency })
+        return { ...change, detail: { ...change.detail, ...merged.detail } }
+      })
+    },
 
     /**
      * Creates the lists with their items, and returns their ids in `lists`, in the given order. The returned change is
@@ -117,7 +129,7 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
         let lastChange: RecordedChange | undefined
         for (const listData of completedLists) {
           const { name, isTemplate, items, currency } = listData
-          const additions = toAdditions(listData)
+          let additions = toAdditions(listData)
           const list = await lists.add(tx, {
             ownerId: accountId,
             createdAt: changeRequest.at,
@@ -127,7 +139,8 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
             version: 1 + additions.length
           })
           listIds.push(list.id)
-          // Version 1 creates the list. The following changes, which can be undone, add its items.
+          if (listData.layout) additions = (await importLayouts(tx, list, [listData])).lists.flatMap(toAdditions)
+          // Version 1 creates the list with its aisles. The following changes, which can be undone, add its items.
           let version = 1
           for (const [index, addition] of additions.entries()) {
             const contents = addition.map(item => toImportedContent(item, changeRequest.at))

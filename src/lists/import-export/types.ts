@@ -1,5 +1,6 @@
 import type { FieldError } from '../../shared/field-error.ts'
 import type { SubmittedItemFields } from '../items/fields.ts'
+import type { AisleOrder } from '../layout/layout.ts'
 import type { PlaceNames } from '../quick-entry/headings.ts'
 import type { LineRemark } from '../quick-entry/remarks.ts'
 
@@ -12,6 +13,13 @@ export interface ImportExportItem extends SubmittedItemFields {
   isBasisAssumed?: boolean
 }
 
+/** A list's layout, as a JSON file has it. The ids of own aisles are valid only within that list of the file. */
+export interface FileLayout {
+  /** The own aisles, and the built-in ones that were renamed. */
+  aisles: { id: string; name: string }[]
+  aisleOrders: AisleOrder[]
+}
+
 /** A list in an imported or exported file. The names and order of its members are part of the import's digest. */
 export interface ListData {
   /** Empty if the file does not name the list. */
@@ -20,6 +28,7 @@ export interface ListData {
   items: ImportExportItem[]
   /** The ISO 4217 code of the items' prices. Absent if the file names none, so that such a file's digest has none. */
   currency?: string
+  layout?: FileLayout
 }
 
 /** The decimal separator to assume for an ambiguous number, if the file's other rows do not show it. */

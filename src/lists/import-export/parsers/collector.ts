@@ -2,6 +2,7 @@ import type { FieldError } from '../../../shared/field-error.ts'
 import type { RawFormValues } from '../../../shared/form-schema.ts'
 import { CONTROL_CHARS_REGEX_CLASS, hasMoreCodePointsThan, stripInvisible, truncate } from '../../../shared/text.ts'
 import { findAislesByHeading, pickOnlyAisle } from '../../aisles/headings.ts'
+import { withAisleId } from '../../aisles/item-aisle.ts'
 import { QUANTITY_SCALE } from '../../amounts/quantity.ts'
 import { ITEM_FIELD_KEYS, ITEM_FIELDS } from '../../items/fields.ts'
 import { itemFieldsForm } from '../../items/schema.ts'
@@ -16,7 +17,7 @@ import { joinItemNotes } from '../../quick-entry/text-reader.ts'
 import type { ImportExportItem, ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
 
 /** An item of a file, before it is validated. */
-export type FileItem = Omit<ParsedLine, 'explicit' | 'line'>
+export type FileItem = Omit<ParsedLine, 'explicit' | 'line'> & { ownAisleId?: string | undefined }
 
 /** A line of a file, with what only an export or a table can say about it. */
 export interface FileLine extends ClassifiedLine {
@@ -153,6 +154,7 @@ export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: 
         checked[key] = value
       }
       if (item.isBasisAssumed && !isForeign) checked.isBasisAssumed = true
+      if (item.ownAisleId) checked.aisle = withAisleId(item.aisle ?? '', item.ownAisleId)
       count += 1
       list.items.push({ ...checked, done: item.done } as ImportExportItem)
     },

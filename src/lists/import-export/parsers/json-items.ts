@@ -114,7 +114,10 @@ export function collectJsonItem(collector: ImportCollector, list: ListData, valu
   const done = parseDone(members, reportDoubt) || item.done || group.done === true
   const shop = getText('shop') || getText('shops') || item.shop || group.shop
   const note = joinItemNotes(...notes)
-  collector.addItem(list, { currency, ...item, ...price, ...(aisle && { aisle }), shop, note, done }, text)
+  const ownAisleId = list.layout?.aisles.find(({ id }) => id === object.aisleId && !isAisle(id))?.id
+  if (list.layout && object.aisleId && !ownAisleId && object.aisleId !== aisle)
+    reportDoubt({ key: 'file.unknownAisle' })
+  collector.addItem(list, { currency, ...item, ...price, ...(aisle && { aisle }), ownAisleId, shop, note, done }, text)
 }
 
 const NAME_KINDS = ['name', 'description', 'label', 'type', 'note'] as const

@@ -2,7 +2,8 @@ import { hasVisibleCharacters } from '../../../shared/text.ts'
 import { MAX_IMPORT_LINES } from '../../limits.ts'
 import { FALLBACK_CURRENCY, resolveCurrency } from '../../prices/currency.ts'
 import { createKnownPlaces, namesAisle } from '../../quick-entry/headings.ts'
-import type { ImportParseOptions, ListData } from '../types.ts'
+import { toFileLayout } from '../file-layout.ts'
+import type { FileLayout, ImportParseOptions, ListData } from '../types.ts'
 import type { ImportCollector } from './collector.ts'
 import {
   collectJsonItem,
@@ -12,6 +13,7 @@ import {
   joinValues,
   toKeyedItems
 } from './json-items.ts'
+import { parseJsonLayout } from './json-layout.ts'
 import {
   findJsonMemberKind,
   isJsonObject,
@@ -42,7 +44,7 @@ interface Branch {
 
 interface Context extends ItemGroup {
   /** Gets its `data` on first use, so that an object around other lists does not become one. */
-  list: { name: string; isTemplate?: boolean; data?: ListData }
+  list: { name: string; isTemplate?: boolean; layout?: FileLayout; data?: ListData }
 }
 
 const BRANCH_KINDS: Partial<Record<JsonMemberKind, Partial<Branch>>> = {
@@ -135,6 +137,7 @@ export function collectJsonLists(root: JsonObject, collector: ImportCollector, o
 
   function openList({ list, currency }: Context): ListData {
     list.data ??= collector.addList(list.name, list.isTemplate)
+    if (list.layout) list.data.layout ??= list.layout
     if (currency) list.data.currency ??= resolveCurrency(currency, expectedCurrency)
     return list.data
   }
@@ -177,6 +180,8 @@ export function collectJsonLists(root: JsonObject, collector: ImportCollector, o
    */
   function collectGroup(object: JsonObject, outer: Context, role?: GroupRole, headingRole?: GroupRole): void {
     const context = enterGroup(object, outer, role)
+    if (Array.isArray(object.items) && isJsonObject(object.settings))
+      Object.assign(context.list, toFileLayout(parseJsonLayout(object.settings, collector)))
     const found = findBranches(object)
     const hasItems = found.some(({ isHeading }) => !isHeading)
     // Beside the items, an unsure member is more likely to be about the list, unless it looks like a heading.

@@ -1,5 +1,6 @@
 import { type Language, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
 import { guessAisle } from '../../aisles/guess.ts'
+import { getBuiltInAisle } from '../../aisles/item-aisle.ts'
 import { FALLBACK_CURRENCY } from '../../prices/currency.ts'
 import { hasAnyPrice } from '../../prices/price.ts'
 import { formatItemAsBulletLine } from '../../quick-entry/format.ts'
@@ -24,8 +25,8 @@ export function* iterateMarkdownChunks(lists: readonly ListData[], language: Lan
 }
 
 /** Returns whether an import in any language gives the item its aisle, which then need not clutter the line. */
-const hasGuessableAisle = ({ name, aisle }: ImportExportItem): boolean =>
-  SUPPORTED_LANGUAGES.every(language => guessAisle(name, language) === aisle)
+const hasGuessableAisle = ({ name, aisle = '' }: ImportExportItem): boolean =>
+  SUPPORTED_LANGUAGES.every(language => guessAisle(name, language) === getBuiltInAisle(aisle))
 
 function* iterateListLines(list: ListData, language: Language, omitsGuesses: boolean): Generator<string> {
   // Prices are read back only from a list that names its currency.

@@ -1,4 +1,5 @@
 import type { Language } from '../../../i18n/index.ts'
+import { getAisleId, getBuiltInAisle, isOwnAisle } from '../../aisles/item-aisle.ts'
 import { itemFieldsToApiJson, withItemFieldDefaults } from '../../items/fields.ts'
 import type { ImportExportItem, ListData } from '../types.ts'
 import { iterateCsvChunks } from './csv.ts'
@@ -34,15 +35,22 @@ function* iterateJsonChunks(lists: readonly ListData[]): Generator<string> {
   yield `${lists.length > 0 ? '\n  ' : ''}]\n}\n`
 }
 
+/** Returns the members that an item in an own aisle has in JSON, and none for any other item. */
+export const toOwnAisleJson = ({ aisle = '' }: ImportExportItem) =>
+  isOwnAisle(aisle) && { aisle: getBuiltInAisle(aisle), aisleId: getAisleId(aisle) }
+
 const toItemExportJson = (item: ImportExportItem) => ({
   ...itemFieldsToApiJson(withItemFieldDefaults(item)),
+  ...toOwnAisleJson(item),
   done: item.done
 })
 
 /** Converts a list to the JSON of exports and import previews, which has the API's field names. */
-export const toListExportJson = ({ name, isTemplate, currency, items }: ListData) => ({
+export const toListExportJson = ({ name, isTemplate, currency, layout, items }: ListData) => ({
   name,
   isTemplate,
   ...(currency && { currency }),
+  // Release 1.2 skips a member of this name. It would search most others for items.
+  ...(layout && { settings: layout }),
   items: items.map(toItemExportJson)
 })
