@@ -140,14 +140,14 @@ describe('the sheet of tiles', BROWSER_SUITE_OPTIONS, () => {
     await expectItemsOnServer(ana, ['1 arroz', '1 leite', '1 ovos'])
   })
 
-  test('adds for the shop of the view, and marks what is listed for another', async t => {
+  test('adds for any shop in a shop’s view, and marks what is listed for another', async t => {
     const { page, ana } = await openFamilyList(t, site, ['arroz @Lidl', 'ovos @Mercado'])
     await page.goto('/carrinho/?loja=Lidl')
     await openSheet(page)
     await locateTile(page, 'leite').tap()
     await locateRow(page, 'leite').waitFor()
     await expectMarked(page, ['arroz', 'leite', 'ovos'])
-    assert.equal((await ana.items()).find(({ tipo }) => tipo === 'leite')?.local, 'Lidl')
+    assert.equal((await ana.items()).find(({ tipo }) => tipo === 'leite')?.local, '')
   })
 
   test('shows one state on both tiles of a regular', async t => {

@@ -82,7 +82,7 @@ forEachEngine('two people on one trip', engine => {
       assert.equal(findHtmlFormByAction(ana.page, '/carrinho/anular'), undefined)
     })
 
-    for (const action of ['marcar', 'quantidade']) {
+    for (const action of ['marcar', 'quantidade', '']) {
       test(`names several items when a form posts to /${action}`, async t => {
         const { ana, asRui, garlic, bread, salt } = await setUp(t)
         const form = await buildTickedItemsFormFields(ana, '/carrinho/', 'Alho', 'Pão', 'Sal')

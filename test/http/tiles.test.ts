@@ -139,11 +139,11 @@ describe('the sheet of tiles without scripts', () => {
     assert.deepEqual(await describeItems(ana), ['1 funcho ✓'])
   })
 
-  test('gives the shop of the view to a tile that has none', async t => {
+  test('adds for any shop in a shop’s view', async t => {
     const list = await createPrivateList(t)
     await buy(list, { name: 'ovos', shop: 'Mercado' })
     const page = await tap(list, await tap(list, await list.getPage('/habituais?loja=Lidl'), 'ovos'), 'leite')
-    assert.deepEqual(await describeItems(list), ['1 leite @Lidl', '1 ovos @Mercado'])
+    assert.deepEqual(await describeItems(list), ['1 leite', '1 ovos'])
     for (const path of ['/', '/novo']) assert.ok(page.includes(`href="${list.base}${path}?loja=Lidl"`), path)
   })
 

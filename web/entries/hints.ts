@@ -2,6 +2,7 @@
 // when the field gets the focus, or when one of those is needed.
 
 import '../elements/entry/entry-preview.ts'
+import '../elements/entry/only-here.ts'
 import '../elements/list/price-sum.ts'
 import '../elements/entry/quick-hints.ts'
 import '../elements/entry/recipe-link.ts'

@@ -78,7 +78,7 @@ export function resolveOutboxEntryReferences(entry: OutboxEntry, parent: OutboxE
   if (!refersToOutboxEntry(resolved, key)) return resolved
   if (entry.action !== 'limpar') return { ...entry, refusal: '' }
   const resolvedItems = resolved.fields.was?.split(',').filter(item => !item.includes(key))
-  return { ...resolved, fields: { was: String(resolvedItems) } }
+  return { ...resolved, fields: { ...resolved.fields, was: String(resolvedItems) } }
 }
 
 /**

@@ -84,7 +84,11 @@ export async function renderTileSheet(
     sections: sheet.sections.map(section => ({
       key: section.key,
       heading: getHeadingKey(section),
-      tiles: section.products.map(product => presentTile(product, section, sheet, language))
+      tiles: section.products.map(product => ({
+        ...presentTile(product, section, sheet, language),
+        // What is added in a shop's view gets no usual shop.
+        ...(state.shop !== undefined && { shop: '', entry: toEntry({ ...product, shop: '' }, language) })
+      }))
     })),
     groceriesKey: findGroceriesKey(sheet.sections),
     regulars: regulars

@@ -39,7 +39,7 @@ import { buildSheetUrl, parseSheetState, SHEET_PATH, toTileId, withAddedVersion 
  */
 const usualForm: AnyFormDefinition = {
   fields: {},
-  hidden: ['operation', 'seen', 'until', 'trip', 'offer', 'undo', 'added', 'loja', 'q'],
+  hidden: ['operation', 'seen', 'until', 'trip', 'offer', 'undo', 'added', 'loja', 'vista', 'q'],
   repeated: ['entry', 'picked']
 }
 
@@ -119,10 +119,13 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const isListed = listed.some(
       ({ name, doneAt }) => doneAt === null && toProductKey(name) === toProductKey(item.name)
     )
+    const { shop = '' } = state
+    // The tiles of release 1.2 send no `vista`, and give their product the view's shop.
+    const shops = getFormBody(request).vista === undefined ? { shop } : { viewedShop: shop }
     // A request that was sent twice finds its own item.
     const result = isListed
       ? await itemService.replayTypedAddition(db, list, identity.key, identity.typed)
-      : await itemService.add(db, list, { items: [item], ifListed: 'report', shop: state.shop ?? '' }, identity)
+      : await itemService.add(db, list, { items: [item], ifListed: 'report', ...shops }, identity)
     const params = { type: item.name }
     if (!result || result.status === 'allDuplicates') {
       return sendRedirect(reply, {

@@ -138,8 +138,8 @@ export function createItemQueries() {
     },
 
     /**
-     * Maps the ids of items that other users ticked to those users' names, or to null for a guest. Only an item's
-     * latest change is checked, so an item that was changed after its tick is omitted.
+     * Maps the ids of items that other users ticked to those users' names, or to null for a guest. The change
+     * is found by the tick's time, which later edits of the item keep.
      */
     async findTickAuthors(db: Db, listId: number, accountId: number): Promise<Map<number, string | null>> {
       const rows = await selectTickAuthors(db, { listId, accountId })
@@ -246,7 +246,12 @@ const selectTickAuthors = definePrebuiltSqlQuery(db =>
     .innerJoin(items, and(eq(items.accountId, lists.ownerId), eq(items.listId, itemListIdSql)))
     .innerJoin(
       changes,
-      and(eq(changes.listId, lists.id), eq(changes.version, items.version), eq(changes.at, items.doneAt))
+      and(
+        eq(changes.at, items.doneAt),
+        // The sum makes the database use the index of times, instead of reading the list's whole history.
+        eq(sql`${changes.listId} + 0`, lists.id),
+        eq(sql`coalesce(${changes.itemId}, ${items.id})`, items.id)
+      )
     )
     .leftJoin(accounts, eq(accounts.id, changes.accountId))
     .where(

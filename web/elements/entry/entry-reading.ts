@@ -14,6 +14,7 @@ import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import type { EnteredNameAndAmount } from '../../outbox/entry.ts'
 import { querySelectorOrThrow } from '../../shared/dom.ts'
 import { getPageLanguage } from '../../shared/texts.ts'
+import { readAisleNames } from '../list/list-aisles.ts'
 import { readExpectedCurrency } from '../list/price-rows.ts'
 import { knownToAccount } from './known-to-account.ts'
 import { predictResults, readListedRows } from './planned-rows.ts'
@@ -53,7 +54,7 @@ export function applyKnownNames(parsed: QuickEntryParseResult): QuickEntryParseR
 export function readEntryText(text: string): QuickEntryParseResult {
   const shops = [...readShopsOnPage(), ...knownToAccount.shops]
   const expectedCurrency = readExpectedCurrency(querySelectorOrThrow(document, 'item-list'))
-  const parsed = parseQuickEntryText(text, { shops, expectedCurrency })
+  const parsed = parseQuickEntryText(text, { shops, aisleNames: readAisleNames(), expectedCurrency })
   const known = applyKnownNames(parsed)
   if (!parsed.ok || !known.ok) return parsed
   return { ...known, doubts: dropSettledPriceDoubts(parsed, knownToAccount.priceBases, known.entries).doubts }

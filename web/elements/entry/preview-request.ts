@@ -1,5 +1,6 @@
 // What the preview sends to the server.
 
+import { getBuiltInAisle, isOwnAisle } from '../../../src/lists/aisles/item-aisle.ts'
 import { hasStatedAmount } from '../../../src/lists/amounts/units.ts'
 import type { ChosenItem, PreviewResponse } from '../../../src/lists/items/preview-format.ts'
 import type { PriceBasis } from '../../../src/lists/prices/basis.ts'
@@ -31,7 +32,8 @@ export const fetchOfferedShops = async (): Promise<string[] | undefined> =>
   (await fetchFromPageList({ offer: 'shops' }))?.offeredShops
 
 function toChosenItem(entry: ParsedLine & { chosenBasis?: PriceBasis }, currency: string): ChosenItem {
-  const { name, thousandths, unit, shop, note, aisle = '', done } = entry
+  const { name, thousandths, unit, shop, note, aisle: aisleId = '', done } = entry
+  const aisle = getBuiltInAisle(aisleId)
   const {
     price = null,
     pricePer = null,
@@ -42,6 +44,7 @@ function toChosenItem(entry: ParsedLine & { chosenBasis?: PriceBasis }, currency
   } = entry
   const members = [name, thousandths, unit, shop, note, aisle, done, price, pricePer, currency, isBasisAssumed] as const
   const isCounted = entry.explicit.quantity && !hasStatedAmount(entry)
+  if (isOwnAisle(aisleId)) return [...members, shelfPrice, shelfUnit, isCounted, chosenBasis, aisleId]
   return shelfUnit || isCounted || chosenBasis
     ? [...members, shelfPrice, shelfUnit, isCounted, chosenBasis]
     : [...members]

@@ -25,6 +25,7 @@ import {
   restoreRowFocus
 } from './item-rows.ts'
 import { countItemsLeft } from './items-left.ts'
+import { readViewedShop } from './viewed-shop.ts'
 
 /** An extra button that the server offers with its message. Pressing it posts one field. */
 interface ToastFollowUpButton {
@@ -72,6 +73,9 @@ export const isAmidBacklog = ({ hasWaited }: OutboxEntry): boolean =>
 export class ListUserActionHandler {
   /** Loads the editor; app.ts sets this. */
   static loadEditor: () => Promise<Partial<typeof editor>> = async () => ({})
+
+  /** Returns the buttons for an entry that has to wait; only-here.ts sets this. */
+  listWaitingActions?: (entry: OutboxEntry) => ToastAction[]
 
   private readonly list: ActionTarget
   /** This page's actions that can be undone, by idempotency key, in the order in which the user took them. */
@@ -170,14 +174,10 @@ export class ListUserActionHandler {
     const versionedIds = rows
       .map(row => `${findItemRowCheckbox(row)?.value}:${row.getAttribute('data-version')}`)
       .join()
+    const loja = readViewedShop()
+    const fields = { was: versionedIds, ...(loja !== undefined && { loja }) }
     const text = ({ removed }: JsonObject) => t('list.js.cleared', { count: (removed as unknown[]).length })
-    if (
-      !(await this.sendAndReport(
-        { action: 'limpar', fields: { was: versionedIds }, name: t('list.basket'), before },
-        text
-      ))
-    )
-      return
+    if (!(await this.sendAndReport({ action: 'limpar', fields, name: t('list.basket'), before }, text))) return
     await this.list.refreshNow()
     restoreRowFocus(this.list, button)
   }
@@ -202,6 +202,8 @@ export class ListUserActionHandler {
   ): Promise<void> {
     const action = path.replace(/.*\//, '')
     const fields = { ...(name && { [name]: value }), ...(shown !== undefined && { shown: String(shown) }) }
+    const vista = readViewedShop()
+    if (vista !== undefined) Object.assign(fields, { vista })
     if (await this.sendAndReport({ list, action, fields, name: itemName }, () => text)) await this.list.refreshNow()
   }
 
@@ -265,7 +267,12 @@ export class ListUserActionHandler {
     const isStored = !hasMemoryOnlyOutboxEntries() && !pageOutboxStore.isAdding(entry.key)
     const text = pageOutbox.isPaused ? 'list.js.paused' : isStored ? 'list.js.waiting' : 'list.js.waitingHere'
     const remarks = entry.action === '' ? listExpectedRemarks(entry.rows).join(' · ') : ''
-    this.showEntryToast(entry, `${t(text, { type: entry.name })} ${remarks}`.trim(), 'info')
+    this.showEntryToast(
+      entry,
+      `${t(text, { type: entry.name })} ${remarks}`.trim(),
+      'info',
+      this.listWaitingActions?.(entry)
+    )
     this.list.refreshWhenQuiet()
   }
 

@@ -82,6 +82,9 @@ export class TileDialog {
     const token = querySelectorOrThrow<HTMLInputElement>(document, '[name="csrf_token"]').value
     for (const input of sheet.querySelectorAll<HTMLInputElement>('[name="csrf_token"]')) input.value = token
     if (shop === null) return
+    // What is added in a shop's view gets no usual shop, so only the amount stays.
+    for (const { parentElement: details } of sheet.querySelectorAll('.tile-shop'))
+      details?.replaceChildren(...details.querySelectorAll('.tile-amount'))
     querySelectorOrThrow<HTMLAnchorElement>(sheet, '.tile-note').search = String(new URLSearchParams({ loja: shop }))
     for (const form of sheet.querySelectorAll('form'))
       form.append(Object.assign(createElement('input'), { type: 'hidden', name: 'loja', value: shop }))
@@ -182,13 +185,12 @@ export class TileDialog {
 
   private async add(tile: HTMLButtonElement): Promise<void> {
     const { additions, list } = this.deps
-    const viewShop = this.shop ?? ''
     const row = {
       type: readName(tile),
       amount: readText(tile, '.tile-amount'),
-      shop: readText(tile, '.tile-shop') || viewShop
+      shop: readText(tile, '.tile-shop')
     }
-    const outcome = (await additions.add(tile.value, row, viewShop))?.outcome
+    const outcome = (await additions.add(tile.value, row))?.outcome
     if (!outcome || (outcome.isAccepted && outcome.json.status !== 'again')) return
     // The list is full, or had the product already.
     setElementTextIfChanged(this.status, String(outcome.json.message ?? ''))

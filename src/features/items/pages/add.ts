@@ -5,6 +5,7 @@ import { sendConfirmation } from '../../../http/response/confirmation.ts'
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import { getRawFormIdempotencyKey, isFromBrowserOutbox, rejectForm } from '../../../http/response/form-actions.ts'
 import { type FormErrors, sendRejection } from '../../../http/response/respond.ts'
+import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
 import { hasStatedAmount } from '../../../lists/amounts/units.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
 import type { Addition } from '../../../lists/items/add/types.ts'
@@ -40,7 +41,7 @@ export function registerAddItemRoute(scope: FastifyInstance, deps: AddItemDeps):
 
     const form = await parseAddForm(request, deps)
     const result = await add(request, deps, form)
-    return respond(reply, deps, form, result)
+    return respond(reply, deps, form, result, ticks && isSuccess(ticks) ? ticks.notices : [])
   })
 }
 
@@ -62,7 +63,8 @@ function respond(
   reply: FastifyReply,
   { legacyListJson, renderList, recipeLinks }: AddItemDeps,
   { isQuick, parsed }: ParsedAddForm,
-  result: Awaited<ReturnType<typeof add>>
+  result: Awaited<ReturnType<typeof add>>,
+  tickNotices: readonly MessageDescriptor[]
 ): unknown {
   const { request } = reply
   const withSubmittedForm = (newFields = {}) => {
@@ -80,7 +82,8 @@ function respond(
       const input = { isQuick, parsed, ...getShops(request) }
       const confirmation = buildAdditionConfirmation(request, legacyListJson, result, input)
       const buttons = [recipeLinks ? buildRecipeButton(request) : undefined, ...(confirmation.buttons ?? [])]
-      return sendConfirmation(reply, { ...confirmation, buttons, redirectTo: getReturnUrl(request) })
+      const message = appendMessages(confirmation.message, tickNotices)
+      return sendConfirmation(reply, { ...confirmation, message, buttons, redirectTo: getReturnUrl(request) })
     }
     case 'invalid':
       return rejectFields(result.errors)

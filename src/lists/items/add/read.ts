@@ -6,7 +6,7 @@ import { type LockedList, listWriter } from '../../changes/list-writer.ts'
 import { readNamesToResolve } from '../../layout/queries.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../../prices/basis-choices.ts'
 import { readLastPrices } from '../../prices/last-price-queries.ts'
-import { createLastPriceFinder, listItemPrices } from '../../prices/last-prices.ts'
+import { createLastPriceFinder, listItemPrices, listPriceSources } from '../../prices/last-prices.ts'
 import { listNamesWithSize } from '../../quick-entry/recipe-sizes.ts'
 import type { ListStore } from '../../store.ts'
 import { findRememberedNames } from '../../suggestions/remembered-names.ts'
@@ -52,7 +52,7 @@ export async function readListState(
   const unpriced = items.filter(
     item => mayGetLastPrice(list, addition, item) && findListedPrices(item)[0]?.unit !== item.unit
   )
-  const storedPrices = await readLastPrices(tx, list, unpriced)
+  const storedPrices = await readLastPrices(tx, list, unpriced.flatMap(listPriceSources))
   const mayBeSamePack = createSamePackCheck([...listedPrices, ...storedPrices])
   const basisKeys = items.filter(item => item.isBasisAssumed || mayBeSamePack(item)).map(toPriceBasisKey)
   const priceBases = await priceBasisQueries.findByStems(tx, list.id, basisKeys)

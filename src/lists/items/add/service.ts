@@ -90,14 +90,14 @@ export function createAddItemOperations(store: ListStore) {
   return {
     add,
 
-    /** Adds the items of an API client or an import, which are never reported as duplicates. */
+    /** Adds the items of an API client, which are never reported as duplicates. */
     addItems(
       db: DbSession,
       list: ListAccess,
       items: readonly NewItem[],
-      { merge, source, ...request }: AdditionRequest & Pick<Addition, 'source'> & { merge?: boolean } = {}
+      { merge, ...request }: AdditionRequest & { merge?: boolean } = {}
     ) {
-      const addition = { items, source, ifListed: merge ? 'sum' : 'separate' } as const
+      const addition = { items, ifListed: merge ? 'sum' : 'separate' } as const
       return add(db, list, addition, { textDigest: NO_TEXT_DIGEST, ...request }) as Promise<AddOutcome>
     },
 
