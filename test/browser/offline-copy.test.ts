@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Route } from 'playwright-core'
+import { FIVE_PRODUCTS } from '../helper/aisles.ts'
 import { eventually, setUpSuiteSite } from '../helper.ts'
 import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
+import { expectText } from './family.ts'
 import {
   clickItemAction,
   clickRemoveItem,
@@ -21,6 +23,9 @@ import {
   triggerBackgroundSync,
   waitUntilTappable
 } from './outbox.ts'
+
+const IS_ORDER_CACHED = `caches.match('/carrinho/', { ignoreVary: true })
+  .then(response => response.text()).then(html => html.includes('data-aisle-orders'))`
 
 describe('the offline copy of a list', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
@@ -81,6 +86,17 @@ describe('the offline copy of a list', BROWSER_SUITE_OPTIONS, () => {
     await page.reload()
     await expectUnsentChangeCount(page, 1)
     await expectListRows(page, ['6 Ovos Mercado', '5 Leite Mercado', '5 Pão Mercado', '5 Sal Mercado'])
+  })
+
+  test("gives a shop's view the order of aisles of that shop", async t => {
+    const items = FIVE_PRODUCTS.map(tipo => ({ tipo, local: '' }))
+    const { page, client, proxy } = await openListBehindTestProxy(t, site, { items, serviceWorkers: 'allow' })
+    await client.postJson('/carrinho/corredores/mover', { loja: 'Lidl', name: 'drinks', before: 'produce' })
+    await page.reload()
+    await eventually(async () => assert.ok(await page.evaluate(IS_ORDER_CACHED)))
+    dropAllRequests(proxy)
+    await openCachedPage(page, '/carrinho/?loja=Lidl')
+    await expectText(page.locator('#list h3').first(), 'Bebidas')
   })
 
   test('opens from the home page and can be filtered by shop', async t => {

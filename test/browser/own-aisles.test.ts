@@ -59,11 +59,10 @@ describe('arranging aisles', BROWSER_SUITE_OPTIONS, () => {
     }
   })
 
-  test("a partner's aisles and orders arrive live, and work offline", async t => {
+  test("a partner's aisles and order arrive live, and the picker has them offline", async t => {
     const { page, rui } = await openFamilyList(t, site, FIVE_PRODUCTS)
     const headings = page.locator('#list h3')
     await rui.post('corredores/nome', { name: 'Farmácia' })
-    await rui.post('corredores/mover', { loja: 'Lidl', name: 'drinks', before: 'produce' })
     await rui.post('corredores/mover', { name: 'bakery', before: 'produce' })
     await expectText(headings.first(), 'Padaria')
     await goOffline(page)

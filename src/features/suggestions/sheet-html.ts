@@ -3,8 +3,10 @@ import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { searchForm } from '../../http/request/search-form.ts'
 import type { FormErrors } from '../../http/response/respond.ts'
-import type { Language, MessageKey } from '../../i18n/index.ts'
+import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
 import { findProductIcon } from '../../lists/aisles/icons.ts'
+import { type AisleNames, getBuiltInAisle } from '../../lists/aisles/item-aisle.ts'
+import { formatAisle } from '../../lists/aisles/labels.ts'
 import { toProductKey } from '../../lists/aisles/product-key.ts'
 import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
 import type { ItemService } from '../../lists/items/service.ts'
@@ -22,9 +24,11 @@ export interface TileSheetDeps {
   tileService: TileService
 }
 
-function getHeadingKey({ key }: TileSection): MessageKey {
-  if (key === 'regulars') return 'suggestions.title'
-  return key === 'otherLists' || key === 'found' || key === 'other' ? `tiles.${key}` : `aisle.${key}`
+function formatHeading({ key }: TileSection, names: AisleNames, language: Language): string {
+  const t = getTranslatorForLanguage(language)
+  if (key === 'regulars') return t('suggestions.title')
+  const hasOwnText = key === 'otherLists' || key === 'found' || key === 'other'
+  return hasOwnText && !names.has(key) ? t(`tiles.${key}`) : formatAisle(key, language, names)
 }
 
 /** A list that is not known to be for groceries may still be. Returns the section where they begin, unless they lead. */
@@ -47,7 +51,7 @@ function presentTile(product: TileProduct, section: TileSection, sheet: TileShee
     amount: formatItemQuantityLabel(thousandths, unit, language),
     entry: toEntry(product, language),
     icon: findProductIcon(product, language) ?? '',
-    aisle: product.aisle,
+    aisle: getBuiltInAisle(product.aisle),
     isListed: listedKeys.has(key),
     undoVersion: undoableVersions.get(key) ?? 0
   }
@@ -83,7 +87,8 @@ export async function renderTileSheet(
     isVisibleToOthers: sheet.isVisibleToOthers,
     sections: sheet.sections.map(section => ({
       key: section.key,
-      heading: getHeadingKey(section),
+      heading: formatHeading(section, view.layout.names, language),
+      isNamedByUser: view.layout.names.has(section.key),
       tiles: section.products.map(product => ({
         ...presentTile(product, section, sheet, language),
         // What is added in a shop's view gets no usual shop.

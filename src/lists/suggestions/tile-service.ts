@@ -2,6 +2,7 @@ import type { Language } from '../../i18n/index.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import { applyAisleCorrections, withGuessedAisle } from '../aisles/assign.ts'
+import { type AisleNames, withResolvedAisle } from '../aisles/item-aisle.ts'
 import { toProductKey } from '../aisles/product-key.ts'
 import { type ItemContent, revertChanges } from '../changes/diff.ts'
 import { type Item, indexItemContentsById } from '../changes/list-writer.ts'
@@ -31,6 +32,7 @@ const SCAN_LIMITS = { maxRows: 300, maxSize: 400_000 }
 interface ListView {
   list: { id: number; version: number; isFirst: boolean }
   items: readonly Item[]
+  layout: { names: AisleNames }
 }
 
 interface TileSheetRequest {
@@ -112,12 +114,13 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
 
   const withAisles = async <P extends { name: string }>(
     db: DbSession,
-    listId: number,
+    { list, layout }: ListView,
     products: readonly P[],
     language: Language
   ) => {
     const withoutAisles = products.map(product => ({ ...product, aisle: '' }))
-    return (await applyAisleCorrections(db, listId, withoutAisles)).map(product => withGuessedAisle(product, language))
+    const corrected = await applyAisleCorrections(db, list.id, withoutAisles)
+    return corrected.map(product => withGuessedAisle(withResolvedAisle(product, layout.names), language))
   }
 
   return {
@@ -125,9 +128,10 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
     async buildSheet(
       db: DbSession,
       access: ListAccess,
-      { list, items }: ListView,
+      view: ListView,
       { language, query, addedVersions }: TileSheetRequest
     ): Promise<TileSheet> {
+      const { list, items } = view
       const { ownerId, actorId } = access
       const isVisibleToOthers = await store.members.isVisibleToOthers(db, { id: list.id, ownerId }, actorId)
       const additions = await findAdditions(db, access, list.id, addedVersions)
@@ -147,7 +151,7 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
             )
 
       const browse = async () => {
-        const regulars = await withAisles(db, list.id, rankRegulars(await findRegulars()), language)
+        const regulars = await withAisles(db, view, rankRegulars(await findRegulars()), language)
         const usedHere = [...regulars.filter(({ isFromThisList }) => isFromThisList), ...itemsBefore]
         return { regulars, sections: arrangeTiles(regulars, list.isFirst || isMostlyFood(usedHere), language) }
       }
@@ -156,7 +160,7 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
           ? filterByNamePrefix(await findRegulars(), query).slice(0, MAX_SHOWN_REGULARS)
           : await accountSuggestions.suggest(db, actorId, query, MAX_SHOWN_REGULARS)
         const byName = found.toSorted((a, b) => a.name.localeCompare(b.name, language))
-        const regulars = await withAisles(db, list.id, byName, language)
+        const regulars = await withAisles(db, view, byName, language)
         return { regulars, sections: regulars.length > 0 ? [{ key: 'found' as const, products: regulars }] : [] }
       }
 

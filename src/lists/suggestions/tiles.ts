@@ -1,7 +1,8 @@
 // Decides which products the sheet of tiles shows, and in which order. It is a pure function.
 
 import type { Language } from '../../i18n/index.ts'
-import { AISLES, type Aisle } from '../aisles/aisle.ts'
+import { AISLES, type Aisle, isAisle } from '../aisles/aisle.ts'
+import { getAisleId, getBuiltInAisle, isOwnAisleId } from '../aisles/item-aisle.ts'
 import { toProductKey } from '../aisles/product-key.ts'
 import { QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { estimateCommonness, listCommonProducts } from './common-products.ts'
@@ -30,8 +31,8 @@ export interface Regular extends ItemSuggestion {
 export type TileProduct = PurchasedItem & { aisle: string }
 
 export interface TileSection {
-  /** `otherLists` holds the regulars of the account's other lists. */
-  key: Aisle | 'regulars' | 'otherLists' | 'found'
+  /** An aisle's id, `regulars`, `found` or `otherLists`, which holds the regulars of the account's other lists. */
+  key: string
   products: TileProduct[]
 }
 
@@ -50,15 +51,15 @@ export function rankRegulars(regulars: readonly Regular[]): Regular[] {
 /** Whether most of the products are food or drink. */
 export function isMostlyFood(products: readonly { name: string; aisle: string }[]): boolean {
   const aisles = [...new Map(products.map(({ name, aisle }) => [toProductKey(name), aisle])).values()]
-  return 2 * aisles.filter(aisle => FOOD_AISLES.includes(aisle)).length > aisles.length
+  return 2 * aisles.filter(aisle => FOOD_AISLES.includes(getBuiltInAisle(aisle))).length > aisles.length
 }
 
 /** Returns an aisle's common products and then its other regulars. A regular takes the place of the same common product. */
-function fillAisle(aisle: Aisle, language: Language, regulars: ReadonlyMap<string, TileProduct>): TileProduct[] {
-  const common = listCommonProducts(language, aisle).map(
+function fillAisle(aisle: string, language: Language, regulars: ReadonlyMap<string, TileProduct>): TileProduct[] {
+  const common = (isAisle(aisle) ? listCommonProducts(language, aisle) : []).map(
     name => regulars.get(toProductKey(name)) ?? { name, aisle, thousandths: QUANTITY_SCALE, unit: '', shop: '' }
   )
-  return [...new Set([...common, ...regulars.values()])].filter(product => product.aisle === aisle)
+  return [...new Set([...common, ...regulars.values()])].filter(product => getAisleId(product.aisle) === aisle)
 }
 
 /**
@@ -77,13 +78,18 @@ export function arrangeTiles(
   const fromOtherLists = selectLeading(({ isFromThisList }) => !isForGroceries && !isFromThisList)
 
   const regularsByKey = new Map(regulars.map(regular => [toProductKey(regular.name), regular]))
-  const toSection = (aisle: Aisle): TileSection => ({ key: aisle, products: fillAisle(aisle, language, regularsByKey) })
+  const toSection = (aisle: string): TileSection => ({
+    key: aisle,
+    products: fillAisle(aisle, language, regularsByKey)
+  })
+  const ownAisles = [...new Set(regulars.map(({ aisle }) => getAisleId(aisle)))].filter(isOwnAisleId).sort()
   const firstAisles = isForGroceries ? [] : HARDWARE_AISLES
   const sections: TileSection[] = [
     { key: 'regulars', products: leading },
     ...firstAisles.map(toSection),
     { key: 'otherLists', products: fromOtherLists },
-    ...AISLES.filter(aisle => !firstAisles.includes(aisle)).map(toSection)
+    ...AISLES.filter(aisle => !firstAisles.includes(aisle)).map(toSection),
+    ...ownAisles.map(toSection)
   ]
   return sections.filter(({ products }) => products.length > 0)
 }
