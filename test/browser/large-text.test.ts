@@ -33,6 +33,7 @@ const LINES = {
 }
 const LIST_PAGES = [
   'novo',
+  'corredores',
   'mover',
   'texto',
   'imprimir',

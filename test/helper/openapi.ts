@@ -118,6 +118,7 @@ export const API_OPERATION_IDS_BY_TEST_FILE = {
   many: ['addItems', 'clearItems', 'moveItems', 'copyItems', 'fillList', 'listShops'],
   pictures: ['listPictures', 'getPicture', 'getThumbnail', 'addPicture', 'removePicture'],
   shops: ['getShopOrder', 'setShopOrder', 'getItemOrder', 'setItemOrder'],
+  aisles: ['listAisles', 'addAisle', 'renameAisle', 'removeAisle', 'setAisleOrder'],
   files: ['exportList', 'exportLists', 'importLists'],
   lists: ['listLists', 'listRemovedLists', 'makeList', 'getList', 'editList', 'removeList', 'restoreList'],
   members: ['listMembers', 'removeMember', 'inviteMember', 'makeGuestLink', 'acceptInvitation'],

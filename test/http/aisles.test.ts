@@ -315,11 +315,14 @@ forEachEngine('aisles', engine => {
       await eventually(async () =>
         assert.deepEqual(getHeadings(await list.getPage()), ['household', 'dairy', 'produce', 'bakery'])
       )
+      await eventually(async () => assert.match((await client.getJson('/lojas?loja=,')).text, /\["detergente/))
       assert.deepEqual((await client.getJson('/lojas')).json(), { shops: [''], learns: true })
       const link = findHtmlTagAttributes((await client.get('/lojas')).text, 'a').find(tag => tag.class === 'name')
       const orderPage = (await client.get(link?.href ?? '')).text
       assert.match(extractVisibleText(orderPage), /Ordem dos artigos sem loja.*detergente.*leite.*bananas/)
       await client.post('/lojas/mover', { shop: client.hidden('shop') ?? '', name: 'pão', before: 'detergente' })
+      assert.equal(getHeadings(await list.getPage())[0], 'household', "the list's own order comes first")
+      await list.submit('/corredores', '/corredores/esquecer')
       assert.equal(getHeadings(await list.getPage())[0], 'bakery')
       await client.post('/lojas/esquecer', { shop: ',' })
       assert.deepEqual(getHeadings(await list.getPage()), USUAL_ORDER)

@@ -153,7 +153,9 @@ forEachEngine('amounts', engine => {
     test('keep what release 1.1 stored under their common stem', async () => {
       const list = await createListWith('sal 1€')
       const key = computeSha256Digest('pepper', '', '')
-      await site.database.query(`insert into aisle_corrections values (${list.id}, 'pepper', 'other', 1)`)
+      await site.database.query(
+        `insert into aisle_corrections (list_id, stem, aisle, version) values (${list.id}, 'pepper', 'other', 1)`
+      )
       await site.database.query(`insert into last_prices values (${list.id}, '${key}', 'pepper', '', '', 200, null, 1)`)
       await list.type('3 peppers\npepper')
       assert.deepEqual(await describeItems(list), ['1 pepper = 2', '1 sal = 1', '3 peppers'])

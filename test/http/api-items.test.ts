@@ -40,6 +40,7 @@ forEachEngine('API: items', engine => {
       shop: 'Praça',
       note: 'doces',
       aisle: 'produce',
+      aisleId: 'produce',
       price: null,
       pricePer: 1,
       total: null,

@@ -13,6 +13,7 @@ import {
   readAisleHeadings,
   setAisleOrder
 } from '../helper/aisles.ts'
+import { testResponseCoverage } from '../helper/openapi.ts'
 import {
   assertProblemResponse,
   createSharedTestList,
@@ -183,4 +184,18 @@ forEachEngine("a list's own aisles", engine => {
     await ana.buy('champô')
     assert.match(await ana.getPage('/habituais'), new RegExp(`id="tiles-${pharmacy}".*?Farmácia.*?champô`, 's'))
   })
+
+  test('are out of reach of other accounts', async () => {
+    const list = await createTestList(site.users.ana)
+    const [{ api }, path] = [site.users.rui, `${list.apiPath}/aisles`]
+    for (const response of [
+      await api.get(path),
+      await api.post(path, { name: 'a' }),
+      await api.patch(`${path}/dairy`, { name: 'a' }),
+      await api.put(`${path}/order`, { aisles: [] })
+    ])
+      assertProblemResponse(response, 404, 'not_found')
+  })
+
+  testResponseCoverage(site, 'aisles')
 })

@@ -82,6 +82,13 @@ forEachEngine('two people on one trip', engine => {
       assert.equal(findHtmlFormByAction(ana.page, '/carrinho/anular'), undefined)
     })
 
+    test('still names the change that cleared the item in JSON', async t => {
+      const { asAna, asRui, clearAsRui, garlic } = await setUp(t)
+      const { version } = await asRui('marcar', { done: garlic })
+      await clearAsRui()
+      assert.equal((await asAna('marcar', { done: garlic })).removedBy, Number(version) + 1)
+    })
+
     for (const action of ['marcar', 'quantidade', '']) {
       test(`names several items when a form posts to /${action}`, async t => {
         const { ana, asRui, garlic, bread, salt } = await setUp(t)

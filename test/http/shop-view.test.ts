@@ -46,6 +46,15 @@ forEachEngine('a shop’s view', engine => {
     await expectShops(list, ['cake@', 'coffee@', 'figs@', 'kiwis@'])
   })
 
+  test('gives no shop to what is repeated from the last trip', async () => {
+    const list = await createList()
+    await list.add({ name: 'figs', shop: 'Market' })
+    await list.buy('figs')
+    const { headers } = await list.submit('/habituais?loja=Lidl', '/habituais/repetir')
+    assert.equal(headers.location, list.base + LIDL)
+    await expectShops(list, ['figs@'])
+  })
+
   for (const [title, rows, entry, expected] of [
     ['shows a product that was for another shop', [{ shop: 'Aldi' }], 'tea', ['tea@']],
     ['keeps the shops of a product that it shows', [{ shop: 'Aldi @LIDL' }], 'tea', ['tea@Aldi, LIDL']],

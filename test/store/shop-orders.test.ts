@@ -179,13 +179,14 @@ forEachEngine('stored shop order', engine => {
     assert.equal(await getItemOrder(account, 'Lidl'), 'ovos pao leite')
   })
 
-  test('set manually is changed by two trips, but not by one, even if that is reported twice', async () => {
+  test('set manually is changed by no trip, until all its places are forgotten', async () => {
     const account = await site.addAccount()
     await add(account, 'a b c', 'Lidl')
     await move(account, 'Lidl', 'c', '')
     await recordTrip(account, 'c a b', 'Lidl', now)
-    await recordTrip(account, 'c a b', 'Lidl', now)
+    await recordTrip(account, 'c a b', 'Lidl', now + 24 * 60 * MINUTE_MS)
     assert.equal(await getItemOrder(account, 'Lidl'), 'a b c')
+    await shops.removeNameFromAllOrders(store.createSession(), account, () => true)
     await recordTrip(account, 'c a b', 'Lidl', now + 7 * 24 * 60 * MINUTE_MS)
     assert.equal(await getItemOrder(account, 'Lidl'), 'c a b')
   })
@@ -230,7 +231,7 @@ forEachEngine('stored shop order', engine => {
   test('is ignored when the stored JSON is invalid', async () => {
     const account = await site.addAccount()
     await add(account, 'b a', 'Lidl')
-    await move(account, 'Lidl', 'b', 'a')
+    await recordTrip(account, 'b a', 'Lidl', now)
     for (const corrupt of ['', 'x', '{}', '[1]', 'null', '{"shop":1,"names":[]}', '[{"at":1}]']) {
       await site.database.query(
         `update shop_orders set ordered = '${corrupt}', trips = '${corrupt}' where account_id = ${account}`

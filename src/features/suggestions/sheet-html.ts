@@ -17,7 +17,7 @@ import type { TileService, TileSheet } from '../../lists/suggestions/tile-servic
 import type { TileProduct, TileSection } from '../../lists/suggestions/tiles.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
-import { buildSheetUrl, type SheetState, toSheetFields, toTileId } from './sheet-state.ts'
+import { buildSheetUrl, type SheetState, toSheetFields, toSheetShopQuery, toTileId } from './sheet-state.ts'
 
 export interface TileSheetDeps {
   itemService: ItemService
@@ -61,7 +61,8 @@ const presentPurchase = (purchase: Purchase, { listedKeys }: TileSheet, language
   id: toPurchaseId(purchase),
   name: purchase.name,
   amount: formatItemQuantityLabel(purchase.thousandths, purchase.unit, language),
-  details: [...purchase.note.split('\n'), purchase.shop && `@${purchase.shop}`].filter(Boolean).join(' · '),
+  details: purchase.note.split('\n').filter(Boolean).join(' · '),
+  shop: purchase.shop,
   isListed: listedKeys.has(toProductKey(purchase.name))
 })
 
@@ -103,7 +104,7 @@ export async function renderTileSheet(
     lastTrip: sheet.lastTrip.map(purchase => presentPurchase(purchase, sheet, language)),
     search: searchForm.fields,
     query: state.query,
-    shopQuery: state.shop === undefined ? '' : `?${new URLSearchParams({ loja: state.shop })}`,
+    shopQuery: toSheetShopQuery(state.shop),
     stateFields: toSheetFields(state),
     allTilesUrl: buildSheetUrl(list, { ...state, query: '' }),
     operation: generateRandomId(),

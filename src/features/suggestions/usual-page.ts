@@ -27,7 +27,14 @@ import { badRequestError, nothingToUndoError } from '../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { removeSuggestedNames, type SuggestionRemovalDeps } from './remove-names.ts'
 import { renderTileSheet, type TileSheetDeps } from './sheet-html.ts'
-import { buildSheetUrl, parseSheetState, SHEET_PATH, toTileId, withAddedVersion } from './sheet-state.ts'
+import {
+  buildSheetUrl,
+  parseSheetState,
+  SHEET_PATH,
+  toSheetShopQuery,
+  toTileId,
+  withAddedVersion
+} from './sheet-state.ts'
 
 /**
  * Each `entry` is an item as a line of text. `seen` is when the latest of them was bought. `until` is the list's version
@@ -87,15 +94,18 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
   ) => {
     const { db, list } = request
     if (items?.length === 0) return rejectEmptySelection(request, reply)
+    const viewedShop = parseSheetState({ loja: getFormBody(request).vista }).shop
+    const redirectTo = `${list.base}/${toSheetShopQuery(viewedShop)}`
     // A regular brings its own shop, or none. The account's usual shop may come from a private list.
     const result = items
-      ? await itemService.add(db, list, { items, ifListed: 'report', shop: '' }, { key, typed })
+      ? await itemService.add(db, list, { items, ifListed: 'report', shop: '', viewedShop }, { key, typed })
       : typed && (await itemService.replayTypedAddition(db, list, key, typed))
     if (!result) throw badRequestError('bad_field')
     switch (result.status) {
       case 'applied':
       case 'replayed':
         return sendConfirmation(reply, {
+          redirectTo,
           message: describeAddedRegulars(result.items),
           undoVersion: result.version,
           json: message => ({ status: result.status, version: result.version, message })
@@ -103,6 +113,7 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
       case 'allDuplicates':
         // Another user added them first, or the page was out of date.
         return sendConfirmation(reply, {
+          redirectTo,
           message: { key: 'flash.usualThere' },
           json: message => ({ status: result.status, message })
         })
@@ -185,7 +196,13 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const trip = await listSuggestionService.findLastTrip(request.db, request.list, version)
     const picked = parsePickedIds(fields)
     const purchases = fields.trip === undefined ? trip : trip.filter(purchase => picked.has(toPurchaseId(purchase)))
-    const items = purchases.map(({ name, thousandths, unit, shop, note }) => ({ name, thousandths, unit, shop, note }))
+    const items = purchases.map(({ name, thousandths, unit, shop, note }) => ({
+      name,
+      thousandths,
+      unit,
+      shop: fields.vista === undefined ? shop : '',
+      note
+    }))
     return addAndRespond(request, reply, items, { key: formIdempotencyKey(fields, 'last trip', version, ...picked) })
   })
 

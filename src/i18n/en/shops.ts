@@ -15,7 +15,8 @@ export const shopTexts: Translations<typeof pt> = {
   'shops.tooMany': 'You’ve reached the limit of {max} shops with an order. Forget the order of one first.',
   'shop.title': 'Order in {shop}',
   'shop.titleAnywhere': 'Order of items without a shop',
-  'shop.lead': 'The order of your way through the shop. What has no place yet comes last.',
+  'shop.lead':
+    'Your own order of products within an aisle. To move whole aisles, open Aisles in a list’s menu. What has no place yet comes last.',
   'shop.names': 'Items in order',
   'shop.empty': 'Nothing on the lists is bought here.',
   'shop.forget': 'Forget the place of',

@@ -15,7 +15,8 @@ export const shopTexts: Translations<typeof pt> = {
   'shops.tooMany': 'Ya hay {max} tiendas con orden, que es el máximo. Olvida primero el orden de una.',
   'shop.title': 'Orden en {shop}',
   'shop.titleAnywhere': 'Orden de los artículos sin tienda',
-  'shop.lead': 'El orden en que recorres la tienda. Lo que todavía no tiene lugar va al final.',
+  'shop.lead':
+    'Tu orden de los productos dentro de cada pasillo. Para mover pasillos enteros, abre Pasillos en el menú de una lista. Lo que todavía no tiene lugar va al final.',
   'shop.names': 'Artículos en orden',
   'shop.empty': 'Nada de lo que hay en las listas se compra aquí.',
   'shop.forget': 'Olvidar el lugar de',

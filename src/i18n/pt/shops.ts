@@ -12,7 +12,8 @@ export const shopTexts = {
   'shops.tooMany': 'Já há {max} lojas com ordem, que é o máximo. Esqueça primeiro a ordem de uma.',
   'shop.title': 'Ordem em {shop}',
   'shop.titleAnywhere': 'Ordem dos artigos sem loja',
-  'shop.lead': 'A ordem por que percorre a loja. O que ainda não tem lugar vem no fim.',
+  'shop.lead':
+    'A sua ordem dos produtos dentro de cada corredor. Para mover corredores inteiros, abra Corredores no menu de uma lista. O que ainda não tem lugar vem no fim.',
   'shop.names': 'Artigos por ordem',
   'shop.empty': 'Nada do que está nas listas se compra aqui.',
   'shop.forget': 'Esquecer o lugar de',

@@ -15,7 +15,7 @@ export interface StoredShopOrder {
   byHand?: number
 }
 
-export const EMPTY_SHOP_ORDERING: ShopAndItemOrdering = { shops: [], names: new Map() }
+export const EMPTY_SHOP_ORDERING: ShopAndItemOrdering = { shops: [], names: new Map(), setShops: new Set() }
 
 /** The `shop` value of the row that stores the order of the shops themselves, rather than of one shop's items. */
 export const ORDER_OF_SHOPS_ROW_KEY = ''

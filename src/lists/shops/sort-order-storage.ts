@@ -59,6 +59,8 @@ export function removeNamesFromShopOrder(
   }))
   return {
     ...row,
+    // An order without names would stop learning for nothing.
+    byHand: names.every(shouldRemove) ? 0 : row.byHand,
     ordered: serializeShopSortOrder(
       row.shop,
       names.filter(name => !shouldRemove(name))

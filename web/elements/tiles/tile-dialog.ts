@@ -85,6 +85,7 @@ export class TileDialog {
     // What is added in a shop's view gets no usual shop, so only the amount stays.
     for (const { parentElement: details } of sheet.querySelectorAll('.tile-shop'))
       details?.replaceChildren(...details.querySelectorAll('.tile-amount'))
+    for (const label of sheet.querySelectorAll('.trip-shop')) label.remove()
     querySelectorOrThrow<HTMLAnchorElement>(sheet, '.tile-note').search = String(new URLSearchParams({ loja: shop }))
     for (const form of sheet.querySelectorAll('form'))
       form.append(Object.assign(createElement('input'), { type: 'hidden', name: 'loja', value: shop }))
@@ -201,7 +202,8 @@ export class TileDialog {
   private async repeatLastTrip(form: HTMLFormElement): Promise<void> {
     const { list } = this.deps
     const name = readText(this.sheet, '.last-trip summary, .tile-repeat button')
-    const content = { action: 'habituais/repetir', fields: readTripFields(form), name }
+    const fields = { ...readTripFields(form), ...(this.shop !== null && { vista: this.shop }) }
+    const content = { action: 'habituais/repetir', fields, name }
     this.close()
     const entry = await list.changes.submit(createOutboxEntry({ ...list.entryTarget, ...content }))
     if (!entry?.outcome) return

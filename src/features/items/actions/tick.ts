@@ -4,6 +4,7 @@ import { isSuccess } from '../../../lists/changes/results.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
 import { hasTickFields } from '../forms/row-forms.ts'
 import { buildKeepRestOffer } from '../presenters/raised-quantities.ts'
+import { findRemoval } from '../presenters/removed-items.ts'
 import { defineListAction } from './handler.ts'
 
 /** Saves the checkboxes. Without scripts, the button that opens an item's page posts here too. */
@@ -20,9 +21,16 @@ export const tickAction = defineListAction({
     if (!isSuccess(result)) return result
     const { status, version, missing, ticks, hasChanged } = result
     const isDouble = result.doubleTicks.length > 0
-    if (!isDouble && missing.length === ticks.done.length + ticks.open.length)
-      return { status: 'itemsRemoved', ids: missing, ticks, json: { status, missing } }
-    const json = (message: string) => ({ status, missing, version, ...(isDouble && { alreadyTicked: true, message }) })
+    const areAllRemoved = missing.length === ticks.done.length + ticks.open.length
+    if (areAllRemoved && !isDouble) return { status: 'itemsRemoved', ids: missing, ticks, json: { status, missing } }
+    // Pages offer no undo for what a partner has bought, but other clients read `removedBy`.
+    const removal = areAllRemoved ? await findRemoval(historyService, request, missing) : undefined
+    const json = (message: string) => ({
+      status,
+      missing,
+      ...(areAllRemoved ? { removedBy: removal?.version } : { version }),
+      ...(isDouble && { alreadyTicked: true, message })
+    })
     const offer = await buildKeepRestOffer(historyService, request, result)
     if (!offer) return { ...result, undoVersion: hasChanged ? version : undefined, json }
     // The script has its own text for the tick.

@@ -42,7 +42,7 @@ import { resolvePriceChoice } from '../forms/price-choice.ts'
 import { readItemFormValues } from '../forms/price-input.ts'
 import { buildEditConfirmation } from '../presenters/edit-response.ts'
 import { presentItemInputs } from '../presenters/item-inputs.ts'
-import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
+import { findRemoval, respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
 
 /** A field that two users changed concurrently, with both values formatted for display. */
 interface FieldConflict {
@@ -155,10 +155,7 @@ export function registerEditItemRoutes(
     if (!item) {
       // A list that is still on a screen may link to an item that has been removed since. Any other id gets a 404.
       const id = parseItemIdParam(request)
-      const removal =
-        id === undefined
-          ? undefined
-          : await runWithHistoryReadLimit(request, () => historyService.findRemoval(request.db, request.list, [id]))
+      const removal = id === undefined ? undefined : await findRemoval(historyService, request, [id])
       if (!removal) throw notFoundError()
       return respondItemRemoved(request, reply)
     }

@@ -14,6 +14,13 @@ const MAX_RESTORED_TICKS = 80
 
 const joinIds = (ids: readonly number[]): string => ids.slice(0, MAX_RESTORED_TICKS).join()
 
+export const findRemoval = (
+  historyService: HistoryService,
+  request: FastifyRequest,
+  ids: readonly number[]
+): Promise<ItemRemovalSummary | undefined> =>
+  runWithHistoryReadLimit(request, () => historyService.findRemoval(request.db, request.list, ids))
+
 /** Builds the message that explains how items left the list. */
 function describeRemoval(removal: ItemRemovalSummary | undefined, count: number): MessageDescriptor {
   if (!removal) return { key: 'flash.gone' }
@@ -37,8 +44,8 @@ export async function respondItemsAlreadyRemoved(
   json?: ActionJson,
   ticks?: Ticks
 ): Promise<unknown> {
-  const { db, list } = request
-  const removal = await runWithHistoryReadLimit(request, () => historyService.findRemoval(db, list, ids))
+  const { list } = request
+  const removal = await findRemoval(historyService, request, ids)
   return sendConfirmation(reply, {
     message: describeRemoval(removal, ids.length),
     kind: 'info',
