@@ -114,8 +114,6 @@ describe('the offline copy of a list', BROWSER_SUITE_OPTIONS, () => {
     await page.getByRole('link', { name: translateToPortuguese('list.allShops') }).click()
     await expectListRows(page, [`1 broa ${translateToPortuguese('list.js.unsent')}`, ...allRows])
     proxy.intercept()
-    await eventually(async () =>
-      assert.equal((await client.items()).find(({ tipo }) => tipo === 'broa')?.local, 'Padaria')
-    )
+    await eventually(async () => assert.equal((await client.items()).find(({ tipo }) => tipo === 'broa')?.local, ''))
   })
 })

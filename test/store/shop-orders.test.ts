@@ -140,7 +140,7 @@ forEachEngine('stored shop order', engine => {
     assert.deepEqual((await view()).ordering, EMPTY_SHOP_ORDERING)
     await recordTrip(account, 'b a', 'Lidl', now)
     await shops.moveShop(store.createSession(), account, 'Lidl', 'end')
-    const ordering = { shops: ['Lidl'], names: new Map([['lidl', ['b', 'a']]]) }
+    const ordering = { setShops: new Set(), shops: ['Lidl'], names: new Map([['lidl', ['b', 'a']]]) }
     const empty = await view()
     assert.deepEqual([empty.items, empty.ordering, empty.list.isFirst], [[], ordering, true])
     await add(account, 'x y z', 'Lidl')
