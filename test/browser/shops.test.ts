@@ -22,6 +22,8 @@ describe('the order of shops in a browser', BROWSER_SUITE_OPTIONS, () => {
       }
       await expectOrder(names)
 
+      const expectPlaced = (name: string, place: number) =>
+        page.getByText(translateToPortuguese('flash.placed', { name, place })).waitFor()
       const drag = async (from: number, to: number) => {
         // Stay away from the edges, where dragging scrolls the page.
         await page.evaluate('scrollTo(0, 0)')
@@ -32,10 +34,11 @@ describe('the order of shops in a browser', BROWSER_SUITE_OPTIONS, () => {
         await page.mouse.down()
         const overshoot = end.y > start.y ? 12 : -12
         await page.mouse.move(end.x, end.y + overshoot, { steps: 8 })
-        await Promise.all([page.waitForNavigation(), page.mouse.up()])
+        const name = await page.locator('.dragged .name').innerText()
+        await page.mouse.up()
+        await expectPlaced(name, to + 1)
       }
       await drag(0, 2)
-      await page.getByText(translateToPortuguese('flash.placed', { name: 'Aldi', place: 3 })).waitFor()
       await expectOrder(['Bazar', 'Lidl', 'Aldi', 'Talho'])
       await drag(3, 0)
       await expectOrder(['Talho', 'Bazar', 'Lidl', 'Aldi'])
@@ -43,7 +46,8 @@ describe('the order of shops in a browser', BROWSER_SUITE_OPTIONS, () => {
       await expectOrder(['Bazar', 'Lidl', 'Aldi', 'Talho'])
 
       const up = page.getByRole('button', { name: `${translateToPortuguese('shops.up')}: Talho`, exact: true })
-      await Promise.all([page.waitForNavigation(), up.press('Enter')])
+      await up.press('Enter')
+      await expectPlaced('Talho', 3)
       await expectOrder(['Bazar', 'Lidl', 'Talho', 'Aldi'])
       await page.reload()
       await expectOrder(['Bazar', 'Lidl', 'Talho', 'Aldi'])

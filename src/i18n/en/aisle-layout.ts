@@ -2,7 +2,8 @@ import type { Translations } from '../catalogue.ts'
 import type { aisleLayoutTexts as pt } from '../pt/aisle-layout.ts'
 
 export const aisleLayoutTexts: Translations<typeof pt> = {
-  'aisles.lead': 'Put the aisles in the order of your walk, for everyone on the list. Tap a name to change it.',
+  'aisles.lead':
+    'Put the aisles in the order of your walk, for everyone on the list. Tap a name to change it in all shops.',
   'aisles.areOff': 'This list is not grouped by aisle. Its owner can change that:',
   'aisles.otherShop': 'Another shop',
   'aisles.showShop': 'Arrange this shop',

@@ -30,5 +30,7 @@ export const shopTexts: Translations<typeof pt> = {
   'flash.learns': 'The list now learns the order.',
   'flash.learnsNot': 'The list no longer learns the order. What it has learned stays.',
   'flash.placeForgotten': 'The place of “{name}” is forgotten.',
-  'flash.placeNotForgotten': '“{name}” had no place any more.'
+  'flash.placeNotForgotten': '“{name}” had no place any more.',
+  'shops.js.unreachable': 'No connection, so the move could not be saved. Try again in a moment.',
+  'shops.js.rejected': 'The move was not saved. Reload the page.'
 }

@@ -3,7 +3,7 @@ import type { aisleLayoutTexts as pt } from '../pt/aisle-layout.ts'
 
 export const aisleLayoutTexts: Translations<typeof pt> = {
   'aisles.lead':
-    'Pon los pasillos en el orden de tu recorrido, para todos los que usan la lista. Toca un nombre para cambiarlo.',
+    'Pon los pasillos en el orden de tu recorrido, para todos los que usan la lista. Toca un nombre para cambiarlo en todas las tiendas.',
   'aisles.areOff': 'Esta lista no se agrupa por pasillo. Su propietario puede cambiarlo:',
   'aisles.otherShop': 'Otra tienda',
   'aisles.showShop': 'Ordenar esta tienda',

@@ -30,5 +30,7 @@ export const shopTexts: Translations<typeof pt> = {
   'flash.learns': 'La lista aprende ahora el orden.',
   'flash.learnsNot': 'La lista ya no aprende el orden. Lo que ha aprendido se queda.',
   'flash.placeForgotten': 'El lugar de «{name}» se ha olvidado.',
-  'flash.placeNotForgotten': '«{name}» ya no tenía lugar.'
+  'flash.placeNotForgotten': '«{name}» ya no tenía lugar.',
+  'shops.js.unreachable': 'Sin conexión, no se ha podido guardar el cambio. Vuelve a intentarlo en un momento.',
+  'shops.js.rejected': 'El cambio no se ha guardado. Recarga la página.'
 }

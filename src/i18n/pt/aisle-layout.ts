@@ -1,6 +1,6 @@
 export const aisleLayoutTexts = {
   'aisles.lead':
-    'Ponha os corredores pela ordem do seu percurso, para todos os que usam a lista. Toque num nome para o mudar.',
+    'Ponha os corredores pela ordem do seu percurso, para todos os que usam a lista. Toque num nome para o mudar em todas as lojas.',
   'aisles.areOff': 'Esta lista não está agrupada por corredor. O dono pode mudar isso:',
   'aisles.otherShop': 'Outra loja',
   'aisles.showShop': 'Ordenar esta loja',

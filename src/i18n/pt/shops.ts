@@ -27,5 +27,7 @@ export const shopTexts = {
   'flash.learns': 'A lista passa a aprender a ordem.',
   'flash.learnsNot': 'A lista deixa de aprender a ordem. A que já conhece fica.',
   'flash.placeForgotten': 'O lugar de «{name}» foi esquecido.',
-  'flash.placeNotForgotten': '«{name}» já não tinha lugar.'
+  'flash.placeNotForgotten': '«{name}» já não tinha lugar.',
+  'shops.js.unreachable': 'Sem ligação, não foi possível guardar a mudança. Tente outra vez daqui a pouco.',
+  'shops.js.rejected': 'A mudança não foi guardada. Recarregue a página.'
 } as const
