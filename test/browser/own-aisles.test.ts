@@ -5,7 +5,7 @@ import { FIVE_PRODUCTS } from '../helper/aisles.ts'
 import { setUpSuiteSite } from '../helper.ts'
 import { expectFocus } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS } from './browser.ts'
-import { expectText, goOffline, locateRow, openFamilyList } from './family.ts'
+import { expectText, goOffline, locateRow, openFamilyList, scrollToCentre } from './family.ts'
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 const expectPlace = (page: Page, index: number, name: string) =>
@@ -49,7 +49,7 @@ describe('arranging aisles', BROWSER_SUITE_OPTIONS, () => {
     const { page } = await openFamilyList(t, site, FIVE_PRODUCTS)
     await page.goto('/carrinho/corredores')
     await page.locator('#dairy .grip').dragTo(page.locator('#produce'), { targetPosition: { x: 20, y: 2 } })
-    await page.waitForURL(/#dairy$/)
+    await page.getByText('1.º lugar').waitFor()
     await expectPlace(page, 0, 'Laticínios e ovos')
     await page.locator('#fish-up').focus()
     for (const index of [4, 3]) {
@@ -57,6 +57,19 @@ describe('arranging aisles', BROWSER_SUITE_OPTIONS, () => {
       await expectPlace(page, index, 'Peixaria')
       await expectFocus(page.locator('#fish-up'))
     }
+  })
+
+  test('with quick taps on one spot, and a move without a connection is taken back', async t => {
+    const { page } = await openFamilyList(t, site, FIVE_PRODUCTS)
+    await page.goto('/carrinho/corredores')
+    await scrollToCentre(page.locator('#drinks'))
+    const { x = 0, y = 0 } = (await page.locator('#drinks-up').boundingBox()) ?? {}
+    for (let tap = 0; tap < 3; tap++) await page.touchscreen.tap(x + 20, y + 20)
+    await page.getByText('«Bebidas» está agora em 7.º lugar').waitFor()
+    await page.context().setOffline(true)
+    await page.locator('#drinks-up').click()
+    await page.getByText('não foi possível guardar a mudança').waitFor()
+    await expectPlace(page, 6, 'Bebidas')
   })
 
   test("a partner's aisles and order arrive live, and the picker has them offline", async t => {
@@ -69,7 +82,8 @@ describe('arranging aisles', BROWSER_SUITE_OPTIONS, () => {
     await locateRow(page, 'champô').getByRole('button').click()
     await press(page, 'Corredor')
     await press(page, 'Farmácia')
-    await page.context().setOffline(false)
     await expectText(headings.last(), 'Farmácia')
+    await page.context().setOffline(false)
+    await page.getByText('Fica assim para a próxima').waitFor()
   })
 })

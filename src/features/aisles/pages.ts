@@ -93,7 +93,9 @@ export function registerAisleRoutes(scope: FastifyInstance, deps: AisleRoutesDep
   scope.post(`${PATH}/apagar`, { config }, async (request, reply) => {
     const fields = getFormBody(request)
     const id = requireAisleId(fields.id)
-    const key = formIdempotencyKey(fields, 'remove aisle', id, readShop(request))
+    // A malformed shop is rejected before the write.
+    readShop(request)
+    const key = formIdempotencyKey(fields, 'remove aisle', id)
     const result = await layoutService.remove(request.db, request.list, id, key)
     return respond(reply, result, ({ names }) => ({ key: 'aisles.deleted', params: { name: names[0]?.before ?? '' } }))
   })

@@ -126,5 +126,6 @@ export const listTexts: Translations<typeof pt> = {
     'This list’s prices are in {currency}. Type the price in that currency, or change it in the list’s options.',
   'currency.notConverted': 'Prices were not converted from {from} to {to}.',
   'field.currency': 'Give an ISO 4217 currency code, such as EUR.',
-  'history.currency': 'Changed the currency to {currency}.'
+  'history.currency': 'Changed the currency to {currency}.',
+  'lists.clearOwn': 'Clear only mine'
 }

@@ -126,5 +126,6 @@ export const listTexts: Translations<typeof pt> = {
     'Los precios de esta lista están en {currency}. Escribe el precio en esa moneda o cámbiala en las opciones de la lista.',
   'currency.notConverted': 'Los precios no se han convertido de {from} a {to}.',
   'field.currency': 'Indica un código de moneda ISO 4217, como EUR.',
-  'history.currency': 'Cambió la moneda a {currency}.'
+  'history.currency': 'Cambió la moneda a {currency}.',
+  'lists.clearOwn': 'Quitar solo los míos'
 }

@@ -122,5 +122,6 @@ export const listTexts = {
     'Os preços desta lista estão em {currency}. Escreva o preço nessa moeda ou mude-a nas opções da lista.',
   'currency.notConverted': 'Os preços não foram convertidos de {from} para {to}.',
   'field.currency': 'Indique um código de moeda ISO 4217, como EUR.',
-  'history.currency': 'Mudou a moeda para {currency}.'
+  'history.currency': 'Mudou a moeda para {currency}.',
+  'lists.clearOwn': 'Limpar só os meus'
 } as const

@@ -41,13 +41,10 @@ export async function findItemEventAuthors(
 ): Promise<ItemEventAuthor[]> {
   const latest = new Map<string, ItemEventAuthor>()
   const search = { after: since, before: list.version + 1, ...SCAN_LIMITS }
-  for await (const { version, accountId, who, detail, kind: changeKind } of history.iterateBackwards(
-    db,
-    list.id,
-    search
-  )) {
+  for await (const change of history.iterateBackwards(db, list.id, search)) {
+    const { version, accountId, who, detail } = change
     for (const item of detail.items.filter(isEffectiveChange)) {
-      for (const kind of getEventKinds(item, changeKind === 'undo')) {
+      for (const kind of getEventKinds(item, change.kind === 'undo')) {
         const key = `${kind} ${item.id}`
         if (!latest.has(key)) latest.set(key, { itemId: item.id, kind, version, accountId, who })
       }

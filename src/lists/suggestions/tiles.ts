@@ -83,13 +83,13 @@ export function arrangeTiles(
     products: fillAisle(aisle, language, regularsByKey)
   })
   const ownAisles = [...new Set(regulars.map(({ aisle }) => getAisleId(aisle)))].filter(isOwnAisleId).sort()
-  const firstAisles = isForGroceries ? [] : HARDWARE_AISLES
+  const allAisles = [...AISLES.slice(0, -1), ...ownAisles, 'other']
+  const firstAisles: readonly string[] = isForGroceries ? [] : HARDWARE_AISLES
   const sections: TileSection[] = [
     { key: 'regulars', products: leading },
     ...firstAisles.map(toSection),
     { key: 'otherLists', products: fromOtherLists },
-    ...AISLES.filter(aisle => !firstAisles.includes(aisle)).map(toSection),
-    ...ownAisles.map(toSection)
+    ...allAisles.filter(aisle => !firstAisles.includes(aisle)).map(toSection)
   ]
   return sections.filter(({ products }) => products.length > 0)
 }

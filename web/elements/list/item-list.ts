@@ -24,6 +24,7 @@ import { copyListHeaderFromFreshPage, fetchListHtmlPage } from './list-page-refr
 import {
   applyOutboxEntriesToListDom,
   markRowsWithUnsentChanges,
+  moveOfflineRowsToTheirAisles,
   moveOfflineTickedRowsToBasket
 } from './optimistic-updates.ts'
 import { INITIAL_RETRY_MS, RefreshingListElement, type RefreshResult } from './refreshing-list.ts'
@@ -190,7 +191,10 @@ export class ItemListElement extends RefreshingListElement {
     applyOutboxEntriesToListDom(fresh, entries)
     markRowsWithUnsentChanges(fresh, entries)
     if (entries.some(({ fields }) => fields.done ?? fields.was)) fresh.querySelector('#old-basket')?.remove()
-    if (this.isOffline) moveOfflineTickedRowsToBasket(fresh, entries)
+    if (this.isOffline) {
+      moveOfflineRowsToTheirAisles(fresh)
+      moveOfflineTickedRowsToBasket(fresh, entries)
+    }
     showFreshRows(this, fresh, createAuthorFinder(page, this.ownEntries), () => {
       if (morph) morph(this, fresh)
       else this.replaceChildren(...fresh.childNodes)
@@ -282,7 +286,7 @@ export class ItemListElement extends RefreshingListElement {
     event.preventDefault()
     this.taps.pause()
     if (row && button === findRowQuantityButton(row)) this.panel.toggle(row)
-    else if (button.classList.contains('clear')) void this.changes.clearBasket(button)
+    else if (button.matches('.clear, [name=meus]')) void this.changes.clearBasket(button)
     else if (button.hasAttribute('formaction')) void this.changes.runButton(button)
   }
 

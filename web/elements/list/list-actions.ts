@@ -163,10 +163,13 @@ export class ListUserActionHandler {
       await this.list.refreshNow()
   }
 
-  /** Removes the ticked items among the rows of `part`: by default those that have moved into the basket. */
-  async clearBasket(button: HTMLElement | null, part = '.done'): Promise<void> {
+  /** Removes the ticked items, also those whose rows have not moved into the basket yet. */
+  async clearBasket(button: HTMLElement | null): Promise<void> {
+    // The offer for an old basket does not concern today's ticks.
+    const part = button?.closest('#old-basket') ? '.done' : 'section'
+    const keptIds = button?.matches('[name=meus]') ? this.list.dataset.othersTicks?.split(',') : undefined
     const ticked = Array.from(this.list.querySelectorAll(`${part} li:not(.going)`)).filter(
-      row => findItemRowCheckbox(row)?.checked
+      row => findItemRowCheckbox(row)?.checked && !keptIds?.includes(row.getAttribute('data-item') ?? '')
     )
     // An item with several shops has a row under each.
     const rows = Array.from(new Map(ticked.map(row => [row.getAttribute('data-item'), row])).values())
@@ -311,7 +314,7 @@ export class ListUserActionHandler {
     }
     const total = document.querySelector('price-sum')?.basketText
     const title = [t('list.js.allDone'), total].filter(Boolean).join(' · ')
-    const onClick = () => this.clearBasket(document.activeElement as HTMLElement | null, 'section')
+    const onClick = () => this.clearBasket(document.activeElement as HTMLElement | null)
     showToast(message, kind, undo, [...actions, { text: t('list.js.clear'), onClick }], title)
   }
 

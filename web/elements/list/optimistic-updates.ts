@@ -1,5 +1,6 @@
 // Optimistic updates: applies outbox entries to a list's HTML until the server's page includes them.
 
+import { isAisle } from '../../../src/lists/aisles/aisle.ts'
 import {
   getOutboxEntryItemIds,
   getOutboxEntryListVersion,
@@ -23,6 +24,7 @@ import {
   toggleRowDeletedStyle
 } from './item-rows.ts'
 import { countItemsLeft } from './items-left.ts'
+import { readAisleNames } from './list-aisles.ts'
 
 /** Returns the parent of the list's sections, which for a viewer is a disabled fieldset. */
 const getSectionContainer = (list: ParentNode): ParentNode =>
@@ -85,6 +87,32 @@ export function applyOutboxEntriesToListDom(list: ParentNode, entries: readonly 
     for (const effect of [...getOptimisticRowUpdates(entry)].reverse()) applyEffect(list, entry, effect)
 }
 
+function removeEmptyGroups(container: ParentNode): void {
+  for (const heading of container.querySelectorAll('h3'))
+    if (!heading.nextElementSibling?.querySelector('li')) heading.remove()
+  for (const group of container.querySelectorAll('ul')) if (!group.querySelector('li')) group.remove()
+  for (const section of container.querySelectorAll('section')) if (!section.querySelector('li')) section.remove()
+}
+
+/** Moves rows whose aisle was chosen offline below its heading. A new heading comes last, until the server places it. */
+export function moveOfflineRowsToTheirAisles(list: HTMLElement): void {
+  for (const row of list.querySelectorAll<HTMLElement>('h3 + ul > [data-aisle]')) {
+    const [section, { aisle }] = [row.closest('section'), row.dataset]
+    if (!section || !aisle) continue
+    let group = section.querySelector(`h3[data-aisle="${aisle}"] + ul`)
+    if (group === row.parentElement) continue
+    if (!group) {
+      const name = readAisleNames().get(aisle) ?? t(`aisle.${isAisle(aisle) ? aisle : 'other'}`)
+      const heading = createElement('h3', '', name)
+      heading.dataset.aisle = aisle
+      group = row.parentElement?.cloneNode() as Element
+      section.append(heading, group)
+    }
+    group.append(row)
+    removeEmptyGroups(section)
+  }
+}
+
 /** Moves rows that were ticked offline into the basket. */
 export function moveOfflineTickedRowsToBasket(list: HTMLElement, entries: readonly OutboxEntry[]): void {
   const ticked = entries.flatMap(getOptimisticRowUpdates).filter(({ isTicked }) => isTicked)
@@ -102,10 +130,7 @@ export function moveOfflineTickedRowsToBasket(list: HTMLElement, entries: readon
   }
   for (const row of rows) pinShopAndAisle(row)
   container.querySelector('.done')?.prepend(...rows)
-  for (const heading of container.querySelectorAll('h3'))
-    if (!heading.nextElementSibling?.querySelector('li')) heading.remove()
-  for (const group of container.querySelectorAll('ul')) if (!group.querySelector('li')) group.remove()
-  for (const section of container.querySelectorAll('section')) if (!section.querySelector('li')) section.remove()
+  removeEmptyGroups(container)
   if (countItemsLeft(list) === 0) {
     container.querySelector('.basket .head')?.classList.add('all-done')
     setElementTextIfChanged(container.querySelector('.basket h2'), t('list.js.allDone'))

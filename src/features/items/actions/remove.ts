@@ -2,6 +2,7 @@ import { logSecurityEvent } from '../../../http/logging/security-log.ts'
 import { isSuccess, type SuccessStatus } from '../../../lists/changes/results.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
 import { parseOrderShop } from '../../../lists/layout/schema.ts'
+import { rawValue } from '../../../shared/form-schema.ts'
 import { getRowButtonIdempotencyKey, isSubmittedFromListPage, parseItemIdVersionPairs } from '../forms/row-forms.ts'
 import { type ActionResult, defineListAction } from './handler.ts'
 
@@ -56,10 +57,15 @@ const nothingCleared = (kept: number[], status: SuccessStatus = 'applied'): Acti
   json: message => ({ status, removed: [], kept, message })
 })
 
-/** Removes the ticked items that the page showed, unless they have changed since. */
+/** Removes the ticked items that the page showed, unless they have changed since. `meus` limits it to those ids. */
 export const clearBasketAction = defineListAction({
   path: 'limpar',
-  parse: ({ fields }) => (fields.was === undefined ? undefined : parseItemIdVersionPairs(fields.was)),
+  field: 'meus',
+  parse({ fields }) {
+    const seenItems = fields.was === undefined ? undefined : parseItemIdVersionPairs(fields.was)
+    const ownIds = new Set(rawValue(fields, 'meus').split(',').map(Number))
+    return fields.meus ? seenItems?.filter(({ id }) => ownIds.has(id)) : seenItems
+  },
   async run({ itemService, db, list, fields }, seenItems) {
     if (seenItems.length === 0) return nothingCleared([])
     const shop = parseOrderShop(fields.loja).value

@@ -66,6 +66,7 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
     const format = getPriceFormat(request, view.list)
     const tickedBy =
       view.isShared && done.length > 0 ? await itemService.findTickAuthors(request.db, list, view.list.id) : undefined
+    const ownIds = done.flatMap(({ item }) => (tickedBy?.has(item.id) ? [] : item.id))
     const mayWrite = list.role !== 'reader'
     const shopQuery = filter.shop === undefined ? '' : toShopQuery(filter.shop)
     const src = buildFilteredListUrl(list, { ...filter, page })
@@ -95,6 +96,8 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       ...presentListRows(pageView, format, { member: { base, mayWrite }, tickedBy }),
       mergeOffer: mayWrite && presentMergeOffer(base, view.items, pageView),
       priceSum: presentPriceSum(view, pageView, format, mayWrite ? tickedBy : undefined),
+      // A partner in another shop may still have to pay for what this view shows.
+      ownTicks: filter.shop !== undefined && ownIds.length < done.length ? ownIds.join() : '',
       isBasketOld: ticked > 0 && pageView.items.every(({ doneAt }) => doneAt === null || doneAt < Date.now() - DAY_MS),
       hasItems: view.items.length > 0,
       leftOnList: view.items.filter(({ doneAt }) => doneAt === null).length,
