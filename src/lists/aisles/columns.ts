@@ -2,7 +2,7 @@
 
 import { getBuiltInAisle, isOwnAisle } from './item-aisle.ts'
 
-export type AisleColumns = Record<'aisle' | 'ownAisle', string>
+type AisleColumns = Record<'aisle' | 'ownAisle', string>
 
 export const toAisleColumns = (aisle: string): AisleColumns =>
   isOwnAisle(aisle) ? { aisle: getBuiltInAisle(aisle), ownAisle: aisle } : { aisle, ownAisle: '' }

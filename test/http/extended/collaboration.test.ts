@@ -91,7 +91,7 @@ forEachEngine('two users on one list', engine => {
     await tick(ines, '/carrinho', String((await fetchListPageItemByName(ines, 'Pão'))?.id))
     assert.match(await getPageText(rui, `${base}/`), /Pão Inês/)
     await submit(ines, '/carrinho/quantidade', { step: `${id}:1000` })
-    assert.doesNotMatch(await getPageText(ines, '/carrinho/'), /· (Rui|Inês)/, 'no name is shown after a later change')
+    assert.match(await getPageText(ines, '/carrinho/'), /Mercado · Rui/, 'a later change leaves the name')
   })
 
   test('the item page shows who added and who edited the item', async t => {

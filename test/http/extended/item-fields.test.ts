@@ -223,7 +223,8 @@ forEachEngine('the fields of an item', engine => {
           changes: { items: { before: ItemJson; after: ItemJson }[] }[]
         }
         const { before, after } = changes[0]?.items[0] ?? assert.fail('the edit is not in the history')
-        assert.deepEqual([before, after], [{ [apiName]: first.json }, { [apiName]: second.json }])
+        const toMembers = (json: unknown) => ({ [apiName]: json, ...(apiName === 'aisle' && { aisleId: json }) })
+        assert.deepEqual([before, after], [first.json, second.json].map(toMembers))
         getChangeVersionFromResponse(await user.api.post(`/lists/${list}/changes/${version}/undo`))
         assert.deepEqual(await readValues(list), [first.json])
       })

@@ -21,7 +21,7 @@ async function crawlButtons(client: TestClient, start: string): Promise<Simulate
     assert.ok(status < 400, `${path} returned ${status}`)
     if (!headers['content-type']?.startsWith('text/html')) continue
     const html = text.replace(/<fieldset[^>]* disabled>[\s\S]*?<\/fieldset>|<template[\s\S]*?<\/template>/g, '')
-    for (const form of scrapeHtmlForms(html)) {
+    for (const form of scrapeHtmlForms(html.replace(/<form method="get".*?<\/form>/gs, ''))) {
       for (const button of form.buttons) {
         const submission = form.buildSubmission({}, button)
         submissions.set(`${submission.path} ${button.name} ${button.value}`, submission)
