@@ -18,9 +18,11 @@ import {
   assertProblemResponse,
   createSharedTestList,
   createTestList,
+  createTestUser,
   extractVisibleText,
   forEachEngine,
-  setUpSuiteSite
+  setUpSuiteSite,
+  startTestServerProcess
 } from '../helper.ts'
 
 forEachEngine("a list's own aisles", engine => {
@@ -183,6 +185,22 @@ forEachEngine("a list's own aisles", engine => {
     const { ana, pharmacy } = await createListWithPharmacy()
     await ana.buy('champô')
     assert.match(await ana.getPage('/habituais'), new RegExp(`id="tiles-${pharmacy}".*?Farmácia.*?champô`, 's'))
+  })
+
+  test('are added once each when a second web server is killed amid the requests', async t => {
+    const list = await createTestList(await createTestUser(t, site))
+    const second = await startTestServerProcess(t, site.database.env)
+    const names = Array.from({ length: 10 }, () => randomUUID())
+    const add = (name: string) =>
+      list.user.api.post(`${list.apiPath}/aisles`, { name }, { headers: { 'idempotency-key': name } })
+    list.user.moveTo(second)
+    const requests = names.map(add)
+    await Promise.any(requests)
+    await second.kill()
+    await Promise.allSettled(requests)
+    list.user.moveTo(site.server)
+    for (const name of names) assert.equal((await add(name)).status, 201)
+    assert.equal((await getAisles(list)).length, AISLES.length + names.length)
   })
 
   test('are out of reach of other accounts', async () => {

@@ -17,6 +17,7 @@ import { importForm } from '../../src/features/import-export/import-form.ts'
 import { searchForm } from '../../src/http/request/search-form.ts'
 import { listViewTemplatePaths, VIEWS_FOLDER } from '../../src/http/response/views.ts'
 import { itemFieldsForm, quickEntryForm } from '../../src/lists/items/schema.ts'
+import { aisleNameForm, aisleShopForm } from '../../src/lists/layout/schema.ts'
 import { listNameForm } from '../../src/lists/schema.ts'
 import type { AnyFormDefinition, FormFieldDescriptor } from '../../src/shared/form-schema.ts'
 import { fetchListPageItems } from '../helper/row-forms.ts'
@@ -49,6 +50,7 @@ interface FormCase {
   /** Valid values for all fields, by field name. */
   validValues: Record<string, string>
   isSignedIn?: false
+  isGet?: true
 }
 
 const emailOfLength = (length: number) => {
@@ -94,6 +96,13 @@ function casesFor(
     { form: itemFieldsForm, page: `/carrinho/artigo/${id}`, action: `/carrinho/artigo/${id}`, validValues: item },
     { form: listNameForm, page: '/listas/', action: '/listas/', validValues: { name: 'Festa' } },
     { form: listNameForm, page: '/carrinho/opcoes', action: '/carrinho/nome', validValues: { name: 'Casa' } },
+    {
+      form: aisleNameForm,
+      page: '/carrinho/corredores',
+      action: '/carrinho/corredores/nome',
+      validValues: { id: 'produce', name: 'Horta' }
+    },
+    { form: aisleShopForm, page: '/carrinho/corredores', action: '/carrinho/corredores', validValues: {}, isGet: true },
     {
       form: nameAndEmailForm,
       page: '/conta',
@@ -198,6 +207,7 @@ forEachEngine('form field limits', engine => {
         }
         const send = async (value: string): Promise<FormResponse> => {
           const visitor = isSignedIn ? client : new TestClient(t, site.server)
+          if (formCase.isGet) return visitor.get(`${action}?${new URLSearchParams({ [field.name]: value })}`)
           await visitor.get(page)
           const operation = visitor.hidden('operation') ?? ''
           return visitor.post(action, { ...formCase.validValues, operation, [field.name]: value })
@@ -256,12 +266,12 @@ forEachEngine('form field limits', engine => {
   })
 
   test('an empty value is a field error exactly for the required fields', async t => {
-    await forEachField(t, async ({ name }, input, { page, send, action }) => {
+    await forEachField(t, async ({ name }, input, { page, send, action, isGet }) => {
       // An empty search matches everything.
       if (name === 'q') return assert.equal(input.required, undefined)
       const { status, text } = await send('')
       const label = `${page}: ${name}`
-      if (input.required === undefined) return assert.equal(status, 303, label)
+      if (input.required === undefined) return assert.equal(status, isGet ? 200 : 303, label)
       assert.equal(status, 400, `${label} ${action}`)
       assert.notEqual(getFieldError(text, input), '', label)
     })
