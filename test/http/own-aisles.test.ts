@@ -21,6 +21,7 @@ import {
   createTestUser,
   extractVisibleText,
   forEachEngine,
+  needsOwnProcess,
   setUpSuiteSite,
   startTestServerProcess
 } from '../helper.ts'
@@ -187,7 +188,7 @@ forEachEngine("a list's own aisles", engine => {
     assert.match(await ana.getPage('/habituais'), new RegExp(`id="tiles-${pharmacy}".*?Farmácia.*?champô`, 's'))
   })
 
-  test('are added once each when a second web server is killed amid the requests', async t => {
+  test('are added once each when a second web server is killed amid the requests', needsOwnProcess, async t => {
     const list = await createTestList(await createTestUser(t, site))
     const second = await startTestServerProcess(t, site.database.env)
     const names = Array.from({ length: 10 }, () => randomUUID())
