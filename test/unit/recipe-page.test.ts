@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS } from '../../src/lists/limits.ts'
+import type { Recipe } from '../../src/lists/recipes/recipe.ts'
 import { parseRecipePage } from '../../src/recipes/parser/parse.ts'
 import { readServings } from '../../src/recipes/parser/servings.ts'
-import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS, type Recipe } from '../../src/recipes/recipe.ts'
 import { parseInWorker } from '../../src/recipes/worker-client.ts'
 import { renderJsonLdPage } from '../helper/recipe-site.ts'
 
@@ -15,7 +16,7 @@ const parse = (page: string | Buffer, contentType = 'text/html') =>
 const renderScript = (text: string) => `<script type="application/ld+json">${text}</script>`
 const renderSoup = (properties: object) => renderJsonLdPage({ ...SOUP, ...properties })
 
-function readRecipe(page: string | Buffer, contentType?: string): Recipe {
+function readRecipe(page: string | Buffer, contentType?: string): Omit<Recipe, 'url'> {
   const result = parse(page, contentType)
   assert.ok(result.status === 'done', result.status)
   return result.recipe
@@ -102,6 +103,16 @@ describe('an ingredient', () => {
       { '@type': 'ItemList', name: 'Molho', itemListElement: ['azeite', { '@type': 'ListItem', item: 'alho' }] }
     ]
     assert.deepEqual(readIngredients(entries), ['200 g farinha', 'sal', 'azeite', 'alho'])
+  })
+
+  test('has its unit code translated, unless that is unknown', () => {
+    const entries = [
+      ['GRM', 'flour'],
+      ['g21', 'milk'],
+      ['C62', 'eggs'],
+      ['handfuls', 'rocket']
+    ].map(([unitCode, name]) => ({ '@type': 'PropertyValue', value: 2, unitCode, name }))
+    assert.deepEqual(readIngredients(entries), ['2 g flour', '2 cup milk', '2 eggs', '2 handfuls rocket'])
   })
 
   test('of an unknown shape makes the recipe unreadable, rather than incomplete', () => {

@@ -10,6 +10,41 @@ const DOUBLED_PARENTHESES = /\((\([^()]*\))\)/g
 /** The heading of a part of the recipe, such as "For the sauce:". */
 const HEADING = /^[^\d¼-¾⅐-⅞]*:$/
 
+/** The UN/CEFACT codes of the units that recipes use. A code for pieces needs no word. */
+const UNITS_BY_CODE = new Map(
+  Object.entries({
+    MGM: 'mg',
+    GRM: 'g',
+    KGM: 'kg',
+    ONZ: 'oz',
+    LBR: 'lb',
+    MLT: 'ml',
+    CLT: 'cl',
+    DLT: 'dl',
+    LTR: 'l',
+    OZA: 'fl oz',
+    OZI: 'fl oz',
+    PT: 'pint',
+    PTI: 'pint',
+    PTL: 'pint',
+    QT: 'quart',
+    QTI: 'quart',
+    QTL: 'quart',
+    GLL: 'gallon',
+    GLI: 'gallon',
+    G21: 'cup',
+    G24: 'tbsp',
+    G25: 'tsp',
+    DZN: 'dozen',
+    C62: '',
+    H87: '',
+    EA: ''
+  })
+)
+
+/** An unknown code stays, because sites also put plain words there. */
+const translateUnitCode = (code: string): string => UNITS_BY_CODE.get(code.trim().toUpperCase()) ?? code
+
 /** Returns the entries of an `ItemList`, or else the value itself. */
 const listEntries = (value: unknown): unknown[] =>
   isSchemaNode(value) && 'itemListElement' in value ? listValues(value.itemListElement) : [value]
@@ -18,7 +53,7 @@ const listEntries = (value: unknown): unknown[] =>
 function getEntryText(entry: unknown): string {
   const value = isSchemaNode(entry) ? (entry.item ?? entry) : entry
   if (!isSchemaNode(value)) return getText(value)
-  return [value.value, value.unitText ?? value.unitCode, value].map(getText).join(' ')
+  return [value.value, value.unitText ?? translateUnitCode(getText(value.unitCode)), value].map(getText).join(' ')
 }
 
 const tidyLine = (line: string): string =>
