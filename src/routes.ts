@@ -41,7 +41,9 @@ import { registerPictureExportRoute, registerPictureRoutes } from './features/pi
 import { registerPushApiRoutes } from './features/push/api.ts'
 import { registerPushDeviceRoutes } from './features/push/device-routes.ts'
 import { registerListNotificationRoutes } from './features/push/list-pages.ts'
-import { registerRecipeApiRoute } from './features/recipes/api.ts'
+import { registerKeptRecipeApiRoutes } from './features/recipes/api.ts'
+import { registerRecipePageRoutes } from './features/recipes/pages.ts'
+import { registerRecipeReadApiRoute } from './features/recipes/read-api.ts'
 import { registerSearchRoute } from './features/search/pages.ts'
 import { registerSharingApiRoutes } from './features/sharing/api.ts'
 import {
@@ -83,7 +85,8 @@ export function registerApiRoutes(scope: FastifyInstance, services: Services): v
   registerShopApiRoutes(scope, services)
   registerHistoryApiRoutes(scope, services)
   registerSuggestionApiRoute(scope, services)
-  if (services.config.recipeLinks) registerRecipeApiRoute(scope, services)
+  registerKeptRecipeApiRoutes(scope, services)
+  if (services.config.recipeLinks) registerRecipeReadApiRoute(scope, services)
 }
 
 /** Registers the pages that need no login. The scope has sessions and checks CSRF tokens. */
@@ -142,6 +145,7 @@ async function registerListRoutes(scope: FastifyInstance, services: Services): P
   await registerPictureRoutes(scope, services)
   registerListOptionsRoutes(scope, services)
   registerAisleRoutes(scope, services)
+  registerRecipePageRoutes(scope, services)
   registerSharingRoutes(scope, services)
   registerDirectInviteRoutes(scope, services)
   if (services.config.push) registerListNotificationRoutes(scope, services)

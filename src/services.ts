@@ -26,6 +26,7 @@ import { MAX_IMPORT_BYTES, MAX_IMPORTED_EXPORT_BYTES, MAX_UPLOAD_MB } from './li
 import { getChangeTopics } from './lists/live/topics.ts'
 import { createListVersionWatcher } from './lists/live/watcher.ts'
 import { createPictureService } from './lists/pictures/service.ts'
+import { createKeptRecipeService } from './lists/recipes/service.ts'
 import { createSearchService } from './lists/search/service.ts'
 import { createListService } from './lists/service.ts'
 import { createSharingService } from './lists/sharing/service.ts'
@@ -121,6 +122,7 @@ export async function createServices(
     importService: createImportService(store, listService),
     pictureService: createPictureService(store, files),
     recipeService: createRecipeService(outboundClient, config),
+    keptRecipeService: createKeptRecipeService(store),
     searchService: createSearchService(store),
     sharingService: createSharingService(store, config.sessionSecrets),
     outboundClient,

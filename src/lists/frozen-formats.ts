@@ -45,6 +45,8 @@ interface StoredItemChange extends ItemChange {
   later?: { before?: object; after?: object }
   /** For the same reason, `later` has only the built-in aisle of an item in an own one. */
   ownAisle?: { before?: string; after?: string }
+  /** Stands apart for the same reason. */
+  recipes?: { before?: string; after?: string }
 }
 
 type Side = 'before' | 'after'
@@ -54,8 +56,10 @@ const isLaterField = ([key]: [string, unknown]): boolean => key in LATER_DEFAULT
 function toStoredChange(change: ItemChange): StoredItemChange {
   const stored: StoredItemChange = { ...change }
   for (const side of SIDES) {
-    let content = change[side]
-    if (!content) continue
+    if (!change[side]) continue
+    let { recipes, ...content } = change[side]
+    if (recipes || (recipes === '' && change.before && change.after))
+      stored.recipes = { ...stored.recipes, [side]: recipes }
     if (content.aisle && isOwnAisle(content.aisle)) {
       stored.ownAisle = { ...stored.ownAisle, [side]: content.aisle }
       content = { ...content, aisle: getBuiltInAisle(content.aisle) }
@@ -69,14 +73,15 @@ function toStoredChange(change: ItemChange): StoredItemChange {
   return stored
 }
 
-function fromStoredChange({ later, ownAisle, ...change }: StoredItemChange): ItemChange {
-  const defaults = change.before && change.after ? {} : LATER_DEFAULTS
+function fromStoredChange({ later, ownAisle, recipes, ...change }: StoredItemChange): ItemChange {
+  const defaults = change.before && change.after ? {} : { ...LATER_DEFAULTS, recipes: '' }
   const convert = (side: Side) =>
     change[side] && {
       ...fromStoredItem(change[side]),
       ...defaults,
       ...later?.[side],
-      ...(ownAisle?.[side] && { aisle: ownAisle[side] })
+      ...(ownAisle?.[side] && { aisle: ownAisle[side] }),
+      ...(recipes?.[side] !== undefined && { recipes: recipes[side] })
     }
   return { ...change, before: convert('before'), after: convert('after') }
 }
@@ -142,7 +147,7 @@ export function parseChangeDetail({ kind, itemId, detail }: StoredChange): Chang
   if (itemId === null) return { items: [] }
   const { type, quantity, shop, note = '' } = parsed
   const stored = { uid: null, type, thousandths: quantity * 1000, unit: '', shop, note, doneAt: null, pictures: null }
-  const content = { ...fromStoredItem(stored), ...LATER_DEFAULTS } as ItemContent
+  const content = { ...fromStoredItem(stored), ...LATER_DEFAULTS, recipes: '' } as ItemContent
   return {
     items: [
       kind === 'add' ? { id: itemId, before: null, after: content } : { id: itemId, before: content, after: null }

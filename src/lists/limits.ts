@@ -32,6 +32,17 @@ export const MAX_AISLE_NAME_LENGTH = 60
 /** The maximum number of shops for which a list can store an order of aisles. */
 export const MAX_SHOPS_WITH_AISLE_ORDER = 50
 
+export const MAX_RECIPES_PER_LIST = 200
+/** A recipe has at most as many ingredients as the add field has lines, and none is longer than such a line. */
+export const MAX_INGREDIENTS = 200
+export const MAX_INGREDIENT_LENGTH = 600
+/** The size limit of a kept recipe's ingredients, which the sheet of tiles carries. See `measureIngredients`. */
+export const MAX_KEPT_RECIPE_BYTES = 16_000
+/** The same limit for a recipe in a preview, whose items must fit into one request. */
+export const MAX_PREVIEWED_RECIPE_BYTES = 32_000
+export const MAX_RECIPE_LINK_LENGTH = 2000
+export const MAX_SERVINGS = 999
+
 /** The maximum number of members of a list, not counting its owner. */
 export const MAX_MEMBERS_PER_LIST = 50
 /** The maximum number of valid links per list, including guest links. */

@@ -1,26 +1,16 @@
-import { MAX_QUICK_ENTRY_LINES } from '../lists/quick-entry/entries.ts'
-import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../lists/quick-entry/text-lines.ts'
-
-// A recipe must fit into the add field.
-export const MAX_INGREDIENTS = MAX_QUICK_ENTRY_LINES
-export const MAX_INGREDIENT_LENGTH = MAX_QUICK_ENTRY_LINE_LENGTH
+import type { Recipe } from '../lists/recipes/recipe.ts'
 
 /** The size limit of a page, after decompression. */
 export const MAX_PAGE_MB = 5
-
-export interface Recipe {
-  /** Empty if neither the recipe nor its page has a title. */
-  title: string
-  /** At least one line of plain text, in the page's order. */
-  ingredients: string[]
-  servings: number | null
-}
+/** The size limit of a page's ingredients as JSON, so that one API request can add them. */
+export const MAX_INGREDIENTS_KB = 60
 
 export interface FetchedPage {
   body: Uint8Array
   contentType: string | undefined
 }
 
+/** The title is empty if neither the recipe nor its page has one. There is at least one ingredient. */
 export type ParseRecipeResult =
-  | { status: 'done'; recipe: Recipe }
+  | { status: 'done'; recipe: Omit<Recipe, 'url'> }
   | { status: 'noRecipe' | 'recipeTooLong' | 'pageTooLarge' }

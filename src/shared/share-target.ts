@@ -1,5 +1,7 @@
 /** The web app manifest's `share_target`. This module runs on the server and in the service worker. */
 
+import { foldCaseAndAccents } from './text.ts'
+
 export const SHARE_TARGET_PATH = '/receber'
 
 /** Matches a selection as Chrome shares it: in quotes, followed by a link to that part of the page. */
@@ -20,18 +22,34 @@ const URL_IN_TEXT = /https?:\/\/[^\s<>"“”«»]*[^\s<>"“”«».,;:!?]/gi
 /** Applications share a page as a title, a description and a link. A longer text only names its source. */
 const MAX_LINES_WITH_LINK = 4
 
-/**
- * Finds the link in a text that has one, and little else. `otherText` has the lines that may be items, as opposed to the
- * link's title.
- */
+/** Removes a link with the brackets or quotes around it, and a line that only introduces it: `Look at this:`. */
+function removeLink(text: string, url: string): string {
+  const [before = '', ...after] = text.split(url)
+  const start = before.replace(/[(<"“«]$/, '').trimEnd()
+  const rest = `${start.endsWith(':') ? start.replace(/.*$/, '') : start}\n${after.join('\n').replace(/^[)>"”».,;:!?]+/, '')}`
+  return rest
+    .split(/[\r\n]+/)
+    .map(line => line.trim())
+    .filter(Boolean)
+    .join('\n')
+}
+
+/** Finds the link in a text that has one, and little else. `otherText` is what may be items. */
 export function findRecipeLink(text: string): { url: string; otherText: string } | undefined {
-  const lines = text.trim().split(/[\r\n]+/)
-  const [url, second] = new Set(text.match(URL_IN_TEXT))
-  if (!url || second || lines.length > MAX_LINES_WITH_LINK) return undefined
-  return {
-    url: url.includes('(') ? url : url.replace(/\)$/, ''),
-    otherText: isSharedLink(text.trim()) ? '' : lines.filter(line => !line.includes(url)).join('\n')
-  }
+  const [found, second] = new Set(text.match(URL_IN_TEXT))
+  if (!found || second || text.trim().split(/[\r\n]+/).length > MAX_LINES_WITH_LINK) return undefined
+  const url = found.includes('(') ? found : found.replace(/\)$/, '')
+  return { url, otherText: removeLink(text, url) }
+}
+
+/** Removes the line that names a shared page: its recipe's title, alone or before the name of the site. */
+export function dropSharedTitle(text: string, title: string): string {
+  const toKey = (line: string) =>
+    foldCaseAndAccents(line.replace(/ [-–—|·] .*/, '')).replace(/ recipe$|^rece(?:ita|ta) de /, '')
+  return text
+    .split('\n')
+    .filter(line => toKey(line) !== toKey(title))
+    .join('\n')
 }
 
 /** Builds the URL of a list's page with a text in its add field. */

@@ -22,6 +22,7 @@ import {
   priceBases,
   pushCursors,
   pushMessages,
+  recipes,
   servers,
   sessions,
   tokens
@@ -97,6 +98,7 @@ async function deleteLists(db: Db, isExpired: SQL, limit: number): Promise<numbe
     directInvitations,
     aisleCorrections,
     aisleLayouts,
+    recipes,
     lastPrices,
     priceBases,
     hiddenSuggestions,

@@ -60,6 +60,8 @@ export const items = table('compras', {
   doneAt: number('done_at'),
   /** The hashes of the item's pictures, separated by spaces; null if it has none. */
   pictures: text('pictures'),
+  /** Empty unless the item is an ingredient. See src/lists/recipes/marks.ts. */
+  recipes: text('recipes').notNull(),
   /** The legacy integer quantity: the real quantity, rounded up. */
   quantity: number('quantidade').notNull(),
   /** The quantity in thousandths; null in rows of the legacy application. See `getRowQuantityInThousandths`. */
@@ -105,6 +107,21 @@ export const aisleLayouts = table('aisle_layouts', {
   layout: text('layout').notNull(),
   /** The aisles of the latest shopping trips, as JSON. See `ShoppingTrip`. */
   trips: text('trips').notNull()
+})
+
+/** The recipes that lists keep. See `KeptRecipe`. */
+export const recipes = table('recipes', {
+  listId: number('list_id').notNull(),
+  id: text('id').notNull(),
+  title: text('title').notNull(),
+  url: text('url').notNull(),
+  servings: number('servings'),
+  /** A JSON array of lines, as is `unchecked`. */
+  ingredients: text('ingredients').notNull(),
+  chosenServings: number('chosen_servings'),
+  unchecked: text('unchecked').notNull(),
+  /** The list version at which the recipe was kept or last added. */
+  version: number('version').notNull()
 })
 
 /** Whether a list's users chose that a product's typed price is for each piece or for all. */
@@ -210,6 +227,7 @@ export type ListChangeKind =
   | 'template'
   | 'aisles'
   | 'layout'
+  | 'recipe'
   | 'currency'
   | 'away'
   | 'back'
@@ -516,6 +534,7 @@ export const NON_LEGACY_TABLES: readonly PgTable[] = [
   lists,
   aisleCorrections,
   aisleLayouts,
+  recipes,
   lastPrices,
   priceBases,
   hiddenSuggestions,
@@ -699,6 +718,7 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     keyColumn: aisleLayouts.listId,
     excludedFromExport: []
   },
+  { name: 'recipes', table: recipes, ownerColumn: recipes.listId, keyColumn: recipes.id, excludedFromExport: [] },
   {
     name: 'lastPrices',
     table: lastPrices,

@@ -7,5 +7,6 @@ export const buildTestItemContent = (overrides: Partial<ItemContent> = {}): Item
   ...withItemFieldDefaults({ name: 'Leite', thousandths: 2000, shop: 'Mercearia' }),
   doneAt: null,
   pictures: null,
+  recipes: '',
   ...overrides
 })

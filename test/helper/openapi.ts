@@ -123,6 +123,7 @@ export const API_OPERATION_IDS_BY_TEST_FILE = {
   lists: ['listLists', 'listRemovedLists', 'makeList', 'getList', 'editList', 'removeList', 'restoreList'],
   members: ['listMembers', 'removeMember', 'inviteMember', 'makeGuestLink', 'acceptInvitation'],
   recipes: ['readRecipe'],
+  keptRecipes: ['listRecipes', 'keepRecipe', 'removeRecipe'],
   push: ['getPushKey', 'subscribeToPush', 'unsubscribeFromPush', 'announce'],
   changes: ['listChanges', 'listHistory', 'undoChange', 'undoSince']
 } as const

@@ -3,7 +3,8 @@ import type { ServerResponse } from 'node:http'
 import { request as sendHttpRequest } from 'node:http'
 import { before, describe, test } from 'node:test'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
-import { MAX_INGREDIENTS, MAX_PAGE_MB } from '../../src/recipes/recipe.ts'
+import { MAX_INGREDIENTS } from '../../src/lists/limits.ts'
+import { MAX_PAGE_MB } from '../../src/recipes/recipe.ts'
 import { MAX_READS, MAX_READS_PER_ACCOUNT } from '../../src/recipes/service.ts'
 import { type MockRecipeSite, renderJsonLdPage, SAMPLE_RECIPE, startMockRecipeSite } from '../helper/recipe-site.ts'
 import {
@@ -232,6 +233,6 @@ describe('API: RECIPE_LINKS=off', () => {
     assertProblemResponse(await readRecipe(site.users.ana, mock.serveRecipe()), 404, 'not_found')
     assert.equal(mock.requests.length, 0)
     const { paths, components } = await fetchOpenApiDocument(site.server.url)
-    assert.doesNotMatch([...Object.keys(paths), ...Object.keys(components.schemas)].join(), /recipe/i)
+    assert.deepEqual([paths['/api/v1/recipes/read'], components.schemas.Recipe], [undefined, undefined])
   })
 })

@@ -185,8 +185,10 @@ forEachEngine('one product, one row', engine => {
       const steps = []
       for (const lines of texts)
         steps.unshift({ before: await readContents(list), ...(await addByApi(list, lines.join('\n'))) })
-      for (const { before, version, items } of steps) {
-        if (!items.every(({ wasListed }) => wasListed)) await list.undo(version)
+      const history = await list.user.api.get(`${list.apiPath}/history`)
+      const { changes } = history.json() as { changes: { version: number; canUndo: boolean }[] }
+      for (const { before, version } of steps) {
+        if (changes.some(change => change.version === version && change.canUndo)) await list.undo(version)
         assert.deepEqual(await readContents(list), before)
       }
     })

@@ -33,7 +33,7 @@ async function share(client: TestClient, parameters: Record<string, string>): Pr
 const pressServings = (client: TestClient, servings: string, entry = readField(client)) =>
   client.post('/carrinho/doses', { entry, servings, originals: client.hidden('originals') ?? '' })
 
-describe('a recipe from a link, without scripts', () => {
+describe('a recipe from a link, as text for the pages of release 1.2', () => {
   const scope = createSuiteCleanupScope()
   const env = {}
   let recipeSite: MockRecipeSite
@@ -65,7 +65,7 @@ describe('a recipe from a link, without scripts', () => {
     ]
     for (const shared of shares) {
       await share(client, shared)
-      assert.equal(findButtons(client, 'receita').length, 1)
+      assert.equal(findButtons(client, 'receitas/abrir').length, 1)
     }
     assert.equal(countRequests(url), 0)
     await client.post('/carrinho/receita', { entry: readField(client) })
@@ -81,7 +81,7 @@ describe('a recipe from a link, without scripts', () => {
     const url = recipeSite.serveRecipe()
     await client.post('/carrinho/', { entry: url })
     await client.get('/carrinho/')
-    const [{ name = '', value = '' } = {}] = findButtons(client, 'receita')
+    const [{ name = '', value = '' } = {}] = findButtons(client, 'receitas/abrir')
     const [item] = await client.items()
     assert.deepEqual([item?.tipo, countRequests(url)], [url, 0])
     await client.post('/carrinho/receita', { [name]: value, entry: 'pilhas', boxes: '1', done: String(item?.id) })
@@ -173,9 +173,9 @@ describe('RECIPE_LINKS=off', () => {
     await share(client, { url })
     assert.equal(readField(client), url)
     assert.ok(extractVisibleText(client.page).includes(translate('received.link')))
-    assert.doesNotMatch(client.page, /recipe-link|\/receita"/)
+    assert.doesNotMatch(client.page, /recipe-link|\/receitas\/abrir/)
     await client.post('/carrinho/', { entry: url })
-    assert.doesNotMatch((await client.get('/carrinho/')).text, /\/receita"/)
+    assert.doesNotMatch((await client.get('/carrinho/')).text, /\/receitas\/abrir/)
     for (const path of ['/carrinho/receita', '/carrinho/doses'])
       assert.equal((await client.post(path, { entry: url })).status, 404)
   })

@@ -95,12 +95,14 @@ async function* collectIds(batches: AsyncIterable<ExportedRow[]>, ids: number[])
   }
 }
 
+const JSON_COLUMNS = ['detail', 'ingredients', 'unchecked']
+
 /** Converts timestamps to ISO dates and parses stored JSON. */
 const toExportedRow = (row: AccountOrListRow): ExportedRow =>
   Object.fromEntries(
     Object.entries(row).map(([name, value]) => {
       if (typeof value === 'number' && /(^a|A)t$/.test(name)) return [name, new Date(value).toISOString()]
-      if (name === 'detail' && typeof value === 'string') return [name, parseJsonOrText(value)]
+      if (JSON_COLUMNS.includes(name) && typeof value === 'string') return [name, parseJsonOrText(value)]
       return [name, value]
     })
   )

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { I18nMessageParams, Language, MessageKey, TranslateFunction } from '../../i18n/index.ts'
 import type { AisleNames } from '../../lists/aisles/item-aisle.ts'
 import { formatItemQuantityLabel, formatQuantityWithUnit, QUANTITY_SCALE } from '../../lists/amounts/quantity.ts'
@@ -6,7 +7,8 @@ import {
   type ItemChange,
   type ItemContent,
   invertItemChanges,
-  isEffectiveChange
+  isEffectiveChange,
+  type RecipeChange
 } from '../../lists/changes/diff.ts'
 import type { ChangeWithUndoFlag } from '../../lists/history/service.ts'
 import { isLayoutOnly } from '../../lists/history/undo-layout.ts'
@@ -17,6 +19,7 @@ import {
   type ItemFieldValue
 } from '../../lists/items/fields.ts'
 import { invertLayoutChange } from '../../lists/layout/layout.ts'
+import { formatRecipeTitles } from '../../lists/recipes/marks.ts'
 import { isolateBidi } from '../../shared/text.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
 import { describeLayoutChange } from './describe-layout.ts'
@@ -48,7 +51,7 @@ const ITEM_MESSAGE_KEYS = {
 /** Describes a change as a translated sentence without a subject. */
 export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: HistoryDescriptionContext): string {
   const { t } = context
-  const { items, list, layout, undoes, again: isRedo, pair, from } = entry.detail
+  const { items, list, layout, recipe, undoes, again: isRedo, pair, from } = entry.detail
   const touched = items.filter(isEffectiveChange)
   const describeItems = (action: keyof typeof ITEM_MESSAGE_KEYS, changed: readonly ItemChange[]) =>
     changed.length === 1
@@ -73,6 +76,9 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
       return t(list?.after.hasAisles ? 'history.aislesOn' : 'history.aislesOff')
     case 'layout':
       if (layout) return describeLayoutChange(layout, context.lang)
+      break
+    case 'recipe':
+      if (recipe) return describeRecipeChange(recipe, context)
       break
     case 'currency':
       return t('history.currency', { currency: list?.after.currency ?? '' })
@@ -129,6 +135,13 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
   return sentences.join(' ')
 }
 
+function describeRecipeChange({ before, after }: RecipeChange, { t }: HistoryDescriptionContext): string {
+  const params = { before: before?.title ?? '', after: after?.title ?? '' }
+  if (!before || !after) return t(after ? 'history.recipeKept' : 'history.recipeDeleted', params)
+  if (isDeepStrictEqual(before, after)) return t('history.nothing')
+  return t(before.title === after.title ? 'history.recipeEdited' : 'history.recipeRenamed', params)
+}
+
 /** Describes the undo of a change. The common kinds have a sentence of their own. */
 function describeUndo(undone: ChangeWithUndoFlag, context: HistoryDescriptionContext): string {
   const { kind, detail } = undone
@@ -143,11 +156,12 @@ function describeUndo(undone: ChangeWithUndoFlag, context: HistoryDescriptionCon
 
 /** Reconstructs the change that an undo reverted, by inverting the undo. */
 function invertEntry(entry: ChangeWithUndoFlag): ChangeWithUndoFlag {
-  const { items, list, layout, pair } = entry.detail
+  const { items, list, layout, recipe, pair } = entry.detail
   const detail = {
     items: invertItemChanges(items),
     ...(pair && { pair }),
     ...(layout && { layout: invertLayoutChange(layout) }),
+    ...(recipe && { recipe: { before: recipe.after, after: recipe.before } }),
     ...(list && { list: { before: list.after, after: list.before } })
   }
   return { ...entry, kind: inferChangeKind(detail), detail }
@@ -156,6 +170,7 @@ function invertEntry(entry: ChangeWithUndoFlag): ChangeWithUndoFlag {
 function inferChangeKind(detail: ChangeDetail): ListChangeKind {
   const { items, list, pair } = detail
   if (isLayoutOnly(detail)) return 'layout'
+  if (detail.recipe) return 'recipe'
   if (list) {
     if ('name' in list.after) return 'rename'
     if ('isTemplate' in list.after) return 'template'
@@ -210,10 +225,14 @@ function describeEdit(change: ItemChange, { t, lang, findItem, aisleNames }: His
       })
     )
   }
+  const titles = formatRecipeTitles(after?.recipes)
+  if (titles !== formatRecipeTitles(before?.recipes) && titles !== '') parts.push(t('list.js.forRecipes', { titles }))
   if (after?.doneAt !== undefined && before?.doneAt !== after.doneAt) {
     parts.push(t(after.doneAt === null ? 'history.field.open' : 'history.field.done'))
   }
-  return t('history.edited', { name: content.name ?? t('history.someItem'), what: parts.join('; ') })
+  const name = content.name ?? t('history.someItem')
+  // Only the row's mark changed, because its product was entered again.
+  return parts.length === 0 ? t('history.added', { name }) : t('history.edited', { name, what: parts.join('; ') })
 }
 
 const pickAmount = (content: Partial<ItemContent> | null) => ({

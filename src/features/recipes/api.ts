@@ -1,85 +1,127 @@
 import type { FastifyInstance } from 'fastify'
 import Type, { type Static } from 'typebox'
-import { getApiCaller } from '../../http/api/bearer.ts'
+import { getIdempotencyKey, setHeaderIfReplayed } from '../../http/api/etag-and-idempotency-headers.ts'
 import { createOperationGroup } from '../../http/api/operations.ts'
-import { ApiProblem } from '../../http/api/problem.ts'
+import { ApiProblem, createInvalidFieldsProblem } from '../../http/api/problem.ts'
+import { toListIdAndVersionJson } from '../../http/api/resources/item.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
-import { createDisconnectSignal } from '../../http/request/disconnect-signal.ts'
+import { requestListStillExists } from '../../http/auth/list-access.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
-import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS, MAX_PAGE_MB } from '../../recipes/recipe.ts'
-import type { RecipeService } from '../../recipes/service.ts'
+import { isSuccess } from '../../lists/changes/results.ts'
+import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS, MAX_RECIPE_LINK_LENGTH, MAX_SERVINGS } from '../../lists/limits.ts'
+import type { KeptRecipe } from '../../lists/recipes/recipe.ts'
+import { validateRecipe } from '../../lists/recipes/schema.ts'
+import type { KeptRecipeService } from '../../lists/recipes/service.ts'
+import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 
-// It has no example, because clients and tests that send the examples would make the server contact that site.
-const bodySchema = Type.Object(
-  { url: Type.String({ description: 'The HTTP or HTTPS URL of a public page.' }) },
-  { additionalProperties: false }
+const RECIPES_ROUTE = '/lists/:list/recipes'
+const EXAMPLE = { title: 'Arroz doce', ingredients: ['200 g de arroz', '1 l de leite', '3 ovos'], servings: 4 }
+const EXAMPLE_ID = '1a2b3c4d5e6f7a8b'
+
+const title = Type.String({ minLength: 1, maxLength: MAX_TEXT_FIELD_LENGTH, description: 'Its name.' })
+const ingredients = Type.Array(Type.String({ maxLength: MAX_INGREDIENT_LENGTH }), {
+  minItems: 1,
+  maxItems: MAX_INGREDIENTS,
+  description: 'One line of text for each, with its amount for `servings`.'
+})
+const createServingsSchema = (description: string) =>
+  Type.Unsafe<number | null>({ type: ['integer', 'null'], minimum: 1, maximum: MAX_SERVINGS, description })
+const servings = createServingsSchema('The servings that the ingredients make; null if unknown.')
+const url = Type.Unsafe<string | null>({
+  type: ['string', 'null'],
+  maxLength: MAX_RECIPE_LINK_LENGTH,
+  description: 'Its HTTP or HTTPS link, which is not fetched; null for none.'
+})
+
+const newRecipeSchema = Type.Object(
+  { title, ingredients, servings: Type.Optional(servings), url: Type.Optional(url) },
+  { $id: 'NewRecipe', additionalProperties: false, description: 'A recipe to keep.', examples: [EXAMPLE] }
 )
-
-const recipeSchema = Type.Object(
+const keptRecipeSchema = Type.Object(
   {
-    title: Type.String({ description: 'The name of the recipe, or else the title of its page. It may be empty.' }),
-    ingredients: Type.Array(Type.String(), { description: 'One line of plain text for each, in the page’s order.' }),
-    servings: Type.Union([Type.Integer(), Type.Null()], {
-      description: 'The servings or pieces that it makes; of a range, the lower end. Null if the page gives no count.'
-    })
+    id: Type.String({ description: 'The id of the recipe.' }),
+    title,
+    ingredients,
+    servings,
+    url,
+    chosenServings: createServingsSchema('The servings that were chosen last time; null for its own.'),
+    unchecked: Type.Array(Type.String(), { description: 'The ingredients that were left out last time.' }),
+    version: Type.Optional(Type.Integer({ description: 'After a write, the change that kept the recipe.' }))
   },
   {
-    $id: 'Recipe',
-    description: 'A recipe that was read from a page.',
-    examples: [{ title: 'Arroz doce', ingredients: ['200 g de arroz', '1 l de leite', '3 ovos'], servings: 4 }]
+    $id: 'KeptRecipe',
+    description: 'A recipe that a list keeps.',
+    examples: [{ id: EXAMPLE_ID, ...EXAMPLE, url: null, chosenServings: 6, unchecked: ['3 ovos'] }]
   }
 )
+const keptRecipesSchema = Type.Object(
+  { recipes: Type.Array(createSchemaRef('KeptRecipe'), { description: 'The one that was used last comes first.' }) },
+  { $id: 'KeptRecipes', description: 'All recipes of a list.' }
+)
+const pathParamsSchema = Type.Object({
+  id: Type.String({ description: 'The id of a recipe.', examples: [EXAMPLE_ID] })
+})
 
-const customErrors = {
-  400: {
-    description:
-      'The request is invalid, its URL is invalid (`invalid_link`), or the URL or a redirect leads to a place that is not allowed (`link_not_allowed`).'
-  },
-  422: {
-    description: `The page has no recipe (\`no_recipe\`), or one with more than ${MAX_INGREDIENTS} ingredients or more than ${MAX_INGREDIENT_LENGTH} characters in one (\`recipe_too_long\`).`
-  },
-  429: {
-    description: 'This token made too many requests, or its account read too many links in an hour (`recipe_limit`).',
-    headers: { 'Retry-After': { type: 'integer', description: 'Seconds to wait.' } }
-  },
-  502: {
-    description: `The site refused the request, has no such page, failed, or sent more than ${MAX_PAGE_MB} MB; \`code\` says which.`
-  },
-  504: {
-    description:
-      'The site did not respond in time (`site_timeout`), or only another web server can reach the database (`database_elsewhere`).'
-  }
-}
+const toJson = (recipe: KeptRecipe) => ({ ...recipe, url: recipe.url || null })
 
-export function registerRecipeApiRoute(
+export function registerKeptRecipeApiRoutes(
   api: FastifyInstance,
-  { recipeService }: { recipeService: RecipeService }
+  { keptRecipeService }: { keptRecipeService: KeptRecipeService }
 ): void {
-  api.addSchema(recipeSchema)
+  for (const schema of [newRecipeSchema, keptRecipeSchema, keptRecipesSchema]) api.addSchema(schema)
   const operations = createOperationGroup(api, 'recipes')
-  operations.post<{ Body: Static<typeof bodySchema> }>(
-    '/recipes/read',
+
+  operations.get(
+    RECIPES_ROUTE,
     {
-      operationId: 'readRecipe',
-      summary: 'Read a recipe from a link',
-      description:
-        'The server fetches the page. It stores nothing, and so needs no Idempotency-Key. To put the ingredients on a list, send them as the `text` of an addition.',
-      config: { ignoresIdempotencyKey: true },
-      body: bodySchema,
-      success: { description: 'The recipe.', body: createSchemaRef('Recipe') },
-      customErrors
+      operationId: 'listRecipes',
+      summary: 'The recipes that a list keeps',
+      success: { description: 'The recipes.', body: createSchemaRef('KeptRecipes') }
+    },
+    async request => {
+      if (!(await requestListStillExists(request))) throw new ApiProblem('not_found')
+      return { recipes: (await keptRecipeService.findAll(request.db, request.list)).map(toJson) }
+    }
+  )
+
+  operations.post<{ Body: Static<typeof newRecipeSchema> }>(
+    RECIPES_ROUTE,
+    {
+      operationId: 'keepRecipe',
+      summary: 'Keep a recipe',
+      description: 'It adds no items. If the list has exactly this recipe already, the response is that one.',
+      body: createSchemaRef('NewRecipe'),
+      success: { status: 201, description: 'The recipe.', body: createSchemaRef('KeptRecipe') }
     },
     async (request, reply) => {
-      const result = await recipeService.read(
-        request.db,
-        getApiCaller(request).account.id,
-        request.body.url,
-        createDisconnectSignal(reply),
-        request.headers['accept-language']
-      )
-      if (result.status === 'done') return result.recipe
-      if (result.status !== 'tooManyRecipes') throw problemForReason(result.status)
-      throw new ApiProblem('recipe_limit', { headers: { 'retry-after': String(result.retryAfterSeconds) } })
+      const checked = validateRecipe(request.body)
+      if (!checked.ok) {
+        const problems = Object.entries(checked.errors).flatMap(([field, error]) =>
+          error ? ({ field, in: 'body', pointer: `/${field}`, error } as const) : []
+        )
+        throw createInvalidFieldsProblem(...problems)
+      }
+      const result = await keptRecipeService.add(request.db, request.list, checked.value, getIdempotencyKey(request))
+      if (!isSuccess(result)) throw problemForReason(result.status)
+      setHeaderIfReplayed(reply, result.status)
+      return reply.status(201).send({ ...toJson(result.recipe), version: result.version })
+    }
+  )
+
+  operations.delete<{ Params: Static<typeof pathParamsSchema> }>(
+    `${RECIPES_ROUTE}/:id`,
+    {
+      operationId: 'removeRecipe',
+      summary: 'Delete a recipe, whose items stay on the list',
+      params: pathParamsSchema,
+      success: { description: 'The change, which can be undone.', body: createSchemaRef('Change') }
+    },
+    async (request, reply) => {
+      const { db, list, params } = request
+      const result = await keptRecipeService.remove(db, list, params.id, getIdempotencyKey(request))
+      if (!isSuccess(result)) throw problemForReason(result.status)
+      setHeaderIfReplayed(reply, result.status)
+      return toListIdAndVersionJson(result)
     }
   )
 }

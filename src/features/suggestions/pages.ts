@@ -7,6 +7,7 @@ import { sendPage, sendRedirect } from '../../http/response/respond.ts'
 import type { Language } from '../../i18n/index.ts'
 import { completeProductName } from '../../lists/aisles/completions.ts'
 import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../lists/amounts/quantity.ts'
+import type { KeptRecipeService } from '../../lists/recipes/service.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
 import { parseEpochMs, removeSuggestionForm } from '../../lists/suggestions/schema.ts'
 import { DEFAULT_SUGGESTION_COUNT, type ItemSuggestion } from '../../lists/suggestions/service.ts'
@@ -62,7 +63,10 @@ export function registerSuggestionRoutes(app: FastifyInstance, deps: SuggestionR
 /** Registers the JSON route that completes a name for one list: from its suggestions, and then from the lexicon. */
 export function registerListSuggestionRoute(
   scope: FastifyInstance,
-  { listSuggestionService }: { listSuggestionService: ListSuggestionService }
+  {
+    listSuggestionService,
+    keptRecipeService
+  }: { listSuggestionService: ListSuggestionService; keptRecipeService: KeptRecipeService }
 ): void {
   const options = { config: { requiredRole: 'writer' } } as const
   scope.get<{ Querystring: RawFormValues }>(SUGGESTIONS_PATH, options, async (request, reply) => {
@@ -70,8 +74,10 @@ export function registerListSuggestionRoute(
     const language = getRequestLanguage(request)
     const found = await listSuggestionService.suggest(request.db, request.list, query, DEFAULT_SUGGESTION_COUNT)
     if (!found) throw notFoundError()
+    const recipes = await keptRecipeService.suggest(request.db, request.list, query)
     return sendPage(reply, {
       json: () => ({
+        ...(recipes.length > 0 && { recipes }),
         suggestions: found.map(suggestion => toSuggestionJson(suggestion, language)),
         completions: completeProductName(query, language, DEFAULT_SUGGESTION_COUNT, found)
       }),

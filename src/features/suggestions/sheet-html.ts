@@ -11,17 +11,22 @@ import { toProductKey } from '../../lists/aisles/product-key.ts'
 import { formatItemQuantityLabel } from '../../lists/amounts/quantity.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { formatItemAsQuickEntry } from '../../lists/quick-entry/format.ts'
+import type { KeptRecipeService } from '../../lists/recipes/service.ts'
 import { type Purchase, toPurchaseId } from '../../lists/suggestions/purchases.ts'
-import type { PurchasedItem } from '../../lists/suggestions/service.ts'
+import { filterByNamePrefix, type PurchasedItem } from '../../lists/suggestions/service.ts'
 import type { TileService, TileSheet } from '../../lists/suggestions/tile-service.ts'
 import type { TileProduct, TileSection } from '../../lists/suggestions/tiles.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { buildSheetUrl, type SheetState, toSheetFields, toSheetShopQuery, toTileId } from './sheet-state.ts'
 
+/** More recipes at the top would push the regulars out of sight. */
+const RECENT_RECIPE_COUNT = 6
+
 export interface TileSheetDeps {
   itemService: ItemService
   tileService: TileService
+  keptRecipeService: KeptRecipeService
 }
 
 function formatHeading({ key }: TileSection, names: AisleNames, language: Language): string {
@@ -68,7 +73,7 @@ const presentPurchase = (purchase: Purchase, { listedKeys }: TileSheet, language
 
 /** Renders the sheet of tiles. It is a page of its own, which a list's script shows on top of the list. */
 export async function renderTileSheet(
-  { itemService, tileService }: TileSheetDeps,
+  { itemService, tileService, keptRecipeService }: TileSheetDeps,
   reply: FastifyReply,
   state: SheetState,
   formErrors: FormErrors
@@ -80,6 +85,12 @@ export async function renderTileSheet(
   const language = getRequestLanguage(request)
   const sheet = await tileService.buildSheet(db, list, view, { ...state, language })
   const { regulars } = sheet
+  const recipes = (await keptRecipeService.findAll(db, list)).map(recipe => ({
+    id: recipe.id,
+    name: recipe.title,
+    json: JSON.stringify(recipe)
+  }))
+  const matching = filterByNamePrefix(recipes, state.query)
   return reply.page('items/suggestions', {
     base: list.base,
     listName: listDisplayName(request, view.list),
@@ -96,6 +107,8 @@ export async function renderTileSheet(
         ...(state.shop !== undefined && { shop: '', entry: toEntry({ ...product, shop: '' }, language) })
       }))
     })),
+    recentRecipes: matching.slice(0, RECENT_RECIPE_COUNT),
+    otherRecipes: matching.slice(RECENT_RECIPE_COUNT).sort((a, b) => a.name.localeCompare(b.name, language)),
     groceriesKey: findGroceriesKey(sheet.sections),
     regulars: regulars
       .map(regular => ({ name: regular.name, entry: toEntry(regular, language) }))

@@ -196,12 +196,13 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const trip = await listSuggestionService.findLastTrip(request.db, request.list, version)
     const picked = parsePickedIds(fields)
     const purchases = fields.trip === undefined ? trip : trip.filter(purchase => picked.has(toPurchaseId(purchase)))
-    const items = purchases.map(({ name, thousandths, unit, shop, note }) => ({
+    const items = purchases.map(({ name, thousandths, unit, shop, note, recipes }) => ({
       name,
       thousandths,
       unit,
       shop: fields.vista === undefined ? shop : '',
-      note
+      note,
+      recipes
     }))
     return addAndRespond(request, reply, items, { key: formIdempotencyKey(fields, 'last trip', version, ...picked) })
   })

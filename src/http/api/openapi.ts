@@ -47,7 +47,7 @@ export async function registerOpenApi(scope: FastifyInstance): Promise<() => obj
         { name: 'notifications', description: 'Web Push, unless the operator has turned it off.' },
         { name: 'changes', description: 'The history of a list, and undo.' },
         { name: 'suggestions', description: "Suggestions from the account's past purchases." },
-        { name: 'recipes', description: 'Recipes on other sites.' }
+        { name: 'recipes', description: 'The recipes that a list keeps, and those on other sites.' }
       ],
       components: {
         securitySchemes: {

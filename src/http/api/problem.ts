@@ -43,6 +43,8 @@ export const HTTP_STATUS_BY_PROBLEM_CODE = {
   aisle_orders_full: 409,
   aisle_name_taken: 409,
   built_in_aisle: 409,
+  recipes_full: 409,
+  recipe_link_taken: 409,
   first_list: 409,
   same_list: 409,
   invitation_closed: 409,

@@ -2,6 +2,8 @@ import { MAX_TOKENS_PER_ACCOUNT } from '../../accounts/tokens/service.ts'
 import type { I18nMessageParams, MessageKey } from '../../i18n/index.ts'
 import { MAX_QUANTITY } from '../../lists/amounts/quantity.ts'
 import {
+  MAX_INGREDIENT_LENGTH,
+  MAX_INGREDIENTS,
   MAX_ITEMS_AFTER_UNDO,
   MAX_ITEMS_PER_LIST,
   MAX_JOINED_LISTS,
@@ -11,13 +13,13 @@ import {
   MAX_OWNED_LISTS,
   MAX_PICTURES_PER_ACCOUNT,
   MAX_PICTURES_PER_ITEM,
+  MAX_RECIPES_PER_LIST,
   MAX_SHOPS_WITH_AISLE_ORDER,
   MAX_SHOPS_WITH_SORT_ORDER,
   MAX_VALID_LINKS_PER_LIST
 } from '../../lists/limits.ts'
 import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../lists/shops/item-order-from-trips.ts'
 import { MAX_SUBSCRIPTIONS_PER_ACCOUNT } from '../../push/subscriptions/service.ts'
-import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS } from '../../recipes/recipe.ts'
 import { ApiProblem, type ApiProblemCode } from '../api/problem.ts'
 
 export interface ErrorMapEntry {
@@ -123,6 +125,16 @@ export const ERROR_MAP = {
     key: 'problem.recipe_too_long.text',
     params: { max: MAX_INGREDIENTS, length: MAX_INGREDIENT_LENGTH }
   },
+  noPastedRecipe: { error: 'no_recipe', key: 'recipes.notInText' },
+  recipesFull: {
+    problem: 'recipes_full',
+    error: 'recipes_full',
+    key: 'problem.recipes_full.text',
+    params: { max: MAX_RECIPES_PER_LIST }
+  },
+  recipeLinkTaken: { problem: 'recipe_link_taken', error: 'recipe_link_taken', key: 'problem.recipe_link_taken.text' },
+  recipeNotFound: { problem: 'not_found', error: 'recipe_not_found', key: 'recipes.notFound' },
+  recipeChanged: { problem: 'precondition_failed', error: 'conflict', key: 'recipes.changed' },
   tooManyRecipes: { problem: 'recipe_limit', error: 'recipe_limit', key: 'problem.recipe_limit.text' },
   siteRefused: { problem: 'site_refused', error: 'site_refused', key: 'problem.site_refused.text' },
   pageNotFound: { problem: 'page_not_found', error: 'page_not_found', key: 'problem.page_not_found.text' },

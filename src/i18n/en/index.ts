@@ -12,6 +12,7 @@ import { homeTexts } from './home.ts'
 import { importExportTexts } from './import-export.ts'
 import { itemFieldTexts } from './item-fields.ts'
 import { itemTexts } from './items.ts'
+import { keptRecipeTexts } from './kept-recipes.ts'
 import { listFileTexts } from './list-files.ts'
 import { listTexts } from './lists.ts'
 import { mailTexts } from './mail.ts'
@@ -43,6 +44,7 @@ export const enCatalogue: MessageCatalogue = {
   ...priceTexts,
   ...shareTargetTexts,
   ...recipeTexts,
+  ...keptRecipeTexts,
   ...remoteChangeTexts,
   ...pushTexts,
   ...sharingTexts,

@@ -13,7 +13,7 @@ export const recipeErrorTexts: Translations<typeof pt> = {
     'carrinho found no recipe on that page. If there is one, copy the ingredients and paste them into the list.',
   'problem.recipe_too_long': 'Recipe too long',
   'problem.recipe_too_long.text':
-    'The recipe has more than {max} ingredients, or one of more than {length} characters. Copy those you need and paste them into the list.',
+    'The recipe has more than {max} ingredients, one of more than {length} characters, or too much text in all. Copy those you need and paste them into the list.',
   'problem.recipe_limit': 'Too many links in one hour',
   'problem.recipe_limit.text':
     'You’ve asked for a lot of recipes in the last hour. Try again later, or copy the ingredients and paste them into the list.',

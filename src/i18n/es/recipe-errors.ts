@@ -13,7 +13,7 @@ export const recipeErrorTexts: Translations<typeof pt> = {
     'carrinho no ha encontrado ninguna receta en esa página. Si hay una, copia los ingredientes y pégalos en la lista.',
   'problem.recipe_too_long': 'Receta demasiado larga',
   'problem.recipe_too_long.text':
-    'La receta tiene más de {max} ingredientes, o uno de más de {length} caracteres. Copia los que necesites y pégalos en la lista.',
+    'La receta tiene más de {max} ingredientes, uno de más de {length} caracteres, o demasiado texto en total. Copia los que necesites y pégalos en la lista.',
   'problem.recipe_limit': 'Demasiados enlaces en una hora',
   'problem.recipe_limit.text':
     'Has pedido muchas recetas en la última hora. Inténtalo más tarde, o copia los ingredientes y pégalos en la lista.',

@@ -10,7 +10,7 @@ export const recipeErrorTexts = {
     'O carrinho não encontrou nenhuma receita nessa página. Se houver uma, copie os ingredientes e cole-os na lista.',
   'problem.recipe_too_long': 'Receita demasiado longa',
   'problem.recipe_too_long.text':
-    'A receita tem mais de {max} ingredientes, ou um com mais de {length} caracteres. Copie aqueles de que precisa e cole-os na lista.',
+    'A receita tem mais de {max} ingredientes, um com mais de {length} caracteres, ou demasiado texto ao todo. Copie aqueles de que precisa e cole-os na lista.',
   'problem.recipe_limit': 'Demasiados links numa hora',
   'problem.recipe_limit.text':
     'Pediu muitas receitas na última hora. Tente mais tarde, ou copie os ingredientes e cole-os na lista.',

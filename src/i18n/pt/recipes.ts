@@ -6,5 +6,16 @@ export const recipeTexts = {
   'recipe.noResponse': 'O carrinho não respondeu. Tente outra vez, ou copie os ingredientes e cole-os na lista.',
   'recipe.ingredients': 'Ingredientes',
   'recipe.servings': 'Doses: {servings}',
-  'recipe.noServings': 'O texto já não indica as doses, por isso as quantidades não mudaram.'
+  'recipe.noServings': 'O texto já não indica as doses, por isso as quantidades não mudaram.',
+  'recipe.name': 'Nome da receita',
+  'recipe.untitled': 'Receita',
+  'recipe.keep': 'Guardar esta receita',
+  'recipe.make': 'Guardar como receita',
+  'recipe.close': 'Não adicionar «{title}»',
+  'recipe.openLink': 'Abrir o link',
+  'recipe.needsName': 'Dê um nome à receita, para a guardar.',
+  'recipe.tooLong': 'A receita é demasiado longa para ser guardada.',
+  'recipe.tooMuch': 'É demasiado para adicionar de uma vez. Desmarque alguns artigos.',
+  'recipe.sum': '{amount} ao todo',
+  'recipe.listedSum': 'Já está na lista: {amount} ao todo'
 } as const

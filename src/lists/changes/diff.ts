@@ -2,6 +2,7 @@ import type { items, ListRole } from '../../store/tables.ts'
 import type { AisleCorrectionChange } from '../aisles/corrections.ts'
 import type { ItemRef } from '../ids.ts'
 import type { LayoutChange } from '../layout/layout.ts'
+import type { KeptRecipe } from '../recipes/recipe.ts'
 
 /** An item's fields, without its id, list and version. ../aisles/item-aisle.ts describes its `aisle`. */
 export type ItemContent = Omit<
@@ -65,7 +66,13 @@ export interface ChangeDetail {
   /** The changes to the aisles that the list remembers. */
   aisles?: AisleCorrectionChange[]
   layout?: LayoutChange
+  recipe?: RecipeChange
+  /** For an addition, the titles of the recipes that the list had no room for. */
+  unkept?: string[]
 }
+
+/** A recipe that was created, edited or deleted. Null means that the list did not have it. */
+export type RecipeChange = Record<'before' | 'after', KeptRecipe | null>
 
 export interface AlreadyListedItem {
   /** The index of the addition in the request. */
@@ -95,9 +102,9 @@ export const isEffectiveChange = ({ before, after }: ItemChange): boolean =>
   after === null ||
   Object.keys(after).some(field => after[field as keyof ItemContent] !== before[field as keyof ItemContent])
 
-/** Returns whether a change affected the list's settings, aisles or items. */
-export const changesList = ({ list, layout, items }: ChangeDetail): boolean =>
-  list !== undefined || layout !== undefined || items.some(isEffectiveChange)
+/** Returns whether a change affected the list's settings, aisles, recipes or items. */
+export const changesList = ({ list, layout, recipe, items }: ChangeDetail): boolean =>
+  (list ?? layout ?? recipe) !== undefined || items.some(isEffectiveChange)
 
 /**
  * Returns whether the fields that a change set still have those values. The time of a tick is ignored, because clocks

@@ -20,6 +20,7 @@ import { type ChangeApplied, type ChangeRejected, toChangeResult } from '../chan
 import { revertLayoutChange } from '../layout/layout.ts'
 import { type LayoutRejection, readLayout, updateLayout } from '../layout/queries.ts'
 import { hasAnyPrice } from '../prices/price.ts'
+import { type RecipeRejection, revertRecipeChange } from '../recipes/keeping.ts'
 import type { ListStore } from '../store.ts'
 import type { ChangeWithAuthor, HistoryChange } from './queries.ts'
 import { applyItemChanges, revertItemMove } from './undo-items.ts'
@@ -35,7 +36,10 @@ export const UNDO_WINDOW_MS = 30 * DAY_MS
  * reverting to a version would undo only one side of a move between two lists. `undoFull`: a list would exceed
  * MAX_ITEMS_AFTER_UNDO.
  */
-type UndoRejection = { status: 'notFound' | 'undone' | 'tooOld' | 'overtaken' | 'moved' | 'undoFull' } | LayoutRejection
+type UndoRejection =
+  | { status: 'notFound' | 'undone' | 'tooOld' | 'overtaken' | 'moved' | 'undoFull' }
+  | LayoutRejection
+  | RecipeRejection
 
 /** The result of an undo. `who` names the author of the undone change, unless that is the caller. */
 type UndoOutcome =
@@ -59,7 +63,7 @@ const undoError = (status: UndoRejection['status']) => new Rollback<UndoRejectio
 /** The kinds of change to a list's settings, which can be undone although they affect no item. */
 const LIST_SETTING_KINDS: readonly ListChangeKind[] = ['rename', 'template', 'aisles', 'currency', 'away', 'back']
 /** The kinds of change that stay in effect when a list is reverted to a version, which affects its items and aisles. */
-const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop', 'restore', 'member']
+const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop', 'restore', 'member', 'recipe']
 
 /**
  * Returns whether a change has an effect that this role may undo. Only the owner may change the list itself, so only
@@ -68,7 +72,7 @@ const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop',
 const isUndoable = ({ detail, kind }: HistoryChange, role: ListRole): boolean =>
   detail.list || kind === 'drop' || kind === 'restore'
     ? role === 'owner' && (LIST_SETTING_KINDS.includes(kind) || detail.items.some(isEffectiveChange))
-    : detail.layout !== undefined || detail.items.some(isEffectiveChange)
+    : (detail.layout ?? detail.recipe) !== undefined || detail.items.some(isEffectiveChange)
 
 /** Returns whether an undo may be attempted. It still fails if the same items were changed since. */
 export const canUndoChange = (change: HistoryChange, role: ListRole): boolean =>
@@ -210,6 +214,10 @@ export function createUndoOperations({ accounts, changes, history, items, member
           const [here, there] = isSource ? [source, target] : [target, source]
           await recordChange(otherList, await finishUndo(tx, otherList, pairedChange, there, toPair(list)), 'pair')
           return recordChange(list, await finishUndo(tx, list, change, here, toPair(otherList)))
+        }
+        if (change.detail.recipe) {
+          const { items, recipe } = await revertRecipeChange(tx, list, change.detail.recipe)
+          return recordChange(list, await finishUndo(tx, list, change, items, { recipe }))
         }
         const reverted = isLayoutOnly(change.detail)
           ? await revertItemAisles(tx, list, change.detail.items)

@@ -76,7 +76,13 @@ export async function withGuessedAisles(lists: readonly ListData[], language?: L
 }
 
 const toImportedContent = (item: ImportExportItem, at: number): ItemContent =>
-  normalizePrice({ ...withItemFieldDefaults(item), uid: null, doneAt: item.done ? at : null, pictures: null })
+  normalizePrice({
+    ...withItemFieldDefaults(item),
+    uid: null,
+    doneAt: item.done ? at : null,
+    pictures: null,
+    recipes: ''
+  })
 
 /** Creates the service that imports lists atomically and undoes imports. */
 export function createImportService(store: ListStore, { remove }: Pick<ListService, 'remove'>) {

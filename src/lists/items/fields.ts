@@ -45,7 +45,7 @@ import {
 } from '../prices/price.ts'
 
 /** The fields of an item that a user sets directly. A new column of the table `items` becomes one. */
-export type EditableItem = Omit<ItemContent, 'uid' | 'doneAt' | 'pictures'>
+export type EditableItem = Omit<ItemContent, 'uid' | 'doneAt' | 'pictures' | 'recipes'>
 export type ItemFieldKey = keyof EditableItem
 export type ItemFieldValue = EditableItem[ItemFieldKey]
 

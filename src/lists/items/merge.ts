@@ -1,11 +1,13 @@
 // Merges whole items: by the rule for what users enter, or by the sum that programs, imports and templates get.
 
+import { hasMoreCodePointsThan } from '../../shared/text.ts'
 import { toProductKey } from '../aisles/product-key.ts'
 import { isValidQuantity, type QuantityLanguage } from '../amounts/quantity.ts'
+import { appendRestatedAmount, removeRestatedAmount, restateAmount } from '../amounts/restated-amount.ts'
 import { type Amount, addAmounts, areUnitsRelated, hasStatedAmount, toCanonicalUnit } from '../amounts/units.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { type Item, toItemContent } from '../changes/list-writer.ts'
-import { MAX_PICTURES_PER_ITEM } from '../limits.ts'
+import { MAX_NOTE_LENGTH, MAX_PICTURES_PER_ITEM } from '../limits.ts'
 import { mergePrices, replaceAmount } from '../merging/field-rules.ts'
 import { mergeIntoOneRow, type OneRowOptions } from '../merging/one-row.ts'
 import {
@@ -17,6 +19,7 @@ import {
 } from '../merging/targets.ts'
 import { joinPictureHashes, parsePictureHashes } from '../pictures/hashes.ts'
 import { canApplyShelfPrice } from '../prices/conversion.ts'
+import { mergeRecipeMarks } from '../recipes/marks.ts'
 import { getItemFieldSpec, ITEM_FIELD_KEYS } from './fields.ts'
 
 export type MergedRow = MergeRow<ItemContent, Item>
@@ -63,13 +66,19 @@ function sumAmounts(existing: ItemContent, added: ItemContent): Amount | undefin
 
 function mergeBySum(
   { content: existing }: ItemLine,
-  { content: added }: ItemLine
+  { content: added }: ItemLine,
+  language: QuantityLanguage
 ): MergeResult<ItemContent> | undefined {
   const amount = sumAmounts(existing, added)
-  const fields = amount && mergeFields(existing, added)
+  const withoutRestated = (item: ItemContent) => ({ ...item, note: removeRestatedAmount(item.note) })
+  const fields = amount && mergeFields(withoutRestated(existing), withoutRestated(added))
   if (!amount || !fields) return undefined
+  const note = appendRestatedAmount(fields.note, restateAmount(amount, [existing, added]), language)
+  if (note !== fields.note && hasMoreCodePointsThan(note, MAX_NOTE_LENGTH)) return undefined
   const doneAt = added.doneAt === null ? null : existing.doneAt
-  return { content: { ...fields, ...mergePrices(existing, added, amount), ...amount, doneAt }, isDuplicate: false }
+  const recipes = mergeRecipeMarks(existing, added)
+  const content = { ...fields, ...mergePrices(existing, added, amount), ...amount, note, doneAt, recipes }
+  return { content, isDuplicate: false }
 }
 
 function mergeEntered(
@@ -93,16 +102,16 @@ export function mergeRows(
   return merged && !merged.isDuplicate && isValidQuantity(merged.content.thousandths) ? merged.content : undefined
 }
 
-/** Returns the row of each line. Without `oneRow`, only items whose amounts add up share a row. */
+/** Returns the row of each line. Without `keepsOneRow`, only items whose amounts add up share a row. */
 export function mergeAdditions(
   listed: readonly Item[],
   lines: readonly ItemLine[],
-  oneRow?: OneRowOptions
+  { keepsOneRow, ...options }: OneRowOptions & { keepsOneRow: boolean }
 ): ItemTarget[] {
   const rows = listed.map(item => ({ item, content: toItemContent(item) }))
   return findMergeTargets(rows, lines, {
     toKey: toProductKey,
-    merge: oneRow ? (row, line) => mergeEntered(row, line, oneRow) : mergeBySum,
-    keepsOneRow: oneRow !== undefined
+    merge: (row, line) => (keepsOneRow ? mergeEntered(row, line, options) : mergeBySum(row, line, options.language)),
+    keepsOneRow
   })
 }

@@ -15,6 +15,8 @@ export interface MergeableItem extends PricedItem {
   shop: string
   note: string
   doneAt: number | null
+  /** See ../recipes/marks.ts. */
+  recipes?: string | undefined
 }
 
 /** Returns a field's value after a merge, or undefined if the two values conflict and the items must stay separate. */

@@ -9,12 +9,19 @@ import {
   sumByUnitGroup
 } from '../amounts/further-amounts.ts'
 import { isValidQuantity, type QuantityLanguage } from '../amounts/quantity.ts'
+import {
+  appendRestatedAmount,
+  readRestatedAmount,
+  removeRestatedAmount,
+  restateAmount
+} from '../amounts/restated-amount.ts'
 import { type Amount, areUnitsRelated, hasStatedAmount } from '../amounts/units.ts'
 import { MAX_FURTHER_AMOUNTS, MAX_NOTE_LENGTH } from '../limits.ts'
 import { toPricePer } from '../prices/basis.ts'
 import { findPriceForTotal, toPriceInUnit } from '../prices/conversion.ts'
 import { applyPackPrice, type PriceBasisFinder } from '../prices/pack-price.ts'
 import { computeRowTotal, hasAnyPrice } from '../prices/price.ts'
+import { mergeRecipeMarks } from '../recipes/marks.ts'
 import { type MergeableItem, mergeNotes, mergePrices, mergeShops, replaceAmount } from './field-rules.ts'
 import type { MergeLine, MergeResult, MergeRow } from './targets.ts'
 
@@ -29,19 +36,29 @@ export interface OneRowOptions {
 /** A merged row's amount and note, which is undefined if the two notes do not fit together. */
 interface MergedAmounts extends Amount {
   note: string | undefined
-  isDuplicate?: true
+  isDuplicate?: boolean
   /** Set if each of the two prices is for a part of the row. Otherwise the added one corrects the row's. */
   addsTotals?: boolean
 }
 
 const hasFurtherAmounts = ({ note }: MergeableItem): boolean => readFurtherAmounts(note).length > 0
 
-const hasAmount = ({ content, isCounted }: MergeLine): boolean =>
+const removeAmounts = (note: string): string => removeRestatedAmount(removeFurtherAmounts(note))
+
+export const hasAmount = ({ content, isCounted }: MergeLine): boolean =>
   isCounted || hasStatedAmount(content) || hasFurtherAmounts(content)
+
+/** Lets `3 tbsp (45 g)` add up with grams. */
+function preferRestatedAmount({ content: { unit } }: MergeRow, line: MergeLine): MergeLine {
+  const { content } = line
+  const restated = line.addsUp && !areUnitsRelated(unit, content.unit) && readRestatedAmount(content.note)
+  if (!restated || !areUnitsRelated(unit, restated.unit)) return line
+  return { ...line, content: { ...content, ...restated, note: removeRestatedAmount(content.note) } }
+}
 
 function mergeAmounts(row: MergeRow & MergeLine, line: MergeLine, options: OneRowOptions): MergedAmounts | undefined {
   const [existing, added] = [row.content, line.content]
-  const words = removeFurtherAmounts(existing.note)
+  const words = removeAmounts(existing.note)
   if (existing.doneAt !== null && added.doneAt === null)
     return { ...replaceAmount(existing, added), note: mergeNotes(words, added.note) }
 
@@ -49,20 +66,22 @@ function mergeAmounts(row: MergeRow & MergeLine, line: MergeLine, options: OneRo
   const keepAmount = (): MergedAmounts => ({
     thousandths,
     unit,
-    note: mergeNotes(existing.note, added.note),
+    note: mergeNotes(existing.note, removeRestatedAmount(added.note)),
     isDuplicate: true
   })
   const isRelated = areUnitsRelated(unit, added.unit)
   // The lines of one text add up without a question, also if the first gave a listed row its amount.
   const isAmountListed = row.item?.doneAt === null && areUnitsRelated(row.item.unit, unit)
-  if (isAmountListed && !options.addsUp && (isRelated || !hasAmount(line))) return keepAmount()
+  if (isAmountListed && !options.addsUp && !line.addsUp && (isRelated || !hasAmount(line))) return keepAmount()
+  if (line.isIngredient && !hasAmount(line)) return { ...keepAmount(), isDuplicate: false }
 
-  const mergedWords = mergeNotes(words, removeFurtherAmounts(added.note))
+  const mergedWords = mergeNotes(words, removeAmounts(added.note))
   if (mergedWords === undefined) return undefined
   const parts = [row, line].filter(part => isRelated || hasAmount(part))
   const [amount, ...further] = sumByUnitGroup(parts.flatMap(({ content }) => listAmounts(content))).values()
   if (amount && further.length <= MAX_FURTHER_AMOUNTS && further.every(sum => isValidQuantity(sum.thousandths))) {
-    const note = appendFurtherAmounts(mergedWords, further, options.language)
+    const restated = appendRestatedAmount(mergedWords, restateAmount(amount, [existing, added]), options.language)
+    const note = appendFurtherAmounts(restated, further, options.language)
     const addsTotals = !isAmountListed || parts.length > 1
     if (!hasMoreCodePointsThan(note, MAX_NOTE_LENGTH)) return { ...amount, note, addsTotals }
   }
@@ -83,11 +102,13 @@ export function mergeIntoOneRow<C extends MergeableItem>(
 ): MergeResult<C> | undefined {
   const [existing, added] = [row.content, line.content]
   const shop = mergeShops(existing.shop, added.shop)
-  const amounts = mergeAmounts(row, line, options)
+  const amounts = mergeAmounts(row, existing.doneAt === null ? preferRestatedAmount(row, line) : line, options)
   if (shop === undefined || amounts?.note === undefined) return undefined
   const { thousandths, unit, note, isDuplicate = false, addsTotals } = amounts
   const doneAt = added.doneAt === null ? null : existing.doneAt
-  const merged = { ...existing, ...mergePrices(existing, added, amounts), thousandths, unit, shop, note, doneAt }
+  const recipes = mergeRecipeMarks(existing, added)
+  const prices = mergePrices(existing, added, amounts)
+  const merged = { ...existing, ...prices, thousandths, unit, shop, note, doneAt, recipes }
 
   function applyPrice(): C | undefined {
     const [existingTotal, addedTotal] = [computeRowTotal(existing), computeRowTotal(added)]

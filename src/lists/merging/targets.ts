@@ -11,6 +11,10 @@ export interface MergeLine<C = MergeableItem> {
   /** Set if its quantity is known to be a count. Otherwise 1 without a unit stands for no amount. */
   isCounted?: boolean | undefined
   isBasisAssumed?: boolean | undefined
+  /** Set for a recipe's ingredient, which adds nothing if it has no amount. */
+  isIngredient?: boolean | undefined
+  /** Set if the user has seen its sum with a listed amount, and agreed to it. */
+  addsUp?: boolean | undefined
   /** The shop in whose view the item was entered, if it names no shop itself. */
   viewedShop?: string | undefined
 }

@@ -25,6 +25,8 @@ import { readText, type TextReading, type TextReadOptions } from './text-reader.
 import { OUTLINE_WORDS } from './words/index.ts'
 
 export const MAX_QUICK_ENTRY_LINES = 200
+/** A recipe's title, servings and heading may come on top of that. */
+const RECIPE_HEADING_LINES = 3
 const MAX_EXCERPT_LENGTH = 80
 
 export interface QuickEntryLineError {
@@ -36,7 +38,7 @@ export interface QuickEntryParseOptions extends TextReadOptions {
   maxLines?: number
 }
 
-interface QuickEntry extends Pick<TextReading, 'entries' | 'texts' | 'alternatives' | 'doubts'> {
+interface QuickEntry extends Pick<TextReading, 'entries' | 'texts' | 'alternatives' | 'doubts' | 'recipes'> {
   ok: true
   /** The lines that are no items, in their order. */
   outline: OutlineLine[]
@@ -94,8 +96,12 @@ export function parseQuickEntryText(
 ): QuickEntryParseResult {
   const tooMany: FieldError = { key: 'quick.tooManyLines', params: { max: maxLines } }
   const { text, removed } = stripMarkup(source)
-  const decoded = decodeTextLines(text, maxLines)
-  if (decoded.excessLine) return { ok: false, errors: [{ line: decoded.excessLine, error: tooMany }] }
+  const rejectExcess = (): QuickEntryParseResult => ({
+    ok: false,
+    errors: [{ line: decodeTextLines(text, maxLines).excessLine ?? 1, error: tooMany }]
+  })
+  const decoded = decodeTextLines(text, maxLines + RECIPE_HEADING_LINES)
+  if (decoded.excessLine) return rejectExcess()
   const why = createLengthError(MAX_QUICK_ENTRY_LINE_LENGTH)
   const longLines = decoded.longLines.map(({ line, content }) => ({ line, text: content, why }))
   // A long row of a table is an item, whatever its cells contain.
@@ -104,8 +110,10 @@ export function parseQuickEntryText(
   if (errors.length > 0) return { ok: false, errors }
 
   const table = readTable?.(text)
-  if (table === 'tooManyRows') return { ok: false, errors: [{ line: 1, error: tooMany }] }
-  const { entries, texts, alternatives, doubts, headings, asides, invalidLines } = table ?? readLines(decoded, options)
+  if (table === 'tooManyRows') return rejectExcess()
+  const reading = table ?? readLines(decoded, options)
+  const { entries, texts, alternatives, doubts, headings, asides, invalidLines, recipes = [] } = reading
+  if (entries.length > maxLines) return rejectExcess()
   const addError = (line: number, error: FieldError | undefined) => error && errors.push({ line, error })
   asides.unshift(...removed.map(toAside))
   for (const { line, notes } of decoded.longLines) asides.push(...notes.map(text => toAside({ line, text })))
@@ -116,7 +124,6 @@ export function parseQuickEntryText(
   for (const { kind, isUsed, line, text } of headings)
     if (kind === 'shop' && isUsed) addError(line, validateItemNameAndShop({ name: text, shop: '' }).error)
   for (const { line, note } of entries) addError(line, findNoteError(note))
-  if (entries.length > maxLines) addError(1, tooMany)
   if (entries.length === 0 && errors.length === 0) {
     const lone = headings.find(heading => isExplicit(heading) && !['section', 'aisle'].includes(heading.kind))
     addError(lone?.line ?? 1, { key: lone ? 'quick.onlyShop' : 'field.required' })
@@ -133,6 +140,7 @@ export function parseQuickEntryText(
     entries,
     texts,
     alternatives,
+    ...(recipes.length > 0 && { recipes }),
     doubts: doubts.sort(byLine),
     outline: [...asides, ...headings]
       .sort(byLine)

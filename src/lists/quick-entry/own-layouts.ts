@@ -9,6 +9,7 @@ import {
   toHeadingWords,
   toUnmarkedHeading
 } from './headings.ts'
+import { endsInServings } from './servings.ts'
 import type { TextLine } from './text-lines.ts'
 import { OUTLINE_WORDS } from './words/index.ts'
 
@@ -43,6 +44,7 @@ export function findOwnLayout(
   const kind = lines.every(isLineOfSentList) ? 'sentList' : lines.every(isLineOfExport) ? 'export' : undefined
   if (!kind) return undefined
   const headings = lines.flatMap(({ content }) => (kind === 'export' ? /^## (.+)/ : /^# (.+)/).exec(content)?.[1] ?? [])
+  if (kind === 'sentList' && endsInServings(lines[0]?.content.match(/^# (.+)/)?.[1] ?? '')) return undefined
   // In these layouts, a known shop comes before a list's aisle of the same name.
   const findNamedAisle = createNamedAisleFinder(aisleNames)
   const isKnownShop = createKnownShopCheck(headings.some(findNamedAisle) ? knownShops : [])

@@ -5,6 +5,7 @@ import { parseAmountOnlyText } from './amount.ts'
 import { stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
 import { type KnownPlaces, toHeadingWords, toTitle, toUnmarkedHeading } from './headings.ts'
 import { type ClassifiedLine, isCapitalised, isItemLine, isListEntry, isPlainLine, markAsAside } from './line-roles.ts'
+import { findServings } from './servings.ts'
 import { OUTLINE_WORDS, toPattern } from './words/index.ts'
 
 const { factLabels, factLeads, factUnits, forThe, ingredients, method, recipeParts, servingParts, step } = OUTLINE_WORDS
@@ -98,7 +99,8 @@ export function classifyRecipeLines(lines: Lines, places: KnownPlaces): void {
       (previous?.isAside && /^[\d-]+$/.test(content))
     ) {
       markAsAside(line)
-      if (!isRecipe && next) classifyIntroduction(lines, index + 1, places)
+      const mayFollowTitle = !isRecipe || (previous?.startsParagraph && findServings(content))
+      if (mayFollowTitle && next) classifyIntroduction(lines, index + 1, places)
       isRecipe = true
     } else if (
       INGREDIENTS.test(hasAmount(next) ? words.replace(/ d[aeo]l? .*/, '') : words) ||

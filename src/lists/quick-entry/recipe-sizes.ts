@@ -27,7 +27,7 @@ const hasWord = (text: string, words: WordSet): boolean =>
     .some(word => words.has(word))
 
 /** Returns an ingredient with its size in the note. Before the name of a measured one, `medium` is a variety. */
-function moveSizeToNote(entry: Entry): Entry {
+export function moveSizeToNote<E extends Entry>(entry: E): E {
   const [, before = '', size, after = ''] = SIZED_NAME.exec(entry.name) ?? []
   const rest = (before.replace(/,? $/, '') + after.replace(/^ (?:e|y|and) /, ' ')).trim()
   const isVariety = entry.unit !== '' && /\bmedium |m[eé]di[oa]$/i.test(entry.name)
@@ -54,7 +54,12 @@ const hasPreparation = ({ note, label, explicit }: Entry): boolean =>
   /^(?:to taste|q\. ?b|a gosto|al gusto)/.test(note) ||
   (explicit.quantity && hasWord(note.replace(label ?? '', '').trim(), ITEM_WORDS.preparations))
 
-const introducesIngredients = ({ heading, isAside, content }: ClassifiedLine): boolean =>
+/** Returns whether items are a recipe's although nothing introduces them. One spoon in a shopping list is not enough. */
+export const looksLikeRecipe = (entries: readonly Entry[]): boolean =>
+  entries.length > 1 &&
+  3 * entries.filter(entry => hasRecipeMeasure(entry) || hasPreparation(entry)).length >= entries.length
+
+export const introducesIngredients = ({ heading, isAside, content }: ClassifiedLine): boolean =>
   isAside ? isRecipeFact(content) : heading?.kind === 'section' && INGREDIENTS.test(toHeadingWords(content))
 
 /**

@@ -2,6 +2,8 @@
 
 import type { FieldValidationResult } from '../../shared/field-error.ts'
 import { foldCaseAndAccents, hasVisibleCharacters } from '../../shared/text.ts'
+import type { QuantityLanguage } from '../amounts/quantity.ts'
+import { moveMeasuresToNote } from './bracketed-measures.ts'
 import { areLinesNumbered, stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
 import { createHeadingTracker, type TrackedHeading } from './heading-tracker.ts'
 import { createKnownPlaces, type PlaceNames } from './headings.ts'
@@ -20,12 +22,18 @@ import { classifyLines } from './outline.ts'
 import { findOwnLayout } from './own-layouts.ts'
 import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from './price-doubts.ts'
 import { extractPrice } from './prices.ts'
-import { moveRecipeSizesToNotes } from './recipe-sizes.ts'
+import { looksLikeRecipe, moveRecipeSizesToNotes } from './recipe-sizes.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
 import { isSizeUnit } from './sizes.ts'
 import type { DecodedText } from './text-lines.ts'
+import { isInRecipe, splitByRecipe, type TextRecipe } from './text-recipes.ts'
+import { isDivisible } from './units.ts'
 
-export type TextReadOptions = PlaceNames & Pick<LineParseOptions, 'readsPrices' | 'expectedCurrency'>
+export type TextReadOptions = PlaceNames &
+  Pick<LineParseOptions, 'readsPrices' | 'expectedCurrency'> & {
+    /** Decides the decimal separator of the amounts that go into notes. */
+    language?: QuantityLanguage
+  }
 
 /** `label` is the unknown heading above the item, which is also the last line of its note. */
 export type TextEntry = ParsedLine & { label?: string }
@@ -44,6 +52,8 @@ export interface TextReading {
   /** The readings that are not certain. */
   doubts: LineRemark[]
   invalidLines: LineRemark[]
+  /** A table and a file have none. */
+  recipes?: TextRecipe[]
 }
 
 export const joinItemNotes = (...notes: string[]): string => notes.filter(hasVisibleCharacters).join('\n')
@@ -81,13 +91,14 @@ export function readLine(
 
 export function readText(
   decoded: DecodedText,
-  { shops = [], aisleNames, ...options }: TextReadOptions,
+  { shops = [], aisleNames, language = 'en', ...options }: TextReadOptions,
   isFile: boolean
 ): TextReading {
   const ownLayout = findOwnLayout(decoded.lines, { shops, aisleNames })
   const ownShops = ownLayout?.shops ?? []
   const places = createKnownPlaces({ shops, aisleNames }, ownShops)
   const lines = classifyLines(decoded.lines, { places, isFile, ownLayout })
+  const parts = isFile || ownShops.length > 0 ? [] : splitByRecipe(lines)
   const itemTexts = lines.filter(isItemLine).map(({ content, item }) => (item ? '' : content))
   const isNumbered = areLinesNumbered(itemTexts.map(text => stripBulletsAndCheckboxes(text).text))
   // If every line has a check mark, the marks are bullets.
@@ -151,6 +162,17 @@ export function readText(
     reading.alternatives = reading.entries.length === value.items.length ? value.others.map(toEntry) : []
     if (heading) end(heading.kind)
   }
-  if (!lineOptions.isOwnFormat) reading.entries = moveRecipeSizesToNotes(reading, lines, ownLayout !== undefined)
-  return reading
+  if (lineOptions.isOwnFormat) return reading
+  const recipes = parts.flatMap(({ isRecipe, ...recipe }) => {
+    const ingredients = reading.entries.filter(entry => isInRecipe(entry, recipe))
+    return (isRecipe && ingredients.length > 0) || looksLikeRecipe(ingredients) ? recipe : []
+  })
+  const entries = moveRecipeSizesToNotes(reading, lines, ownLayout !== undefined).map((entry, index) => {
+    const text = reading.texts[index] ?? ''
+    // A sent list has its names as they are stored. Outside a recipe, `6 yoghurts (125 g)` gives a size.
+    const isSettled = isFile || text === '' || (ownLayout && text.endsWith(entry.name))
+    const mayRestate = isDivisible(entry.unit) || recipes.some(recipe => isInRecipe(entry, recipe))
+    return mayRestate && !isSettled ? moveMeasuresToNote(entry, text, language) : entry
+  })
+  return { ...reading, entries, recipes }
 }

@@ -59,3 +59,11 @@ export const isSpoonOrCup = (unit: string): boolean =>
 
 export const isKnownUnit = (word: string): boolean =>
   findStandardUnit(word) !== undefined || findRecipeUnitKind(word) !== undefined || isContainer(word, true)
+
+/** Returns whether a recipe can use any part of a unit. */
+export const isDivisible = (unit: string): boolean =>
+  isWeightOrVolume(unit) || isSpoonOrCup(unit) || /^(?:glass|copo|vaso|stick)$/.test(toUnitKey(unit))
+
+/** Returns whether an item is counted in containers, which its unit or its name may say: `1 tomato can`. */
+export const isInContainer = ({ name, unit }: Pick<NamedAmount, 'name' | 'unit'>): boolean =>
+  [unit, ...name.split(/\P{L}+/u)].some(word => isContainer(word, true) || /^pack(?:age)?s?$/i.test(word))

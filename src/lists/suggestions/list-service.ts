@@ -4,6 +4,7 @@ import type { ListAccess } from '../access.ts'
 import { listStoredProductKeys, toProductKey } from '../aisles/product-key.ts'
 import { type ListRow, listWriter } from '../changes/list-writer.ts'
 import { MAX_DATABASE_ID } from '../ids.ts'
+import { omitIngredients } from '../recipes/marks.ts'
 import type { ListStore } from '../store.ts'
 import {
   findPastPurchases,
@@ -27,7 +28,7 @@ export async function findSharedRegulars(
   listId: number,
   purchases: readonly Purchase[]
 ): Promise<Map<string, ScoredPurchase>> {
-  const regulars = rankPurchases(purchases)
+  const regulars = rankPurchases(omitIngredients(purchases))
   const hiddenUntil = await hiddenSuggestions.findAll(db, listId)
   for (const [key, { name, doneAt }] of regulars) {
     const isHidden = listStoredProductKeys(name).some(stored => doneAt <= (hiddenUntil.get(stored) ?? 0))

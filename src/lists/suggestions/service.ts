@@ -8,6 +8,7 @@ import type { ListChangeEvent } from '../changes/change-log.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { foldItemName } from '../names/fold.ts'
 import { listNameForms } from '../names/forms.ts'
+import { omitIngredients } from '../recipes/marks.ts'
 import type { ListStore } from '../store.ts'
 import { findProductForms, mergeProductForms } from './products.ts'
 import { isPurchase } from './purchases.ts'
@@ -200,9 +201,9 @@ export function createSuggestionService(store: ListStore, onError: (error: unkno
   const enqueueUses = (
     event: 'added' | 'bought',
     { actorId: accountId, listId, at }: Pick<ListChangeEvent, 'actorId' | 'listId' | 'at'>,
-    items: readonly PurchasedItem[]
+    items: readonly ItemContent[]
   ): void =>
-    enqueue(items, ({ name, shop, unit, thousandths }) => {
+    enqueue(omitIngredients(items), ({ name, shop, unit, thousandths }) => {
       const folded = foldItemName(name)
       const score = getPurchaseRecencyScore(at)
       const row = { accountId, folded, name, shop, listId, listShop: shop, unit, thousandths, score, boughtAt: at }
@@ -258,7 +259,7 @@ export function createSuggestionService(store: ListStore, onError: (error: unkno
         const restored = detail.items.flatMap(({ before, after }) => (before === null ? (after as ItemContent) : []))
         enqueue([change], () => ({ event: 'undo', change }))
         enqueueUses('added', change, restored.filter(isOpen))
-      } else enqueueDeletions(actorId, removed.filter(isOpen))
+      } else enqueueDeletions(actorId, omitIngredients(removed.filter(isOpen)))
       // A ticked item that leaves a list was bought. Counting it at the tick would cost each tick another write.
       if (kind !== 'undo' || detail.again) enqueueUses('bought', change, removed.filter(isPurchase))
     },

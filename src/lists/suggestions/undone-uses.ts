@@ -47,7 +47,9 @@ export async function findUndoneUses(store: ListStore, db: Db, undo: ListChangeE
     const names = uses.filter(isMatch).map(({ name }) => foldItemName(name))
     // An item's use has another time if the item was deleted and restored, or if an older release added it.
     const others = undo.detail.items
-      .flatMap(({ id, before }) => (before && addedIds.has(id) ? toUseRemoval(accountId, before) : []))
+      .flatMap(({ id, before }) =>
+        before && !before.recipes && addedIds.has(id) ? toUseRemoval(accountId, before) : []
+      )
       .filter(({ folded }) => !names.includes(folded))
     removals.push(...names.map(folded => ({ accountId, folded, isMatch })), ...others)
   }

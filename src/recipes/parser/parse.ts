@@ -1,5 +1,6 @@
+import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS } from '../../lists/limits.ts'
 import { hasMoreCodePointsThan } from '../../shared/text.ts'
-import { type FetchedPage, MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS, type ParseRecipeResult } from '../recipe.ts'
+import { type FetchedPage, MAX_INGREDIENTS_KB, type ParseRecipeResult } from '../recipe.ts'
 import { decodePage } from './decode.ts'
 import { PageTooComplexError } from './html.ts'
 import { readIngredients } from './ingredients.ts'
@@ -27,7 +28,8 @@ function readFirstRecipe(html: string): ParseRecipeResult {
     const ingredients = readIngredients(node)
     if (ingredients.length === 0) continue
     const hasLongLine = ingredients.some(line => hasMoreCodePointsThan(line, MAX_INGREDIENT_LENGTH))
-    if (hasLongLine || ingredients.length > MAX_INGREDIENTS) return { status: 'recipeTooLong' }
+    const isTooLarge = Buffer.byteLength(JSON.stringify(ingredients)) > MAX_INGREDIENTS_KB * 1024
+    if (hasLongLine || isTooLarge || ingredients.length > MAX_INGREDIENTS) return { status: 'recipeTooLong' }
     const recipe = { title: readTitle(node, html), ingredients, servings: readServings(node.recipeYield) }
     return { status: 'done', recipe }
   }

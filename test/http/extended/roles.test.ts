@@ -120,6 +120,7 @@ const ROUTES_BY_ACCESS = {
     GET /api/v1/lists/:list/items/:item/pictures/:picture/thumbnail
     GET /api/v1/lists/:list/members
     DELETE /api/v1/lists/:list/members/:member
+    GET /api/v1/lists/:list/recipes
     GET /api/v1/lists/:list/shops
     GET /listas/:list/
     GET /listas/:list/artigo/:item
@@ -136,6 +137,8 @@ const ROUTES_BY_ACCESS = {
     GET /listas/:list/opcoes
     GET /listas/:list/partilhar
     POST /listas/:list/partilhar/sair
+    GET /listas/:list/receitas
+    GET /listas/:list/receitas/:recipe
     GET /listas/:list/texto`,
   writer: `
     POST /api/v1/lists/:list/add
@@ -153,6 +156,8 @@ const ROUTES_BY_ACCESS = {
     POST /api/v1/lists/:list/items/:item/pictures
     DELETE /api/v1/lists/:list/items/:item/pictures/:picture
     POST /api/v1/lists/:list/move
+    POST /api/v1/lists/:list/recipes
+    DELETE /api/v1/lists/:list/recipes/:id
     POST /api/v1/lists/:list/undo
     POST /listas/:list/
     POST /listas/:list/anular
@@ -184,6 +189,13 @@ const ROUTES_BY_ACCESS = {
     POST /listas/:list/rever
     POST /listas/:list/receita
     POST /listas/:list/doses
+    POST /listas/:list/receitas/abrir
+    POST /listas/:list/receitas/adicionar
+    POST /listas/:list/receitas/anular
+    GET POST /listas/:list/receitas/nova
+    POST /listas/:list/receitas/rever
+    POST /listas/:list/receitas/:recipe/apagar
+    GET POST /listas/:list/receitas/:recipe/editar
     POST /listas/:list/sair
     GET /listas/:list/sugestoes
     POST /listas/:list/so-aqui

@@ -11,6 +11,7 @@ const item = (name: string, overrides: Partial<ItemContent> = {}): ItemContent =
   ...withItemFieldDefaults({ name }),
   doneAt: null,
   pictures: null,
+  recipes: '',
   ...overrides
 })
 /** Formats an item as `2 Leite @Lidl`, with `x` before a ticked one. */
@@ -24,7 +25,8 @@ function merge(existing: ItemContent[], added: ItemContent[]): ItemContent[] {
     ...new Set(
       mergeAdditions(
         listed,
-        added.map(content => ({ content }))
+        added.map(content => ({ content })),
+        { language: 'en', keepsOneRow: false }
       ).map(({ row }) => row)
     )
   ]

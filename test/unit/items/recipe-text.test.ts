@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { formatRecipeAsText } from '../../../src/features/items/presenters/recipe-text.ts'
+import { formatRecipeAsText } from '../../../src/features/items/recipes/legacy-text.ts'
+import { removeOwnNotations } from '../../../src/features/items/recipes/open-link.ts'
 import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
 import { parsePastedText } from '../../../src/lists/import-export/parsers/pasted-text.ts'
-import { findServings } from '../../../src/lists/quick-entry/servings.ts'
-import { findRecipeLink } from '../../../src/shared/share-target.ts'
+import { dropSharedTitle, findRecipeLink } from '../../../src/shared/share-target.ts'
 
 /** Returns each item's quantity, unit, name, and anything else that it was given. */
 function readItems(text: string): string[] {
@@ -16,7 +16,12 @@ function readItems(text: string): string[] {
 }
 
 const readIngredients = (...ingredients: string[]) =>
-  readItems(formatRecipeAsText({ title: 'Stew', servings: 4, ingredients }, getTranslatorForLanguage('en')))
+  readItems(
+    formatRecipeAsText(
+      { title: 'Stew', servings: 4, ingredients: ingredients.map(removeOwnNotations) },
+      getTranslatorForLanguage('en')
+    )
+  )
 
 describe('a recipe from a page, as text', () => {
   test('never makes its title or its servings an item, a note or an aisle', () => {
@@ -26,7 +31,8 @@ describe('a recipe from a page, as text', () => {
           const recipe = { title, servings, ingredients: ['2 ovos', 'sal'] }
           const text = formatRecipeAsText(recipe, getTranslatorForLanguage(language))
           assert.deepEqual(readItems(text), ['2|ovos', '1|sal'], text)
-          assert.equal(findServings(text)?.count ?? null, servings)
+          const parsed = parsePastedText(text)
+          assert.equal(parsed.ok && (parsed.recipes?.[0]?.servings?.count ?? null), servings)
         }
       }
     }
@@ -63,8 +69,16 @@ describe('the link in a text', () => {
   const url = 'https://a.example/bolo?x=1'
 
   test('is found beside a title, without the punctuation around it', () => {
-    for (const text of [url, `Bolo ${url}`, `Bolo\n\n${url}\n`, `Vê isto (${url}).`, `"${url}"`, `«${url}»`])
+    for (const text of [url, `Vê isto: ${url}`, `Vê isto:\n${url}`, `(${url}).`, `"${url}"`, `«${url}»`])
       assert.deepEqual(findRecipeLink(text), { url, otherText: '' }, text)
+    for (const text of [`Bolo ${url}`, `Bolo\n\n${url}\n`, `Bolo (${url}).`])
+      assert.deepEqual(findRecipeLink(text), { url, otherText: 'Bolo' }, text)
+  })
+
+  test('loses only a line that is the title of its recipe', () => {
+    for (const line of ['rice pudding', 'Rice Pudding recipe | Good Food', 'Rice pudding – Ana’s blog'])
+      assert.equal(dropSharedTitle(`2 kg oranges\n${line}`, 'Rice pudding'), '2 kg oranges')
+    for (const line of ['rice', 'rice pudding mix']) assert.equal(dropSharedTitle(line, 'Rice pudding'), line)
   })
 
   test('leaves the other lines of a short list', () => {

@@ -6,8 +6,10 @@ import { getRequestTranslator } from '../../../http/request/language.ts'
 import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
 import type { AcceptedAddition, NewItem, TypedRequest } from '../../../lists/items/service.ts'
 import { getShopChoiceInputs, SHOP_CHOICE_FIELD } from '../../../lists/items/shop-fields.ts'
+import type { RecipeUse } from '../../../lists/recipes/recipe.ts'
 import { type AnyFormDefinition, type FieldErrors, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import type { QuickEntryParseInfo } from '../presenters/add-message.ts'
+import { parseConfirmedRecipes } from '../recipes/confirmed-recipes.ts'
 import { parseChosenItems } from './chosen-items.ts'
 import { type EntryTextDeps, parseEntryText, quickEntryErrorsToFieldError, quickEntryToNewItems } from './entry-text.ts'
 import { parseNewItemForm } from './new-item.ts'
@@ -20,7 +22,7 @@ import { encodePreLoginTicks } from './row-forms.ts'
  */
 export const addForm: AnyFormDefinition = {
   fields: { ...quickEntryForm.fields, ...itemFieldsForm.fields },
-  hidden: [...itemFieldsForm.hidden, 'merge', 'chosen'],
+  hidden: [...itemFieldsForm.hidden, 'merge', 'chosen', 'recipes'],
   repeated: ['boxes', 'was', 'done', 'loja', 'vista', SHOP_CHOICE_FIELD],
   afterLogin: raw => {
     const shop = raw.vista ?? raw.loja
@@ -30,7 +32,7 @@ export const addForm: AnyFormDefinition = {
 }
 
 export type ParsedAddForm = QuickEntryParseInfo & { typed?: TypedRequest | undefined } & (
-    | { ok: true; items: NewItem[]; merge: boolean }
+    | { ok: true; items: NewItem[]; merge: boolean; recipes?: RecipeUse[] }
     | { ok: false; errors: FieldErrors }
   )
 
@@ -44,8 +46,9 @@ export async function parseAddForm(request: FastifyRequest, deps: EntryTextDeps)
   const text = rawValue(fields, 'entry')
   if (fields.chosen !== undefined) {
     // An earlier release adds the text instead, which names the same items. Either recognises the other's addition by it.
-    const items = parseChosenItems(rawValue(fields, 'chosen'))
-    return { ok: true, isQuick: true, items, merge: true, typed: { text } }
+    const chosen = parseChosenItems(rawValue(fields, 'chosen'))
+    const { items, uses } = parseConfirmedRecipes(rawValue(fields, 'recipes') || '[]', chosen)
+    return { ok: true, isQuick: true, items, merge: true, recipes: uses, typed: { text } }
   }
   if (text === '' && (fields.entry === undefined || hasItemFields(fields))) return parseItemFields(request, deps)
   const fromText = await parseAddText(request, deps, text)

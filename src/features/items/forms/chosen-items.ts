@@ -48,7 +48,8 @@ function parseChosenItem(raw: unknown): NewItem {
   return { ...item, currency, ...(isPriceBasis(chosenBasis) && { chosenBasis }) }
 }
 
-function parseJson(text: string): unknown {
+/** @throws AppError bad_request */
+export function parseJsonField(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
@@ -62,7 +63,7 @@ function parseJson(text: string): unknown {
  * @see ChosenItem
  */
 export function parseChosenItems(text: string): NewItem[] {
-  const items = parseJson(text)
+  const items = parseJsonField(text)
   if (!Array.isArray(items) || items.length === 0 || items.length > MAX_QUICK_ENTRY_LINES) throw badRequestError()
   return items.map(parseChosenItem)
 }

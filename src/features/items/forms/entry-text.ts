@@ -1,5 +1,5 @@
 import type { FastifyRequest } from 'fastify'
-import { getRequestCurrency } from '../../../http/request/language.ts'
+import { getRequestCurrency, getRequestLanguage } from '../../../http/request/language.ts'
 import type { TranslateFunction } from '../../../i18n/index.ts'
 import { parsePastedText } from '../../../lists/import-export/parsers/pasted-text.ts'
 import { type ItemService, type NewItem, toNewItem } from '../../../lists/items/service.ts'
@@ -9,6 +9,8 @@ import { dropSettledPriceDoubts, isPriceForEachDoubtful } from '../../../lists/q
 import { POSSIBLE_SHOP_MENTION_REGEX } from '../../../lists/quick-entry/shops.ts'
 import { mayBeTable } from '../../../lists/quick-entry/table-hint.ts'
 import { LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../lists/quick-entry/text-lines.ts'
+import { isInRecipe } from '../../../lists/quick-entry/text-recipes.ts'
+import { toIngredientFields } from '../../../lists/recipes/adding.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
 import type { FieldError } from '../../../shared/field-error.ts'
 
@@ -46,7 +48,8 @@ export async function loadParseOptions(request: FastifyRequest, deps: EntryTextD
   return {
     shops: needsShops ? await loadKnownShops(request, deps) : [],
     aisleNames: hasLines ? await deps.itemService.getAisleNames(request.db, request.list) : undefined,
-    expectedCurrency: currency || getRequestCurrency(request)
+    expectedCurrency: currency || getRequestCurrency(request),
+    language: getRequestLanguage(request)
   }
 }
 
@@ -63,8 +66,11 @@ export async function parseEntryText(
 }
 
 /** Converts parsed quick-entry lines to new items, each with the text that it came from. */
-export const quickEntryToNewItems = ({ entries, texts }: QuickEntryParseResult & { ok: true }): NewItem[] =>
-  entries.map((entry, index) => ({ ...toNewItem(entry), written: texts[index] ?? '' }))
+export const quickEntryToNewItems = ({ entries, texts, recipes }: QuickEntryParseResult & { ok: true }): NewItem[] =>
+  entries.map((entry, index) => {
+    const recipe = recipes?.find(range => isInRecipe(entry, range))
+    return { ...toNewItem(entry), written: texts[index] ?? '', ...(recipe && toIngredientFields(recipe.title, false)) }
+  })
 
 /** Returns the first error of a quick-entry text as a field error, with the line number where that helps. */
 export function quickEntryErrorsToFieldError(errors: readonly QuickEntryLineError[], t: TranslateFunction): FieldError {

@@ -49,13 +49,13 @@ async function add(request: FastifyRequest, deps: AddItemDeps, form: ParsedAddFo
   const key = getRawFormIdempotencyKey(request)
   // The release that handled the first attempt of a retry may have accepted this text.
   if (!form.ok) return replayOrRejectForm(request, deps, form, key)
-  const { items, merge, typed } = form
+  const { items, merge, recipes, typed } = form
   // Pages and their outbox post forms, and are told of a duplicate. Other programs send JSON, which adds it up.
   const ifListed = !merge ? 'separate' : hasJsonBody(request) ? 'sum' : 'report'
   // An addition of only duplicates normally records no change. The outbox needs one, so that its late retries are
   // recognised. So does a JSON response that offers to set the amount: that button finds its offer in the change log.
   const recordsEmptyChange = isFromBrowserOutbox(request) || (wantsJson(request) && items.some(hasStatedAmount))
-  const addition = { items, ifListed, ...getShops(request) } as const
+  const addition = { items, ifListed, recipes, ...getShops(request) } as const
   return deps.itemService.add(request.db, request.list, addition, { key, typed, recordsEmptyChange })
 }
 
@@ -117,5 +117,5 @@ const getReturnUrl = (request: FastifyRequest): string =>
 /** Offers to read the recipe behind a link in the text. Scripts have made this offer while the link was in the field. */
 function buildRecipeButton(request: FastifyRequest): FlashActionButton | undefined {
   const link = wantsJson(request) ? undefined : findRecipeLink(rawValue(getFormBody(request), 'entry'))
-  return link && { key: 'recipe.get', path: `${request.list.base}/receita`, name: 'link', value: link.url }
+  return link && { key: 'recipe.get', path: `${request.list.base}/receitas/abrir`, name: 'link', value: link.url }
 }

@@ -1,12 +1,11 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import type { Config } from '../../../config/config.ts'
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import { NO_ERRORS, sendPage } from '../../../http/response/respond.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
 import { itemFieldsForm } from '../../../lists/items/schema.ts'
-import { findServings, MAX_SERVINGS } from '../../../lists/quick-entry/servings.ts'
+import { MAX_SERVINGS } from '../../../lists/limits.ts'
+import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
-import type { RecipeService } from '../../../recipes/service.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { findRecipeLink } from '../../../shared/share-target.ts'
 import { parseEntryText } from '../forms/entry-text.ts'
@@ -20,23 +19,29 @@ import {
   type ListPageRendererDeps
 } from '../presenters/list-html.ts'
 import { renderNewItemPage } from '../presenters/new-item-html.ts'
+import { registerRecipeLinkRoutes } from '../recipes/link-routes.ts'
+import type { RecipeLinkDeps } from '../recipes/open-link.ts'
+import { registerRecipePreviewRoutes } from '../recipes/preview-routes.ts'
 import { registerAddItemRoute } from './add.ts'
 import { registerEntryPreviewRoute } from './preview.ts'
-import { registerRecipeRoutes } from './recipe.ts'
 
-interface ListPageDeps extends ListPageRendererDeps {
+interface ListPageDeps extends ListPageRendererDeps, RecipeLinkDeps {
   shopService: Pick<ShopService, 'findKnownNames'>
   legacyListJson: LegacyListJsonPresenter
-  recipeService: RecipeService
-  config: Pick<Config, 'recipeLinks'>
 }
 
 /** Describes the buttons that the text of the add field gets without scripts. */
-const presentRecipeButtons = (entry: string) => ({
-  hasLink: findRecipeLink(entry) !== undefined,
-  servings: findServings(entry),
-  maxServings: MAX_SERVINGS
-})
+function presentRecipeButtons(entry: string, readsLinks: boolean) {
+  const parsed = entry === '' ? undefined : parseQuickEntryText(entry)
+  const recipes = (parsed?.ok && parsed.recipes) || []
+  const linkButton = readsLinks && findRecipeLink(entry) ? 'recipe.get' : ''
+  return {
+    readsLinks,
+    button: recipes.length > 0 ? 'recipes.preview' : linkButton,
+    servings: recipes.find(({ servings }) => servings)?.servings?.count,
+    maxServings: MAX_SERVINGS
+  }
+}
 
 /** Splits a line into the fields of the new-item form. A text that is not exactly one item becomes the name. */
 async function lineToFormFields(
@@ -55,13 +60,13 @@ async function lineToFormFields(
 
 /** Registers a list's page and the routes that add items to it. */
 export function registerListPageRoutes(scope: FastifyInstance, deps: ListPageDeps): void {
-  const { itemService, shopService, legacyListJson, recipeService } = deps
+  const { itemService, shopService, legacyListJson } = deps
   const { recipeLinks } = deps.config
   const renderRows = createListPageRenderer(deps)
   /** Renders the list's page, or the new-item page if its form is in use. */
   const renderList: ListPageRenderer = (request, reply, formState, formErrors) => {
     if (!formState.isQuick) return renderNewItemPage(itemService, request, reply, formState, formErrors)
-    const withRecipe = { ...formState, recipe: recipeLinks && presentRecipeButtons(formState.entry) }
+    const withRecipe = { ...formState, recipe: presentRecipeButtons(formState.entry, recipeLinks) }
     return renderRows(request, reply, withRecipe, formErrors)
   }
 
@@ -83,6 +88,7 @@ export function registerListPageRoutes(scope: FastifyInstance, deps: ListPageDep
   })
 
   registerAddItemRoute(scope, { itemService, shopService, legacyListJson, renderList, recipeLinks })
-  if (recipeLinks) registerRecipeRoutes(scope, { itemService, recipeService, renderList })
+  if (recipeLinks) registerRecipeLinkRoutes(scope, { ...deps, renderList })
+  registerRecipePreviewRoutes(scope, { ...deps, renderList })
   registerEntryPreviewRoute(scope, deps)
 }

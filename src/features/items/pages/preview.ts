@@ -13,6 +13,7 @@ import { type ColumnSummary, summarizeImportTables } from '../../../lists/import
 import { COLUMN_ROLES } from '../../../lists/import-export/types.ts'
 import type { PreviewResponse } from '../../../lists/items/preview-format.ts'
 import { quickEntryForm } from '../../../lists/items/schema.ts'
+import { MAX_INGREDIENTS } from '../../../lists/limits.ts'
 import { hasBasisChoice } from '../../../lists/prices/basis.ts'
 import type { QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
 import { findParsesWithNumberInName } from '../../../lists/quick-entry/numbered-names.ts'
@@ -21,9 +22,10 @@ import { mayBeTable } from '../../../lists/quick-entry/table-hint.ts'
 import { listShopChoices } from '../../../lists/shops/shop-choices.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type AnyFormDefinition, rawValue } from '../../../shared/form-schema.ts'
+import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import { type EntryTextDeps, loadParseOptions } from '../forms/entry-text.ts'
 
-const previewForm: AnyFormDefinition = { fields: quickEntryForm.fields, hidden: ['columns', 'do', 'offer'] }
+const previewForm: AnyFormDefinition = { fields: quickEntryForm.fields, hidden: ['columns', 'do', 'offer', 'names'] }
 
 /** All items of a pasted table go to the open list. */
 const PASTED_COLUMN_ROLES = COLUMN_ROLES.filter(role => role !== 'list')
@@ -63,7 +65,12 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
     const choices = parseColumnChoices(fields)
     const parseOptions = { ...(await loadParseOptions(request, deps, text)), columns: choices.roles }
     const parsed = parsePastedText(text, parseOptions)
-    const names = getPossibleNames(parsed)
+    // `names` has those of the ingredients that are not in the text, one on each line.
+    const others = rawValue(fields, 'names').split('\n', MAX_INGREDIENTS)
+    const names = [
+      ...getPossibleNames(parsed),
+      ...others.filter(name => name && !hasMoreCodePointsThan(name, MAX_TEXT_FIELD_LENGTH))
+    ]
     const productKeys = new Set(names.map(toProductKey))
     const priceBases = await itemService.findPriceBases(
       db,

@@ -5,7 +5,11 @@ import { formatQuantityWithUnit } from '../../../lists/amounts/quantity.ts'
 import { areUnitsRelated, convertQuantity, hasStatedAmount } from '../../../lists/amounts/units.ts'
 import { type AddedItem, type DuplicateItem, listRowChanges, type RowChange } from '../../../lists/items/service.ts'
 import type { QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
+import { isRecipeFact } from '../../../lists/quick-entry/recipe-outline.ts'
 import type { LineRemark } from '../../../lists/quick-entry/remarks.ts'
+import { isInRecipe } from '../../../lists/quick-entry/text-recipes.ts'
+import { formatRecipeTitles } from '../../../lists/recipes/marks.ts'
+import { groupBy } from '../../../shared/group-by.ts'
 import { isolateBidi, truncate } from '../../../shared/text.ts'
 
 /**
@@ -49,10 +53,13 @@ export function buildItemsAddedMessage(
 ): MessageDescriptor {
   const duplicates = items.filter(item => item.status === 'duplicate')
   const applied = items.filter(item => item.status === 'created' || item.status === 'merged')
-  const [only, another] = applied
-  const messages: MessageDescriptor[] = []
-  if (only)
-    messages.push(another ? describeMultipleAdditions(applied) : describeSingleAddition(only, language, isQuick))
+  const byRecipe = groupBy(applied, ({ requested }) => formatRecipeTitles(requested.recipes))
+  const messages = Array.from(byRecipe, ([title, group]): MessageDescriptor => {
+    const [only, another] = group as [AppliedItem, AppliedItem?]
+    if (title === '')
+      return another ? describeMultipleAdditions(group) : describeSingleAddition(only, language, isQuick)
+    return { ...describeMultipleAdditions(group), key: 'flash.addedForRecipe', params: { count: group.length, title } }
+  })
   if (duplicates.length > 0) messages.push(describeDuplicates(duplicates, language))
   messages.push(
     ...describeDroppedAmounts(duplicates, language),
@@ -61,12 +68,23 @@ export function buildItemsAddedMessage(
   )
   const note = isQuick && items.length === 1 && items[0]?.requested.note && items[0].change?.after?.note
   if (note) messages.push({ key: 'flash.note', params: { note: joinFirstFew(note.split('\n')) } })
-  if (parsed?.ignored.length) messages.push({ key: 'flash.left', params: { texts: joinFirstFew(parsed.ignored) } })
+  const leftOut = parsed ? listLeftOut(parsed) : []
+  if (leftOut.length > 0) messages.push({ key: 'flash.left', params: { texts: joinFirstFew(leftOut) } })
   const [first, ...others] = messages.flatMap(({ also = [], ...message }) => [message, ...also]) as [
     MessageDescriptor,
     ...MessageDescriptor[]
   ]
   return { ...first, ...(others.length > 0 && { also: others }) }
+}
+
+/** Returns the ignored texts, without the title, headings, facts and link that make a text a recipe. */
+function listLeftOut({ ignored, outline, recipes = [] }: QuickEntryParseResult & { ok: true }): string[] {
+  const ofRecipes = outline.filter(line => {
+    const recipe = recipes.find(range => isInRecipe(line, range))
+    const isLink = recipe?.url && line.text.endsWith(recipe.url)
+    return recipe && (line.kind === 'title' || line.kind === 'section' || isRecipeFact(line.text) || isLink)
+  })
+  return ignored.filter(text => !ofRecipes.some(line => line.text === text))
 }
 
 /** Explains the first doubt, and names the lines of the others. */

@@ -6,11 +6,18 @@ import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
 import type { Addition } from '../../../lists/items/add/types.ts'
 import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import type { AcceptedAddition, AddedItem } from '../../../lists/items/service.ts'
+import { MAX_RECIPES_PER_LIST } from '../../../lists/limits.ts'
 import type { LineRemark } from '../../../lists/quick-entry/remarks.ts'
 import type { TextEntry } from '../../../lists/quick-entry/text-reader.ts'
 import { buildOnlyHereButton } from '../forms/only-here-button.ts'
 import { listOpenDoubts } from './add-doubts.ts'
-import { buildItemsAddedMessage, describeDoubts, isQuantityDropped, type QuickEntryParseInfo } from './add-message.ts'
+import {
+  buildItemsAddedMessage,
+  describeDoubts,
+  isQuantityDropped,
+  joinFirstFew,
+  type QuickEntryParseInfo
+} from './add-message.ts'
 import { buildPriceBasisButtons, describeAddedPrices } from './add-price-message.ts'
 import {
   buildAlternativeParseButton,
@@ -30,7 +37,7 @@ function toRowJson(item: AddedItem) {
   const { completed, change, otherShop } = item
   const row = item.status === 'duplicate' ? item.listed : (change?.row ?? change?.after)
   const { name, thousandths, unit } = { ...completed, ...row }
-  const { price, pricePer, note } = change?.after ?? {}
+  const { price, pricePer, note, recipes } = change?.after ?? {}
   return {
     name,
     thousandths,
@@ -38,6 +45,7 @@ function toRowJson(item: AddedItem) {
     ...(typeof price === 'number' && { price, pricePer }),
     ...(change?.before && note !== undefined && { note }),
     ...(otherShop && { otherShop }),
+    ...(recipes && { recipes }),
     isTicked: change?.row ? change.row.doneAt !== null : Boolean(completed.done),
     outcome: JSON_OUTCOMES[item.status]
   }
@@ -49,9 +57,11 @@ export function describeAddition(
   result: AcceptedAddition,
   input: QuickEntryParseInfo
 ): MessageDescriptor {
-  const { status, items, isShopCleared } = result
+  const { status, items, isShopCleared, unkept } = result
   const [first] = items
   const doubts = describeDoubts(listOpenDoubts(items, input.parsed))
+  if (unkept)
+    doubts.unshift({ key: 'flash.notKept', params: { titles: joinFirstFew(unkept), max: MAX_RECIPES_PER_LIST } })
   // The response to the first request may have been lost, so duplicates and doubts are reported again.
   if (status === 'replayed' && items.every(item => item.status !== 'duplicate' && !item.otherShop))
     return { key: 'flash.alreadyAdded', params: { type: first?.requested.name ?? '' }, also: doubts }
@@ -109,7 +119,8 @@ export function buildAdditionConfirmation(
       ids: items.flatMap(({ id }) => id ?? []),
       rows: items.map(toRowJson),
       quantityDropped,
-      attention: findAttentionText(items, doubts),
+      attention: result.unkept?.[0] ?? findAttentionText(items, doubts),
+      ...(result.unkept && { hasUnkeptRecipes: true }),
       ...(doubts.length && { hasDoubts: true }),
       ...legacyListJson.getServedBy(request)
     })

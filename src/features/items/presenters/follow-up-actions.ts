@@ -1,7 +1,8 @@
 import type { FlashActionButton, FlashButtonLabel } from '../../../http/response/flash.ts'
 import type { Language } from '../../../i18n/index.ts'
 import { formatItemQuantityLabel, formatQuantityWithUnit, isValidQuantity } from '../../../lists/amounts/quantity.ts'
-import { type Amount, addAmounts, areUnitsRelated } from '../../../lists/amounts/units.ts'
+import { appendRestatedAmount, readRestatedAmount } from '../../../lists/amounts/restated-amount.ts'
+import { type Amount, addAmounts, areUnitsRelated, hasStatedAmount } from '../../../lists/amounts/units.ts'
 import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import type { ItemPrice } from '../../../lists/prices/price.ts'
@@ -68,15 +69,20 @@ export function buildDuplicateButtons(
   context: FollowUpButtonContext,
   allDuplicates: readonly DuplicateItem[]
 ): FlashActionButton[] {
-  // A line with only a shelf price has no amount to add.
-  const duplicates = allDuplicates.filter(({ completed, listed }) => areUnitsRelated(completed.unit, listed.unit))
+  // A line with only a shelf price has no amount to add, and neither has `salt to taste`.
+  const duplicates = allDuplicates.filter(
+    ({ completed, listed }) =>
+      areUnitsRelated(completed.unit, listed.unit) &&
+      (!completed.isIngredient || completed.isCounted || hasStatedAmount(completed))
+  )
   const [only, second] = duplicates
   if (!only) return []
-  const items = duplicates.map(({ completed: { thousandths, unit }, listed: { name, shop } }) => ({
+  const items = duplicates.map(({ completed: { thousandths, unit, note }, listed: { name, shop } }) => ({
     name,
     thousandths,
     unit,
-    shop
+    shop,
+    note: appendRestatedAmount('', readRestatedAmount(note), context.language)
   }))
   const addUp = (label: FlashButtonLabel) => buildAddItemsButton(context, label, items)
   const format = ({ thousandths, unit }: Amount) => formatItemQuantityLabel(thousandths, unit, context.language)

@@ -5,6 +5,7 @@ import { formatAisle } from '../../../lists/aisles/labels.ts'
 import { formatItemQuantityLabel } from '../../../lists/amounts/quantity.ts'
 import type { Item } from '../../../lists/items/service.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../lists/prices/labels.ts'
+import { formatRecipeTitles } from '../../../lists/recipes/marks.ts'
 import { splitShopNames } from '../../../lists/shops/shop-names.ts'
 import { getFirstName } from '../../../shared/text.ts'
 import { toShopQuery } from '../forms/filter.ts'
@@ -16,6 +17,8 @@ interface RowDetails {
   data: Record<string, string | number>
   /** In a shop's view, the mark of an item that is to be bought nowhere else. */
   onlyHere: string
+  /** The recipes that the item is for, until it is bought. */
+  recipes: string
   /** The item's note, or in the basket its shop. */
   remark: string
   /** The first name of the other user who ticked it (the row has no space for more), or the word for a guest. */
@@ -76,6 +79,7 @@ function listRowData(item: Item, context: RowContext): RowDetails['data'] {
     ...(item.price !== null && { price: item.price }),
     ...(item.pricePer !== null && { 'price-per': item.pricePer }),
     ...(item.shelfPrice !== null && { 'shelf-price': item.shelfPrice, 'shelf-unit': item.shelfUnit }),
+    ...(item.recipes !== '' && { recipes: item.recipes }),
     ...(item.doneAt !== null && { version: item.version, note: item.note })
   }
 }
@@ -90,8 +94,10 @@ function formatDetails(
   const data = listRowData(item, context)
   const isOnlyHere = context.isOneShop && splitShopNames(item.shop).length === 1
   if (item.note === '' && !isOnlyHere && Object.keys(data).length === 0) return undefined
+  const titles = item.doneAt === null ? formatRecipeTitles(item.recipes) : ''
   return {
     data,
+    recipes: titles && t('list.js.forRecipes', { titles }),
     onlyHere: isOnlyHere ? t('list.js.onlyHere') : '',
     remark: item.doneAt === null ? item.note : item.shop,
     tickedBy: tickerName === null ? t('history.guest') : getFirstName(tickerName ?? ''),

@@ -18,7 +18,8 @@ export const toContent = (item: NewItem, at = 0): ItemContent =>
     uid: item.uid ?? null,
     ...withItemFieldDefaults(item),
     doneAt: item.done ? at : null,
-    pictures: item.pictures ?? null
+    pictures: item.pictures ?? null,
+    recipes: item.recipes ?? ''
   })
 
 /** Returns the names that an item has if a number belongs to the name: `19 Crimes` is a wine, not 19 of something. */

@@ -59,7 +59,7 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   const targets: ItemTarget[] =
     ifListed === 'separate'
       ? lines.map(({ content }) => ({ row: { content }, isDuplicate: false }))
-      : mergeAdditions(state.listed, lines, keepsOneRow(addition) ? oneRow : undefined)
+      : mergeAdditions(state.listed, lines, { ...oneRow, keepsOneRow: keepsOneRow(addition) })
 
   const itemsByRow = groupBy(items, (_, index) => (targets[index] as ItemTarget).row)
   const rows = [...itemsByRow.keys()]

@@ -41,6 +41,8 @@ export interface AddItemsResult extends Pick<AdditionReport, 'isShopCleared'> {
   items: AddedItem[]
   /** Whether the addition changed or replaced any row. */
   hasChanges: boolean
+  /** The titles of the recipes that the list had no room for. */
+  unkept?: string[]
   /** The list's currency afterwards. It is empty for a retry. */
   currency: string
 }
@@ -96,6 +98,7 @@ export function toAddItemsResult(
     items,
     hasChanges: detail.items.length > 0,
     currency: report?.currency ?? '',
+    ...(detail.unkept && { unkept: detail.unkept }),
     ...(report?.isShopCleared && { isShopCleared: true })
   }
 }

@@ -9,6 +9,7 @@ import type { LockedList } from '../../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, isSuccess } from '../../changes/results.ts'
 import type { OtherCurrencyRejection } from '../../prices/list-currency.ts'
 import type { TextEntry } from '../../quick-entry/text-reader.ts'
+import { storeRecipeUses } from '../../recipes/keeping.ts'
 import type { ListStore } from '../../store.ts'
 import { findItemIdsByUid } from '../uids.ts'
 import { planAddition } from './plan.ts'
@@ -80,7 +81,9 @@ export function createAddItemOperations(store: ListStore) {
     const result = await addOnce<AddRejection | AllDuplicates>(db, list, addition, request, async (tx, locked, at) => {
       await assertUidsAreFree(tx, locked, addition.items)
       const change = await addToLockedList(store, tx, locked, addition, { actorId, at, language, assumedCurrency })
-      if (change.detail.items.length === 0 && !request.recordsEmptyChange)
+      const { recipes = [] } = addition
+      if (recipes.length > 0) Object.assign(change.detail, await storeRecipeUses(tx, locked, recipes))
+      else if (change.detail.items.length === 0 && !request.recordsEmptyChange)
         throw new Rollback<AllDuplicates>({ status: 'allDuplicates', ...toAddItemsResult(change, addition.items) })
       return change
     })

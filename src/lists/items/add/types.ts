@@ -3,14 +3,17 @@ import type { AisleCorrections } from '../../aisles/corrections.ts'
 import type { AisleNames } from '../../aisles/item-aisle.ts'
 import type { ItemContent } from '../../changes/diff.ts'
 import type { Item } from '../../changes/list-writer.ts'
+import type { MergeLine } from '../../merging/targets.ts'
 import type { PriceBasis } from '../../prices/basis.ts'
 import type { LastPrice } from '../../prices/last-prices.ts'
+import type { RecipeUse } from '../../recipes/recipe.ts'
 import type { RememberedName } from '../../suggestions/remembered-names.ts'
 import type { SubmittedItemFields } from '../fields.ts'
 
 /** An item to add, as the client sent it. With a `price` of null, it does not get its last price. */
 export type NewItem = SubmittedItemFields &
-  Partial<Pick<ItemContent, 'uid' | 'pictures'>> & {
+  Partial<Pick<ItemContent, 'uid' | 'pictures' | 'recipes'>> &
+  Pick<MergeLine, 'isIngredient' | 'addsUp'> & {
     /** Adds the item already ticked. */
     done?: boolean
     /** The sign or ISO 4217 code that the price came with. Without it, the price is in the list's currency. */
@@ -43,6 +46,8 @@ export interface Addition {
   viewedShop?: string | undefined
   /** Ids of items to remove in the same change, because they came from another interpretation of the same text. */
   insteadOf?: readonly number[]
+  /** The recipes that the list is to keep, or whose choices it is to store, in the same change. */
+  recipes?: readonly RecipeUse[] | undefined
 }
 
 export const keepsOneRow = ({ ifListed }: Addition): boolean => ifListed === 'report' || ifListed === 'addUp'

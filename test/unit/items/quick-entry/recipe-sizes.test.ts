@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { formatRecipeAsText } from '../../../../src/features/items/presenters/recipe-text.ts'
+import { changeServings, formatRecipeAsText } from '../../../../src/features/items/recipes/legacy-text.ts'
 import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
-import { changeServings } from '../../../../src/lists/quick-entry/servings.ts'
 import { parseQuickEntryOrFail } from './entry-helpers.ts'
 
 const read = (text: string): string[] => parseQuickEntryOrFail(text).map(({ name, note }) => `${name}|${note}`)

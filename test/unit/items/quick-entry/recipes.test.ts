@@ -23,7 +23,7 @@ const MEASURES = {
   '2 heaped tablespoons cocoa': '2 tbsp|cocoa',
   '2 cups plain flour': '2 cups|plain flour',
   '1 1/2 cups finely chopped onion': '1,5 cups|finely chopped onion',
-  '2 cups flour (250 g)': '2 cups|flour (250 g)',
+  '2 cups flour (250 g)': '2 cups|flour',
   'half a cup of milk': '0,5 cup|milk',
   '3 cloves garlic, crushed': '3 cloves|garlic',
   'a pinch of salt': '1 pinch|salt',
@@ -152,7 +152,7 @@ test('a range is its upper end', () => {
   })
 })
 
-test('a size or a second amount follows the name, and never replaces the first amount', () => {
+test('a size follows the name, and a second amount never replaces the first', () => {
   assertEachQuickEntryParsesTo({
     '6 iogurtes (125 g)': '6|iogurtes (125 g)',
     '4 parsnips (2 cups)': '4|parsnips (2 cups)',
@@ -168,8 +168,8 @@ test('a size or a second amount follows the name, and never replaces the first a
     'small bunch parsley': '1 bunch|parsley (small)',
     '2 large eggs': '2|large eggs',
     '2cm piece of ginger': '1 piece|ginger (2cm)',
-    '1 cup plus 2 tbsp flour': '1 cup|flour (plus 2 tbsp)',
-    '2 lb 4 oz beef': '2 lbs|beef (+ 4 oz)',
+    '1 cup plus 2 tbsp flour': '1 cup|flour',
+    '2 lb 4 oz beef': '2,25 lbs|beef',
     '200g/7oz flour': '200 g|flour',
     '150ml/5fl oz cream': '150 ml|cream'
   })

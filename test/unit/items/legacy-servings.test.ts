@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { scaleIngredientLine } from '../../../src/lists/quick-entry/scaling.ts'
-import { changeServings, findServings, type ScaledRecipe } from '../../../src/lists/quick-entry/servings.ts'
+import {
+  changeServings,
+  type ScaledRecipe,
+  scaleIngredientLine
+} from '../../../src/features/items/recipes/legacy-text.ts'
 
 type Case = [line: string, factor: number, expected: string]
 
@@ -26,6 +29,7 @@ const CASES: Record<string, Case[]> = {
   ],
   'multiplies a measure that restates or extends the amount': [
     ['1 cup (240 ml) water', 2, '2 cups water (480 ml)'],
+    ['2 onions (300 g)', 2, '4 onions (600 g)'],
     ['1 cup plus 2 tbsp flour', 2, '2 cups flour (plus 4 tbsp)']
   ],
   'rounds pieces up to whole ones, unless the recipe uses only a part': [
@@ -53,7 +57,7 @@ const CASES: Record<string, Case[]> = {
   ]
 }
 
-describe('scaling an ingredient', () => {
+describe('scaling a line for a page of release 1.2', () => {
   for (const [title, cases] of Object.entries(CASES)) {
     test(title, () => {
       for (const [line, factor, expected] of cases) assert.equal(scaleIngredientLine(line, factor, 'en'), expected)
@@ -61,15 +65,14 @@ describe('scaling an ingredient', () => {
   }
 })
 
-describe('the servings of a recipe', () => {
+describe('the servings of a recipe’s text, for a page of release 1.2', () => {
   const change = (recipe: ScaledRecipe, ...counts: number[]) =>
     counts.reduce((current, count) => changeServings(current, count, 'pt') ?? assert.fail(current.text), recipe)
 
-  test('are found in each language, and not in times or ingredients', () => {
-    for (const line of ['Serves 4', 'Serves 4-6', 'Para 4 pessoas', 'Raciones: 4', 'Prep: 10 min | Serves 4'])
-      assert.equal(findServings(`Sopa\n${line}\n2 cebolas`)?.count, 4, line)
-    for (const line of ['Prep time: 10 minutes', '2 servings rice', '4 ovos'])
-      assert.equal(findServings(line), undefined)
+  test('change the ingredients above them, and no other recipe', () => {
+    const write = (flour: number, eggs: number) =>
+      `${flour} g flour\n${eggs} eggs\nServes ${2 * eggs}\n\n# Soup\nServes 2\n1 l water`
+    assert.equal(change({ text: write(200, 2), originals: '' }, 8).text, write(400, 4))
   })
 
   test('change the ingredients, and neither the method nor the lines above the recipe', () => {

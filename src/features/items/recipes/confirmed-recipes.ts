@@ -1,0 +1,79 @@
+// Reads the recipes that a preview sends back. Users cannot correct these fields, so invalid ones are a bad request.
+
+import type { NewItem } from '../../../lists/items/service.ts'
+import { MAX_PREVIEWED_RECIPE_BYTES } from '../../../lists/limits.ts'
+import { toIngredientFields } from '../../../lists/recipes/adding.ts'
+import type { OpenedRecipe, Recipe, RecipeUse } from '../../../lists/recipes/recipe.ts'
+import { isRecipeId, parseIngredients, parseServings, recipeForm } from '../../../lists/recipes/schema.ts'
+import { badRequestError } from '../../../shared/errors.ts'
+import type { FieldValidationResult } from '../../../shared/field-error.ts'
+import type { RawFormValues } from '../../../shared/form-schema.ts'
+import { parseJsonField } from '../forms/chosen-items.ts'
+
+function requireValid<V>(result: FieldValidationResult<V>): V {
+  if (result.error) throw badRequestError()
+  return result.value
+}
+
+function requireObject(raw: unknown): RawFormValues {
+  if (typeof raw !== 'object' || raw === null) throw badRequestError()
+  return raw as RawFormValues
+}
+
+function requireArray(raw: unknown): unknown[] {
+  if (!Array.isArray(raw)) throw badRequestError()
+  return raw
+}
+
+function parseId(raw: unknown): { id?: string } {
+  if (raw !== undefined && !isRecipeId(raw)) throw badRequestError()
+  return raw === undefined ? {} : { id: raw }
+}
+
+const parseTitle = (raw: unknown): string => (raw ? String(requireValid(recipeForm.checkField('title', raw))) : '')
+
+/** A link that a pasted text merely began like one is left out. */
+function parseRecipe(raw: unknown, maxBytes?: number): Recipe {
+  const { title, url, servings, ingredients } = requireObject(raw)
+  return {
+    title: parseTitle(title),
+    url: String(recipeForm.checkField('url', url).value ?? ''),
+    servings: requireValid(parseServings(servings)),
+    ingredients: requireValid(parseIngredients(ingredients, maxBytes))
+  }
+}
+
+/** Parses the recipe that the preview's page carries from one request to the next. */
+export function parseOpenedRecipe(json: string): OpenedRecipe {
+  const raw = requireObject(parseJsonField(json))
+  return { ...parseRecipe(raw, MAX_PREVIEWED_RECIPE_BYTES), ...parseId(raw.id) }
+}
+
+/**
+ * Parses the add form's field `recipes`, and returns the chosen items with their ingredients marked.
+ * @see ConfirmedRecipe
+ */
+export function parseConfirmedRecipes(
+  json: string,
+  chosen: readonly NewItem[]
+): { items: NewItem[]; uses: RecipeUse[] } {
+  const items = [...chosen]
+  const confirmed = requireArray(parseJsonField(json))
+  if (confirmed.length > items.length) throw badRequestError()
+  const uses = confirmed.map(requireObject).flatMap(raw => {
+    const fields = toIngredientFields(parseTitle(raw.title), true)
+    for (const index of requireArray(raw.items)) {
+      const item = typeof index === 'number' && chosen[index]
+      if (!item) throw badRequestError()
+      items[index] = { ...item, ...fields }
+    }
+    const recipe = raw.recipe === undefined ? undefined : parseRecipe(raw.recipe)
+    if (recipe?.title === '') throw badRequestError()
+    const choices = {
+      chosenServings: requireValid(parseServings(raw.chosenServings)),
+      unchecked: requireArray(raw.unchecked).filter(line => typeof line === 'string')
+    }
+    return recipe || raw.id !== undefined ? { ...parseId(raw.id), recipe, ...choices } : []
+  })
+  return { items, uses }
+}

@@ -1,0 +1,111 @@
+// The preview of a recipe as a page, for browsers without scripts and for readers.
+
+import type { FastifyReply } from 'fastify'
+import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
+import type { FormErrors } from '../../../http/response/respond.ts'
+import type { Language } from '../../../i18n/index.ts'
+import { hasRole } from '../../../lists/access.ts'
+import { formatItemQuantityLabel } from '../../../lists/amounts/quantity.ts'
+import { toContent } from '../../../lists/items/add/complete.ts'
+import { type ItemTarget, mergeAdditions } from '../../../lists/items/merge.ts'
+import { quickEntryForm } from '../../../lists/items/schema.ts'
+import { type ItemService, type NewItem, toNewItem } from '../../../lists/items/service.ts'
+import { MAX_SERVINGS } from '../../../lists/limits.ts'
+import { describeSum, toIngredientFields } from '../../../lists/recipes/adding.ts'
+import { readIngredients } from '../../../lists/recipes/ingredients.ts'
+import type { OpenedRecipe } from '../../../lists/recipes/recipe.ts'
+import { listScalingDoubts, scaleIngredient } from '../../../lists/recipes/scaling.ts'
+import { recipeForm } from '../../../lists/recipes/schema.ts'
+import { generateRandomId } from '../../../shared/crypto.ts'
+import { notFoundError } from '../../../shared/errors.ts'
+import type { FieldError } from '../../../shared/field-error.ts'
+import { buildFilteredListUrl } from '../forms/filter.ts'
+
+export interface RecipePreviewState {
+  recipe: OpenedRecipe
+  servings: number | null
+  /** The indexes of the ingredients that are left out. */
+  unchecked: ReadonlySet<number>
+  keeps: boolean
+  /** The recipe's name, as the user has typed it. */
+  title: string
+  /** The text that was beside the recipe, and is added with it. */
+  entry: string
+  viewedShop: string | undefined
+}
+
+export const previewFields = { title: recipeForm.fields.title, ...quickEntryForm.fields }
+
+interface Ingredient {
+  index: number
+  item: NewItem
+  isChecked: boolean
+  doubts: FieldError[]
+}
+
+/** Returns the recipe's items for the chosen servings. */
+export function listIngredients(state: RecipePreviewState, language: Language): Ingredient[] {
+  const { recipe, servings, unchecked, title } = state
+  const factor = servings && recipe.servings ? servings / recipe.servings : 1
+  const { entries, doubts } = readIngredients(recipe.ingredients, language)
+  return entries.map(entry => ({
+    index: entry.line,
+    item: { ...toNewItem(scaleIngredient(entry, factor, language)), ...toIngredientFields(title, true) },
+    isChecked: !unchecked.has(entry.line),
+    doubts: [...doubts.filter(({ line }) => line === entry.line), ...listScalingDoubts(entry, factor)].map(
+      ({ why }) => why
+    )
+  }))
+}
+
+export async function renderRecipePreview(
+  itemService: ItemService,
+  reply: FastifyReply,
+  state: RecipePreviewState,
+  formErrors: FormErrors
+): Promise<string> {
+  const { request } = reply
+  const { db, list } = request
+  const view = await itemService.findListView(db, list)
+  if (!view) throw notFoundError()
+  const [language, t] = [getRequestLanguage(request), getRequestTranslator(request)]
+  const ingredients = listIngredients(state, language)
+
+  const describe = (part: readonly Ingredient[]) => {
+    const lines = part.map(({ item, isChecked }) => ({ ...item, content: toContent(item), addsUp: isChecked }))
+    const targets = mergeAdditions(view.items, lines, { language, keepsOneRow: true })
+    return lines.map((line, index): [Ingredient | undefined, string] => {
+      const target = targets[index] as ItemTarget
+      const sum = describeSum(line, target, targets, language)
+      const isListed = target.row.item?.doneAt === null
+      return [part[index], sum ? t(sum.key, sum.params) : isListed ? t('preview.js.listed') : '']
+    })
+  }
+  const remarks = new Map(
+    [true, false].flatMap(value => describe(ingredients.filter(({ isChecked }) => isChecked === value)))
+  )
+
+  const { id, title, url, servings, ingredients: lines } = state.recipe
+  return reply.page('recipes/preview', {
+    ...state,
+    ...formErrors,
+    base: list.base,
+    listUrl: buildFilteredListUrl(list, { page: 1, shop: state.viewedShop }),
+    mayWrite: hasRole(list.role, 'writer'),
+    recipeJson: JSON.stringify({ id, title, url, servings, ingredients: lines }),
+    rows: ingredients.map(ingredient => {
+      const { name, thousandths, unit, note, shop } = ingredient.item
+      return {
+        ...ingredient,
+        name,
+        amount: formatItemQuantityLabel(thousandths, unit, language),
+        details: [...note.split('\n'), shop && `@${shop}`].filter(Boolean).join(' · '),
+        remark: remarks.get(ingredient) ?? '',
+        doubts: ingredient.doubts.map(({ key, params }) => t(key, params))
+      }
+    }),
+    fields: previewFields,
+    maxServings: MAX_SERVINGS,
+    operation: generateRandomId()
+  })
+}

@@ -1,0 +1,136 @@
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { requireExistingList } from '../../http/auth/list-access.ts'
+import { getFormBody } from '../../http/request/body-parser.ts'
+import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
+import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
+import type { MessageKey } from '../../i18n/index.ts'
+import { hasRole } from '../../lists/access.ts'
+import { type ChangeApplied, isSuccess } from '../../lists/changes/results.ts'
+import type { HistoryService } from '../../lists/history/service.ts'
+import { parseListVersion } from '../../lists/ids.ts'
+import { computeRecipeDigest } from '../../lists/recipes/keeping.ts'
+import type { KeptRecipe } from '../../lists/recipes/recipe.ts'
+import { recipeForm, validateRecipe } from '../../lists/recipes/schema.ts'
+import type { KeptRecipeService } from '../../lists/recipes/service.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
+import { badRequestError, notFoundError } from '../../shared/errors.ts'
+import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
+
+const PATH = '/receitas'
+const buttonForm: AnyFormDefinition = { fields: {}, hidden: ['operation', 'version'] }
+
+type RecipeRoute = { Params: { recipe?: string }; Querystring: RawFormValues }
+
+interface RecipePageDeps {
+  keptRecipeService: KeptRecipeService
+  historyService: HistoryService
+}
+
+const toFormValues = ({ title, url, servings, ingredients }: KeptRecipe): RawFormValues => ({
+  title,
+  url,
+  servings,
+  ingredients: ingredients.join('\n')
+})
+
+/** Returns to the list of recipes with a message and an Undo. */
+function confirm(reply: FastifyReply, result: ChangeApplied<{ recipe: KeptRecipe }>, key: MessageKey): unknown {
+  const { status, version, recipe } = result
+  const url = reply.request.list.base + PATH
+  return sendRedirect(reply, {
+    redirectTo: url,
+    flash: { kind: 'success', key, params: { title: recipe.title }, undo: { path: `${url}/anular`, version } },
+    json: { status, version, id: recipe.id }
+  })
+}
+
+/** @param stored the recipe that the form edits. `isConflict` shows it beside what the user typed. */
+const renderForm = (
+  reply: FastifyReply,
+  values: RawFormValues,
+  formErrors: FormErrors,
+  stored?: KeptRecipe,
+  isConflict = false
+) =>
+  reply.page('recipes/edit', {
+    ...formErrors,
+    base: reply.request.list.base,
+    stored: stored ?? null,
+    isConflict,
+    seen: (!isConflict && rawValue(values, 'seen')) || (stored ? computeRecipeDigest(stored) : ''),
+    values: recipeForm.rawValues(values),
+    fields: recipeForm.fields,
+    operation: generateRandomId()
+  })
+
+/** Registers the pages that list, create, edit and delete a list's recipes. Their previews belong to the items. */
+export function registerRecipePageRoutes(scope: FastifyInstance, deps: RecipePageDeps): void {
+  const { keptRecipeService, historyService } = deps
+  const buttonConfig = { form: buttonForm, page: scope.prefix + PATH }
+
+  scope.get(PATH, async (request, reply) => {
+    await requireExistingList(request)
+    const { db, list } = request
+    const recipes = await keptRecipeService.findSummaries(db, list)
+    return reply.page('recipes/index', {
+      base: list.base,
+      mayWrite: hasRole(list.role, 'writer'),
+      recipes: recipes.toSorted((a, b) => a.title.localeCompare(b.title, list.language))
+    })
+  })
+
+  async function showForm(request: FastifyRequest<RecipeRoute>, reply: FastifyReply) {
+    await requireExistingList(request)
+    const { db, list, params, query } = request
+    const stored = await keptRecipeService.find(db, list, params.recipe)
+    if (params.recipe !== undefined && !stored) throw notFoundError()
+    // Input from before a login arrives in the query string.
+    return renderForm(reply, { ...(stored && toFormValues(stored)), ...query }, NO_ERRORS, stored)
+  }
+
+  async function save(request: FastifyRequest<RecipeRoute>, reply: FastifyReply) {
+    await requireExistingList(request)
+    const { db, list } = request
+    const { recipe: id } = request.params
+    const fields = getFormBody(request)
+    // What was typed for a recipe that has been deleted meanwhile is offered for a new one.
+    const renderWith = (isConflict: boolean) => async (errors: FormErrors) =>
+      renderForm(reply, fields, errors, await keptRecipeService.find(db, list, id), isConflict)
+    const checked = validateRecipe(fields)
+    if (!checked.ok)
+      return sendRejection(reply, { status: 400, error: 'invalid', errors: checked.errors, page: renderWith(false) })
+    const recipe = checked.value
+    const key = formIdempotencyKey(fields, 'save recipe', computeRecipeDigest(recipe))
+    const result = await (id === undefined
+      ? keptRecipeService.add(db, list, recipe, key)
+      : keptRecipeService.edit(db, list, { id, seen: rawValue(fields, 'seen') }, recipe, key))
+    if (isSuccess(result)) return confirm(reply, result, 'recipes.saved')
+    const page = renderWith(result.status === 'recipeChanged')
+    return rejectForm(reply, result.status, { page, ...(result.status === 'recipeLinkTaken' && { field: 'url' }) })
+  }
+
+  for (const path of [`${PATH}/nova`, `${PATH}/:recipe/editar`]) {
+    scope.get<RecipeRoute>(path, { config: { requiredRole: 'writer' } }, showForm)
+    scope.post<RecipeRoute>(path, { compress: false, config: { form: recipeForm, page: scope.prefix + path } }, save)
+  }
+
+  scope.post<RecipeRoute>(`${PATH}/:recipe/apagar`, { config: buttonConfig }, async (request, reply) => {
+    const { db, list } = request
+    const { recipe: id = '' } = request.params
+    const key = formIdempotencyKey(getFormBody(request), 'remove recipe', id)
+    const result = await keptRecipeService.remove(db, list, id, key)
+    if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo: list.base + PATH })
+    return confirm(reply, result, 'recipes.deleted')
+  })
+
+  scope.post(`${PATH}/anular`, { config: { ...buttonConfig, readsHistory: true } }, async (request, reply) => {
+    const { db, list } = request
+    const fields = getFormBody(request)
+    const [version, redirectTo] = [parseListVersion(fields.version), list.base + PATH]
+    if (version === undefined) throw badRequestError('bad_field')
+    const result = await historyService.undo(db, list, version, formIdempotencyKey(fields, 'undo', version))
+    if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo })
+    const json = { status: result.status, version: result.version }
+    return sendRedirect(reply, { redirectTo, flash: { kind: 'success', key: 'undo.done' }, json })
+  })
+}

@@ -1,0 +1,54 @@
+/** Moves the measures that restate or extend an amount out of a name, where they would make it another product. */
+
+import { hasMoreCodePointsThan } from '../../shared/text.ts'
+import { appendFurtherAmounts, sumByUnitGroup } from '../amounts/further-amounts.ts'
+import { isValidQuantity, type QuantityLanguage } from '../amounts/quantity.ts'
+import { appendRestatedAmount } from '../amounts/restated-amount.ts'
+import type { Amount } from '../amounts/units.ts'
+import { MAX_NOTE_LENGTH } from '../limits.ts'
+import { parseNameAndAmount } from './amount.ts'
+import type { ParsedLine } from './line.ts'
+import { isDivisible, isInContainer } from './units.ts'
+
+const BRACKET = / ?\((plus |mais |más |\+ ?)?[~≈]? ?([^()]*[\d¼-¾⅐-⅞][^()]*)\)/g
+/** Matches a clause of a note, such as `about 300 g`. */
+const ESTIMATE = /(?:^|, )((?:about|around|approx\S*|cerca de|aprox\S*) \d(?:[^,\n]|,\d)*)/
+/** Matches the size of each piece: `4 (6 oz) fillets`, `2 x 150 g steaks`, `4 fillets (6-ounce)`. */
+const SIZE_OF_EACH = /^\S+ ?(?:[(x×]|\d)|\d-\p{L}/u
+
+/** Parses a text that is only an amount. */
+export function parseMeasure(text: string): Amount | undefined {
+  const parsed = parseNameAndAmount(`${text} produto`)
+  return parsed?.name === 'produto' ? { thousandths: parsed.thousandths, unit: parsed.unit } : undefined
+}
+
+type Item = Pick<ParsedLine, 'name' | 'unit' | 'explicit'>
+
+/**
+ * Returns whether a measure in an ingredient's brackets is its whole amount, and not the size of a piece or container.
+ * @param written its text
+ */
+export const restatesAmount = (item: Item, written: string): boolean =>
+  item.explicit.quantity && (isDivisible(item.unit) || !(isInContainer(item) || SIZE_OF_EACH.test(written)))
+
+/** Turns `milk (240 ml)` into milk with a restated amount, and `flour (plus 2 tbsp)` into flour with a further one. */
+export function moveMeasuresToNote<E extends ParsedLine>(entry: E, written: string, language: QuantityLanguage): E {
+  // One spelling of a size keeps equal containers in one row.
+  if (!restatesAmount(entry, written)) return { ...entry, name: entry.name.replace(/(\(\d+)(k?g|m?l|oz)\)$/, '$1 $2)') }
+  let restated: Amount | undefined
+  const extensions: Amount[] = []
+  const take = (match: string, plus: string | undefined, text: string) => {
+    const measure = parseMeasure(text.replace(/ (?:in )?total$/, ''))
+    if (!measure || !isDivisible(measure.unit)) return match
+    if (plus) extensions.push(measure)
+    else restated ??= measure
+    return ''
+  }
+  const name = entry.name.replace(BRACKET, take)
+  const words = entry.note.replace(ESTIMATE, (match, text) => take(match, undefined, text)).replace(/^, /, '')
+  const { thousandths, unit } = entry
+  const [amount, ...further] = sumByUnitGroup([{ thousandths, unit }, ...extensions]).values()
+  const note = appendFurtherAmounts(appendRestatedAmount(words, restated, language), further, language)
+  const fits = name !== '' && !hasMoreCodePointsThan(note, MAX_NOTE_LENGTH) && isValidQuantity(amount?.thousandths ?? 0)
+  return fits ? { ...entry, ...amount, name, note } : entry
+}

@@ -1,0 +1,35 @@
+// What the previews with and without scripts share. This module also runs in browsers.
+
+import type { FieldError } from '../../shared/field-error.ts'
+import { formatAmounts, listAmounts } from '../amounts/further-amounts.ts'
+import type { QuantityLanguage } from '../amounts/quantity.ts'
+import type { MergeableItem } from '../merging/field-rules.ts'
+import { hasAmount } from '../merging/one-row.ts'
+import type { MergeLine, MergeTarget } from '../merging/targets.ts'
+import { createRecipeMark } from './marks.ts'
+
+export type IngredientFields = Pick<MergeLine, 'isIngredient' | 'addsUp'> & { recipes?: string }
+
+/** @param isConfirmed whether the user has seen the ingredient in a preview, with its sum */
+export const toIngredientFields = (title: string, isConfirmed: boolean): IngredientFields => ({
+  recipes: createRecipeMark(title),
+  isIngredient: true,
+  ...(isConfirmed && { addsUp: true })
+})
+
+/**
+ * Describes the sum that a confirmed ingredient makes with a listed row or with other lines. Undefined if it makes none.
+ * @param targets those of all lines of the addition
+ */
+export function describeSum(
+  line: MergeLine,
+  { row, isDuplicate }: MergeTarget<MergeableItem, MergeableItem>,
+  targets: readonly MergeTarget<MergeableItem, MergeableItem>[],
+  language: QuantityLanguage
+): FieldError | undefined {
+  const isListed = row.item?.doneAt === null
+  const isShared = targets.filter(other => other.row === row).length > 1
+  if (!line.addsUp || isDuplicate || !hasAmount(line) || !(isListed || isShared)) return undefined
+  const params = { amount: formatAmounts(listAmounts(row.content), language) }
+  return { key: isListed ? 'recipe.listedSum' : 'recipe.sum', params }
+}

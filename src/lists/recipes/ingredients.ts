@@ -1,0 +1,96 @@
+// Reads a recipe's ingredients as items, and turns the items of a pasted recipe into its ingredients. This module also
+// runs in browsers.
+
+import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
+import { QUANTITY_SCALE, type QuantityLanguage } from '../amounts/quantity.ts'
+import { moveMeasuresToNote } from '../quick-entry/bracketed-measures.ts'
+import { ONLY_LIST_MARKERS_REGEX } from '../quick-entry/bullets-and-checkboxes.ts'
+import { formatItemAsQuickEntry } from '../quick-entry/format.ts'
+import { parseHeadingMarks } from '../quick-entry/headings.ts'
+import {
+  type ParsedLine,
+  type ParsedQuickEntryItem,
+  parseItemLine,
+  stripMarkersAndNumbering
+} from '../quick-entry/line.ts'
+import { moveSizeToNote } from '../quick-entry/recipe-sizes.ts'
+import { decodeTextLines } from '../quick-entry/text-lines.ts'
+import type { TextReading } from '../quick-entry/text-reader.ts'
+import { isInRecipe, type TextRecipe } from '../quick-entry/text-recipes.ts'
+import type { Recipe } from './recipe.ts'
+
+export type IngredientReading = Pick<TextReading, 'entries' | 'texts' | 'doubts' | 'asides'>
+
+/** Returns the heading that a line is, such as `For the sauce:`. A last line or one with an amount is an ingredient. */
+export function findSectionHeading(
+  ingredients: readonly string[],
+  index: number
+): ReturnType<typeof parseHeadingMarks> {
+  const line = ingredients[index] ?? ''
+  return index === ingredients.length - 1 || /^[\d¼-¾⅐-⅞]/.test(line) ? undefined : parseHeadingMarks(line)
+}
+
+/** A line that cannot be read is an item as it stands, so that it does not keep the others from being added. */
+function toLiteralItem(line: string): ParsedQuickEntryItem {
+  const characters = Array.from(line)
+  const note = characters.slice(MAX_TEXT_FIELD_LENGTH).join('').trim()
+  return {
+    name: characters.slice(0, MAX_TEXT_FIELD_LENGTH).join('').trim(),
+    thousandths: QUANTITY_SCALE,
+    unit: '',
+    shop: '',
+    done: false,
+    explicit: { quantity: false, unit: false, shop: false },
+    text: '',
+    ...(note && { note, doubt: { key: 'doubt.js.longName' } })
+  }
+}
+
+/** Reads one item from each line. `firstLine` is the number that the first ingredient gets. */
+export function readIngredients(
+  ingredients: readonly string[],
+  language: QuantityLanguage,
+  firstLine = 0
+): IngredientReading {
+  const reading: IngredientReading = { entries: [], texts: [], doubts: [], asides: [] }
+  for (const [index, written] of ingredients.entries()) {
+    const line = firstLine + index
+    const heading = findSectionHeading(ingredients, index)
+    if (heading) reading.asides.push({ line, text: heading.text, kind: 'section' })
+    if (heading || !hasVisibleCharacters(written) || ONLY_LIST_MARKERS_REGEX.test(written)) continue
+    const { text, doubt, ...item } = parseItemLine(written.replace(/:$/, '')).value ?? toLiteralItem(written)
+    const entry = { note: '', ...item, done: false, line }
+    const isMeasured = text !== '' && item.explicit.quantity && item.price === undefined
+    reading.entries.push(isMeasured ? moveMeasuresToNote(moveSizeToNote(entry), text, language) : entry)
+    reading.texts.push(text)
+    if (doubt) reading.doubts.push({ line, text: written, why: doubt })
+  }
+  return reading
+}
+
+/** Returns a line that is read as this item: what the user wrote, unless that needs its neighbours or has several. */
+function toIngredient(entry: ParsedLine, written: string[], language: QuantityLanguage): string {
+  const plain = formatItemAsQuickEntry({ ...entry, done: false }, language)
+  const readsBack = (line: string) => {
+    const [item] = readIngredients([line], language).entries
+    return item?.name === entry.name && item.thousandths === entry.thousandths && item.unit === entry.unit
+  }
+  return written.map(line => line.replace(/\s+/g, ' ')).find(readsBack) ?? plain
+}
+
+/** Returns a pasted recipe as a value, with one ingredient for each of its entries. */
+export function toRecipe(
+  text: string,
+  { entries, texts }: Pick<TextReading, 'entries' | 'texts'>,
+  range: TextRecipe,
+  language: QuantityLanguage
+): Recipe {
+  const { lines } = decodeTextLines(text)
+  const ingredients = entries.flatMap((entry, index) => {
+    if (!isInRecipe(entry, range)) return []
+    const content = lines.find(({ line }) => line === entry.line)?.content ?? ''
+    const written = [stripMarkersAndNumbering(content, /^\d+[.)] /.test(content)).text, texts[index] ?? '']
+    return toIngredient(entry, written, language)
+  })
+  return { title: range.title, url: range.url, servings: range.servings?.count ?? null, ingredients }
+}

@@ -1,0 +1,56 @@
+// An item's field `recipes` marks it as an ingredient. It is empty, or the JSON of a `RecipeMark`, whose members are
+// stored names. This module also runs in browsers.
+
+import type { Amount } from '../amounts/units.ts'
+
+interface RecipeMark {
+  /** Empty for a recipe without a title. */
+  titles: string[]
+  /** The amount that a user put on the list apart from any recipe. Only that counts for the regulars. */
+  own?: Amount | undefined
+}
+
+type MarkedItem = Amount & { recipes?: string | undefined }
+
+/** The width of the column. */
+const MAX_MARK_LENGTH = 1000
+
+const parseMark = (mark = ''): RecipeMark | undefined => (mark === '' ? undefined : JSON.parse(mark))
+
+/** Drops the oldest titles that do not fit. */
+function serializeMark({ titles, own }: RecipeMark): string {
+  const text = JSON.stringify({ titles: Array.from(new Set(titles)), own })
+  return text.length > MAX_MARK_LENGTH ? serializeMark({ titles: titles.slice(1), own }) : text
+}
+
+export const createRecipeMark = (title: string): string => serializeMark({ titles: title ? [title] : [] })
+
+export const listRecipeTitles = (mark: string | undefined): string[] => parseMark(mark)?.titles ?? []
+
+export const formatRecipeTitles = (mark: string | undefined): string => listRecipeTitles(mark).join(' · ')
+
+export function renameRecipeInMark(mark: string, from: string, to: string): string {
+  const parsed = parseMark(mark)
+  if (!parsed?.titles.includes(from)) return mark
+  return serializeMark({ ...parsed, titles: parsed.titles.map(title => (title === from ? to : title)) })
+}
+
+const findOwnAmount = ({ recipes, thousandths, unit }: MarkedItem): Amount | undefined =>
+  recipes ? parseMark(recipes)?.own : { thousandths, unit }
+
+/** Returns the mark of a row after a merge. A row that returns from the basket is a new purchase. */
+export function mergeRecipeMarks<I extends MarkedItem & { doneAt: number | null }>(existing: I, added: I): string {
+  const isNewPurchase = existing.doneAt !== null && added.doneAt === null
+  if (isNewPurchase || !(existing.recipes || added.recipes)) return added.recipes ?? ''
+  return serializeMark({
+    titles: [...listRecipeTitles(existing.recipes), ...listRecipeTitles(added.recipes)],
+    own: findOwnAmount(existing) ?? findOwnAmount(added)
+  })
+}
+
+/** Leaves out the items that only recipes asked for, and gives the others their own amounts. */
+export const omitIngredients = <I extends MarkedItem>(items: readonly I[]): I[] =>
+  items.flatMap(item => {
+    const own = findOwnAmount(item)
+    return own ? { ...item, ...own } : []
+  })
