@@ -86,7 +86,7 @@ describe('a recipe from a link', BROWSER_SUITE_OPTIONS, () => {
     await locateOffer(page).click()
     await page.getByRole('button', { name: 'Doses: 5' }).click()
     await page.getByRole('button', { name: 'Doses: 6' }).waitFor()
-    await locateQuickEntryButton(page).click()
+    await page.getByRole('button', { name: translateToPortuguese('quick.add') }).click()
     await eventually(async () => {
       assert.equal((await client.items()).find(({ tipo }) => tipo === 'arroz')?.quantidade, 250)
     })

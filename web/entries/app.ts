@@ -2,6 +2,7 @@
 // responds.
 
 import '../shared/bundled-texts.ts'
+import type { KeptRecipe } from '../../src/lists/recipes/recipe.ts'
 import '../elements/messages/toast-region.ts'
 import '../elements/list/unseen-changes.ts'
 import '../elements/list/items-left.ts'
@@ -111,6 +112,14 @@ const loadHintsForPrices = () => {
 loadHintsForPrices()
 document.addEventListener('items-changed', loadHintsForPrices)
 quickEntry?.addEventListener('focus', loadHints, { once: true })
+document.addEventListener('open-recipe', async event => {
+  event.preventDefault()
+  const { detail } = event as CustomEvent<KeptRecipe>
+  await loadHints()
+  const preview = document.querySelector('entry-preview')
+  if (preview?.openRecipe) preview.openRecipe(detail)
+  else location.assign(`receitas/${detail.id}${location.search}`)
+})
 const loadHintsIfInUse = () => {
   if (quickEntry && (quickEntry.value || quickEntry === document.activeElement)) void loadHints()
 }

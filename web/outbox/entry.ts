@@ -86,6 +86,7 @@ export interface AddedItemResult {
   /** Set if a merge changed the note. */
   note?: string
   otherShop?: string
+  recipes?: string
   isTicked: boolean
   outcome: 'created' | 'merged' | 'present'
 }
@@ -104,6 +105,8 @@ export interface ItemRowTargetState {
   pricePer?: number | null
   shelfPrice?: number | null
   shelfUnit?: string
+  /** See src/lists/recipes/marks.ts. */
+  recipes?: string | undefined
   isTicked?: boolean
   /** False also creates the row if the list lacks it. */
   isRemoved?: boolean

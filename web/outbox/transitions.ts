@@ -18,6 +18,7 @@ function needsAttention({ action, hasWaited }: OutboxEntry, { isAccepted, json }
   const { status, deleted, quantityDropped, quantityRaised, alreadyTicked } = json
   const { removed, kept } = json as Record<string, unknown[] | undefined>
   if (!isAccepted || quantityDropped === true || quantityRaised === true || alreadyTicked || kept?.length) return true
+  if (json.hasUnkeptRecipes === true) return true
   // The list was already as the user wanted it. Like a doubt, that needs a notice only if the user is no longer watching.
   const wasUnnecessary = status === 'again' || deleted === false || removed?.length === 0 || hasPresentItem(json)
   const isEditWithOffer = action.startsWith('artigo/') && json.action !== undefined

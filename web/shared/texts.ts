@@ -14,11 +14,12 @@ export const getPageLanguage = () => getPageLocale().slice(0, 2) as 'pt' | 'en' 
 
 let texts: Partial<Record<string, string>> | undefined
 
+export const fillPlaceholders = (text: string, params: Record<string, unknown>): string =>
+  text.replace(/\{(\w+)\}/g, (placeholder, name: string) => isolateBidi(String(params[name] ?? placeholder)))
+
 /** Returns the translated text for a message key from the page's `#texts`, with its `{…}` placeholders filled in. */
 export function t(key: MessageKey, params: Record<string, unknown> = {}): string {
   texts ??= JSON.parse(document.getElementById('texts')?.textContent ?? '{}') as Partial<Record<string, string>>
   const singular = params.count === 1 ? texts[`${key}#one`] : undefined
-  return (singular ?? texts[key] ?? key).replace(/\{(\w+)\}/g, (placeholder, name: string) =>
-    isolateBidi(String(params[name] ?? placeholder))
-  )
+  return fillPlaceholders(singular ?? texts[key] ?? key, params)
 }

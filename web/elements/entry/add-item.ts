@@ -96,7 +96,7 @@ class AddItem extends HTMLElement {
       ...list.entryTarget,
       action: '',
       fields,
-      name: (preview?.rows ?? splitIntoRows(text))[0]?.type ?? '',
+      name: preview?.name || ((preview?.rows ?? splitIntoRows(text))[0]?.type ?? ''),
       rows
     })
     this.resetForm()

@@ -1,31 +1,39 @@
 import type { PreviewResponse } from '../../../src/lists/items/preview-format.ts'
-import { findNoteError, type QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
-import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
+import type { QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
 import { isPriceForEachDoubtful } from '../../../src/lists/quick-entry/price-doubts.ts'
-import { changeServings, findServings } from '../../../src/lists/quick-entry/servings.ts'
+import type { LineRemark } from '../../../src/lists/quick-entry/remarks.ts'
 import { mayBeTable } from '../../../src/lists/quick-entry/table-hint.ts'
 import { LINE_BREAK } from '../../../src/lists/quick-entry/text-lines.ts'
+import type { OpenedRecipe } from '../../../src/lists/recipes/recipe.ts'
+import type { FieldError } from '../../../src/shared/field-error.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
-import type { EnteredNameAndAmount } from '../../outbox/entry.ts'
 import { createElement, parseHtmlPage, querySelectorOrThrow, setElementTextIfChanged } from '../../shared/dom.ts'
-import { getPageLanguage, t } from '../../shared/texts.ts'
+import { t } from '../../shared/texts.ts'
 import { findItemRowElements } from '../list/item-rows.ts'
 import { isShownAtEntryField, onEntryErrorChange } from './entry-error.ts'
 import { applyKnownNames, readEntryText, toOptimisticRows } from './entry-reading.ts'
 import { knownToAccount } from './known-to-account.ts'
-import { applyChoices } from './preview-choices.ts'
-import { type OffPageItems, type PreviewItem, toPreviewItems } from './preview-items.ts'
-import { fetchPreview, toChosenItemFields } from './preview-request.ts'
+import { applyChoices, type Choice } from './preview-choices.ts'
+import { type OffPageItems, type PreviewEntry, type PreviewItem, toPreviewItems, withKeys } from './preview-items.ts'
+import { confirmRecipe, type PreviewRecipe, PreviewRecipes, toOpenedLineKey } from './preview-recipes.ts'
+import { fetchPreview } from './preview-request.ts'
 import { createErrorRows, createPreviewRows, findDoubtLine } from './preview-rows.ts'
+import { type PreviewSubmission, toSubmission } from './preview-submission.ts'
 import { findCurrencyError, formatTotalOfLines } from './price-preview.ts'
+import { createKeepControls, createOwnDishButton, createRecipeRows } from './recipe-controls.ts'
 
 const DEBOUNCE_MS = 400
 
-/** What Add does with the previewed text. Without `error` and `fields`, the text is sent as it is. */
-interface PreviewSubmission {
-  error?: string
-  fields?: { entry: string; chosen: string }
-  rows?: EnteredNameAndAmount[]
+type Reading = QuickEntryParseResult & { ok: true }
+
+const EMPTY_READING: Reading = {
+  ok: true,
+  entries: [],
+  texts: [],
+  alternatives: [],
+  doubts: [],
+  outline: [],
+  ignored: []
 }
 
 const splitLines = (text: string): string[] => text.split(LINE_BREAK)
@@ -39,7 +47,7 @@ export function needsPreview(text: string): boolean {
 /**
  * Shows the items of several lines, a table or a line with a doubtful price in the quick-entry field, each with a
  * checkbox. Lines are read here, and again once the server has sent the account's shops; a table is read by the server.
- * To open a text in the preview, put it into the field and dispatch `input`.
+ * To open a text in the preview, put it into the field and dispatch `input`. A recipe opens with `openRecipe`.
  */
 class EntryPreview extends HTMLElement {
   private readonly status = createElement('p', 'hint')
@@ -52,8 +60,9 @@ class EntryPreview extends HTMLElement {
   private readonly uncheckedKeys = new Set<string>()
   /** @see applyChoices */
   private readonly chosenByKey = new Map<string, string>()
-  /** @see ScaledRecipe */
-  private originals = ''
+  private readonly recipes = new PreviewRecipes()
+  /** The reading behind `items`, with the recipes' original amounts. */
+  private unscaled = EMPTY_READING
   /** The user's choices in the column chooser, as its field `columns` holds them. */
   private columns = ''
   private offPage: OffPageItems = { listed: [], remembered: [] }
@@ -67,32 +76,43 @@ class EntryPreview extends HTMLElement {
     this.status.setAttribute('role', 'status')
     this.addButton.setAttribute('form', 'quick')
     this.field.addEventListener('input', this.onInput)
-    document.addEventListener('item-added', this.onInput)
+    document.addEventListener('item-added', () => {
+      this.recipes.clear()
+      this.onInput()
+    })
     document.addEventListener('items-changed', () => this.isOpen && this.render())
     onEntryErrorChange(() => this.isOpen && this.render())
     addEventListener('online', () => this.isOpen && this.askServer())
     this.addEventListener('click', this.onClick)
-    this.addEventListener('change', this.onChange)
+    this.addEventListener('input', this.onChange)
     this.addEventListener('keydown', this.onKeyDown)
     this.onInput()
   }
 
+  /** Shows a recipe below the items of the field's text. */
+  openRecipe(recipe: OpenedRecipe, takesFocus = true): void {
+    for (const key of this.recipes.open(recipe)) this.uncheckedKeys.add(key)
+    this.onInput()
+    // The field would open a phone's keyboard over the preview.
+    if (takesFocus) this.querySelector('h2')?.focus({ preventScroll: true })
+    this.querySelector('header')?.scrollIntoView({ block: 'nearest' })
+  }
+
   get submission(): PreviewSubmission | undefined {
     if (!this.isOpen) return undefined
-    const { items, checkedEntries } = this
-    const hasChoices = this.columns !== '' || this.chosenByKey.size > 0
-    if (items.length === 0) {
+    const { items, checkedEntries, recipes, field } = this
+    const hasChoices = this.columns !== '' || this.chosenByKey.size > 0 || recipes.shown.length > 0
+    if (!this.read()?.ok) {
       // Sending the whole text would discard the user's choices.
-      const reason = this.firstError ?? (this.isWaiting && t('preview.js.reading'))
+      const reason = this.firstError ?? ((this.isWaiting || recipes.hasOpened) && t('preview.js.reading'))
       return reason && (this.uncheckedKeys.size > 0 || hasChoices) ? { error: reason } : {}
     }
-    const rows = toOptimisticRows(checkedEntries)
-    if (rows.length === items.length && !hasChoices) return { rows }
-    // A heading that became a note may not fit.
-    const noteError = checkedEntries.map(({ note }) => findNoteError(note)).find(Boolean)
-    if (noteError) return { error: `${t('file.column.note')}: ${t(noteError.key, noteError.params)}` }
-    const error = rows.length === 0 ? t('preview.js.nothing') : findCurrencyError(checkedEntries)
-    return error ? { error } : { rows, fields: toChosenItemFields(checkedEntries) }
+    if (checkedEntries.length === items.length && !hasChoices) return { rows: toOptimisticRows(checkedEntries) }
+    const isChecked = (index: number) => !this.uncheckedKeys.has(items[index]?.entry.key ?? '')
+    const confirmations = recipes.shown.map(recipe =>
+      confirmRecipe(recipe, field.value, this.unscaled, checkedEntries, isChecked)
+    )
+    return toSubmission(checkedEntries, confirmations)
   }
 
   private get field(): HTMLTextAreaElement {
@@ -103,14 +123,14 @@ class EntryPreview extends HTMLElement {
     return this.content.isConnected
   }
 
-  private get checkedEntries(): ParsedLine[] {
-    return this.items.filter(({ key }) => !this.uncheckedKeys.has(key)).map(({ entry }) => entry)
+  private get checkedEntries(): PreviewEntry[] {
+    return this.items.map(({ entry }) => entry).filter(({ key }) => !this.uncheckedKeys.has(key))
   }
 
   private get firstError(): string | undefined {
     const parsed = this.read()
     const [first] = parsed?.ok === false ? parsed.errors : []
-    return parsed && first && t('quick.inLine', { line: first.line, problem: this.translateRemarks(parsed)[0] })
+    return first && t('quick.inLine', { line: first.line, problem: this.translateRemarks([first.error])[0] })
   }
 
   private readonly onInput = (): void => {
@@ -119,7 +139,7 @@ class EntryPreview extends HTMLElement {
     this.requestId += 1
     this.table = undefined
     if (!mayBeTable(field.value)) this.columns = ''
-    if (field.classList.toggle('previewed', needsPreview(field.value))) {
+    if (field.classList.toggle('previewed', needsPreview(field.value)) || this.recipes.hasOpened) {
       this.isWaiting = true
       this.timer = setTimeout(() => void this.askServer(), isOpen ? DEBOUNCE_MS : 0)
       if (!isOpen) this.open()
@@ -127,7 +147,8 @@ class EntryPreview extends HTMLElement {
     } else {
       this.uncheckedKeys.clear()
       this.chosenByKey.clear()
-      this.originals = ''
+      this.recipes.clear()
+      this.shownHtml = ''
       this.replaceChildren()
     }
   }
@@ -146,7 +167,8 @@ class EntryPreview extends HTMLElement {
   /** @param columnChoice the value of the column chooser's button that was pressed */
   private async askServer(columnChoice = ''): Promise<void> {
     const ownRequestId = ++this.requestId
-    const fields = { entry: this.field.value, columns: this.columns, do: columnChoice }
+    const names = this.unscaled.entries.flatMap(({ name, line }) => (toOpenedLineKey(line) ? name : [])).join('\n')
+    const fields = { entry: this.field.value, columns: this.columns, do: columnChoice, ...(names && { names }) }
     const response = await fetchPreview(this.getAttribute('src') ?? '', fields)
     if (ownRequestId !== this.requestId) return
     this.isWaiting = false
@@ -162,45 +184,68 @@ class EntryPreview extends HTMLElement {
     }
     this.render()
     // The list's earlier choice may have settled the price of a single line, which then gets its hints back.
-    if (!needsPreview(this.field.value)) this.field.dispatchEvent(new Event('input'))
+    if (!needsPreview(this.field.value) && !this.recipes.hasOpened) this.field.dispatchEvent(new Event('input'))
     if (columnChoice && !response) setElementTextIfChanged(this.status, t('preview.js.noColumns'))
   }
 
   /** Returns undefined for a table that the server has not read. */
   private read(): QuickEntryParseResult | undefined {
     const text = this.field.value
+    if (text.trim() === '') return EMPTY_READING
     return mayBeTable(text) ? this.table && applyKnownNames(this.table.parsed) : readEntryText(text)
   }
 
   private render(): void {
+    const { recipes } = this
     const parsed = this.read()
-    const entries = parsed?.ok && applyChoices(parsed, this.chosenByKey).reading.entries
-    this.items = entries ? toPreviewItems(entries, this.offPage) : []
-    this.replaceContent(parsed ? this.createContent(parsed) : [])
+    const { reading, choices } = applyChoices(recipes.appendTo(parsed?.ok ? parsed : EMPTY_READING), this.chosenByKey)
+    this.unscaled = reading
+    const entries = withKeys(reading.entries, toOpenedLineKey)
+    this.items = toPreviewItems(
+      entries.map(entry => recipes.toIngredient(entry)),
+      this.uncheckedKeys,
+      this.offPage
+    )
+    const doubts = [...reading.doubts, ...recipes.listDoubts(entries)]
+    const isEmpty = !parsed && !recipes.hasOpened
+    this.replaceContent(isEmpty ? [] : this.createContent(parsed, { ...reading, doubts }, choices))
     this.showSelection()
   }
 
-  /** Returns the explanation of each doubt or error. */
-  private translateRemarks(parsed: QuickEntryParseResult): string[] {
-    const remarks = parsed.ok ? parsed.doubts.map(({ why }) => why) : parsed.errors.map(({ error }) => error)
-    return this.table?.messages ?? remarks.map(({ key, params }) => t(key, params))
+  /** Returns the explanation of each doubt or error. Those of a table come first, and the server has translated them. */
+  private translateRemarks(remarks: readonly FieldError[], isOfText = true): string[] {
+    const translated = (isOfText && this.table?.messages) || []
+    return remarks.map(({ key, params }, index) => translated[index] ?? t(key, params))
   }
 
-  private createContent(parsed: QuickEntryParseResult): Element[] {
-    const messages = this.translateRemarks(parsed)
+  private createContent(
+    parsed: QuickEntryParseResult | undefined,
+    reading: Reading,
+    choices: ReadonlyMap<LineRemark, Choice>
+  ): Element[] {
+    const { shown } = this.recipes
     const chooser = this.table ? Array.from(parseHtmlPage(this.table.chooserHtml).body.children) : []
     const list = createElement('ul', 'choices')
     list.setAttribute('role', 'list')
-    if (!parsed.ok) {
-      list.append(...createErrorRows(parsed.errors, messages, splitLines(this.field.value)))
-      return [...chooser, list]
+    if (parsed?.ok === false) {
+      const problems = this.translateRemarks(parsed.errors.map(({ error }) => error))
+      list.append(...createErrorRows(parsed.errors, problems, splitLines(this.field.value)))
     }
-    const { reading, choices } = applyChoices(parsed, this.chosenByKey)
-    list.append(...createPreviewRows(reading, this.items, messages, findServings(this.field.value), choices))
-    const generalDoubts = parsed.doubts.flatMap((doubt, index) =>
+    const messages = this.translateRemarks(
+      reading.doubts.map(({ why }) => why),
+      parsed?.ok
+    )
+    list.append(...createPreviewRows(reading, this.items, messages, shown.flatMap(createRecipeRows), choices))
+    const generalDoubts = reading.doubts.flatMap((doubt, index) =>
       findDoubtLine(doubt) === undefined ? createElement('p', 'note', messages[index]) : []
     )
-    return [...generalDoubts, ...chooser, list]
+    const mayBeDish = shown.length === 0 && this.items.length > 1 && !this.table?.chooserHtml
+    return [
+      ...generalDoubts,
+      ...chooser,
+      list,
+      ...(mayBeDish ? [createOwnDishButton()] : shown.flatMap(createKeepControls))
+    ]
   }
 
   /** Leaves unchanged content alone, or a tap in progress would be lost, and otherwise keeps the focus in place. */
@@ -217,7 +262,8 @@ class EntryPreview extends HTMLElement {
   private showSelection(): void {
     const { items, checkedEntries } = this
     const count = checkedEntries.length
-    for (const box of this.querySelectorAll('input')) box.checked = !this.uncheckedKeys.has(box.value)
+    for (const box of this.querySelectorAll<HTMLInputElement>('li input'))
+      box.checked = !this.uncheckedKeys.has(box.value)
     this.toggleButton.hidden = items.length < 2
     this.addButton.hidden = count === 0
     setElementTextIfChanged(this.toggleButton, t(count < items.length ? 'preview.js.all' : 'preview.js.none'))
@@ -231,18 +277,25 @@ class EntryPreview extends HTMLElement {
     if (!this.content.hasChildNodes()) return [t(this.isWaiting ? 'preview.js.reading' : 'preview.js.later')]
     const remarkCount = this.querySelectorAll('.note').length
     return [
-      this.querySelector('.servings bdi')?.textContent ?? '',
+      ...Array.from(this.querySelectorAll('.servings .count'), count => count.textContent ?? ''),
       items.length > 0 ? t('list.js.lines', { count: checkedEntries.length }) : '',
       findCurrencyError(checkedEntries) ?? formatTotalOfLines(checkedEntries),
       remarkCount > 0 ? t('preview.js.doubts', { count: remarkCount }) : ''
     ]
   }
 
+  private findRecipe({ dataset }: HTMLElement): PreviewRecipe | undefined {
+    return this.recipes.shown.find(({ key }) => key === dataset.key)
+  }
+
   private readonly onChange = ({ target }: Event): void => {
-    const { checked, value } = target as HTMLInputElement
-    if (checked) this.uncheckedKeys.delete(value)
+    const input = target as HTMLInputElement
+    const { checked, value, name } = input
+    const settings = this.findRecipe(input)?.settings
+    if (settings) Object.assign(settings, name === 'keep' ? { keeps: checked } : { name: value })
+    else if (checked) this.uncheckedKeys.delete(value)
     else this.uncheckedKeys.add(value)
-    this.showSelection()
+    this.render()
   }
 
   private readonly onKeyDown = (event: KeyboardEvent): void => {
@@ -255,8 +308,18 @@ class EntryPreview extends HTMLElement {
     const button = (target as Element).closest('button')
     if (button?.name === 'toggle') this.toggleAll()
     else if (button?.name === 'choice') this.toggleChoice(button.dataset.key ?? '', button.value)
-    else if (button?.name === 'servings') this.scaleTo(Number(button.value))
-    else if (button?.name === 'do') {
+    else if (button?.name === 'servings') {
+      Object.assign(this.findRecipe(button)?.settings ?? {}, { chosenServings: Number(button.value) })
+      this.render()
+    } else if (button?.name === 'dish') {
+      this.recipes.isOwnDish = true
+      this.render()
+      this.querySelector<HTMLElement>('[name="title"]')?.focus()
+    } else if (button?.name === 'close') {
+      this.recipes.close(button.dataset.key ?? '')
+      this.onInput()
+      ;(this.querySelector('h2') ?? document.querySelector<HTMLElement>('.open-tiles'))?.focus()
+    } else if (button?.name === 'do') {
       // The button will be hidden in its closed column.
       button.closest('details')?.querySelector('summary')?.focus()
       void this.askServer(button.value)
@@ -265,21 +328,8 @@ class EntryPreview extends HTMLElement {
 
   private toggleAll(): void {
     if (this.checkedEntries.length < this.items.length) this.uncheckedKeys.clear()
-    else for (const { key } of this.items) this.uncheckedKeys.add(key)
-    this.showSelection()
-  }
-
-  private scaleTo(servings: number): void {
-    const { field, items, originals, uncheckedKeys } = this
-    const scaled = changeServings({ text: field.value, originals }, servings, getPageLanguage())
-    if (!scaled) return
-    // A name changes with a measure in it, such as `water (240 ml)`, so the checkboxes are kept by position.
-    const wasUnchecked = items.map(({ key }) => uncheckedKeys.delete(key))
-    this.originals = scaled.originals
-    field.value = scaled.text
-    field.dispatchEvent(new Event('input'))
-    for (const [index, { key }] of this.items.entries()) if (wasUnchecked[index]) uncheckedKeys.add(key)
-    this.showSelection()
+    else for (const { entry } of this.items) this.uncheckedKeys.add(entry.key)
+    this.render()
   }
 
   private toggleChoice(key: string, option: string): void {

@@ -54,7 +54,12 @@ export function applyKnownNames(parsed: QuickEntryParseResult): QuickEntryParseR
 export function readEntryText(text: string): QuickEntryParseResult {
   const shops = [...readShopsOnPage(), ...knownToAccount.shops]
   const expectedCurrency = readExpectedCurrency(querySelectorOrThrow(document, 'item-list'))
-  const parsed = parseQuickEntryText(text, { shops, aisleNames: readAisleNames(), expectedCurrency })
+  const parsed = parseQuickEntryText(text, {
+    shops,
+    aisleNames: readAisleNames(),
+    expectedCurrency,
+    language: getPageLanguage()
+  })
   const known = applyKnownNames(parsed)
   if (!parsed.ok || !known.ok) return parsed
   return { ...known, doubts: dropSettledPriceDoubts(parsed, knownToAccount.priceBases, known.entries).doubts }

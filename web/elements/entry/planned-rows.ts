@@ -10,16 +10,17 @@ import { toDistinctFormKey } from '../../../src/lists/names/distinct-forms.ts'
 import { NO_PRICE, NO_SHELF_PRICE, normalizePrice } from '../../../src/lists/prices/conversion.ts'
 import type { PriceBasisFinder } from '../../../src/lists/prices/pack-price.ts'
 import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
+import type { IngredientFields } from '../../../src/lists/recipes/adding.ts'
 import type { ExpectedResult } from '../../outbox/entry.ts'
 import { getPageLanguage, t } from '../../shared/texts.ts'
 import { readDisplayedItem } from '../list/item-rows.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'
 import { knownToAccount } from './known-to-account.ts'
 
-type EnteredItem = Pick<ParsedLine, 'name' | 'thousandths' | 'unit' | 'shop'> & Partial<ParsedLine>
+type EnteredItem = Pick<ParsedLine, 'name' | 'thousandths' | 'unit' | 'shop'> & Partial<ParsedLine> & IngredientFields
 type ListedRow = MergeableItem & { id: string }
 /** `remark` tells the user what the item has to do with the listed rows. It is empty for a new product. */
-type PlannedItem = MergeTarget<MergeableItem, ListedRow> & { remark: string }
+export type PlannedItem = MergeTarget<MergeableItem, ListedRow> & { line: MergeLine; remark: string }
 
 const DEFAULTS = { thousandths: QUANTITY_SCALE, note: '', doneAt: null, ...NO_PRICE, ...NO_SHELF_PRICE }
 
@@ -37,7 +38,7 @@ export function readListedRows(offPage: PreviewResponse['listed'] = []): ListedR
 const findPriceBasis: PriceBasisFinder = ({ name, unit }) =>
   knownToAccount.priceBases.find(choice => choice.name === name && areUnitsRelated(choice.unit, unit))?.basis
 
-function describe({ row, isDuplicate, otherShop }: Omit<PlannedItem, 'remark'>, line: MergeLine): string {
+function describe({ row, isDuplicate, otherShop }: MergeTarget<MergeableItem, ListedRow>, line: MergeLine): string {
   if (otherShop) return t('list.js.alsoListed', { shop: otherShop })
   const hasAmount = line.isCounted || hasStatedAmount(line.content)
   if (isDuplicate && hasAmount && !areUnitsRelated(row.content.unit, line.content.unit)) return t('list.js.noRoom')
@@ -52,7 +53,9 @@ export function planItems(items: readonly EnteredItem[], listed: readonly Listed
     content: normalizePrice({ ...DEFAULTS, ...item, doneAt: item.done ? 1 : null }),
     viewedShop: item.shop ? undefined : viewedShop,
     isCounted: item.explicit?.quantity,
-    isBasisAssumed: item.isBasisAssumed
+    isBasisAssumed: item.isBasisAssumed,
+    isIngredient: item.isIngredient,
+    addsUp: item.addsUp
   }))
   const rows = listed.map(item => ({ item, content: item }))
   const targets = findMergeTargets<MergeableItem, ListedRow>(rows, lines, {
@@ -60,12 +63,16 @@ export function planItems(items: readonly EnteredItem[], listed: readonly Listed
     merge: (row, line) => mergeIntoOneRow(row, line, { language: getPageLanguage(), findPriceBasis }),
     keepsOneRow: true
   })
-  return targets.map((target, index) => ({ ...target, remark: describe(target, lines[index] as MergeLine) }))
+  return targets.map((target, index) => {
+    const line = lines[index] as MergeLine
+    return { ...target, line, remark: describe(target, line) }
+  })
 }
 
 function toRowState(item: MergeableItem): ExpectedResult['after'] {
-  const { name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit, doneAt } = item
-  return { name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit, isTicked: doneAt !== null }
+  const { name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit, recipes, doneAt } = item
+  const prices = { price, pricePer, shelfPrice, shelfUnit }
+  return { name, thousandths, unit, shop, note, ...prices, recipes, isTicked: doneAt !== null }
 }
 
 /** Returns what the list shows for each item until the server has responded. */

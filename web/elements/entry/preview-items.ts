@@ -3,14 +3,18 @@
 import type { PreviewResponse } from '../../../src/lists/items/preview-format.ts'
 import { toDistinctFormKey } from '../../../src/lists/names/distinct-forms.ts'
 import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
+import { describeSum, type IngredientFields } from '../../../src/lists/recipes/adding.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
+import { getPageLanguage, t } from '../../shared/texts.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'
-import { planItems, readListedRows } from './planned-rows.ts'
+import { type PlannedItem, planItems, readListedRows } from './planned-rows.ts'
+import { translateRecipeText } from './recipe-texts.ts'
+
+/** `key` identifies the item while the text around it is edited. */
+export type PreviewEntry = ParsedLine & IngredientFields & { key: string }
 
 export interface PreviewItem {
-  entry: ParsedLine
-  /** Identifies the item while the text around it is edited. */
-  key: string
+  entry: PreviewEntry
   /** The shop that it will have, which the text need not name. */
   shop: string
   /** What it has to do with the listed rows, if anything. */
@@ -20,15 +24,41 @@ export interface PreviewItem {
 /** What only the server knows. Here, `listed` has only the items without a row on this page. */
 export type OffPageItems = Pick<PreviewResponse, 'listed' | 'remembered'>
 
-export function toPreviewItems(entries: readonly ParsedLine[], { listed, remembered }: OffPageItems): PreviewItem[] {
-  const usualShops = new Map(remembered.map(({ name, shop }) => [toDistinctFormKey(name), shop]))
+export function withKeys(
+  entries: readonly ParsedLine[],
+  findKey: (line: number) => string | undefined
+): PreviewEntry[] {
   const counts = new Map<string, number>()
-  return planItems(entries, readListedRows(listed)).map(({ row, remark }, index) => {
-    const entry = entries[index] as ParsedLine
+  return entries.map(entry => {
     const name = foldCaseAndAccents(entry.name)
     const count = (counts.get(name) ?? 0) + 1
     counts.set(name, count)
+    return { ...entry, key: findKey(entry.line) ?? `${count} ${name}` }
+  })
+}
+
+/** An ingredient that is left out counts towards no sum. */
+export function toPreviewItems(
+  entries: readonly PreviewEntry[],
+  uncheckedKeys: ReadonlySet<string>,
+  { listed, remembered }: OffPageItems
+): PreviewItem[] {
+  const usualShops = new Map(remembered.map(({ name, shop }) => [toDistinctFormKey(name), shop]))
+  const rows = readListedRows(listed)
+  const isLeftOut = ({ key, isIngredient }: PreviewEntry) => isIngredient === true && uncheckedKeys.has(key)
+  const added = planItems(
+    entries.filter(entry => !isLeftOut(entry)),
+    rows
+  )
+  const remaining = [...added]
+  const leftOut = planItems(entries.filter(isLeftOut), rows)
+  return entries.map(entry => {
+    const planned = (isLeftOut(entry) ? leftOut : remaining).shift() as PlannedItem
+    const { row } = planned
     const usualShop = !row.item && readViewedShop() === undefined && usualShops.get(toDistinctFormKey(entry.name))
-    return { entry, key: `${count} ${name}`, shop: row.content.shop || usualShop || '', remark }
+    const shop = row.content.shop || usualShop || ''
+    if (isLeftOut(entry)) return { entry, shop, remark: row.item?.doneAt === null ? t('preview.js.listed') : '' }
+    const sum = describeSum(planned.line, planned, added, getPageLanguage())
+    return { entry, shop, remark: sum ? translateRecipeText(sum.key, sum.params) : planned.remark }
   })
 }

@@ -4,7 +4,6 @@ import { formatItemQuantityLabel } from '../../../src/lists/amounts/quantity.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../src/lists/prices/labels.ts'
 import type { QuickEntryLineError, QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
 import type { LineRemark, OutlineLine } from '../../../src/lists/quick-entry/remarks.ts'
-import { MAX_SERVINGS, type Servings } from '../../../src/lists/quick-entry/servings.ts'
 import { createElement } from '../../shared/dom.ts'
 import { type MessageKey, t } from '../../shared/texts.ts'
 import { createPriceFormat } from '../list/price-rows.ts'
@@ -12,6 +11,12 @@ import { isShownAtEntryField } from './entry-error.ts'
 import type { Choice, ChoiceOption } from './preview-choices.ts'
 import type { PreviewItem } from './preview-items.ts'
 import { getCurrencyOfLines } from './price-preview.ts'
+
+export interface PreviewRow {
+  line: number
+  text: string
+  row: HTMLElement
+}
 
 const MAX_QUOTED_LENGTH = 80
 
@@ -36,20 +41,24 @@ const OPTION_TEXTS: Record<ChoiceOption, MessageKey> = {
 export const findDoubtLine = ({ line, why }: LineRemark): number | undefined =>
   why.key === 'import.layout' ? undefined : line
 
-function createUserText(text: string, className = ''): HTMLElement {
+export function createUserText(text: string, className = ''): HTMLElement {
   const element = createElement('bdi', className, text)
   element.setAttribute('translate', 'no')
   return element
 }
 
 /** Creates an element with the given children, and spaces between them for screen readers. */
-function createParent(tag: 'li' | 'label' | 'span', className: string, ...children: (Element | '' | false)[]) {
+export function createParent(
+  tag: 'li' | 'label' | 'span',
+  className: string,
+  ...children: (Element | '' | false)[]
+): HTMLElement {
   const parent = createElement(tag, className)
   for (const child of children) if (child) parent.append(child, ' ')
   return parent
 }
 
-function createItemRow({ entry, key, shop, remark }: PreviewItem, format: PriceFormat): HTMLElement {
+function createItemRow({ entry, shop, remark }: PreviewItem, format: PriceFormat): HTMLElement {
   const amount = formatItemQuantityLabel(entry.thousandths, entry.unit, format.language)
   const price = formatItemPriceLabel({ price: null, pricePer: null, ...entry }, format)
   const details = [...entry.note.split('\n'), shop && `@${shop}`, price].filter(Boolean).join(' · ')
@@ -62,7 +71,7 @@ function createItemRow({ entry, key, shop, remark }: PreviewItem, format: PriceF
     entry.done && createElement('small', '', t('list.basket')),
     details && createUserText(details, 'hint')
   )
-  const box = Object.assign(createElement('input'), { type: 'checkbox', value: key })
+  const box = Object.assign(createElement('input'), { type: 'checkbox', value: entry.key })
   return createParent('li', '', createParent('label', '', box, text))
 }
 
@@ -84,41 +93,32 @@ function createChoiceButtons({ key, options, chosen }: Choice, subject: string):
   return createParent('span', 'readings', ...buttons)
 }
 
-function createServingsRow({ count, before, after }: Servings, text: string): HTMLElement {
-  const createButton = (sign: string, label: string, next: number) => {
-    const value = String(Math.min(Math.max(next, 1), MAX_SERVINGS))
-    const button = Object.assign(createElement('button', 'second', sign), { name: 'servings', value })
-    button.setAttribute('aria-label', `${label}: ${before}${value}${after}`)
-    return button
-  }
-  const buttons = [createButton('−', t('list.less'), count - 1), createButton('+', t('list.more'), count + 1)]
-  return createParent('li', 'servings', createUserText(text), ...buttons)
-}
-
 /**
  * Creates a row for each item, heading and left-out line, in the order of the text. A doubt stands in a row of its
  * line; those without a line are left to the caller.
  * @param messages the explanation of each doubt
+ * @param recipeRows stand in place of a left-out line
  */
 export function createPreviewRows(
   { entries, outline, doubts, ignored }: QuickEntryParseResult & { ok: true },
   items: readonly PreviewItem[],
   messages: readonly string[],
-  servings: Servings | undefined,
+  recipeRows: readonly PreviewRow[],
   choices: ReadonlyMap<LineRemark, Choice>
 ): HTMLElement[] {
   const format = createPriceFormat(getCurrencyOfLines(entries))
   const isUnused = ({ kind, text, line }: OutlineLine) =>
     (kind === 'shop' || kind === 'label') && ignored.includes(text) && !doubts.some(doubt => doubt.line === line)
-  const rows = [
-    ...outline.map(heading => ({
-      line: heading.line,
-      text: heading.text,
-      row:
-        heading.line === servings?.line
-          ? createServingsRow(servings, heading.text)
-          : createOutlineRow(isUnused(heading) ? { ...heading, kind: 'aside' } : heading)
-    })),
+  const isReplaced = ({ kind, line }: OutlineLine) => kind === 'aside' && recipeRows.some(row => row.line === line)
+  const rows: PreviewRow[] = [
+    ...outline
+      .filter(heading => !isReplaced(heading))
+      .map(heading => ({
+        line: heading.line,
+        text: heading.text,
+        row: createOutlineRow(isUnused(heading) ? { ...heading, kind: 'aside' } : heading)
+      })),
+    ...recipeRows,
     ...items.map(item => ({ line: item.entry.line, text: item.entry.name, row: createItemRow(item, format) }))
   ]
   for (const [index, remark] of doubts.entries()) {

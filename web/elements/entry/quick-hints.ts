@@ -2,6 +2,8 @@ import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../../src/lists/amou
 import { hasBasisChoice } from '../../../src/lists/prices/basis.ts'
 import { formatItemAsQuickEntry } from '../../../src/lists/quick-entry/format.ts'
 import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
+import type { KeptRecipe } from '../../../src/lists/recipes/recipe.ts'
+import { findRecipeLink } from '../../../src/shared/share-target.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import { type EnteredNameAndAmount, listExpectedRemarks } from '../../outbox/entry.ts'
 import { readAccountIdFromPage } from '../../shared/account.ts'
@@ -9,12 +11,14 @@ import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../.
 import { fetchOwnAppResponse, parseOwnAppJsonResponse } from '../../shared/request.ts'
 import { getPageLanguage, t } from '../../shared/texts.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'
+import { findCachedRecipes } from './cached-recipes.ts'
 import { isShownAtEntryField, onEntryErrorChange } from './entry-error.ts'
 import { needsPreview } from './entry-preview.ts'
 import { readEntryText, toOptimisticRows } from './entry-reading.ts'
 import { knownToAccount } from './known-to-account.ts'
 import { fetchPriceBases } from './preview-request.ts'
 import { findPriceError, formatTotalOfLines } from './price-preview.ts'
+import { translateRecipeText } from './recipe-texts.ts'
 
 const DEBOUNCE_MS = 120
 const TIMEOUT_MS = 3_000
@@ -25,6 +29,18 @@ interface Suggestion {
   shop: string
   quantity: number
   unit: string
+}
+
+interface SuggestionResponse {
+  suggestions?: Suggestion[]
+  completions?: string[]
+  recipes?: KeptRecipe[]
+}
+
+/** Finds the recipes with a word in their title that begins with the text. */
+async function suggestCachedRecipes(text: string): Promise<KeptRecipe[]> {
+  const isMatch = ({ title }: KeptRecipe) => ` ${foldCaseAndAccents(title)}`.includes(` ${foldCaseAndAccents(text)}`)
+  return (await findCachedRecipes()).filter(isMatch).slice(0, MAX_SUGGESTIONS)
 }
 
 /** Formats an item with its note: on one line if that is read back the same, and otherwise with the note below it. */
@@ -149,15 +165,17 @@ class QuickHints extends HTMLElement {
     const url = `${this.getAttribute('src')}?q=${encodeURIComponent(entry.name)}`
     const headers = { accept: 'application/json', 'x-account': readAccountIdFromPage() }
     const response = await fetchOwnAppResponse(url, { headers, timeoutMs: TIMEOUT_MS })
+    const json = response ? parseOwnAppJsonResponse(response) : { recipes: await suggestCachedRecipes(entry.name) }
     if (ownRequestId !== this.requestId) return
-    const json = response ? parseOwnAppJsonResponse(response) : {}
-    const { suggestions = [], completions = [] } = json as { suggestions?: Suggestion[]; completions?: string[] }
+    const { suggestions = [], completions = [], recipes = [] } = json as SuggestionResponse
     for (const { name } of suggestions) knownToAccount.names.add(foldCaseAndAccents(name))
     const fromLexicon = completions.flatMap(name =>
       name === entry.name.toLowerCase() ? [] : { name, shop: '', quantity: 1, unit: '' }
     )
-    const found = [...suggestions, ...fromLexicon].slice(0, MAX_SUGGESTIONS)
+    const found = [...suggestions, ...fromLexicon].slice(0, MAX_SUGGESTIONS - recipes.length)
     const chips = found.map(suggestion => this.createChip(suggestion, entry, parsed.ok ? (parsed.texts[0] ?? '') : ''))
+    // A recipe comes after the products that the user buys, and before those of the lexicon.
+    chips.splice(suggestions.length, 0, ...recipes.map(recipe => this.createRecipeChip(recipe)))
     const list = createElement('ul', 'chips')
     list.setAttribute('role', 'list')
     list.setAttribute('translate', 'no')
@@ -186,6 +204,19 @@ class QuickHints extends HTMLElement {
     button.value = formatItemWithNote(item)
     const details = [amount, shop].filter(Boolean).join(' · ')
     if (details) button.append(' ', createElement('small', '', details))
+    const row = createElement('li')
+    row.append(button)
+    return row
+  }
+
+  private createRecipeChip(recipe: KeptRecipe): HTMLLIElement {
+    const button = createNonSubmitButton('chip', recipe.title, () => {
+      this.input.value = findRecipeLink(this.input.value)?.otherText ?? ''
+      this.input.dispatchEvent(new Event('input'))
+      this.clear()
+      document.querySelector('entry-preview')?.openRecipe(recipe)
+    })
+    button.append(' ', createElement('small', '', translateRecipeText('recipe.untitled')))
     const row = createElement('li')
     row.append(button)
     return row

@@ -1,20 +1,24 @@
-import { recipeTexts as en } from '../../../src/i18n/en/recipes.ts'
-import { recipeTexts as es } from '../../../src/i18n/es/recipes.ts'
-import { recipeTexts as pt } from '../../../src/i18n/pt/recipes.ts'
-import { findRecipeLink } from '../../../src/shared/share-target.ts'
+import { type OpenedRecipe, toLinkKey } from '../../../src/lists/recipes/recipe.ts'
+import { dropSharedTitle, findRecipeLink } from '../../../src/shared/share-target.ts'
 import { fetchAccountJson } from '../../shared/account-request.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow, updateAttribute } from '../../shared/dom.ts'
-import { getPageLanguage } from '../../shared/texts.ts'
+import { findCachedRecipes } from './cached-recipes.ts'
+import { translateRecipeText as translate } from './recipe-texts.ts'
 
 /** Longer than the server's deadline for a page (DB_REQUEST_MS, at most a minute), so that its message arrives. */
 const TIMEOUT_MS = 70_000
 
-/** These texts come with this script, because a first visit has no room for them. */
-const texts = { pt, en, es }[getPageLanguage()] as Record<keyof typeof pt, string>
+/** A server of release 1.2 sends the recipe only as `text`, together with what was beside its link. */
+interface LinkResponse {
+  recipe?: OpenedRecipe
+  otherText?: string
+  text?: string
+  message?: string
+}
 
-/** Offers to replace a link in the quick-entry field with its recipe, which the preview then shows. */
+/** Offers to take a link out of the quick-entry field, and to open its recipe in the preview. */
 class RecipeLink extends HTMLElement {
-  private readonly button = createNonSubmitButton('wide', texts['recipe.get'], () => void this.read())
+  private readonly button = createNonSubmitButton('wide', translate('recipe.get'), () => void this.read())
   private readonly status = createElement('div')
   private requestId = 0
 
@@ -39,8 +43,8 @@ class RecipeLink extends HTMLElement {
 
   private showProgress(isWaiting: boolean): void {
     updateAttribute(this.button, 'aria-disabled', isWaiting ? 'true' : null)
-    this.button.textContent = texts[isWaiting ? 'recipe.reading' : 'recipe.get']
-    if (isWaiting) this.report('unseen', texts['recipe.reading'])
+    this.button.textContent = translate(isWaiting ? 'recipe.reading' : 'recipe.get')
+    if (isWaiting) this.report('unseen', translate('recipe.reading'))
     else this.status.replaceChildren()
   }
 
@@ -48,23 +52,39 @@ class RecipeLink extends HTMLElement {
     this.status.replaceChildren(createElement('p', className, message))
   }
 
+  /** Finds the link among the recipes that the list kept when it was last online. */
+  private async findKept(entry: string): Promise<LinkResponse> {
+    const { url = '', otherText = '' } = findRecipeLink(entry) ?? {}
+    const recipe = (await findCachedRecipes()).find(kept => kept.url && toLinkKey(kept.url) === toLinkKey(url))
+    const message = translate(navigator.onLine ? 'recipe.noResponse' : 'recipe.offline')
+    return recipe ? { recipe, otherText: dropSharedTitle(otherText, recipe.title) } : { message }
+  }
+
   private async read(): Promise<void> {
     if (this.button.hasAttribute('aria-disabled')) return
-    if (!navigator.onLine) return this.report('wrong', texts['recipe.offline'])
     const { field, requestId } = this
     const entry = field.value
     this.showProgress(true)
     const url = `${document.querySelector('item-list')?.getAttribute('base')}/receita`
-    const { text, message = texts['recipe.noResponse'] } = await fetchAccountJson(url, TIMEOUT_MS, { entry })
+    const response: LinkResponse = navigator.onLine ? await fetchAccountJson(url, TIMEOUT_MS, { entry }) : {}
+    const {
+      recipe,
+      otherText,
+      text,
+      message = ''
+    } = (response.text ?? response.message) ? response : await this.findKept(entry)
     if (requestId !== this.requestId) return
     this.showProgress(false)
-    if (typeof text !== 'string') return this.report('wrong', String(message))
+    const newText = otherText ?? text
+    if (newText === undefined) return this.report('wrong', message)
     const hadFocus = document.activeElement === this.button
-    field.value = text
+    const preview = document.querySelector('entry-preview')
+    field.value = newText
     field.dispatchEvent(new Event('input'))
-    this.report('unseen', texts['recipe.ready'])
+    if (recipe) preview?.openRecipe(recipe, false)
+    this.report('unseen', translate('recipe.ready'))
     // The button is gone, and the field would open a phone's keyboard over the preview.
-    if (hadFocus) document.querySelector<HTMLElement>('entry-preview h2')?.focus()
+    if (hadFocus) preview?.querySelector('h2')?.focus()
   }
 }
 

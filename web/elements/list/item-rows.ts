@@ -1,9 +1,10 @@
 // Reads and changes the rows that views/partials/rows.njk renders.
 
 import { formatItemQuantityLabel } from '../../../src/lists/amounts/quantity.ts'
+import { formatRecipeTitles } from '../../../src/lists/recipes/marks.ts'
 import type { ItemRowTargetState } from '../../outbox/entry.ts'
 import { parseQuantityLabel } from '../../outbox/optimistic-row-states.ts'
-import { createElement } from '../../shared/dom.ts'
+import { createElement, updateAttribute } from '../../shared/dom.ts'
 import { getPageLanguage, t } from '../../shared/texts.ts'
 
 /** The classes of a row's parts. They cannot change: during an upgrade, scripts of one release get rows from another. */
@@ -68,6 +69,7 @@ export const readDisplayedItem = (row: Element): DisplayedItem => ({
   shelfPrice: readNumberAttribute(row, 'data-shelf-price'),
   // Importing `DEFAULT_SHELF_UNIT` would add its module to the script of a first visit.
   shelfUnit: row.getAttribute('data-shelf-unit') ?? 'kg',
+  recipes: row.getAttribute('data-recipes') ?? '',
   isTicked: findItemRowCheckbox(row)?.checked ?? false
 })
 
@@ -80,6 +82,13 @@ export function setDisplayedNote(row: Element, note: string): void {
     findRowDetails(row)?.remove()
     if (note) row.querySelector('label')?.append(createElement('span', ITEM_ROW_CSS_CLASSES.details, note))
   } else row.setAttribute('data-note', note)
+}
+
+export function setDisplayedRecipes(row: Element, mark: string): void {
+  const titles = formatRecipeTitles(mark)
+  updateAttribute(row, 'data-recipes', mark || null)
+  row.querySelector('.for')?.remove()
+  if (titles) row.querySelector('label')?.append(createElement('span', 'for', t('list.js.forRecipes', { titles })))
 }
 
 export function setDisplayedQuantity(row: Element, thousandths: number, unit = readDisplayedQuantity(row).unit): void {

@@ -21,6 +21,7 @@ import {
   readItemNameFromRow,
   setDisplayedNote,
   setDisplayedQuantity,
+  setDisplayedRecipes,
   toggleRowDeletedStyle
 } from './item-rows.ts'
 import { countItemsLeft } from './items-left.ts'
@@ -62,6 +63,7 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
     if (thousandths !== undefined || name !== undefined)
       setDisplayedQuantity(row, thousandths ?? readDisplayedQuantity(row).thousandths, unit)
     if (note !== undefined) setDisplayedNote(row, note)
+    if (effect.recipes !== undefined) setDisplayedRecipes(row, effect.recipes)
     updateAttribute(row, 'data-shops', shop)
     updateAttribute(row, 'data-aisle', aisle)
     // `<price-sum>` writes the price's text.

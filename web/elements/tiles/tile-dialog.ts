@@ -6,8 +6,9 @@ import { createElement, querySelectorOrThrow, setElementTextIfChanged, updateAtt
 import { showModal } from '../../shared/modal.ts'
 import type { MessageKey } from '../../shared/texts.ts'
 import type { ItemListElement } from '../list/item-list.ts'
+import type { TileSheetCopy } from './sheet-copy.ts'
 import type { TileAdditions } from './tile-additions.ts'
-import type { TileSheetCopy, TileSheetSource } from './tile-sheet-source.ts'
+import type { TileSheetSource } from './tile-sheet-source.ts'
 import { enhanceTripPreview, readTripFields } from './trip-preview.ts'
 
 /** A section is the current one from this distance below the top. */
@@ -117,8 +118,14 @@ export class TileDialog {
   }
 
   private onClick(event: MouseEvent): void {
-    const control = (event.target as Element).closest('.tile, .tile-done, .tile-note, a[href^="#"]')
+    const control = (event.target as Element).closest<HTMLElement>(
+      '.tile, .tile-done, .tile-note, .recipe-tile, a[href^="#"]'
+    )
     if (!control) return
+    if (control.matches('.recipe-tile')) {
+      this.openRecipe(event, control)
+      return
+    }
     if (control.matches('.tile-note')) {
       this.requireConnection(event)
       return
@@ -127,6 +134,14 @@ export class TileDialog {
     if (control.matches('.tile')) void this.toggle(control as HTMLButtonElement)
     else if (control.matches('.tile-done')) this.close()
     else this.goToSection(control as HTMLAnchorElement)
+  }
+
+  /** The main script of an earlier release does not cancel the event, and the link is then followed. */
+  private openRecipe(click: Event, tile: HTMLElement): void {
+    const event = new CustomEvent('open-recipe', { cancelable: true, detail: JSON.parse(tile.dataset.recipe ?? '') })
+    if (document.dispatchEvent(event)) return
+    click.preventDefault()
+    this.close()
   }
 
   private onSubmit(event: Event): void {

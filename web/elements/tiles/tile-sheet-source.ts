@@ -1,29 +1,24 @@
 // Fetches a list's sheet of tiles, and holds a copy of it. The service worker caches what is fetched here.
 
-import { readAccountIdFromPage } from '../../shared/account.ts'
 import { withDeadline } from '../../shared/deadline.ts'
-import { createElement, parseHtmlPage } from '../../shared/dom.ts'
+import { createElement } from '../../shared/dom.ts'
 import { fetchOwnAppResponse, sleep } from '../../shared/request.ts'
 import type { ItemListElement } from '../list/item-list.ts'
 import { readListVersion } from '../list/item-rows.ts'
+import { findCachedSheet, parseSheetCopy, type TileSheetCopy } from './sheet-copy.ts'
 
 const TIMEOUT_MS = 10_000
 /** How long an outdated copy waits for the network before it is shown. */
 const FRESH_COPY_WAIT_MS = 300
-const CACHE_TIMEOUT_MS = 1_000
 /** The copy is refreshed once the list has not changed for this long, so that a trip's ticks cause few requests. */
 const QUIET_MS = 30_000
 
-export interface TileSheetCopy {
-  /** The element `#tiles`, to be cloned. */
-  sheet: HTMLElement
-  /** The list's version when the sheet was rendered. */
-  version: number
-  stylesheetUrl: string
-  texts: Partial<Record<string, string>>
-}
-
 const hasBasket = (list: Element): boolean => list.querySelector('input[name="done"]:checked') !== null
+
+/** Returns a number that grows when a recipe is added. Only the server's rows count, because only it keeps a recipe. */
+const measureRecipeMarks = (list: Element): number =>
+  Array.from(list.querySelectorAll('[id^="item-"][data-recipes]'), row => row.getAttribute('data-recipes')).join()
+    .length
 
 /** Adds a stylesheet to the page. Returns false if it cannot be loaded. */
 async function loadStylesheet(href: string): Promise<boolean> {
@@ -45,11 +40,15 @@ export class TileSheetSource {
   private fetching: Promise<void> | undefined
   private timer?: number
   private hadBasket: boolean
+  private recipeMarks: number
+  /** Stays set until the next request, so that a further change does not put it off. */
+  private isUrgent = false
 
   constructor(list: ItemListElement, path: string) {
     this.list = list
     this.path = path
     this.hadBasket = hasBasket(list)
+    this.recipeMarks = measureRecipeMarks(list)
     list.addEventListener('items-changed', () => this.scheduleRefresh())
   }
 
@@ -62,7 +61,7 @@ export class TileSheetSource {
     const refreshing = this.refresh()
     if (!this.isFresh) {
       const [cached] = await Promise.all([
-        this.copy ?? this.findCached(),
+        this.copy ?? findCachedSheet(this.list, this.path),
         Promise.race([refreshing, sleep(FRESH_COPY_WAIT_MS)])
       ])
       if (!cached) await refreshing
@@ -84,34 +83,12 @@ export class TileSheetSource {
   }
 
   private async fetchCopy(): Promise<void> {
+    this.isUrgent = false
     // With `purpose`, the server leaves a flash message for the next page.
     const headers = { accept: 'text/html', purpose: 'prefetch' }
     const response = await fetchOwnAppResponse(this.path, { headers, timeoutMs: TIMEOUT_MS })
-    this.copy = (response?.ok && this.parse(response.text)) || this.copy
+    this.copy = (response?.ok && parseSheetCopy(this.list, response.text)) || this.copy
     this.fetching = undefined
-  }
-
-  private async findCached(): Promise<TileSheetCopy | undefined> {
-    try {
-      const response = await withDeadline(caches.match(this.path, { ignoreVary: true }), CACHE_TIMEOUT_MS)
-      return response && this.parse(await response.text())
-    } catch {
-      // There are no caches on plain HTTP.
-      return undefined
-    }
-  }
-
-  /** Returns undefined for the login page, the page of an earlier release, and the sheet of another account or list. */
-  private parse(html: string): TileSheetCopy | undefined {
-    const page = parseHtmlPage(html)
-    const sheet = page.getElementById('tiles')
-    const stylesheetUrl = page.querySelector('link[href^="/static/tiles."]')?.getAttribute('href')
-    if (!sheet || !stylesheetUrl || page.body.dataset.user !== readAccountIdFromPage()) return undefined
-    // A first list has the id 0 until its first change.
-    const listIds = [Number(sheet.dataset.list), this.list.listId]
-    if (!listIds.includes(0) && listIds[0] !== listIds[1]) return undefined
-    const texts = JSON.parse(page.getElementById('texts')?.textContent ?? '{}') as TileSheetCopy['texts']
-    return { sheet, version: Number(sheet.dataset.version), stylesheetUrl, texts }
   }
 
   private scheduleRefresh(): void {
@@ -120,6 +97,9 @@ export class TileSheetSource {
     // A trip ends with an empty basket, and the next connection may be days away.
     const isTripOver = this.hadBasket && !hasBasket(this.list)
     this.hadBasket = hasBasket(this.list)
-    this.timer = setTimeout(() => void this.refresh(), isTripOver ? 0 : QUIET_MS)
+    const hasNewRecipe = measureRecipeMarks(this.list) > this.recipeMarks
+    this.recipeMarks = measureRecipeMarks(this.list)
+    this.isUrgent ||= isTripOver || hasNewRecipe
+    this.timer = setTimeout(() => void this.refresh(), this.isUrgent ? 0 : QUIET_MS)
   }
 }

@@ -1,7 +1,7 @@
 // The preview of "Same as last time" in the sheet of tiles.
 
 import { createElement, querySelectorOrThrow } from '../../shared/dom.ts'
-import type { TileSheetCopy } from './tile-sheet-source.ts'
+import type { TileSheetCopy } from './sheet-copy.ts'
 
 /** Adds a button that selects all items or none, and shows their number on the Add button. */
 export function enhanceTripPreview(preview: Element, { texts }: TileSheetCopy): void {

@@ -1,0 +1,179 @@
+// The recipes of a preview: those in its text, and those that were opened from a link, a tile or a suggestion. The text
+// stays as it was written, and servings always apply to the original amounts.
+
+import { MAX_KEPT_RECIPE_BYTES } from '../../../src/lists/limits.ts'
+import type { QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
+import { stripMarkup } from '../../../src/lists/quick-entry/markup.ts'
+import { isInRecipe, type TextRecipe } from '../../../src/lists/quick-entry/text-recipes.ts'
+import { toIngredientFields } from '../../../src/lists/recipes/adding.ts'
+import { readIngredients, toRecipe } from '../../../src/lists/recipes/ingredients.ts'
+import {
+  type ConfirmedRecipe,
+  findUncheckedIndexes,
+  measureIngredients,
+  type OpenedRecipe,
+  type Recipe
+} from '../../../src/lists/recipes/recipe.ts'
+import { listScalingDoubts, scaleIngredient } from '../../../src/lists/recipes/scaling.ts'
+import { getPageLanguage } from '../../shared/texts.ts'
+import type { PreviewEntry } from './preview-items.ts'
+
+type Reading = QuickEntryParseResult & { ok: true }
+
+/** What the user has set for a recipe. */
+interface RecipeSettings {
+  chosenServings: number | undefined
+  keeps: boolean
+  name: string
+}
+
+export interface PreviewRecipe extends TextRecipe {
+  /** Identifies the recipe while the text around it is edited. */
+  key: string
+  settings: RecipeSettings
+  /** Undefined for a recipe in the text. */
+  opened?: OpenedRecipe
+}
+
+/** The lines of each opened recipe are numbered from a multiple of this, so that they follow those of the text. */
+const LINES_PER_RECIPE = 1_000_000
+
+export const toOpenedLineKey = (line: number): string | undefined => (line >= LINES_PER_RECIPE ? `#${line}` : undefined)
+
+export const fitsList = ({ ingredients }: Recipe): boolean => measureIngredients(ingredients) <= MAX_KEPT_RECIPE_BYTES
+
+export class PreviewRecipes {
+  /** The recipes of the last reading. */
+  shown: PreviewRecipe[] = []
+  /** Set if the user has declared a text without any sign of a recipe to be one. */
+  isOwnDish = false
+  private opened: PreviewRecipe[] = []
+  private openedCount = 0
+  private readonly settingsByKey = new Map<string, RecipeSettings>()
+
+  get hasOpened(): boolean {
+    return this.opened.length > 0
+  }
+
+  /** Opens a recipe with last time's choices, unless it is open. Returns the keys of the ingredients to leave out. */
+  open(recipe: OpenedRecipe): string[] {
+    const { id, title, url, servings, chosenServings, ingredients } = recipe
+    if (this.opened.some(other => (id ? other.opened?.id === id : other.url === url))) return []
+    const firstLine = ++this.openedCount * LINES_PER_RECIPE
+    this.opened.push({
+      key: String(firstLine),
+      title,
+      url,
+      servings: servings ? { count: servings, line: firstLine, before: '', after: '' } : undefined,
+      firstLine,
+      lastLine: firstLine + ingredients.length,
+      settings: { chosenServings: chosenServings ?? undefined, keeps: title !== '' && fitsList(recipe), name: title },
+      opened: recipe
+    })
+    return Array.from(findUncheckedIndexes(recipe), index => toOpenedLineKey(firstLine + 1 + index) ?? '')
+  }
+
+  close(key: string): void {
+    this.opened = this.opened.filter(recipe => recipe.key !== key)
+  }
+
+  clear(): void {
+    this.opened = []
+    this.shown = []
+    this.isOwnDish = false
+    this.settingsByKey.clear()
+  }
+
+  /** Returns the text's reading, followed by the ingredients of the opened recipes. */
+  appendTo(reading: Reading): Reading {
+    const inText = reading.recipes ?? (this.isOwnDish && reading.entries.length > 0 ? [toOwnDish(reading)] : [])
+    this.shown = [...inText.map((recipe, index) => this.withSettings(recipe, index)), ...this.opened]
+    const others = this.opened.map(({ opened, firstLine }) =>
+      readIngredients(opened?.ingredients ?? [], getPageLanguage(), firstLine + 1)
+    )
+    const all = [reading, ...others]
+    return {
+      ...reading,
+      entries: all.flatMap(({ entries }) => entries),
+      texts: all.flatMap(({ texts }) => texts),
+      doubts: all.flatMap(({ doubts }) => doubts),
+      outline: [...reading.outline, ...others.flatMap(({ asides }) => asides)]
+    }
+  }
+
+  /** Returns an ingredient for the chosen servings, and any other entry as it is. */
+  toIngredient(entry: PreviewEntry): PreviewEntry {
+    const recipe = this.shown.find(range => isInRecipe(entry, range))
+    if (!recipe) return entry
+    const fields = toIngredientFields(getTitle(recipe), true)
+    return { ...scaleIngredient(entry, getFactor(recipe), getPageLanguage()), ...fields }
+  }
+
+  listDoubts(entries: readonly PreviewEntry[]): Reading['doubts'] {
+    return this.shown.flatMap(recipe =>
+      entries.flatMap(entry => (isInRecipe(entry, recipe) ? listScalingDoubts(entry, getFactor(recipe)) : []))
+    )
+  }
+
+  private withSettings(recipe: TextRecipe, index: number): PreviewRecipe {
+    const { title, servings } = recipe
+    const key = `${index} ${servings?.count} ${title}`
+    const settings = this.settingsByKey.get(key) ?? {
+      chosenServings: undefined,
+      keeps: title !== '' || this.isOwnDish,
+      name: title
+    }
+    this.settingsByKey.set(key, settings)
+    return { ...recipe, key, settings }
+  }
+}
+
+/** The whole text is the dish. A heading above it is likely its name. */
+function toOwnDish({ entries, outline: [first] }: Reading): TextRecipe {
+  const isNamed = first && (first.kind === 'title' || first.kind === 'label') && first.line < (entries[0]?.line ?? 0)
+  return {
+    title: isNamed ? first.text : '',
+    url: '',
+    servings: undefined,
+    firstLine: 1,
+    lastLine: LINES_PER_RECIPE - 1
+  }
+}
+
+const getFactor = ({ servings, settings }: PreviewRecipe): number =>
+  servings ? (settings.chosenServings ?? servings.count) / servings.count : 1
+
+export const getTitle = ({ title, settings }: PreviewRecipe): string =>
+  settings.keeps ? settings.name.replace(/[\s\p{Cc}]+/gu, ' ').trim() : title
+
+/** @param reading the entries with their original amounts */
+function toValue(recipe: PreviewRecipe, text: string, reading: Pick<Reading, 'entries' | 'texts'>): Recipe {
+  const { url, servings, ingredients } =
+    recipe.opened ?? toRecipe(stripMarkup(text).text, reading, recipe, getPageLanguage())
+  return { title: getTitle(recipe), url, servings, ingredients }
+}
+
+/** What Add sends for a recipe, or the message key of the reason why it cannot. Undefined if none of it is checked. */
+export function confirmRecipe(
+  recipe: PreviewRecipe,
+  text: string,
+  reading: Pick<Reading, 'entries' | 'texts'>,
+  checked: readonly PreviewEntry[],
+  isChecked: (index: number) => boolean
+): ConfirmedRecipe | 'recipe.needsName' | 'recipe.tooLong' | undefined {
+  const items = checked.flatMap((entry, index) => (isInRecipe(entry, recipe) ? index : []))
+  if (items.length === 0) return undefined
+  const { opened, settings, servings, firstLine } = recipe
+  const value = toValue(recipe, text, reading)
+  const confirmed = { title: value.title, items, chosenServings: null, unchecked: [] }
+  if (!opened?.id && !settings.keeps) return confirmed
+  if (value.title === '') return 'recipe.needsName'
+  if (!fitsList(value)) return 'recipe.tooLong'
+  const unchecked = reading.entries
+    .flatMap((entry, index) => (isInRecipe(entry, recipe) ? { entry, index } : []))
+    .flatMap(({ entry, index }, position) =>
+      isChecked(index) ? [] : (value.ingredients[opened ? entry.line - firstLine - 1 : position] ?? [])
+    )
+  const chosenServings = settings.chosenServings === servings?.count ? null : (settings.chosenServings ?? null)
+  return { ...confirmed, chosenServings, unchecked, ...(opened?.id ? { id: opened.id } : { recipe: value }) }
+}

@@ -1,0 +1,49 @@
+// What Add sends for a preview that the user has changed, or that has a recipe.
+
+import { findNoteError, MAX_QUICK_ENTRY_LINES } from '../../../src/lists/quick-entry/entries.ts'
+import type { EnteredNameAndAmount } from '../../outbox/entry.ts'
+import { t } from '../../shared/texts.ts'
+import { toOptimisticRows } from './entry-reading.ts'
+import type { PreviewEntry } from './preview-items.ts'
+import type { confirmRecipe } from './preview-recipes.ts'
+import { toChosenItemFields } from './preview-request.ts'
+import { findCurrencyError } from './price-preview.ts'
+import { translateRecipeText } from './recipe-texts.ts'
+
+/** The size limit of a request, less the form's other fields. */
+const MAX_FIELD_BYTES = 62 * 1024
+
+/** What Add does with a preview. Without `error` and `fields`, the text is sent as it is. */
+export interface PreviewSubmission {
+  error?: string
+  fields?: Record<string, string>
+  rows?: EnteredNameAndAmount[]
+  /** The addition's name in messages, if it is not that of its first item. */
+  name?: string
+}
+
+const fitsIntoRequest = (fields: Record<string, string>): boolean =>
+  String(new URLSearchParams(fields)).length <= MAX_FIELD_BYTES
+
+function findError(entries: readonly PreviewEntry[]): string | undefined {
+  // A heading that became a note may not fit.
+  const noteError = entries.map(({ note }) => findNoteError(note)).find(Boolean)
+  if (noteError) return `${t('file.column.note')}: ${t(noteError.key, noteError.params)}`
+  if (entries.length > MAX_QUICK_ENTRY_LINES) return translateRecipeText('recipe.tooMuch')
+  return entries.length === 0 ? t('preview.js.nothing') : findCurrencyError(entries)
+}
+
+export function toSubmission(
+  entries: readonly PreviewEntry[],
+  confirmations: readonly ReturnType<typeof confirmRecipe>[]
+): PreviewSubmission {
+  const recipeError = confirmations.find(result => typeof result === 'string')
+  const error = findError(entries) ?? (recipeError && translateRecipeText(recipeError))
+  if (error) return { error }
+  const recipes = confirmations.filter(result => typeof result === 'object')
+  const whole = { ...toChosenItemFields(entries), ...(recipes.length > 0 && { recipes: JSON.stringify(recipes) }) }
+  // The text only repeats the chosen items.
+  const fields = [whole, { ...whole, entry: entries[0]?.name ?? '' }].find(fitsIntoRequest)
+  if (!fields) return { error: translateRecipeText('recipe.tooMuch') }
+  return { rows: toOptimisticRows(entries), fields, name: recipes[0]?.title ?? '' }
+}
