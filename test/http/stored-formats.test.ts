@@ -219,3 +219,26 @@ describe('the changes that store aisles', () => {
     assert.deepEqual(stored, readExpected('aisles'))
   })
 })
+
+describe('the changes that store recipes', () => {
+  const { site, stored, record } = createRecorder()
+
+  test('have the recipe under `recipe`, and an item’s mark under `recipes`', async t => {
+    const client = await createTestUser(t, site)
+    const submit = async (name: string, path: string, form: Record<string, string>) => {
+      await client.get('/listas/')
+      return record(name, client.post(`/carrinho/${path}`, { operation: name.replaceAll(' ', '-'), ...form }))
+    }
+    const recipe = { title: 'Sopa', url: '', servings: 4, ingredients: ['2 cebolas (300 g)', 'sal'] }
+    const preview = { recipe: JSON.stringify(recipe), title: 'Sopa', servings: '6', picked: '0' }
+
+    await submit('add by hand', '', { entry: '2 cebolas' })
+    await submit('add a recipe', 'receitas/adicionar', preview)
+    const headers = { 'idempotency-key': 'keep' }
+    const kept = await record('keep', client.api.post('/lists/first/recipes', recipe, { headers }))
+    const { id } = kept.json() as { id: string }
+
+    const masked = JSON.stringify(stored).replaceAll(id, 'ID')
+    assert.deepEqual(JSON.parse(masked), readExpected('recipes'))
+  })
+})

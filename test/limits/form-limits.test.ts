@@ -18,6 +18,7 @@ import { searchForm } from '../../src/http/request/search-form.ts'
 import { listViewTemplatePaths, VIEWS_FOLDER } from '../../src/http/response/views.ts'
 import { itemFieldsForm, quickEntryForm } from '../../src/lists/items/schema.ts'
 import { aisleNameForm, aisleShopForm } from '../../src/lists/layout/schema.ts'
+import { recipeForm } from '../../src/lists/recipes/schema.ts'
 import { listNameForm } from '../../src/lists/schema.ts'
 import type { AnyFormDefinition, FormFieldDescriptor } from '../../src/shared/form-schema.ts'
 import { fetchListPageItems } from '../helper/row-forms.ts'
@@ -40,6 +41,9 @@ const ASTRAL_LETTER = '𝒳'
 
 /** The fields that a page sets through the radio buttons of `price_basis`. */
 const PRICE_BASIS_FIELDS = ['price_per', 'shelf_price', 'shelf_unit']
+
+/** The fields whose limit is not simply a length. Their features' tests cover them. */
+const FIELDS_WITH_OWN_LIMITS = ['entry', 'q', 'ingredients', 'servings', 'url']
 
 type FormResponse = Pick<TestResponse, 'status' | 'text'>
 
@@ -103,6 +107,12 @@ function casesFor(
       validValues: { id: 'produce', name: 'Horta' }
     },
     { form: aisleShopForm, page: '/carrinho/corredores', action: '/carrinho/corredores', validValues: {}, isGet: true },
+    {
+      form: recipeForm,
+      page: '/carrinho/receitas/nova',
+      action: '/carrinho/receitas/nova',
+      validValues: { title: 'Sopa', ingredients: '2 cebolas', servings: '4', url: '' }
+    },
     {
       form: nameAndEmailForm,
       page: '/conta',
@@ -229,7 +239,7 @@ forEachEngine('form field limits', engine => {
         assert.notEqual(getFieldError(text, input), '', label)
         return
       }
-      if (name === 'entry' || name === 'q') return
+      if (FIELDS_WITH_OWN_LIMITS.includes(name)) return
       assert.ok(maxlength, label)
       checkedLimits.push(`${name} ${maxlength}`)
       const length = Number(maxlength)

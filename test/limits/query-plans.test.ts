@@ -14,6 +14,7 @@ import { updateLayout } from '../../src/lists/layout/queries.ts'
 import { findReadableVersions } from '../../src/lists/live/queries.ts'
 import { priceBasisQueries } from '../../src/lists/prices/basis-choices.ts'
 import { hasLastPrices, readLastPrices, storeLastPrices } from '../../src/lists/prices/last-price-queries.ts'
+import { recipeQueries } from '../../src/lists/recipes/queries.ts'
 import { createStore, type Store } from '../../src/open-store.ts'
 import { getPruneCutoffs } from '../../src/pruning.ts'
 import { openDialect } from '../../src/store/database.ts'
@@ -52,6 +53,7 @@ const GROWING_TABLES = [
   'remembered',
   'aisle_corrections',
   'last_prices',
+  'recipes',
   'hidden_suggestions',
   'shop_orders',
   'pictures',
@@ -175,6 +177,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   const remembered = trackCalls('remembered', store.suggestions)
   const hiddenSuggestions = trackCalls('hiddenSuggestions', store.hiddenSuggestions)
   const aisleCorrections = trackCalls('aisleCorrections', aisleCorrectionQueries)
+  const recipes = trackCalls('recipes', recipeQueries)
   const shopOrders = trackCalls('shopOrders', store.shopOrders)
   const loginFailures = trackCalls('loginFailures', store.loginFailures)
   const servers = trackCalls('servers', store.servers)
@@ -453,6 +456,15 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
     await updateLayout(tx, list, ({ names }) => names.set('dairy', 'Frio'))
     const ticked = [now - 1, now].map(doneAt => ({ ...item, doneAt }))
     await learnAisleOrder(tx, list, ticked, { actorId: id, shop: 'Lidl' })
+    const choices = { chosenServings: null, unchecked: [] }
+    const recipe = { id: 'soup', title: 'Sopa', url: '', servings: 4, ingredients: ['sal'], ...choices }
+    await recipes.insert(tx, list, recipe)
+    await recipes.update(tx, list, recipe)
+    await recipes.recordUse(tx, list, recipe.id, choices)
+    await recipes.find(tx, list, recipe.id)
+    await recipes.findAll(tx, list)
+    await recipes.findSummaries(tx, list)
+    await recipes.remove(tx, list, recipe.id)
     await rows.move(tx, list, otherList, [item], [item])
     await rows.remove(tx, list, [item.id])
     await rows.removeAll(tx, list, [item])
@@ -513,6 +525,8 @@ async function seedDatabase(database: TestDatabase, now: number): Promise<void> 
       select ${owner}, ${concatSql('leite ')}, 'drinks', ${position} from ${allRows}`,
     `insert into last_prices (list_id, item_key, name, unit, shop, price, version)
       select ${owner}, ${concatSql('k')}, 'Leite', '', '', 100, ${position} from ${allRows}`,
+    `insert into recipes (list_id, id, title, url, ingredients, unchecked, version)
+      select ${owner}, ${concatSql('r')}, 'Sopa', '', '["sal"]', '[]', ${position} from ${allRows}`,
     `insert into hidden_suggestions (list_id, stem, bought_at)
       select ${owner}, ${concatSql('leite ')}, ${now} + n from ${allRows}`,
     `insert into shop_orders (account_id, shop, name, ordered, by_hand, trips, learns, version)

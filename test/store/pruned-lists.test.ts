@@ -41,6 +41,17 @@ forEachEngine('pruning', engine => {
     assert.deepEqual([await countRows('list_members', list), await countRows('invitations', list)], [0, 0])
   })
 
+  test("deletes a deleted list's recipes", async () => {
+    const list = await createList(await site.addAccount(), 'Festa')
+    await site.database.query(
+      `insert into recipes (list_id, id, title, url, ingredients, unchecked, version)
+        values (${list.id}, 'soup', 'Sopa', '', '["sal"]', '[]', 1)`
+    )
+    await deviceA.lists.remove(deviceA.db, list)
+    await pruneAfter(366)
+    assert.deepEqual(await site.database.query(`select id from recipes where list_id = ${list.id}`), [])
+  })
+
   test("deletes a link a year after it expired, and keeps the list's members", async () => {
     const { list } = await createSharedList()
     await pruneAfter(30 + 364)
