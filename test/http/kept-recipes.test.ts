@@ -100,6 +100,7 @@ forEachEngine('the recipes that a list keeps', engine => {
     const preview = await readListText(rui, `/receitas/${id}`)
     assert.match(preview, /1 l milk Already on the list: 3\.3 l in all .*butter Already on the list: 95 g in all/)
     await cook(rui, id)
+    assert.match(await readListText(rui), /Added 5 items for Family lasagne\. 2 were already there, and were added up/)
     assert.deepEqual(await describeRows(ana), [
       '1 salt (to taste)',
       '1 tsp dried oregano',

@@ -216,7 +216,7 @@ class QuickHints extends HTMLElement {
       this.clear()
       document.querySelector('entry-preview')?.openRecipe(recipe)
     })
-    button.append(' ', createElement('small', '', translateRecipeText('recipe.untitled')))
+    button.append(' ', createElement('small', 'kind', translateRecipeText('recipe.untitled')))
     const row = createElement('li')
     row.append(button)
     return row

@@ -21,6 +21,10 @@ const MAX_NAME_LENGTH = 30
 
 type AppliedItem = Extract<AddedItem, { status: 'created' | 'merged' }>
 
+/** Such as `salt to taste`, which never adds up. */
+export const isAmountlessIngredient = ({ completed }: AddedItem): boolean =>
+  Boolean(completed.isIngredient) && !completed.isCounted && !hasStatedAmount(completed)
+
 export const truncateName = (name: string): string => truncate(name, MAX_NAME_LENGTH)
 
 /** Whether the item's amount should have become a further one of its row, which had no room for it. */
@@ -196,7 +200,8 @@ function describeMultipleAdditions(items: readonly AppliedItem[]): MessageDescri
   const ticked = items.filter(({ requested }) => requested.done).length
   if (ticked > 0) also.push({ key: 'flash.manyDone', params: { count: ticked } })
   const merged = listRowChanges(items.filter(({ status }) => status === 'merged'))
-  if (merged.length > 0) also.push({ key: 'flash.manyMerged', params: { count: merged.length } })
+  const addedUp = listRowChanges(items.filter(item => item.status === 'merged' && !isAmountlessIngredient(item)))
+  if (addedUp.length > 0) also.push({ key: 'flash.manyMerged', params: { count: addedUp.length } })
   const shops = merged.filter(hasGainedShop).map(({ after }) => after?.shop ?? '')
   if (shops.length > 0) also.push(describeManyGainedShops(shops))
   const mergedShops = listRowChanges(items.filter(getMergedShop)).map(({ row }) => row?.shop ?? '')

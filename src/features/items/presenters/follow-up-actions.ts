@@ -2,12 +2,13 @@ import type { FlashActionButton, FlashButtonLabel } from '../../../http/response
 import type { Language } from '../../../i18n/index.ts'
 import { formatItemQuantityLabel, formatQuantityWithUnit, isValidQuantity } from '../../../lists/amounts/quantity.ts'
 import { appendRestatedAmount, readRestatedAmount } from '../../../lists/amounts/restated-amount.ts'
-import { type Amount, addAmounts, areUnitsRelated, hasStatedAmount } from '../../../lists/amounts/units.ts'
+import { type Amount, addAmounts, areUnitsRelated } from '../../../lists/amounts/units.ts'
 import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import type { ItemPrice } from '../../../lists/prices/price.ts'
 import { formatListAsText, type ItemToFormatAsText } from '../../../lists/quick-entry/format.ts'
 import { formatLabelButtonValue, LABEL_BUTTON_TARGET } from '../forms/label-button.ts'
+import { isAmountlessIngredient } from './add-message.ts'
 
 /** The route and the field to which a flash message's follow-up button posts the items that it adds. */
 export const FOLLOW_UP_BUTTON_TARGET = { path: 'mais', field: 'linhas' }
@@ -71,9 +72,7 @@ export function buildDuplicateButtons(
 ): FlashActionButton[] {
   // A line with only a shelf price has no amount to add, and neither has `salt to taste`.
   const duplicates = allDuplicates.filter(
-    ({ completed, listed }) =>
-      areUnitsRelated(completed.unit, listed.unit) &&
-      (!completed.isIngredient || completed.isCounted || hasStatedAmount(completed))
+    item => areUnitsRelated(item.completed.unit, item.listed.unit) && !isAmountlessIngredient(item)
   )
   const [only, second] = duplicates
   if (!only) return []
