@@ -22,11 +22,11 @@ const URL_IN_TEXT = /https?:\/\/[^\s<>"“”«»]*[^\s<>"“”«».,;:!?]/gi
 /** Applications share a page as a title, a description and a link. A longer text only names its source. */
 const MAX_LINES_WITH_LINK = 4
 
-/** Removes a link with the brackets or quotes around it, and a line that only introduces it: `Look at this:`. */
+/** Removes a link with the brackets or quotes around it, and a clause that only introduces it: `Look at this:`. */
 function removeLink(text: string, url: string): string {
   const [before = '', ...after] = text.split(url)
   const start = before.replace(/[(<"“«]$/, '').trimEnd()
-  const rest = `${start.endsWith(':') ? start.replace(/.*$/, '') : start}\n${after.join('\n').replace(/^[)>"”».,;:!?]+/, '')}`
+  const rest = `${start.replace(/(?:^|[,\n])[^\d,\n]*:$|:$/, '')}\n${after.join('\n').replace(/^[)>"”».,;:!?]+/, '')}`
   return rest
     .split(/[\r\n]+/)
     .map(line => line.trim())
@@ -42,13 +42,17 @@ export function findRecipeLink(text: string): { url: string; otherText: string }
   return { url, otherText: removeLink(text, url) }
 }
 
-/** Removes the line that names a shared page: its recipe's title, alone or before the name of the site. */
+/** Removes the lines that name a shared page: its recipe's title, alone or with the site's name, or `Recipe for …`. */
 export function dropSharedTitle(text: string, title: string): string {
-  const toKey = (line: string) =>
-    foldCaseAndAccents(line.replace(/ [-–—|·] .*/, '')).replace(/ recipe$|^rece(?:ita|ta) de /, '')
+  const toKey = (line: string) => foldCaseAndAccents(line).replace(/ recipe$/, '')
+  const namesPage = (line: string) => {
+    const [name = '', site] = line.split(/ [-–—|·] /).map(toKey)
+    const hasTitle = title !== '' && (site === undefined ? name === toKey(title) : name.includes(toKey(title)))
+    return hasTitle || /^(?:recipe for|rece(?:ita|ta) de) /.test(name)
+  }
   return text
     .split('\n')
-    .filter(line => toKey(line) !== toKey(title))
+    .filter(line => !namesPage(line))
     .join('\n')
 }
 

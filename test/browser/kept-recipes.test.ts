@@ -155,11 +155,11 @@ describe('cooking a recipe again', BROWSER_SUITE_OPTIONS, () => {
   test('a family’s own dish is typed, named and then suggested', async t => {
     const list = await createTestList(await createTestUser(t, site))
     const page = await openList(t, list)
-    await locateField(page).fill('tortillas\n500 g chicken')
+    await locateField(page).fill('tortillas\n500 g chicken\n2 onions (300 g)')
     await clickButton(locatePreview(page), 'Keep as a recipe')
     const name = page.getByLabel('Name of the recipe')
     await expectFocus(name)
-    await pressAdd(page, 2)
+    await pressAdd(page, 3)
     await page.getByText('Give the recipe a name').waitFor()
     await name.pressSequentially('Taco night')
     await name.press('Enter')
@@ -169,8 +169,8 @@ describe('cooking a recipe again', BROWSER_SUITE_OPTIONS, () => {
     await page.getByRole('button', { name: 'Taco night Recipe' }).click()
     await expectFocus(locatePreview(page).getByRole('heading'))
     await locateIngredient(page, 'tortillas Already on the list').waitFor()
-    await pressAdd(page, 2)
-    await expectRows(list, ['1 tortillas', '1000 g chicken'])
+    await pressAdd(page, 3)
+    await expectRows(list, ['1 tortillas', '1000 g chicken', '4 onions (≈ 600 g)'])
   })
 
   test('the longest recipe is added, and a full list of recipes says that it was not kept', async t => {

@@ -119,6 +119,32 @@ forEachEngine('the recipes that a list keeps', engine => {
     assert.equal(readRowRecipes(await ana.getPage()).flour, undefined)
   })
 
+  test('add up alike in either order, where 1 is an amount only if a recipe states it', async () => {
+    const first = ['lemon, to serve', '1 onion', '1 leek', '3 tbsp (45 g) butter']
+    const second = ['2 lemon', '200 g onion', '1 leek', '50 g butter']
+    for (const recipes of [
+      [first, second],
+      [second, first]
+    ]) {
+      const list = await createTestList(site.users.ana)
+      for (const ingredients of recipes) await cook(list, (await keepRecipe(list, { title: 'A', ingredients })).id)
+      const onion = recipes[0] === first ? '1 onion (+ 200 g)' : '200 g onion (+ 1)'
+      assert.deepEqual(await describeRows(list), [onion, '2 leek', '2 lemon (to serve)', '95 g butter'].sort())
+    }
+  })
+
+  test('are both kept if two pasted ones name the same source', async () => {
+    const list = await createTestList(site.users.ana)
+    for (const start of ['Pancakes\nServes 4\n2 eggs', 'Waffles\nServes 2\n1 l milk']) {
+      await list.getPage()
+      const entry = `${start}\nhttps://a.example/book`
+      await submitPreview(list, (await list.user.post(`${list.base}/receitas/abrir`, { entry })).text)
+    }
+    const [waffles] = await getRecipes(list)
+    await (await openForm(list, `/receitas/${waffles?.id}/editar`))({ title: 'Gaufres' })
+    assert.deepEqual(await getTitles(list), ['Gaufres', 'Pancakes'])
+  })
+
   test('open with last time’s servings and unchecked lines, and the latest comes first', async () => {
     const { ana, rui } = await createSharedTestList(site.users)
     const { id } = await keepRecipe(ana)
@@ -153,6 +179,8 @@ forEachEngine('the recipes that a list keeps', engine => {
       await cook(list, (await keepRecipe(list, LASAGNE)).id)
       await list.type('Soup\nServes 2\n2 leeks\n1 tsp cumin')
       await list.type('beef mince')
+      await list.type('3 leeks')
+      await list.pressMessageButton(/3/)
       await buyAll()
       await list.submit('/habituais', '/habituais/repetir')
       await buyAll()
@@ -161,7 +189,7 @@ forEachEngine('the recipes that a list keeps', engine => {
       await eventually(async () => {
         const { suggestions } = JSON.parse((await list.user.getJson(`${list.base}/sugestoes`)).text)
         const regulars = suggestions.map(({ name, amount }: Record<string, string>) => `${amount} ${name}`)
-        assert.deepEqual(regulars.sort(), ['1 beef mince', '1 tea', '2 l milk'])
+        assert.deepEqual(regulars.sort(), ['1 beef mince', '1 tea', '2 l milk', '3 leeks'])
       })
     })
   }

@@ -26,6 +26,7 @@ export const keptRecipeTexts: Translations<typeof pt> = {
   'list.empty.recipeLink': 'You can also paste a recipe’s link.',
   'list.empty.recipe': 'You can also paste a recipe’s ingredients.',
   'list.js.forRecipes': 'for {titles}',
+  'doubt.js.mayBeIngredient': 'This was read as the recipe’s title. If it is an ingredient, give it an amount.',
   'doubt.js.notScaled': 'An amount in this line has not changed with the servings.',
   'flash.addedForRecipe': { one: 'Added {count} item for {title}.', other: 'Added {count} items for {title}.' },
   'flash.notKept': 'Could not keep {titles}, because the list already has {max} recipes. Delete one first.',

@@ -27,6 +27,7 @@ export const keptRecipeTexts: Translations<typeof pt> = {
   'list.empty.recipeLink': 'También puedes pegar el enlace de una receta.',
   'list.empty.recipe': 'También puedes pegar los ingredientes de una receta.',
   'list.js.forRecipes': 'para {titles}',
+  'doubt.js.mayBeIngredient': 'Se ha leído como el título de la receta. Si es un ingrediente, indica su cantidad.',
   'doubt.js.notScaled': 'Una cantidad de esta línea no ha cambiado con las raciones.',
   'flash.addedForRecipe': {
     one: '{count} artículo añadido para {title}.',

@@ -24,6 +24,7 @@ export const keptRecipeTexts = {
   'list.empty.recipeLink': 'Também pode colar o link de uma receita.',
   'list.empty.recipe': 'Também pode colar os ingredientes de uma receita.',
   'list.js.forRecipes': 'para {titles}',
+  'doubt.js.mayBeIngredient': 'Foi lido como o título da receita. Se for um ingrediente, indique a quantidade.',
   'doubt.js.notScaled': 'Uma quantidade desta linha não mudou com as doses.',
   'flash.addedForRecipe': {
     one: '{count} artigo adicionado para {title}.',

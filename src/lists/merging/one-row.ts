@@ -21,7 +21,7 @@ import { toPricePer } from '../prices/basis.ts'
 import { findPriceForTotal, toPriceInUnit } from '../prices/conversion.ts'
 import { applyPackPrice, type PriceBasisFinder } from '../prices/pack-price.ts'
 import { computeRowTotal, hasAnyPrice } from '../prices/price.ts'
-import { mergeRecipeMarks } from '../recipes/marks.ts'
+import { isCountedByRecipe, mergeRecipeMarks } from '../recipes/marks.ts'
 import { type MergeableItem, mergeNotes, mergePrices, mergeShops, replaceAmount } from './field-rules.ts'
 import type { MergeLine, MergeResult, MergeRow } from './targets.ts'
 
@@ -48,12 +48,18 @@ const removeAmounts = (note: string): string => removeRestatedAmount(removeFurth
 export const hasAmount = ({ content, isCounted }: MergeLine): boolean =>
   isCounted || hasStatedAmount(content) || hasFurtherAmounts(content)
 
-/** Lets `3 tbsp (45 g)` add up with grams. */
-function preferRestatedAmount({ content: { unit } }: MergeRow, line: MergeLine): MergeLine {
+/** Returns `3 tbsp (45 g)` as 45 g, if only that adds up with `unit`. */
+function toRestatedAmount<L extends MergeLine>(line: L, unit: string): L | undefined {
   const { content } = line
-  const restated = line.addsUp && !areUnitsRelated(unit, content.unit) && readRestatedAmount(content.note)
-  if (!restated || !areUnitsRelated(unit, restated.unit)) return line
+  const restated = !areUnitsRelated(unit, content.unit) && !hasAnyPrice(content) && readRestatedAmount(content.note)
+  if (!restated || !areUnitsRelated(unit, restated.unit)) return undefined
   return { ...line, content: { ...content, ...restated, note: removeRestatedAmount(content.note) } }
+}
+
+function preferRestatedAmounts<R extends MergeLine>(row: R, line: MergeLine): [R, MergeLine] {
+  if (!line.addsUp || row.content.doneAt !== null) return [row, line]
+  const restated = toRestatedAmount(line, row.content.unit)
+  return restated ? [row, restated] : [toRestatedAmount(row, line.content.unit) ?? row, line]
 }
 
 function mergeAmounts(row: MergeRow & MergeLine, line: MergeLine, options: OneRowOptions): MergedAmounts | undefined {
@@ -77,7 +83,9 @@ function mergeAmounts(row: MergeRow & MergeLine, line: MergeLine, options: OneRo
 
   const mergedWords = mergeNotes(words, removeAmounts(added.note))
   if (mergedWords === undefined) return undefined
-  const parts = [row, line].filter(part => isRelated || hasAmount(part))
+  const isCounted = isCountedByRecipe(existing.recipes)
+  const isRowPart = hasAmount(row) || isCounted || (isRelated && !(isCounted === false && line.addsUp))
+  const parts = [...(isRowPart ? [row] : []), ...(isRelated || hasAmount(line) ? [line] : [])]
   const [amount, ...further] = sumByUnitGroup(parts.flatMap(({ content }) => listAmounts(content))).values()
   if (amount && further.length <= MAX_FURTHER_AMOUNTS && further.every(sum => isValidQuantity(sum.thousandths))) {
     const restated = appendRestatedAmount(mergedWords, restateAmount(amount, [existing, added]), options.language)
@@ -102,7 +110,7 @@ export function mergeIntoOneRow<C extends MergeableItem>(
 ): MergeResult<C> | undefined {
   const [existing, added] = [row.content, line.content]
   const shop = mergeShops(existing.shop, added.shop)
-  const amounts = mergeAmounts(row, existing.doneAt === null ? preferRestatedAmount(row, line) : line, options)
+  const amounts = mergeAmounts(...preferRestatedAmounts(row, line), options)
   if (shop === undefined || amounts?.note === undefined) return undefined
   const { thousandths, unit, note, isDuplicate = false, addsTotals } = amounts
   const doneAt = added.doneAt === null ? null : existing.doneAt

@@ -1,14 +1,15 @@
 /** Moves the measures that restate or extend an amount out of a name, where they would make it another product. */
 
-import { hasMoreCodePointsThan } from '../../shared/text.ts'
+import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { appendFurtherAmounts, sumByUnitGroup } from '../amounts/further-amounts.ts'
-import { isValidQuantity, type QuantityLanguage } from '../amounts/quantity.ts'
+import { formatQuantityWithUnit, isValidQuantity, QUANTITY_SCALE, type QuantityLanguage } from '../amounts/quantity.ts'
 import { appendRestatedAmount } from '../amounts/restated-amount.ts'
-import type { Amount } from '../amounts/units.ts'
+import { type Amount, convertQuantity } from '../amounts/units.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
+import { hasAnyPrice } from '../prices/price.ts'
 import { parseNameAndAmount } from './amount.ts'
 import type { ParsedLine } from './line.ts'
-import { isDivisible, isInContainer } from './units.ts'
+import { isDivisible, isInContainer, isWeightOrVolume } from './units.ts'
 
 const BRACKET = / ?\((plus |mais |más |\+ ?)?[~≈]? ?([^()]*[\d¼-¾⅐-⅞][^()]*)\)/g
 /** Matches a clause of a note, such as `about 300 g`. */
@@ -31,6 +32,12 @@ type Item = Pick<ParsedLine, 'name' | 'unit' | 'explicit'>
 export const restatesAmount = (item: Item, written: string): boolean =>
   item.explicit.quantity && (isDivisible(item.unit) || !(isInContainer(item) || SIZE_OF_EACH.test(written)))
 
+/** In `2 l milk (1 l)`, the bracket is a size. Recipes round by less than a quarter. */
+function contradicts(measure: Amount, { thousandths, unit }: Amount): boolean {
+  const converted = isWeightOrVolume(unit) && convertQuantity(measure.thousandths, measure.unit, unit)
+  return Boolean(converted && Math.abs(converted - thousandths) > thousandths / 4)
+}
+
 /** Turns `milk (240 ml)` into milk with a restated amount, and `flour (plus 2 tbsp)` into flour with a further one. */
 export function moveMeasuresToNote<E extends ParsedLine>(entry: E, written: string, language: QuantityLanguage): E {
   // One spelling of a size keeps equal containers in one row.
@@ -40,6 +47,7 @@ export function moveMeasuresToNote<E extends ParsedLine>(entry: E, written: stri
   const take = (match: string, plus: string | undefined, text: string) => {
     const measure = parseMeasure(text.replace(/ (?:in )?total$/, ''))
     if (!measure || !isDivisible(measure.unit)) return match
+    if (!plus && contradicts(measure, entry)) return match
     if (plus) extensions.push(measure)
     else restated ??= measure
     return ''
@@ -51,4 +59,15 @@ export function moveMeasuresToNote<E extends ParsedLine>(entry: E, written: stri
   const note = appendFurtherAmounts(appendRestatedAmount(words, restated, language), further, language)
   const fits = name !== '' && !hasMoreCodePointsThan(note, MAX_NOTE_LENGTH) && isValidQuantity(amount?.thousandths ?? 0)
   return fits ? { ...entry, ...amount, name, note } : entry
+}
+
+/** Like `moveMeasuresToNote`, for an ingredient. There, `400 g tin of tomatoes` is one tin, whose size stays. */
+export function readRecipeMeasures<E extends ParsedLine>(entry: E, written: string, language: QuantityLanguage): E {
+  const [, product, container = ''] = /^(.+) \((\p{L}+)\)$/u.exec(entry.name) ?? []
+  const isOneContainer = isWeightOrVolume(entry.unit) && !written.includes(`(${container})`) && !/s$/i.test(container)
+  if (!product || !isOneContainer || !isInContainer({ name: '', unit: container }))
+    return moveMeasuresToNote(entry, written, language)
+  const name = `${product} (${formatQuantityWithUnit(entry.thousandths, entry.unit, language)})`
+  const fits = !hasMoreCodePointsThan(name, MAX_TEXT_FIELD_LENGTH) && !hasAnyPrice(entry)
+  return fits ? { ...entry, thousandths: QUANTITY_SCALE, unit: container.toLowerCase(), name } : entry
 }

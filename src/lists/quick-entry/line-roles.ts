@@ -13,6 +13,8 @@ export interface ClassifiedLine extends TextLine {
   item?: FieldValidationResult<ParsedQuickEntryItem>
   /** Set for an item that could also be a title or a heading. */
   mayBeHeading?: boolean
+  /** Set for a recipe's title that only its position tells from an ingredient. */
+  mayBeIngredient?: boolean
 }
 
 export const isItemLine = ({ heading, isAside }: ClassifiedLine): boolean => !heading && !isAside

@@ -55,9 +55,10 @@ const hasPreparation = ({ note, label, explicit }: Entry): boolean =>
   (explicit.quantity && hasWord(note.replace(label ?? '', '').trim(), ITEM_WORDS.preparations))
 
 /** Returns whether items are a recipe's although nothing introduces them. One spoon in a shopping list is not enough. */
-export const looksLikeRecipe = (entries: readonly Entry[]): boolean =>
-  entries.length > 1 &&
-  3 * entries.filter(entry => hasRecipeMeasure(entry) || hasPreparation(entry)).length >= entries.length
+export function looksLikeRecipe(entries: readonly Entry[]): boolean {
+  const signs = entries.filter(entry => hasRecipeMeasure(entry) || hasPreparation(entry))
+  return signs.length > 1 && signs.some(hasRecipeMeasure) && 3 * signs.length >= entries.length
+}
 
 export const introducesIngredients = ({ heading, isAside, content }: ClassifiedLine): boolean =>
   isAside ? isRecipeFact(content) : heading?.kind === 'section' && INGREDIENTS.test(toHeadingWords(content))

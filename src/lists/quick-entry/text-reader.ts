@@ -3,7 +3,7 @@
 import type { FieldValidationResult } from '../../shared/field-error.ts'
 import { foldCaseAndAccents, hasVisibleCharacters } from '../../shared/text.ts'
 import type { QuantityLanguage } from '../amounts/quantity.ts'
-import { moveMeasuresToNote } from './bracketed-measures.ts'
+import { moveMeasuresToNote, readRecipeMeasures } from './bracketed-measures.ts'
 import { areLinesNumbered, stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
 import { createHeadingTracker, type TrackedHeading } from './heading-tracker.ts'
 import { createKnownPlaces, type PlaceNames } from './headings.ts'
@@ -128,6 +128,8 @@ export function readText(
     const { line, content, notes, heading, isAside, mayBeHeading } = classified
     if (heading) begin(heading, line)
     if (isAside) asides.push({ line, text: content, kind: 'aside' })
+    if (classified.mayBeIngredient)
+      reading.doubts.push({ line, text: content, why: { key: 'doubt.js.mayBeIngredient' } })
     const { value, error } = readItems(classified, index) ?? {}
     const note = notes.join('\n').trim()
     if (error) reading.invalidLines.push({ line, text: content, why: error })
@@ -171,8 +173,9 @@ export function readText(
     const text = reading.texts[index] ?? ''
     // A sent list has its names as they are stored. Outside a recipe, `6 yoghurts (125 g)` gives a size.
     const isSettled = isFile || text === '' || (ownLayout && text.endsWith(entry.name))
-    const mayRestate = isDivisible(entry.unit) || recipes.some(recipe => isInRecipe(entry, recipe))
-    return mayRestate && !isSettled ? moveMeasuresToNote(entry, text, language) : entry
+    if (isSettled) return entry
+    if (recipes.some(recipe => isInRecipe(entry, recipe))) return readRecipeMeasures(entry, text, language)
+    return isDivisible(entry.unit) ? moveMeasuresToNote(entry, text, language) : entry
   })
   return { ...reading, entries, recipes }
 }

@@ -1,12 +1,12 @@
 /** Finds the recipes in a text: their lines, title, servings and link. What stands beside a recipe is no part of it. */
 
-import { MAX_TEXT_FIELD_LENGTH, truncate } from '../../shared/text.ts'
+import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH, truncate } from '../../shared/text.ts'
 import { isListTitle, toHeadingWords, toTitle, toUnmarkedHeading } from './headings.ts'
 import { type ClassifiedLine, isCapitalised, isItemLine, isPlainLine, markAsAside } from './line-roles.ts'
 import { isRecipeFact } from './recipe-outline.ts'
 import { introducesIngredients } from './recipe-sizes.ts'
 import { endsInServings, findServings, type Servings } from './servings.ts'
-import { OUTLINE_WORDS } from './words/index.ts'
+import { ITEM_WORDS, OUTLINE_WORDS } from './words/index.ts'
 
 export interface TextRecipe {
   title: string
@@ -59,11 +59,20 @@ function findNextStart(part: Lines, line: ClassifiedLine, isAbove: () => boolean
   return hasOtherServings && lastParagraph > servingsIndex ? lastParagraph : undefined
 }
 
+const isStaple = (text: string): boolean =>
+  foldCaseAndAccents(text)
+    .split(/[ ,&]+/)
+    .every(word => ITEM_WORDS.staples.has(word))
+
 /** Marks a recipe's first line as its title, if it is an unknown heading, or stands out from the ingredients. */
 function markTitle([first, ...others]: Lines): void {
-  const standsOut = others[0]?.startsParagraph || !others.some(line => isItemLine(line) && isCapitalised(line.content))
   if (first?.heading?.kind === 'label') first.heading = toTitle(first.heading)
-  else if (first?.mayBeHeading && !first.heading && standsOut) first.heading = toTitle(toUnmarkedHeading(first.content))
+  if (!first || !isPlainLine(first) || isStaple(first.content)) return
+  const isBelowOtherText = first.line > 1 && first.startsParagraph && /^\p{Lu}[^\d@]*$/u.test(first.content)
+  const standsOut = others[0]?.startsParagraph || !others.some(line => isItemLine(line) && isCapitalised(line.content))
+  if (!(first.mayBeHeading || isBelowOtherText) || !standsOut) return
+  first.heading = toTitle(toUnmarkedHeading(first.content))
+  first.mayBeIngredient = others[0] !== undefined && isItemLine(others[0]) && !others[0].startsParagraph
 }
 
 /** Reads a part. In a recipe, it marks the title, and a lone link as an aside. */

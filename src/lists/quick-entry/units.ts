@@ -64,6 +64,12 @@ export const isKnownUnit = (word: string): boolean =>
 export const isDivisible = (unit: string): boolean =>
   isWeightOrVolume(unit) || isSpoonOrCup(unit) || /^(?:glass|copo|vaso|stick)$/.test(toUnitKey(unit))
 
+/** Unlike a pot or a sachet, a head of broccoli has no fixed size. */
+const isPackaging = (unit: string): boolean =>
+  findRecipeUnitKind(unit)?.startsWith('piece') === true &&
+  !/^(?:head|bulb|piece|cabe[cz]a|pieza)$/.test(toUnitKey(unit))
+
 /** Returns whether an item is counted in containers, which its unit or its name may say: `1 tomato can`. */
 export const isInContainer = ({ name, unit }: Pick<NamedAmount, 'name' | 'unit'>): boolean =>
+  isPackaging(unit) ||
   [unit, ...name.split(/\P{L}+/u)].some(word => isContainer(word, true) || /^pack(?:age)?s?$/i.test(word))

@@ -11,8 +11,8 @@ import { createRecipeMark } from './marks.ts'
 export type IngredientFields = Pick<MergeLine, 'isIngredient' | 'addsUp'> & { recipes?: string }
 
 /** @param isConfirmed whether the user has seen the ingredient in a preview, with its sum */
-export const toIngredientFields = (title: string, isConfirmed: boolean): IngredientFields => ({
-  recipes: createRecipeMark(title),
+export const toIngredientFields = (title: string, hasQuantity: boolean, isConfirmed: boolean): IngredientFields => ({
+  recipes: createRecipeMark(title, hasQuantity),
   isIngredient: true,
   ...(isConfirmed && { addsUp: true })
 })

@@ -3,7 +3,7 @@
 
 import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { QUANTITY_SCALE, type QuantityLanguage } from '../amounts/quantity.ts'
-import { moveMeasuresToNote } from '../quick-entry/bracketed-measures.ts'
+import { readRecipeMeasures } from '../quick-entry/bracketed-measures.ts'
 import { ONLY_LIST_MARKERS_REGEX } from '../quick-entry/bullets-and-checkboxes.ts'
 import { formatItemAsQuickEntry } from '../quick-entry/format.ts'
 import { parseHeadingMarks } from '../quick-entry/headings.ts'
@@ -46,6 +46,12 @@ function toLiteralItem(line: string): ParsedQuickEntryItem {
   }
 }
 
+/** Takes the sizes and measures out of an item's name. A quoted name has no `written` text, and stays. */
+export function readAsIngredient<E extends ParsedLine>(entry: E, written: string, language: QuantityLanguage): E {
+  const isMeasured = written !== '' && entry.explicit.quantity && entry.price === undefined
+  return isMeasured ? readRecipeMeasures(moveSizeToNote(entry), written, language) : entry
+}
+
 /** Reads one item from each line. `firstLine` is the number that the first ingredient gets. */
 export function readIngredients(
   ingredients: readonly string[],
@@ -60,8 +66,7 @@ export function readIngredients(
     if (heading || !hasVisibleCharacters(written) || ONLY_LIST_MARKERS_REGEX.test(written)) continue
     const { text, doubt, ...item } = parseItemLine(written.replace(/:$/, '')).value ?? toLiteralItem(written)
     const entry = { note: '', ...item, done: false, line }
-    const isMeasured = text !== '' && item.explicit.quantity && item.price === undefined
-    reading.entries.push(isMeasured ? moveMeasuresToNote(moveSizeToNote(entry), text, language) : entry)
+    reading.entries.push(readAsIngredient(entry, text, language))
     reading.texts.push(text)
     if (doubt) reading.doubts.push({ line, text: written, why: doubt })
   }

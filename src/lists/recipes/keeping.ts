@@ -37,14 +37,15 @@ export function findByLink(summaries: readonly RecipeSummary[], url: string): Re
   return key ? summaries.find(summary => toLinkKey(summary.url) === key) : undefined
 }
 
-/** Finds the kept recipe that has this link, or else the same title and ingredients. */
+/** Finds the kept recipe with these ingredients and servings, and with this link, or else this title. */
 export async function findSameRecipe(tx: Db, list: LockedList, recipe: Recipe): Promise<KeptRecipe | undefined> {
-  const summaries = await recipeQueries.findSummaries(tx, list)
-  const linked = findByLink(summaries, recipe.url)
-  if (linked) return recipeQueries.find(tx, list, linked.id)
-  if (!summaries.some(({ title }) => title === recipe.title)) return undefined
+  const { title, url } = recipe
+  const key = toLinkKey(url)
+  const isCandidate = (other: RecipeSummary) => (key ? toLinkKey(other.url) === key : other.title === title)
+  if (!(await recipeQueries.findSummaries(tx, list)).some(isCandidate)) return undefined
   const digest = computeRecipeDigest(recipe)
-  return (await recipeQueries.findAll(tx, list)).find(kept => computeRecipeDigest(kept) === digest)
+  const all = await recipeQueries.findAll(tx, list)
+  return all.find(kept => isCandidate(kept) && computeRecipeDigest({ ...kept, title, url }) === digest)
 }
 
 const isFull = async (tx: Db, list: LockedList): Promise<boolean> =>

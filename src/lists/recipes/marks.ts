@@ -8,6 +8,8 @@ interface RecipeMark {
   titles: string[]
   /** The amount that a user put on the list apart from any recipe. Only that counts for the regulars. */
   own?: Amount | undefined
+  /** Set if no recipe gave an amount. Such an item is stored with the quantity 1, as `1 onion` is. */
+  isUncounted?: true | undefined
 }
 
 type MarkedItem = Amount & { recipes?: string | undefined }
@@ -18,12 +20,20 @@ const MAX_MARK_LENGTH = 1000
 const parseMark = (mark = ''): RecipeMark | undefined => (mark === '' ? undefined : JSON.parse(mark))
 
 /** Drops the oldest titles that do not fit. */
-function serializeMark({ titles, own }: RecipeMark): string {
-  const text = JSON.stringify({ titles: Array.from(new Set(titles)), own })
-  return text.length > MAX_MARK_LENGTH ? serializeMark({ titles: titles.slice(1), own }) : text
+function serializeMark({ titles, own, isUncounted }: RecipeMark): string {
+  const text = JSON.stringify({ titles: Array.from(new Set(titles)), own, isUncounted })
+  return text.length > MAX_MARK_LENGTH ? serializeMark({ titles: titles.slice(1), own, isUncounted }) : text
 }
 
-export const createRecipeMark = (title: string): string => serializeMark({ titles: title ? [title] : [] })
+export const createRecipeMark = (title: string, hasAmount = true): string =>
+  serializeMark({ titles: title ? [title] : [], ...(!hasAmount && { isUncounted: true }) })
+
+/** Returns whether a recipe gave an item its quantity of 1. Undefined if a user did, who may have meant no amount. */
+export function isCountedByRecipe(mark: string | undefined): boolean | undefined {
+  const parsed = parseMark(mark)
+  if (parsed && !parsed.isUncounted) return true
+  return parsed && !parsed.own ? false : undefined
+}
 
 export const listRecipeTitles = (mark: string | undefined): string[] => parseMark(mark)?.titles ?? []
 
@@ -44,7 +54,8 @@ export function mergeRecipeMarks<I extends MarkedItem & { doneAt: number | null 
   if (isNewPurchase || !(existing.recipes || added.recipes)) return added.recipes ?? ''
   return serializeMark({
     titles: [...listRecipeTitles(existing.recipes), ...listRecipeTitles(added.recipes)],
-    own: findOwnAmount(existing) ?? findOwnAmount(added)
+    own: findOwnAmount(existing) ?? findOwnAmount(added),
+    ...(![existing, added].some(({ recipes }) => isCountedByRecipe(recipes)) && { isUncounted: true })
   })
 }
 

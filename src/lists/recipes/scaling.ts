@@ -79,8 +79,8 @@ export function scaleIngredient<E extends ParsedLine>(entry: E, factor: number, 
   }
 }
 
-/** Matches a count that restates a measure: `1 lb onions (2 large)`, `500 g potatoes, about 3`. */
-const RESTATED_COUNT = /(?:[(\n]|, )(?:about |cerca de |un[oa]s )?\d+(?:[-–]\d+)?(?=$|[),]| (?!cm|mm|inch))[^,()]*/g
+/** Matches a count after the name: `1 lb onions (2 large)`, `500 g potatoes, about 3`, `3 eggs + 1 yolk`. */
+const SECOND_COUNT = /(?:[(\n]|[,+] )(?:about |cerca de |un[oa]s )?\d+(?:[-–]\d+)?(?=$|[),]| (?!cm|mm|inch))[^,()]*/g
 
 /** Returns a doubt for an ingredient with a second amount that `scaleIngredient` leaves alone, unless that is a size. */
 export function listScalingDoubts(entry: ParsedLine, factor: number): LineRemark[] {
@@ -88,8 +88,9 @@ export function listScalingDoubts(entry: ParsedLine, factor: number): LineRemark
   if (factor === 1) return []
   const text = `${name}\n${removeRestatedAmount(removeFurtherAmounts(note))}`
   const hasMeasure = (part: string) => scaleMeasures(part, 2, 'en') !== part
+  const hasCount = text.match(SECOND_COUNT)?.some(clause => !hasMeasure(clause) && !/each|cada/.test(clause))
   const isStale = isDivisible(unit)
-    ? text.match(RESTATED_COUNT)?.some(clause => !hasMeasure(clause))
-    : hasMeasure(text) && !(explicit.quantity && isInContainer(entry))
+    ? hasCount
+    : (hasCount || hasMeasure(text)) && !(explicit.quantity && isInContainer(entry))
   return isStale ? [{ line, text: name, why: { key: 'doubt.js.notScaled' } }] : []
 }

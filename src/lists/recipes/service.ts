@@ -17,7 +17,7 @@ import {
   withValidChoices
 } from './keeping.ts'
 import { recipeQueries } from './queries.ts'
-import type { KeptRecipe, Recipe } from './recipe.ts'
+import { type KeptRecipe, type Recipe, toLinkKey } from './recipe.ts'
 import { isRecipeId } from './schema.ts'
 
 const MAX_SUGGESTED_RECIPES = 2
@@ -42,6 +42,11 @@ async function getLocked(tx: Db, list: LockedList, id: string): Promise<KeptReci
 function toEdited(before: KeptRecipe, recipe: Recipe): KeptRecipe {
   const chosenServings = recipe.servings === before.servings ? before.chosenServings : null
   return withValidChoices({ ...before, ...recipe, chosenServings })
+}
+
+async function assertLinkIsFree(tx: Db, list: LockedList, url: string): Promise<void> {
+  if (findByLink(await recipeQueries.findSummaries(tx, list), url))
+    throw new Rollback<Rejection>({ status: 'recipeLinkTaken' })
 }
 
 /** Creates the service for the recipes that a list keeps. Each write is a change of the list, and can be undone. */
@@ -84,8 +89,7 @@ export function createKeptRecipeService({ changes }: ListStore) {
     add: (db: DbSession, list: ListAccess, recipe: Recipe, key?: string): Promise<KeptRecipeResult> =>
       change(db, list, [key, 'add', computeRecipeDigest(recipe)], async (tx, locked) => {
         const before = (await findSameRecipe(tx, locked, recipe)) ?? null
-        if (before && computeRecipeDigest(before) !== computeRecipeDigest(recipe))
-          throw new Rollback<Rejection>({ status: 'recipeLinkTaken' })
+        if (before?.title !== recipe.title) await assertLinkIsFree(tx, locked, recipe.url)
         return { before, after: before ?? createKeptRecipe(recipe) }
       }),
 
@@ -100,8 +104,7 @@ export function createKeptRecipeService({ changes }: ListStore) {
       change(db, list, [key, 'edit', id, seen, computeRecipeDigest(recipe)], async (tx, locked) => {
         const before = await getLocked(tx, locked, id)
         if (computeRecipeDigest(before) !== seen) throw new Rollback<Rejection>({ status: 'recipeChanged' })
-        const others = (await recipeQueries.findSummaries(tx, locked)).filter(other => other.id !== id)
-        if (findByLink(others, recipe.url)) throw new Rollback<Rejection>({ status: 'recipeLinkTaken' })
+        if (toLinkKey(recipe.url) !== toLinkKey(before.url)) await assertLinkIsFree(tx, locked, recipe.url)
         return { before, after: toEdited(before, recipe) }
       }),
 

@@ -255,6 +255,7 @@ interface SharedList {
   list: string
   item: string
   picture: string
+  recipe?: string
   /** The second list, for requests that name two. */
   other?: string
   /** Each member's id in the list. */
@@ -294,6 +295,7 @@ forEachEngine('authorisation of every route', engine => {
     const { id: picture } = parsePictureUploadResponse(
       await uploadPictureViaApi(api, `/lists/${list}/items/${item}/pictures`, await generateTestJpeg())
     )
+    const kept = await api.post(`/lists/${list}/recipes`, { title: SECRET, ingredients: [SECRET] })
     for (const [user, role] of invitees) {
       const { url } = (await api.post(`/lists/${list}/invitations`, { role })).json() as { url: string }
       assert.equal((await user.api.post(`/invitations/${url.split('/').at(-1)}/accept`)).status, 200)
@@ -304,6 +306,7 @@ forEachEngine('authorisation of every route', engine => {
       list,
       item,
       picture,
+      recipe: (kept.json() as { id: string }).id,
       members: new Map([owner, ...invitees.map(([user]) => user)].map((member, n) => [member, ids[n] ?? '']))
     }
   }
@@ -354,8 +357,17 @@ forEachEngine('authorisation of every route', engine => {
   ): Promise<TestResponse> => {
     const { method, url } = route
     const member = (user && shared.members.get(user)) ?? '1'
-    const { list, item, picture } = shared
-    const values: Record<string, string> = { list, item, picture, hash: picture, member, version: '2', type: 'json' }
+    const { list, item, picture, recipe = 'nada' } = shared
+    const values: Record<string, string> = {
+      list,
+      item,
+      picture,
+      recipe,
+      hash: picture,
+      member,
+      version: '2',
+      type: 'json'
+    }
     const path = url.replace(/:(\w+)/g, (_, name) => values[name] ?? 'nada').replace('*', 'main.css')
     if (isApiRoute(route)) {
       const body =

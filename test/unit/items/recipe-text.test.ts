@@ -76,13 +76,22 @@ describe('the link in a text', () => {
   })
 
   test('loses only a line that is the title of its recipe', () => {
-    for (const line of ['rice pudding', 'Rice Pudding recipe | Good Food', 'Rice pudding – Ana’s blog'])
+    for (const line of [
+      'rice pudding',
+      'Rice Pudding recipe | Good Food',
+      'Rice pudding – Ana’s blog',
+      'The Best Rice Pudding (Video) - Cook',
+      'Receita de arroz doce'
+    ])
       assert.equal(dropSharedTitle(`2 kg oranges\n${line}`, 'Rice pudding'), '2 kg oranges')
-    for (const line of ['rice', 'rice pudding mix']) assert.equal(dropSharedTitle(line, 'Rice pudding'), line)
+    for (const line of ['rice', 'rice pudding mix', 'eggs for the recipe'])
+      assert.equal(dropSharedTitle(line, 'Rice pudding'), line)
   })
 
   test('leaves the other lines of a short list', () => {
     assert.deepEqual(findRecipeLink(`leite\n${url}\novos`), { url, otherText: 'leite\novos' })
+    assert.deepEqual(findRecipeLink(`leite, ovos, e para domingo: ${url}`), { url, otherText: 'leite, ovos' })
+    assert.deepEqual(findRecipeLink(`2 kg laranjas: ${url}`), { url, otherText: '2 kg laranjas' })
   })
 
   test('is not offered among several links, or in a long text', () => {

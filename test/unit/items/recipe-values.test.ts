@@ -27,7 +27,12 @@ const TEXTS: Record<string, Record<string, string[]>> = {
     '# Cake\nIngredients:\n2 eggs\nMethod:\n1. Mix it all well together.\nServes 8': ['Cake|8|2 eggs'],
     'Soup\nPrep time: 10 minutes\n2 leeks': ['Soup||2 leeks']
   },
+  'has no staple as its title': {
+    'Salt\n2 eggs\n1 l milk\nServes 4': ['|4|Salt; 2 eggs; 1 l milk'],
+    'Azeite\n2 cebolas\n3 ovos\nPara 4 pessoas': ['|4|Azeite; 2 cebolas; 3 ovos']
+  },
   'shares no servings with another': {
+    'Flan\n2 eggs\n1 l milk\nServes 4\n\nSoup\n2 leeks\nServes 2': ['Flan|4|2 eggs; 1 l milk', 'Soup|2|2 leeks'],
     'Pancakes\nServes 4\n2 eggs\n\nSoup\nServes 2\n2 leeks': ['Pancakes|4|2 eggs', 'Soup|2|2 leeks'],
     'Serves 4\n2 eggs\nServes 2\n2 leeks': ['|4|2 eggs', '|2|2 leeks'],
     '2 eggs\nServes 4\n\n2 leeks\nServes 2': ['|4|2 eggs', '|2|2 leeks'],
@@ -39,7 +44,9 @@ const TEXTS: Record<string, Record<string, string[]>> = {
     'Soup\nServes 2\n2 leeks\n\n@Lidl:\nbatteries': ['Soup|2|2 leeks']
   },
   'is known by its measures, unless they are few': {
-    '1 tsp oregano\n2 eggs, 100 g sugar': ['||1 tsp oregano; 2 eggs; 100 g sugar'],
+    '1 tsp oregano\n2 eggs, 100 g sugar\nsalt to taste': ['||1 tsp oregano; 2 eggs; 100 g sugar; salt to taste'],
+    '2 l milk\nbread\n200 g ham, sliced': [],
+    'milk\n200 g ham, sliced\n200 g cheese, grated': [],
     'milk\nbread\n1 tsp salt\neggs\nham': [],
     'Party for 10:\ncrisps\ncola': []
   }
@@ -51,6 +58,20 @@ describe('a recipe in a text', () => {
       for (const [text, expected] of Object.entries(cases)) assert.deepEqual(findRecipes(text), expected, text)
     })
   }
+
+  test('has a doubt about a title that may be its first ingredient', () => {
+    const listDoubts = (text: string) => {
+      const parsed = parseQuickEntryText(text)
+      return parsed.ok && parsed.doubts.map(({ why }) => why.key)
+    }
+    assert.deepEqual(listDoubts('Nutmeg\n2 eggs\n1 l milk\nServes 4'), ['doubt.js.mayBeIngredient'])
+    assert.deepEqual(listDoubts('Flan\n\n2 eggs\n1 l milk\nServes 4'), [])
+  })
+
+  test('is needed to restate a count, and a bracket that contradicts a measure is a size', () => {
+    const parsed = parseQuickEntryText('6 yoghurts (125 g)\n2 l milk (1 l)')
+    assert.deepEqual(parsed.ok && parsed.entries.map(({ name }) => name), ['yoghurts (125 g)', 'milk (1 l)'])
+  })
 
   test('takes a lone link as its own, and not as an item', () => {
     const parsed = parseQuickEntryText('Soup\nServes 2\n2 leeks\nSource: https://a.example/soup')
@@ -79,6 +100,9 @@ const INGREDIENTS: Record<string, Record<string, string>> = {
   'keeps the size of its containers and pieces': {
     '3 tins tomatoes (400 g)': '6 tins|tomatoes (400 g)',
     '2 x 400g tins tomatoes': '4 tins|tomatoes (400 g)',
+    '400g tin of tomatoes': '2 tins|tomatoes (400 g)',
+    '1 pot yoghurt (150 g)': '2 pots|yoghurt (150 g)',
+    '1 brik de nata (200 ml)': '2 briks|nata (200 ml)',
     '1 pack yeast (7 g)': '2 packs|yeast (7 g)',
     '2 steaks (150 g each)': '4|steaks (150 g each)',
     '8 6-inch tortillas': '16|tortillas (6-inch)',
@@ -86,6 +110,7 @@ const INGREDIENTS: Record<string, Record<string, string>> = {
   },
   'is a doubt if a second amount stays': {
     '500 g potatoes (about 3)': '1000 g|potatoes|about 3|?',
+    '3 eggs + 1 yolk': '6|eggs + 1 yolk|?',
     '800 g tomatoes (2 x 400 g)': '1600 g|tomatoes (2 x 400 g)|?',
     '4 (6 oz) salmon fillets': '8|salmon fillets (6 oz)|?'
   },

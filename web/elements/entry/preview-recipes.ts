@@ -6,7 +6,7 @@ import type { QuickEntryParseResult } from '../../../src/lists/quick-entry/entri
 import { stripMarkup } from '../../../src/lists/quick-entry/markup.ts'
 import { isInRecipe, type TextRecipe } from '../../../src/lists/quick-entry/text-recipes.ts'
 import { toIngredientFields } from '../../../src/lists/recipes/adding.ts'
-import { readIngredients, toRecipe } from '../../../src/lists/recipes/ingredients.ts'
+import { readAsIngredient, readIngredients, toRecipe } from '../../../src/lists/recipes/ingredients.ts'
 import {
   type ConfirmedRecipe,
   findUncheckedIndexes,
@@ -85,8 +85,10 @@ export class PreviewRecipes {
   }
 
   /** Returns the text's reading, followed by the ingredients of the opened recipes. */
-  appendTo(reading: Reading): Reading {
-    const inText = reading.recipes ?? (this.isOwnDish && reading.entries.length > 0 ? [toOwnDish(reading)] : [])
+  appendTo(written: Reading): Reading {
+    const isOwnDish = this.isOwnDish && !written.recipes && written.entries.length > 0
+    const reading = isOwnDish ? readAsDish(written) : written
+    const inText = reading.recipes ?? []
     this.shown = [...inText.map((recipe, index) => this.withSettings(recipe, index)), ...this.opened]
     const others = this.opened.map(({ opened, firstLine }) =>
       readIngredients(opened?.ingredients ?? [], getPageLanguage(), firstLine + 1)
@@ -105,7 +107,7 @@ export class PreviewRecipes {
   toIngredient(entry: PreviewEntry): PreviewEntry {
     const recipe = this.shown.find(range => isInRecipe(entry, range))
     if (!recipe) return entry
-    const fields = toIngredientFields(getTitle(recipe), true)
+    const fields = toIngredientFields(getTitle(recipe), entry.explicit.quantity, true)
     return { ...scaleIngredient(entry, getFactor(recipe), getPageLanguage()), ...fields }
   }
 
@@ -129,14 +131,15 @@ export class PreviewRecipes {
 }
 
 /** The whole text is the dish. A heading above it is likely its name. */
-function toOwnDish({ entries, outline: [first] }: Reading): TextRecipe {
+function readAsDish(reading: Reading): Reading {
+  const { entries, texts, outline } = reading
+  const [first] = outline
   const isNamed = first && (first.kind === 'title' || first.kind === 'label') && first.line < (entries[0]?.line ?? 0)
+  const title = isNamed ? first.text : ''
   return {
-    title: isNamed ? first.text : '',
-    url: '',
-    servings: undefined,
-    firstLine: 1,
-    lastLine: LINES_PER_RECIPE - 1
+    ...reading,
+    entries: entries.map((entry, index) => readAsIngredient(entry, texts[index] ?? '', getPageLanguage())),
+    recipes: [{ title, url: '', servings: undefined, firstLine: 1, lastLine: LINES_PER_RECIPE - 1 }]
   }
 }
 

@@ -69,7 +69,11 @@ export async function parseEntryText(
 export const quickEntryToNewItems = ({ entries, texts, recipes }: QuickEntryParseResult & { ok: true }): NewItem[] =>
   entries.map((entry, index) => {
     const recipe = recipes?.find(range => isInRecipe(entry, range))
-    return { ...toNewItem(entry), written: texts[index] ?? '', ...(recipe && toIngredientFields(recipe.title, false)) }
+    return {
+      ...toNewItem(entry),
+      written: texts[index] ?? '',
+      ...(recipe && toIngredientFields(recipe.title, entry.explicit.quantity, false))
+    }
   })
 
 /** Returns the first error of a quick-entry text as a field error, with the line number where that helps. */

@@ -1,5 +1,6 @@
 // Reads the recipes that a preview sends back. Users cannot correct these fields, so invalid ones are a bad request.
 
+import { hasStatedAmount } from '../../../lists/amounts/units.ts'
 import type { NewItem } from '../../../lists/items/service.ts'
 import { MAX_PREVIEWED_RECIPE_BYTES } from '../../../lists/limits.ts'
 import { toIngredientFields } from '../../../lists/recipes/adding.ts'
@@ -61,11 +62,11 @@ export function parseConfirmedRecipes(
   const confirmed = requireArray(parseJsonField(json))
   if (confirmed.length > items.length) throw badRequestError()
   const uses = confirmed.map(requireObject).flatMap(raw => {
-    const fields = toIngredientFields(parseTitle(raw.title), true)
+    const title = parseTitle(raw.title)
     for (const index of requireArray(raw.items)) {
       const item = typeof index === 'number' && chosen[index]
       if (!item) throw badRequestError()
-      items[index] = { ...item, ...fields }
+      items[index] = { ...item, ...toIngredientFields(title, item.isCounted || hasStatedAmount(item), true) }
     }
     const recipe = raw.recipe === undefined ? undefined : parseRecipe(raw.recipe)
     if (recipe?.title === '') throw badRequestError()

@@ -50,7 +50,10 @@ export function listIngredients(state: RecipePreviewState, language: Language): 
   const { entries, doubts } = readIngredients(recipe.ingredients, language)
   return entries.map(entry => ({
     index: entry.line,
-    item: { ...toNewItem(scaleIngredient(entry, factor, language)), ...toIngredientFields(title, true) },
+    item: {
+      ...toNewItem(scaleIngredient(entry, factor, language)),
+      ...toIngredientFields(title, entry.explicit.quantity, true)
+    },
     isChecked: !unchecked.has(entry.line),
     doubts: [...doubts.filter(({ line }) => line === entry.line), ...listScalingDoubts(entry, factor)].map(
       ({ why }) => why

@@ -82,7 +82,9 @@ export const itemWords = {
   /** These end one: `outer leaves removed`. */
   partHandling: `removed, discarded, reserved, separated, trimmed, picked, scraped, only, intact, attached, left on,
     left whole, is fine, will do`,
-  citrusParts: 'juice, zest, rind, peel'
+  citrusParts: 'juice, zest, rind, peel',
+  /** Recipes list these without an amount, so a first line of such words is no title. */
+  staples: 'salt, sea, pepper, black, oil, olive, vegetable, butter, water, sugar, flour, milk, parsley, vinegar, and'
 }
 
 /** The units other than the metric ones, in the singular, each of one kind. */

@@ -45,7 +45,8 @@ export const itemWords = {
   cuts: 'dados, trozos, rodajas, laminas, cubitos, cuartos, gajos, aros',
   foodParts: '',
   partHandling: 'retirad*',
-  citrusParts: 'zumo, jugo, ralladura, piel'
+  citrusParts: 'zumo, jugo, ralladura, piel',
+  staples: 'pimienta, negra, aceite, de, oliva, mantequilla, azucar, harina, leche, perejil, y'
 }
 
 export const unitWords = {

@@ -47,7 +47,8 @@ export const itemWords = {
   cuts: 'rodelas, tiras, fatias, lascas, cubos, cubinhos, pedacos, quartos, gomos, juliana, palitos, meias-luas',
   foodParts: '',
   partHandling: 'separad*, removid*',
-  citrusParts: 'sumo, suco, raspa, raspas, casca'
+  citrusParts: 'sumo, suco, raspa, raspas, casca',
+  staples: 'sal, grosso, pimenta, preta, azeite, oleo, manteiga, agua, acucar, farinha, leite, salsa, vinagre, e'
 }
 
 export const unitWords = {
