@@ -421,7 +421,7 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
     await opener.press('Enter')
     assert.deepEqual(
       await menu.getByRole('link').evaluateAll(links => links.map(link => link.getAttribute('href'))),
-      ['novo', 'mover', 'texto', 'imprimir', 'historico', 'corredores']
+      ['novo', 'mover', 'texto', 'imprimir', 'historico', 'receitas', 'corredores']
         .map(name => `/carrinho/${name}`)
         .concat('/lojas', '/carrinho/opcoes', '/conta')
     )

@@ -148,7 +148,7 @@ class EntryPreview extends HTMLElement {
       this.uncheckedKeys.clear()
       this.chosenByKey.clear()
       this.recipes.clear()
-      this.shownHtml = ''
+      this.replaceContent([])
       this.replaceChildren()
     }
   }
