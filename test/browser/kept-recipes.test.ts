@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict'
-import { before, describe, test } from 'node:test'
+import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { MAX_RECIPES_PER_LIST } from '../../src/lists/limits.ts'
 import { startInterceptingHttpProxy } from '../helper/http-proxy.ts'
-import { type MockRecipeSite, startMockRecipeSite } from '../helper/recipe-site.ts'
+import { setUpSuiteRecipeSite } from '../helper/recipe-site.ts'
 import { describeRows, getRecipes, keepRecipe, LASAGNE, PANCAKES } from '../helper/recipes.ts'
-import { createSuiteCleanupScope } from '../helper/scope.ts'
 import {
   createSharedTestList,
   createTestHousehold,
@@ -41,13 +40,8 @@ async function openLink(page: Page, text: string): Promise<void> {
 }
 
 describe('cooking a recipe again', BROWSER_SUITE_OPTIONS, () => {
-  const scope = createSuiteCleanupScope()
   const env = {}
-  let recipeSite: MockRecipeSite
-  before(async () => {
-    recipeSite = await startMockRecipeSite(scope)
-    Object.assign(env, recipeSite.env)
-  })
+  const recipeSite = setUpSuiteRecipeSite(env)
   const site = setUpSuiteSite('sqlite', { chromium: true, env })
 
   const serve = ({ title, servings, ingredients }: typeof PANCAKES) =>

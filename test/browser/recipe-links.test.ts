@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict'
 import type { ServerResponse } from 'node:http'
-import { before, describe, test } from 'node:test'
+import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { type MockRecipeSite, renderJsonLdPage, SAMPLE_RECIPE, startMockRecipeSite } from '../helper/recipe-site.ts'
-import { createSuiteCleanupScope } from '../helper/scope.ts'
+import { renderJsonLdPage, SAMPLE_RECIPE, setUpSuiteRecipeSite } from '../helper/recipe-site.ts'
 import { eventually, setUpSuiteSite } from '../helper.ts'
 import { expectFocus, findAxeViolations, findOverflowingElements, findSmallTapTargets } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
@@ -21,13 +20,8 @@ async function expectAccessible(page: Page): Promise<void> {
 }
 
 describe('a recipe from a link', BROWSER_SUITE_OPTIONS, () => {
-  const scope = createSuiteCleanupScope()
   const env = {}
-  let recipeSite: MockRecipeSite
-  before(async () => {
-    recipeSite = await startMockRecipeSite(scope)
-    Object.assign(env, recipeSite.env)
-  })
+  const recipeSite = setUpSuiteRecipeSite(env)
   const site = setUpSuiteSite('sqlite', { chromium: true, env })
 
   test('goes from a shared link to the list, with other servings and without an unchecked ingredient', async t => {

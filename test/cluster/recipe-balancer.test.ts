@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict'
-import { before, describe, test } from 'node:test'
+import { describe, test } from 'node:test'
 import { startHaproxyWithLabConfig } from '../helper/lab-balancer.ts'
-import { type MockRecipeSite, startMockRecipeSite } from '../helper/recipe-site.ts'
+import { setUpSuiteRecipeSite } from '../helper/recipe-site.ts'
 import {
   assertProblemResponse,
-  createSuiteCleanupScope,
   createTestUser,
   setUpSuiteSite,
   skipWithoutHaproxy,
@@ -13,14 +12,9 @@ import {
 } from '../helper.ts'
 
 describe('web.cfg: a recipe’s site that does not respond', { skip: skipWithoutHaproxy(), concurrency: true }, () => {
-  const scope = createSuiteCleanupScope()
   // Longer than `timeout server`, and shorter than the 9 s that the balancer waits for a live server.
   const env: TestEnvVariables = { DB_REQUEST_MS: '5000' }
-  let recipeSite: MockRecipeSite
-  before(async () => {
-    recipeSite = await startMockRecipeSite(scope)
-    Object.assign(env, recipeSite.env)
-  })
+  const recipeSite = setUpSuiteRecipeSite(env)
   const site = setUpSuiteSite('sqlite', { env })
 
   for (const [client, headers] of Object.entries({

@@ -1,6 +1,7 @@
 import type { IncomingMessage, OutgoingHttpHeaders, RequestListener } from 'node:http'
+import { before } from 'node:test'
 import { startMockHttpServer } from './mock-http.ts'
-import type { TestCleanupScope } from './scope.ts'
+import { createSuiteCleanupScope, type TestCleanupScope } from './scope.ts'
 
 export interface MockRecipeSite {
   /** The variables with which a web server may contact this site. */
@@ -51,5 +52,16 @@ export async function startMockRecipeSite(scope: TestCleanupScope): Promise<Mock
         renderJsonLdPage({ '@context': 'https://schema.org', '@type': 'Recipe', ...SAMPLE_RECIPE, ...properties })
       )
   }
+  return site
+}
+
+/** Starts a site before a suite's tests, and adds its variables to `env`. Call it before the web server is set up. */
+export function setUpSuiteRecipeSite(env: object): MockRecipeSite {
+  const scope = createSuiteCleanupScope()
+  const site = {} as MockRecipeSite
+  before(async () => {
+    Object.assign(site, await startMockRecipeSite(scope))
+    Object.assign(env, site.env)
+  })
   return site
 }

@@ -1,15 +1,20 @@
 import assert from 'node:assert/strict'
 import type { ServerResponse } from 'node:http'
 import { request as sendHttpRequest } from 'node:http'
-import { before, describe, test } from 'node:test'
+import { describe, test } from 'node:test'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
 import { MAX_INGREDIENTS } from '../../src/lists/limits.ts'
 import { MAX_PAGE_MB } from '../../src/recipes/recipe.ts'
 import { MAX_READS, MAX_READS_PER_ACCOUNT } from '../../src/recipes/service.ts'
-import { type MockRecipeSite, renderJsonLdPage, SAMPLE_RECIPE, startMockRecipeSite } from '../helper/recipe-site.ts'
+import {
+  type MockRecipeSite,
+  renderJsonLdPage,
+  SAMPLE_RECIPE,
+  setUpSuiteRecipeSite,
+  startMockRecipeSite
+} from '../helper/recipe-site.ts'
 import {
   assertProblemResponse,
-  createSuiteCleanupScope,
   createTestApiToken,
   createTestUser,
   eventually,
@@ -30,12 +35,7 @@ const SAMPLE_RESPONSE = { title: SAMPLE_RECIPE.name, ingredients: SAMPLE_RECIPE.
 
 /** Sets up a mock site, and a web server that may contact it. */
 function setUpRecipeSuite(engine: TestDatabaseEngine, env: TestEnvVariables = {}) {
-  const scope = createSuiteCleanupScope()
-  const mock = {} as MockRecipeSite
-  before(async () => {
-    Object.assign(mock, await startMockRecipeSite(scope))
-    Object.assign(env, mock.env)
-  })
+  const mock = setUpSuiteRecipeSite(env)
   return { mock, site: setUpSuiteSite(engine, { env, household: true }) }
 }
 

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict'
-import { before, describe, test } from 'node:test'
+import { describe, test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { type MockRecipeSite, startMockRecipeSite } from '../helper/recipe-site.ts'
-import { createSuiteCleanupScope } from '../helper/scope.ts'
+import { setUpSuiteRecipeSite, startMockRecipeSite } from '../helper/recipe-site.ts'
 import {
   createListViaApi,
   createShareTokenViaApi,
@@ -34,13 +33,8 @@ const pressServings = (client: TestClient, servings: string, entry = readField(c
   client.post('/carrinho/doses', { entry, servings, originals: client.hidden('originals') ?? '' })
 
 describe('a recipe from a link, as text for the pages of release 1.2', () => {
-  const scope = createSuiteCleanupScope()
   const env = {}
-  let recipeSite: MockRecipeSite
-  before(async () => {
-    recipeSite = await startMockRecipeSite(scope)
-    Object.assign(env, recipeSite.env)
-  })
+  const recipeSite = setUpSuiteRecipeSite(env)
   const site = setUpSuiteSite('sqlite', { household: true, env })
   const countRequests = (url: string) => recipeSite.requests.filter(request => url.endsWith(String(request.url))).length
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { before, describe, test } from 'node:test'
-import { type MockRecipeSite, startMockRecipeSite } from '../helper/recipe-site.ts'
+import { describe, test } from 'node:test'
+import { setUpSuiteRecipeSite, startMockRecipeSite } from '../helper/recipe-site.ts'
 import {
   describeRows,
   ENGLISH,
@@ -13,19 +13,13 @@ import {
   readText,
   submitPreview
 } from '../helper/recipes.ts'
-import { createSuiteCleanupScope } from '../helper/scope.ts'
 import { assertProblemResponse, createTestList, setUpSuiteSite, type TestList } from '../helper.ts'
 
 const open = ({ user, base }: TestList, entry: string) => user.post(`${base}/receitas/abrir`, { entry }, ENGLISH)
 
 describe('the preview of a recipe', () => {
-  const scope = createSuiteCleanupScope()
   const env = {}
-  let recipeSite: MockRecipeSite
-  before(async () => {
-    recipeSite = await startMockRecipeSite(scope)
-    Object.assign(env, recipeSite.env)
-  })
+  const recipeSite = setUpSuiteRecipeSite(env)
   const site = setUpSuiteSite('sqlite', { household: true, env })
 
   async function openList(...texts: string[]): Promise<TestList> {
