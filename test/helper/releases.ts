@@ -1,7 +1,7 @@
 import { execFile, spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { cp, mkdir, readFile, symlink, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { chmod, cp, mkdir, mkdtemp, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { skipUnlessInCi } from './engines.ts'
 import { REPO_ROOT } from './processes.ts'
@@ -39,10 +39,19 @@ export async function installEarlierRelease(commit: string): Promise<string> {
   const folder = join(REPO_ROOT, 'node_modules/.cache/carrinho', commit)
   const cliPath = join(folder, 'dist/cli.js')
   if (existsSync(cliPath)) return cliPath
-  await mkdir(folder, { recursive: true })
+  // Several test processes may install at once. Each uses its own folder, and the first to finish moves it into place.
+  await mkdir(dirname(folder), { recursive: true })
+  const ownFolder = await mkdtemp(`${folder}-`)
   const run = promisify(execFile)
-  await run('sh', ['-c', `git archive ${commit} | tar -x -C '${folder}'`], { cwd: REPO_ROOT })
-  await run('npm', ['install', '--no-audit', '--no-fund', '--no-save'], { cwd: folder, maxBuffer: 2 ** 26 })
+  try {
+    await run('sh', ['-c', `git archive ${commit} | tar -x -C '${ownFolder}'`], { cwd: REPO_ROOT })
+    await run('npm', ['install', '--no-audit', '--no-fund', '--no-save'], { cwd: ownFolder, maxBuffer: 2 ** 26 })
+    await chmod(ownFolder, 0o755)
+    await rename(ownFolder, folder)
+  } catch (error) {
+    await rm(ownFolder, { recursive: true, force: true })
+    if (!existsSync(cliPath)) throw error
+  }
   return cliPath
 }
 
