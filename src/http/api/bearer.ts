@@ -1,11 +1,12 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { ApiCaller, TokenService } from '../../accounts/tokens/service.ts'
 import { logSecurityEvent } from '../logging/security-log.ts'
+import { isReadRequest } from '../request/context.ts'
 import { ApiProblem, type ApiProblemCode } from './problem.ts'
 
 declare module 'fastify' {
   interface FastifyRequest {
-    /** The API client that the bearer token authenticated. */
+    /** The API client that a token authenticated. */
     caller: ApiCaller | undefined
   }
 }
@@ -14,10 +15,14 @@ declare module 'fastify' {
 const buildChallenge = (error?: string, extraParams = '') =>
   `Bearer realm="carrinho"${error === undefined ? '' : `, error="${error}"`}${extraParams}`
 
-/** Authenticates the request's bearer token, and logs a rejected one. */
 export async function authenticateBearer(request: FastifyRequest, tokenService: TokenService) {
   const [, token] = /^Bearer +(\S+) *$/i.exec(request.headers.authorization ?? '') ?? []
   if (token === undefined) return { status: 'missing' } as const
+  return authenticateToken(request, tokenService, token)
+}
+
+/** Authenticates an API token, and logs a rejected one. */
+export async function authenticateToken(request: FastifyRequest, tokenService: TokenService, token: string) {
   const result = await tokenService.authenticate(request.db, token)
   switch (result.status) {
     case 'valid':
@@ -37,10 +42,7 @@ export async function authenticateBearer(request: FastifyRequest, tokenService: 
   }
 }
 
-/**
- * Requires a valid bearer token on every request of this scope, with the `write` scope for writes. Cookies are ignored.
- */
-export function requireBearerToken(app: FastifyInstance, { tokenService }: { tokenService: TokenService }): void {
+export function decorateWithCaller(app: FastifyInstance): void {
   app.decorateRequest('caller', undefined)
   // The security log reads `request.account`, as it does for pages.
   app.decorateRequest('account', {
@@ -48,7 +50,13 @@ export function requireBearerToken(app: FastifyInstance, { tokenService }: { tok
       return this.caller?.account
     }
   })
+}
 
+/**
+ * Requires a valid bearer token on every request of this scope, with the `write` scope for writes. Cookies are ignored.
+ */
+export function requireBearerToken(app: FastifyInstance, { tokenService }: { tokenService: TokenService }): void {
+  decorateWithCaller(app)
   app.addHook('onRequest', async request => {
     const result = await authenticateBearer(request, tokenService)
     if (result.status === 'missing') throw createAuthProblem('token_missing', buildChallenge())
@@ -58,8 +66,7 @@ export function requireBearerToken(app: FastifyInstance, { tokenService }: { tok
     }
     const { caller } = result
     request.caller = caller
-    const isRead = request.method === 'GET' || request.method === 'HEAD'
-    if (isRead || caller.scope === 'write') return
+    if (isReadRequest(request) || caller.scope === 'write') return
     logSecurityEvent(request, 'token.refused', { token: caller.tokenId, why: 'scope' })
     throw createAuthProblem('wrong_scope', buildChallenge('insufficient_scope', ', scope="write"'))
   })
@@ -68,7 +75,7 @@ export function requireBearerToken(app: FastifyInstance, { tokenService }: { tok
 const createAuthProblem = (code: ApiProblemCode, challenge: string) =>
   new ApiProblem(code, { headers: { 'www-authenticate': challenge } })
 
-/** Returns the authenticated API client. Only for routes behind `requireBearerToken`. */
+/** Returns the authenticated API client. Only for routes that require a token. */
 export function getApiCaller({ caller }: FastifyRequest): ApiCaller {
   if (!caller) throw new Error('an API route ran without a token')
   return caller

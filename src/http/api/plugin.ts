@@ -1,19 +1,17 @@
-import rateLimit from '@fastify/rate-limit'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { TokenService } from '../../accounts/tokens/service.ts'
 import type { ServerState } from '../../cluster/server-state.ts'
 import type { Config } from '../../config/config.ts'
-import { databaseUnavailableError } from '../../shared/errors.ts'
 import { parseListId, requireListAccess } from '../auth/list-access.ts'
 import type { LogThrottle } from '../logging/log-throttle.ts'
 import type { AccountRateLimits } from '../request/account-limits.ts'
-import { isReadRequest } from '../request/context.ts'
 import { createRequestErrorLogger } from '../response/error-handler.ts'
-import { getApiCaller, requireBearerToken } from './bearer.ts'
+import { requireBearerToken } from './bearer.ts'
 import { registerJsonBodyParser } from './bodies.ts'
 import { registerIdempotencyKeyLock } from './etag-and-idempotency-headers.ts'
 import { registerOpenApi } from './openapi.ts'
 import { ApiProblem, buildProblemResponse, problemSchema, toApiProblem } from './problem.ts'
+import { registerTokenRateLimits, requireCompatibleSchema } from './token-guards.ts'
 import { registerSchemaValidation } from './validation.ts'
 
 export const API_PREFIX = '/api/v1'
@@ -54,32 +52,9 @@ export async function registerApi(
         // Registered in the scope where the routes add schemas, because a scope with its own schemas does not inherit
         // the validator.
         registerSchemaValidation(authenticated)
-        authenticated.addHook('onRequest', async () => {
-          // On an incompatible schema, even the token's row could be misread.
-          const { schemaProblem } = serverState
-          if (schemaProblem) throw databaseUnavailableError(new Error(schemaProblem))
-        })
+        requireCompatibleSchema(authenticated, serverState)
         requireBearerToken(authenticated, { tokenService })
-        // Each server counts separately: counters in the database would add a write to every API read.
-        await authenticated.register(rateLimit, {
-          max: config.apiLimit,
-          timeWindow: 60_000,
-          enableDraftSpec: true,
-          keyGenerator: request => getApiCaller(request).tokenId,
-          errorResponseBuilder: (_request, { ttl, max }) =>
-            new ApiProblem('rate_limited', { params: { max, wait: Math.ceil(ttl / 1000) } })
-        })
-        // After the token's own limit, so that one runaway client does not use up the account's.
-        authenticated.addHook('preParsing', async request => {
-          if (isReadRequest(request)) return
-          const waitSeconds = await rateLimits.countWrite(request)
-          if (waitSeconds === undefined) return
-          throw new ApiProblem('rate_limited', {
-            text: 'tooManyWrites.api',
-            params: { max: config.writeLimit, wait: waitSeconds },
-            headers: { 'retry-after': String(waitSeconds) }
-          })
-        })
+        await registerTokenRateLimits(authenticated, { config, rateLimits })
         registerIdempotencyKeyLock(authenticated)
         requireListAccess(authenticated, { parseId: parseListId, getBasePath: id => `${API_PREFIX}/lists/${id}` })
         registerRoutes(authenticated)

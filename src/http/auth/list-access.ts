@@ -12,6 +12,7 @@ import {
   insufficientRoleError,
   notFoundError
 } from '../../shared/errors.ts'
+import { isReadRequest } from '../request/context.ts'
 import { getActorLocale, getRequestTranslator } from '../request/language.ts'
 
 /** The list that a request addresses: its owner, the caller's role on it, and the base path of its URLs. */
@@ -22,7 +23,7 @@ interface RequestList extends ListAccess {
 declare module 'fastify' {
   interface FastifyContextConfig {
     /**
-     * The role that the caller needs on the route's list. Defaults to `reader` for GET and HEAD, and `writer`
+     * The role that the caller needs on the route's list. Defaults to `reader` for a read request, and `writer`
      * otherwise.
      */
     requiredRole?: ListRole
@@ -71,11 +72,10 @@ export async function loadAuthorizedList(
  * @throws AppError not_found, not_allowed
  */
 export async function checkListAccess(request: FastifyRequest, id: ListId): Promise<ListAccess> {
-  const { account, db, method, routeOptions } = request
+  const { account, db, routeOptions } = request
   if (!account) throw notFoundError()
   const access = { ...(await memberQueries.resolveAccess(db, account.id, id)), ...getActorLocale(request) }
-  const isRead = method === 'GET' || method === 'HEAD'
-  const requiredRole = routeOptions.config.requiredRole ?? (isRead ? 'reader' : 'writer')
+  const requiredRole = routeOptions.config.requiredRole ?? (isReadRequest(request) ? 'reader' : 'writer')
   if (hasRole(access.role, requiredRole)) return access
   const key = routeOptions.config.idempotencyKey?.(request)
   if (key !== undefined && (await isIdempotencyKeyUsed(db, account.id, key))) return access

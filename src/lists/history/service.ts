@@ -6,19 +6,13 @@ import { type Item, indexItemContentsById } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
 import type { ListStore } from '../store.ts'
 import { findItemEventAuthors } from './authors.ts'
-import type { ChangeWithAuthor, HistoryChange, HistoryScanLimits } from './queries.ts'
+import type { ChangeWithAuthor, HistoryChange } from './queries.ts'
+import { ITEM_SEARCH_LIMITS, visitChangesSince } from './scans.ts'
 import { canUndoChange, createUndoOperations, getAuthorNameUnlessSelf } from './undo.ts'
 
 export { UNDO_WINDOW_MS } from './undo.ts'
 
 const PAGE_SIZE = 50
-/** How far back the history is searched for the changes of an item. */
-const ITEM_SEARCH_LIMITS: HistoryScanLimits = { maxRows: 1000, maxSize: 8 * 1024 * 1024 }
-/**
- * The limits on the changes that are read to sync an API client. A client that has missed more gets the whole list,
- * which is cheaper to read.
- */
-const SYNC_LIMITS = { maxRows: 2000, maxSize: 8 * 1024 * 1024 } satisfies HistoryScanLimits
 
 export interface ChangeWithUndoFlag extends ChangeWithAuthor {
   canUndo: boolean
@@ -216,27 +210,15 @@ export function createHistoryService(store: ListStore) {
     > {
       const changed = await items.findListWithItems(db, list, since)
       if (!changed) return undefined
-      const { version, id } = changed.list
-      const count = version - since
-      if (count === 0) return { version, full: false, items: [], removed: [] }
+      const { version } = changed.list
+      if (version === since) return { version, full: false, items: [], removed: [] }
       /** The API ids that items had before or between these changes. An id may have passed to another item. */
       const formerRefs = new Map<ItemRef, { id: number; uid: string | null }>()
-      let readCount = 0
-      if (count > 0 && count <= SYNC_LIMITS.maxRows) {
-        for await (const { detail } of history.iterateBackwards(db, id, {
-          after: since,
-          before: version + 1,
-          ...SYNC_LIMITS
-        })) {
-          readCount += 1
-          for (const { id, before, after } of detail.items) {
-            if (before && (after === null || 'uid' in before))
-              formerRefs.set(before.uid ?? id, { id, uid: before.uid ?? null })
-          }
-        }
-      }
-      // A missing change was pruned, was lost when a backup was restored, or is beyond SYNC_LIMITS.
-      if (readCount < count || count < 0) {
+      const isComplete = await visitChangesSince(db, changed.list, since, ({ id, before, after }) => {
+        if (before && (after === null || 'uid' in before))
+          formerRefs.set(before.uid ?? id, { id, uid: before.uid ?? null })
+      })
+      if (!isComplete) {
         const all = await items.findListWithItems(db, list)
         return all && { version: all.list.version, full: true, items: all.items, removed: [] }
       }

@@ -1,7 +1,8 @@
-import type { DbSession } from '../../store/db-session.ts'
+import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import { GUEST_ACTOR_ID, type ListAccess } from '../access.ts'
 import {
+  type ChangeDraft,
   createChangeRequest,
   failsVersionPrecondition,
   type IdempotencyVerbOption,
@@ -15,7 +16,7 @@ import {
   type ItemChange,
   isEffectiveChange
 } from '../changes/diff.ts'
-import { type Item, listWriter } from '../changes/list-writer.ts'
+import { type Item, type LockedList, listWriter } from '../changes/list-writer.ts'
 import {
   type ChangeApplied,
   type ChangeRejected,
@@ -48,6 +49,12 @@ export interface TickReport {
   doubleTicks: EarlierTick[]
   namesById: Map<number, string>
   hasChanged: boolean
+}
+
+/** Removes items, and keeps their prices. Returns the change to record. */
+export async function removeFromLockedList(tx: Db, list: LockedList, found: readonly Item[]): Promise<ChangeDraft> {
+  const sideEffects = { lastPrices: await storeLastPrices(tx, list, found) }
+  return { kind: 'remove', detail: { items: await listWriter.removeAll(tx, list, found) }, sideEffects }
 }
 
 /** Creates the operations that tick, remove or clear any number of items as one change. */
@@ -115,8 +122,7 @@ export function createBulkItemOperations({ changes, history }: ListStore) {
           if (found.length === 0) throw new Rollback<ItemsNotFound>({ status: 'notFound', missing: refs })
           const staleItem = found.find(({ version }) => failsVersionPrecondition(precondition, version))
           if (staleItem) throw new Rollback<StaleItemRejection>({ status: 'stale', item: staleItem })
-          const sideEffects = { lastPrices: await storeLastPrices(tx, list, found) }
-          return { kind: 'remove', detail: { items: await listWriter.removeAll(tx, list, found) }, sideEffects }
+          return removeFromLockedList(tx, list, found)
         }
       )
       return toChangeResult(outcome, ({ detail }) => ({ missing: filterItemRefsNotInChange(refs, detail) }))

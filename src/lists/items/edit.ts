@@ -95,6 +95,45 @@ export const createItemChangeRunner =
       return apply(tx, locked, item)
     })
 
+type EditContext = Pick<ListAccess, 'language' | 'localeCurrency'> &
+  Pick<EditOptions, 'currency' | 'seenAisleId'> & { at: number }
+
+/**
+ * Sets fields of an item of a locked list. Returns the change to record.
+ * @throws `Rollback` with status `conflict`, `outOfBounds` or `otherCurrency`
+ */
+export async function editLockedItem(
+  tx: Db,
+  list: LockedList,
+  item: Item,
+  fields: ItemEdits,
+  { at, language, localeCurrency, currency: typedCurrency, seenAisleId }: EditContext
+): Promise<ChangeDraft<EditReport>> {
+  const before = toItemContent(item)
+  const aisle = await toStoredAisleEdit(tx, list, item.aisle, { ...fields, seenAisleId })
+  const { after, conflicts } = applyEdits(before, { ...fields, ...(aisle && { aisle }) }, at)
+  const aisles = await updateAisle(tx, list, { before, after }, aisle !== undefined, language)
+  const diff = diffItemContent(before, after)
+  if (conflicts.length > 0 && !diff) throw new Rollback<ConflictRejection>({ status: 'conflict', conflicts })
+  if (!isValidQuantity(after.thousandths)) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
+  const currency = chooseListCurrency(list.currency, [{ ...after, currency: typedCurrency }], localeCurrency)
+  const priceBases = fields.pricePer ? await rememberPriceBasis(tx, list, before, after) : []
+  if (diff) await listWriter.update(tx, list, item.id, after)
+  const mayHaveTwin = after.name !== before.name || after.unit !== before.unit || after.shop !== before.shop
+  const canMerge = mayHaveTwin && (await findMergeableIds(tx, list, [item.id])).length > 0
+  return {
+    kind: 'edit',
+    detail: {
+      items: [{ id: item.id, ...(diff ?? { before: {}, after: {} }) }],
+      ...(conflicts.length > 0 && { conflicts }),
+      ...(aisles && { aisles })
+    },
+    sideEffects: { priceBases, ...(await writeListCurrency(tx, list, currency)) },
+    added: after.name === before.name ? [] : [after],
+    report: { before, after, currency, canMerge }
+  }
+}
+
 /** Creates the operations that change a single item, identified by its id or uid. */
 export function createSingleItemOperations({ items, changes }: ListStore) {
   const changeItem = createItemChangeRunner({ changes })
@@ -136,7 +175,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
       ref: ItemRef,
       fields: ItemEdits,
       key?: string,
-      { currency: typedCurrency, seenAisleId, check, ...precondition }: EditOptions = {}
+      { currency, seenAisleId, check, ...precondition }: EditOptions = {}
     ): Promise<
       | ChangeApplied<{ id: number; item: ItemWithSharedFlag | undefined; report?: EditReport }>
       | {
@@ -158,7 +197,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
         toPreconditionDigestInput(precondition).join(),
         toItemEditDigestInput(fields)
       )
-      const { language, localeCurrency } = list
+      const context = { ...list, at: changeRequest.at, currency, seenAisleId }
       const outcome = await changeItem<OutOfBounds | ConflictRejection | OtherCurrencyRejection, EditReport>(
         db,
         changeRequest,
@@ -167,29 +206,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
         precondition,
         async (tx, list, item) => {
           await check?.(tx, list, item)
-          const before = toItemContent(item)
-          const aisle = await toStoredAisleEdit(tx, list, item.aisle, { ...fields, seenAisleId })
-          const { after, conflicts } = applyEdits(before, { ...fields, ...(aisle && { aisle }) }, changeRequest.at)
-          const aisles = await updateAisle(tx, list, { before, after }, aisle !== undefined, language)
-          const diff = diffItemContent(before, after)
-          if (conflicts.length > 0 && !diff) throw new Rollback<ConflictRejection>({ status: 'conflict', conflicts })
-          if (!isValidQuantity(after.thousandths)) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
-          const currency = chooseListCurrency(list.currency, [{ ...after, currency: typedCurrency }], localeCurrency)
-          const priceBases = fields.pricePer ? await rememberPriceBasis(tx, list, before, after) : []
-          if (diff) await listWriter.update(tx, list, item.id, after)
-          const mayHaveTwin = after.name !== before.name || after.unit !== before.unit || after.shop !== before.shop
-          const canMerge = mayHaveTwin && (await findMergeableIds(tx, list, [item.id])).length > 0
-          return {
-            kind: 'edit',
-            detail: {
-              items: [{ id: item.id, ...(diff ?? { before: {}, after: {} }) }],
-              ...(conflicts.length > 0 && { conflicts }),
-              ...(aisles && { aisles })
-            },
-            sideEffects: { priceBases, ...(await writeListCurrency(tx, list, currency)) },
-            added: after.name === before.name ? [] : [after],
-            report: { before, after, currency, canMerge }
-          }
+          return editLockedItem(tx, list, item, fields, context)
         }
       )
       if (outcome.status === 'conflict')

@@ -6,11 +6,11 @@ import { type ItemService, type NewItem, toNewItem } from '../../../lists/items/
 import type { QuickEntryLineError, QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
 import { findMoney } from '../../../lists/quick-entry/money.ts'
 import { dropSettledPriceDoubts, isPriceForEachDoubtful } from '../../../lists/quick-entry/price-doubts.ts'
-import { POSSIBLE_SHOP_MENTION_REGEX } from '../../../lists/quick-entry/shops.ts'
 import { mayBeTable } from '../../../lists/quick-entry/table-hint.ts'
 import { LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../lists/quick-entry/text-lines.ts'
 import { isInRecipe } from '../../../lists/quick-entry/text-recipes.ts'
 import { toIngredientFields } from '../../../lists/recipes/adding.ts'
+import { loadKnownShops, mayNameKnownShop } from '../../../lists/shops/known-shops.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
 import type { FieldError } from '../../../shared/field-error.ts'
 
@@ -19,34 +19,22 @@ export interface EntryTextDeps {
   shopService: Pick<ShopService, 'findKnownNames'>
 }
 
-/** Matches a line that starts with a shop, whose name ends where a known one does. */
-const LEADING_SHOP = /^[^\p{L}@]*(?:[xX]\] *)?@/u
 /** Matches what is money only in some currencies: `5p`, `12 500 $`. */
 const LOCAL_MONEY = /\dp\b|\d\s\d{3}/
-
-/** A full list can name 200,000 shops, and the parser would prepare each for every text. */
-const MAX_KNOWN_SHOPS = 10_000
 
 const mayHavePrice = (text: string): boolean =>
   LOCAL_MONEY.test(text) ||
   findMoney(text.slice(0, MAX_QUICK_ENTRY_LINE_LENGTH).replace(/\s+/g, ' '), '', true).length > 0
 
-/** Returns the account's shops, and those on the list if it is another's. A guest gets only the latter. */
-async function loadKnownShops({ db, list }: FastifyRequest, { itemService, shopService }: EntryTextDeps) {
-  const own = list.guestLink === undefined ? await shopService.findKnownNames(db, list.actorId) : []
-  const onList = list.actorId === list.ownerId ? [] : await itemService.findShopNames(db, list)
-  return [own, onList].flatMap(names => names.slice(0, MAX_KNOWN_SHOPS))
-}
-
 /** Loads the known shops, and the list's aisles and currency, each only if it can change how this text is read. */
 export async function loadParseOptions(request: FastifyRequest, deps: EntryTextDeps, text: string) {
   const hasLines = LINE_BREAK.test(text.trim())
   const isPasted = hasLines || mayBeTable(text)
-  const needsShops = isPasted || LEADING_SHOP.test(text) || POSSIBLE_SHOP_MENTION_REGEX.test(text)
+  const needsShops = isPasted || mayNameKnownShop(text)
   const needsCurrency = isPasted ? /\d/.test(text) : mayHavePrice(text.trim())
   const currency = needsCurrency ? await deps.itemService.getCurrency(request.db, request.list) : ''
   return {
-    shops: needsShops ? await loadKnownShops(request, deps) : [],
+    shops: needsShops ? await loadKnownShops(deps, request.db, request.list) : [],
     aisleNames: hasLines ? await deps.itemService.getAisleNames(request.db, request.list) : undefined,
     expectedCurrency: currency || getRequestCurrency(request),
     language: getRequestLanguage(request)
