@@ -1,6 +1,7 @@
 import compress from '@fastify/compress'
 import cookie from '@fastify/cookie'
 import Fastify, { type FastifyInstance, type FastifyServerOptions, LogController } from 'fastify'
+import { registerCalDav } from './features/caldav/plugin.ts'
 import { isApiUrl, registerApi, sendProblem } from './http/api/plugin.ts'
 import { lazySerializerController } from './http/api/validation.ts'
 import { registerCsrf } from './http/auth/csrf.ts'
@@ -47,7 +48,7 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
   registerRequestPlugins(app, deps)
   const services = await createServices(app, deps)
 
-  // Health, metrics, assets and the API are registered outside the session scope: no session, cookies or pages.
+  // Health, metrics, assets, the API and CalDAV are registered outside the session scope: no session, cookies or pages.
   registerInfrastructureRoutes(app, services)
   registerMetrics(app, deps)
   await registerStaticAssets(app, assetNames)
@@ -55,6 +56,7 @@ export async function buildApp(deps: AppDeps): Promise<FastifyInstance> {
     ...services,
     registerRoutes: apiScope => registerApiRoutes(apiScope, services)
   })
+  if (deps.config.calDav) await registerCalDav(app, services)
 
   await app.register(async pageScope => {
     await registerPagePlugins(pageScope, services, { assetNames, compilesAtStart: deps.compilesViewsAtStart ?? false })

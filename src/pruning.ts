@@ -4,6 +4,7 @@ import { LOGIN_FAILURE_WINDOW_MS } from './accounts/login/throttle.ts'
 import type { FileStore } from './files/files.ts'
 import { HISTORY_QUOTA_WINDOW_MS } from './lists/changes/history-limit.ts'
 import { sweepUnusedPictures } from './lists/pictures/sweep.ts'
+import { sweepRemovedTodos } from './lists/todos/sweep.ts'
 import type { Store } from './open-store.ts'
 import { DAY_MS } from './shared/time.ts'
 import { deleteExpiredRows, type PrunableTableName } from './store/delete-expired.ts'
@@ -72,6 +73,7 @@ export async function pruneExpiredData(
     const db = store.createJobSession('pruning')
     pruned += await db.withRetry(() => store.pushSubscriptions.removeEnded(db, now, BATCH_SIZE))
   }
+  pruned += await sweepRemovedTodos(store, now, signal)
   if (!signal?.aborted) await finishInterruptedAccountPurges(store)
   if (!signal?.aborted && files) pruned += await sweepUnusedPictures(store, files, { now })
   return pruned

@@ -58,6 +58,7 @@ import { registerSuggestionApiRoute } from './features/suggestions/api.ts'
 import { registerListSuggestionRoute, registerSuggestionRoutes } from './features/suggestions/pages.ts'
 import { registerUsualItemsRoutes } from './features/suggestions/usual-page.ts'
 import { registerCurrentAccountApiRoute } from './features/tokens/api.ts'
+import { registerConnectAppPage } from './features/tokens/connect-app-page.ts'
 import { registerApiTokenPages } from './features/tokens/pages.ts'
 import { registerListPageScopes, requireListAccess } from './http/auth/list-access.ts'
 import { registerSetLanguageRoute } from './http/request/language-choice.ts'
@@ -130,6 +131,7 @@ export async function registerAuthenticatedPageRoutes(scope: FastifyInstance, se
   registerAccountSettingsRoutes(scope, services)
   registerOpenIdSettingsRoutes(scope, services)
   registerApiTokenPages(scope, services)
+  if (services.config.calDav) registerConnectAppPage(scope, services)
   if (services.config.push) registerPushDeviceRoutes(scope, services)
   registerSearchRoute(scope, services)
   registerAccountExportDeleteRoutes(scope, services)

@@ -34,6 +34,7 @@ import { createShopService } from './lists/shops/service.ts'
 import { createListSuggestionService } from './lists/suggestions/list-service.ts'
 import { createSuggestionService } from './lists/suggestions/service.ts'
 import { createTileService } from './lists/suggestions/tile-service.ts'
+import { createTodoService } from './lists/todos/service.ts'
 import type { Store } from './open-store.ts'
 import { createOutboundClient } from './outbound/client.ts'
 import { createAnnouncementService } from './push/announcements.ts'
@@ -123,6 +124,7 @@ export async function createServices(
     pictureService: createPictureService(store, files),
     recipeService: createRecipeService(outboundClient, config),
     keptRecipeService: createKeptRecipeService(store),
+    todoService: createTodoService(store, { itemService, shopService }),
     searchService: createSearchService(store),
     sharingService: createSharingService(store, config.sessionSecrets),
     outboundClient,

@@ -78,6 +78,8 @@ export interface Config {
   recipeLinks: boolean
   /** The links that one account may read in an hour. */
   recipeLimit: number
+  /** Whether to serve lists to task apps. */
+  calDav: boolean
   /** Whether to offer and send push notifications. */
   push: boolean
   /** How long additions are collected before one notification is sent. */
@@ -162,6 +164,7 @@ export function readConfig(env: EnvVariables = process.env, { isServing = true }
     openId: readOpenIdConfig(reader, publicUrl),
     mail: readMailConfig(reader, publicUrl),
     outboundAllow: readOutboundAllow(reader),
+    calDav: reader.oneOf('CALDAV', 'on', ['on', 'off']) === 'on',
     recipeLinks: reader.oneOf('RECIPE_LINKS', 'on', ['on', 'off']) === 'on',
     recipeLimit: reader.integer('RECIPE_LIMIT', 60, 1, 1_000_000),
     push: reader.oneOf('PUSH', 'on', ['on', 'off']) === 'on',

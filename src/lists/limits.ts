@@ -43,6 +43,11 @@ export const MAX_PREVIEWED_RECIPE_BYTES = 32_000
 export const MAX_RECIPE_LINK_LENGTH = 2000
 export const MAX_SERVINGS = 999
 
+/** The maximum length of the resource name and of the UID that a task app gives to an item. */
+export const MAX_TODO_ID_LENGTH = 255
+/** The size limit of one account's `TodoExtras` for an item. Thunderbird sends a time zone with its whole history. */
+export const MAX_TODO_EXTRAS_BYTES = 32 * 1024
+
 /** The maximum number of members of a list, not counting its owner. */
 export const MAX_MEMBERS_PER_LIST = 50
 /** The maximum number of valid links per list, including guest links. */

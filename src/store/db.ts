@@ -119,8 +119,12 @@ export abstract class Db {
     rows: PgInsertValue<T>[],
     primaryKey: PgColumn[],
     set: PgUpdateSetSource<T>
-  ): SQLWrapper {
-    return this.flavor.onConflictUpdate(this.insert(table).values(rows) as never, primaryKey as never, set as never)
+  ): WriteStatement {
+    return this.flavor.onConflictUpdate(
+      this.insert(table).values(rows) as never,
+      primaryKey as never,
+      set as never
+    ) as WriteStatement
   }
 
   /** Deletes up to `limit` matching rows. In SQLite the table must have row ids. */

@@ -25,6 +25,7 @@ import {
   recipes,
   servers,
   sessions,
+  todoIdentities,
   tokens
 } from './tables.ts'
 
@@ -99,6 +100,7 @@ async function deleteLists(db: Db, isExpired: SQL, limit: number): Promise<numbe
     aisleCorrections,
     aisleLayouts,
     recipes,
+    todoIdentities,
     lastPrices,
     priceBases,
     hiddenSuggestions,

@@ -124,6 +124,27 @@ export const recipes = table('recipes', {
   version: number('version').notNull()
 })
 
+/** The names and UIDs by which task apps know a list's items, unless those are the defaults. See `TodoIdentity`. */
+export const todoIdentities = table('todo_identities', {
+  listId: number('list_id').notNull(),
+  itemId: number('item_id').notNull(),
+  name: text('name').notNull(),
+  uid: text('uid').notNull(),
+  /** When the row was last found to be needed. See `sweepRemovedTodos`. */
+  checkedAt: number('checked_at').notNull()
+})
+
+/** The due dates, alarms and other properties that an account's task apps gave to items. Only that account reads them. */
+export const todoExtras = table('todo_extras', {
+  accountId: number('account_id').notNull(),
+  itemId: number('item_id').notNull(),
+  /** The list on which the row was written. The item may have moved since. */
+  listId: number('list_id').notNull(),
+  /** JSON. See `TodoExtras`. */
+  extras: text('extras').notNull(),
+  checkedAt: number('checked_at').notNull()
+})
+
 /** Whether a list's users chose that a product's typed price is for each piece or for all. */
 export const priceBases = table('price_bases', {
   listId: number('list_id').notNull(),
@@ -401,6 +422,8 @@ export const tokens = table('tokens', {
   /** The name that the owner gave the token. */
   name: text('name').notNull(),
   scope: text('scope').$type<'read' | 'write'>().notNull(),
+  /** The language of the page that created the token, for CalDAV; null if a command or release 1.2 created it. */
+  language: text('language'),
   createdAt: number('created_at').notNull(),
   /** Null if the token never expires. */
   expiresAt: number('expires_at'),
@@ -535,6 +558,8 @@ export const NON_LEGACY_TABLES: readonly PgTable[] = [
   aisleCorrections,
   aisleLayouts,
   recipes,
+  todoIdentities,
+  todoExtras,
   lastPrices,
   priceBases,
   hiddenSuggestions,
@@ -609,6 +634,14 @@ export const ACCOUNT_TABLES: readonly OwnedTable[] = [
     excludedFromExport: ['accountId']
   },
   { name: 'items', table: items, ownerColumn: items.accountId, keyColumn: items.id, excludedFromExport: ['accountId'] },
+  {
+    name: 'todoExtras',
+    table: todoExtras,
+    ownerColumn: todoExtras.accountId,
+    keyColumn: todoExtras.itemId,
+    excludedFromExport: ['accountId', 'checkedAt'],
+    largeColumn: todoExtras.extras
+  },
   {
     name: 'remembered',
     table: rememberedItems,
@@ -719,6 +752,13 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     excludedFromExport: []
   },
   { name: 'recipes', table: recipes, ownerColumn: recipes.listId, keyColumn: recipes.id, excludedFromExport: [] },
+  {
+    name: 'todoIdentities',
+    table: todoIdentities,
+    ownerColumn: todoIdentities.listId,
+    keyColumn: todoIdentities.itemId,
+    excludedFromExport: ['checkedAt']
+  },
   {
     name: 'lastPrices',
     table: lastPrices,

@@ -17,7 +17,8 @@ const visibleColumns = {
 /** The details of an API token that its owner can see. The secret is not among them. */
 type ApiToken = Pick<TokenRow, keyof typeof visibleColumns>
 
-export type ApiTokenWithAccount = Omit<ApiToken, 'name' | 'createdAt'> & { accountName: string; email: string }
+export type ApiTokenWithAccount = Omit<ApiToken, 'name' | 'createdAt'> &
+  Pick<TokenRow, 'language'> & { accountName: string; email: string }
 
 const isUnrevokedToken = (accountId: number, id: string) =>
   and(eq(tokens.id, id), eq(tokens.accountId, accountId), isNull(tokens.revokedAt))
@@ -41,6 +42,7 @@ export const apiTokenQueries = {
         accountName: accounts.name,
         email: accounts.email,
         scope,
+        language: tokens.language,
         expiresAt,
         revokedAt,
         lastUsedAt
@@ -61,7 +63,7 @@ export const apiTokenQueries = {
       .limit(limit),
 
   /** @throws a `duplicate` error if the id already exists */
-  async add(db: Db, token: TokenRow): Promise<void> {
+  async add(db: Db, token: typeof tokens.$inferInsert): Promise<void> {
     await db.insert(tokens).values(token)
   },
 

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { crc32 } from 'node:zlib'
+import { isSupportedLanguage, type Language } from '../../i18n/index.ts'
 import { computeSha256Digest, deriveSecretsFromSeed, generateRandomId } from '../../shared/crypto.ts'
 import { hasControlCharacters } from '../../shared/text.ts'
 import { DAY_MS } from '../../shared/time.ts'
@@ -29,6 +30,7 @@ interface NewToken {
   scope: TokenScope
   /** Days until the token expires, or 0 for never. */
   days: number
+  language?: Language
 }
 
 /** The idempotency key of the form that creates a token, and the site's secrets. */
@@ -42,6 +44,8 @@ export interface ApiCaller {
   account: { id: number; name: string; email: string }
   tokenId: string
   scope: TokenScope
+  /** The language of the page that created the token, if one did. */
+  language: Language | undefined
 }
 
 /** `mistyped` means that the token's format or checksum is invalid. */
@@ -81,7 +85,7 @@ export function createTokenService(
     async create(
       db: DbSession,
       accountId: number,
-      { name, scope, days }: NewToken,
+      { name, scope, days, language }: NewToken,
       { operation, secrets }: TokenFormContext = {
         operation: generateRandomId(),
         secrets: [randomBytes(32).toString('hex')]
@@ -117,6 +121,7 @@ export function createTokenService(
           hash: computeSha256Digest(token),
           name,
           scope,
+          language: language ?? null,
           createdAt: now,
           expiresAt,
           revokedAt: null,
@@ -144,7 +149,8 @@ export function createTokenService(
       if (found.revokedAt !== null) return { status: 'revoked', accountId, tokenId }
       if (found.expiresAt !== null && found.expiresAt <= now) return { status: 'expired', accountId, tokenId }
       touch(found, now)
-      return { status: 'valid', caller: { account: { id: accountId, name, email }, tokenId, scope } }
+      const language = isSupportedLanguage(found.language) ? found.language : undefined
+      return { status: 'valid', caller: { account: { id: accountId, name, email }, tokenId, scope, language } }
     },
 
     /** Lists the account's valid tokens, newest first. */

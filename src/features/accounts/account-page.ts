@@ -81,6 +81,7 @@ export function registerAccountSettingsRoutes(
       isJoined: await accountService.isLinkedToOpenId(request.db, id),
       sessions,
       hasPictures: config.files !== undefined,
+      hasCalDav: config.calDav,
       hasMail: config.mail !== undefined,
       hasOthers: sessions.some(session => !session.current)
     })

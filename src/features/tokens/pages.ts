@@ -1,35 +1,22 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { AccountService } from '../../accounts/service.ts'
 import {
-  isTokenScope,
   newApiTokenForm,
   revokeTokenForm,
   TOKEN_LIFETIME_OPTIONS_DAYS,
   TOKEN_SCOPES
 } from '../../accounts/tokens/schema.ts'
-import type { TokenService } from '../../accounts/tokens/service.ts'
-import type { Config } from '../../config/config.ts'
-import { rejectFailedPasswordCheck } from '../../http/auth/failed-attempts.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
-import { rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, sendPage, sendRedirect, sendRejection } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendPage, sendRedirect } from '../../http/response/respond.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { rawValue } from '../../shared/form-schema.ts'
+import { createTokenFromForm, type TokenRoutesDeps } from './token-form.ts'
 
 const TOKENS_PATH = '/conta/tokens'
 
-interface TokenRoutesDeps {
-  config: Config
-  tokenService: TokenService
-  accountService: AccountService
-}
-
-export function registerApiTokenPages(
-  app: FastifyInstance,
-  { config, tokenService, accountService }: TokenRoutesDeps
-): void {
+export function registerApiTokenPages(app: FastifyInstance, deps: TokenRoutesDeps): void {
+  const { tokenService, accountService } = deps
   const renderPage = async (
     request: FastifyRequest,
     reply: FastifyReply,
@@ -56,44 +43,10 @@ export function registerApiTokenPages(
   )
 
   app.post(TOKENS_PATH, { config: { form: newApiTokenForm, page: TOKENS_PATH } }, async (request, reply) => {
-    const fields = getFormBody(request)
-    const { db } = request
-    const account = getSignedInAccount(request)
-    const form = { ...newApiTokenForm.rawValues(fields), operation: rawValue(fields, 'operation') }
-    const page = (formErrors: FormErrors) => renderPage(request, reply, form, formErrors)
-
-    const checked = newApiTokenForm.check(fields)
-    if (!checked.ok) return sendRejection(reply, { status: 400, error: 'invalid', errors: checked.errors, page })
-    const { current, name, scope, days } = checked.value
-    if (!isTokenScope(scope)) throw new Error('token scope was not validated')
-    const check = await accountService.confirmPassword(db, account.id, current)
-    if (check.status !== 'confirmed')
-      return rejectFailedPasswordCheck(request, reply, check, { error: 'account', page })
-
-    const created = await tokenService.create(
-      db,
-      account.id,
-      { name, scope, days },
-      { operation: form.operation || generateRandomId(), secrets: config.sessionSecrets }
-    )
-    if (created.status === 'tooManyTokens') return rejectForm(reply, 'tooManyTokens', { page })
-    if (created.status === 'keyReused') {
-      form.operation = ''
-      return rejectForm(reply, 'keyReused', { page, key: 'tokens.again' })
-    }
-    // A password reset during the first check could not revoke this token, which did not exist yet.
-    db.requireFreshRead()
-    const recheck = await accountService.confirmPassword(db, account.id, current)
-    if (recheck.status !== 'confirmed') {
-      await tokenService.revoke(db, account.id, created.id)
-      form.operation = ''
-      return rejectFailedPasswordCheck(request, reply, recheck, { error: 'account', page })
-    }
-    logSecurityEvent(request, 'token.made', { token: created.id, scope })
-    // Only this response shows the token. A redirect would have to carry it along.
-    return sendPage(reply, {
-      json: () => ({ token: created.token, id: created.id }),
-      page: () => reply.page('account/token', { name, token: created.token })
+    return createTokenFromForm(request, reply, deps, {
+      fields: getFormBody(request),
+      renderForm: (form, formErrors) => renderPage(request, reply, form, formErrors),
+      renderToken: created => reply.page('account/token', created)
     })
   })
 

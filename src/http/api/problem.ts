@@ -213,9 +213,9 @@ export const getApiLanguage = (request: FastifyRequest): Language => {
 /** Builds the translated body and the headers of a problem response. */
 export function buildProblemResponse(
   { code, statusCode, options }: ApiProblem,
-  request: FastifyRequest
+  request: FastifyRequest,
+  language: Language = getApiLanguage(request)
 ): { body: ProblemBody; headers: Record<string, string> } {
-  const language = getApiLanguage(request)
   const t = getTranslatorForLanguage(language)
   const { params, text: detail, fields, current, headers } = options
   // `database_elsewhere` uses the same texts as any other database outage.

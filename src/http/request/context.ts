@@ -19,7 +19,10 @@ declare module 'fastify' {
   }
 }
 
-export const isReadRequest = ({ method }: FastifyRequest): boolean => method === 'GET' || method === 'HEAD'
+/** PROPPATCH is among them because no property can be written. */
+const READ_METHODS = new Set(['GET', 'HEAD', 'PROPFIND', 'PROPPATCH', 'REPORT'])
+
+export const isReadRequest = ({ method }: FastifyRequest): boolean => READ_METHODS.has(method)
 
 /**
  * Creates Fastify's request id generator. It uses a valid `X-Request-Id` from a trusted load balancer, and a new UUID

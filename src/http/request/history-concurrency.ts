@@ -23,7 +23,7 @@ export const runWithHistoryReadLimit = <R>(request: FastifyRequest, read: () => 
   historyQueue(String(getSignedInAccount(request).id), read)
 
 /** Resolves when the response has been sent or its connection has closed. Call it before the response is sent. */
-function waitUntilSent({ raw: response, request: { socket } }: FastifyReply): Promise<void> {
+export function waitUntilSent({ raw: response, request: { socket } }: FastifyReply): Promise<void> {
   return new Promise(resolve => {
     if (socket.destroyed) return resolve()
     const onClose = () => {

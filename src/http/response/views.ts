@@ -36,6 +36,8 @@ type PageName =
   | 'account/account'
   | 'account/delete'
   | 'account/openid'
+  | 'account/app-credentials'
+  | 'account/connect-app'
   | 'account/token'
   | 'account/tokens'
   | 'auth/forgot-password'

@@ -4,6 +4,7 @@ import { accountTexts } from './accounts.ts'
 import { aisleLayoutTexts } from './aisle-layout.ts'
 import { aisleTexts } from './aisles.ts'
 import { apiTexts } from './api-docs.ts'
+import { calDavTexts } from './caldav.ts'
 import { clusterTexts } from './cluster.ts'
 import { commonTexts } from './common.ts'
 import { entryPreviewTexts } from './entry-preview.ts'
@@ -58,6 +59,7 @@ export const enCatalogue: MessageCatalogue = {
   ...clusterTexts,
   ...homeTexts,
   ...tokenTexts,
+  ...calDavTexts,
   ...importExportTexts,
   ...apiTexts,
   ...recipeErrorTexts,

@@ -40,6 +40,8 @@ export interface ChangeDraft<Report = never> {
    * from a deleted account.
    */
   isExempt?: boolean
+  /** What the change stores outside the change log for as long, and so counts towards the same limit. */
+  otherBytes?: number
 }
 
 /** A committed change, as passed to change listeners. For a move, `detail.pair` identifies the other list. */
@@ -224,13 +226,13 @@ export function createChangeLogQueries(historyLimitBytes: number) {
     tx: Db,
     { actorId, key, digest, textDigest, at }: ChangeRequest,
     list: LockedList,
-    { kind, detail, sideEffects, isExempt }: ChangeDraft<unknown>
+    { kind, detail, sideEffects, isExempt, otherBytes = 0 }: ChangeDraft<unknown>
   ): Promise<RecordedChange> => {
     const { id: listId, ownerId } = list
     const effectColumns = toSideEffectColumns(sideEffects)
     const parts = await splitChangeDetail(tx, detail, list.version, effectColumns.sideEffects)
     const lastIndex = parts.length - 1
-    let bytes = Buffer.byteLength(effectColumns.sideEffects ?? '')
+    let bytes = otherBytes + Buffer.byteLength(effectColumns.sideEffects ?? '')
     for (const [index, part] of parts.entries()) {
       const isEmpty = part.items.length === 0 && Object.keys(part).length === 1
       const text = isEmpty ? null : serializeChangeDetail(part)

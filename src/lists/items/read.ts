@@ -16,7 +16,7 @@ import type { ItemWithSharedFlag, ViewerState } from './queries.ts'
 /** How many items are read per query. A long list is streamed to API clients in batches. */
 const BATCH_SIZE = 500
 /** The timeout for each batch after the first, which uses the request's timeout. */
-const BATCH_TIMEOUT_MS = 8000
+export const BATCH_TIMEOUT_MS = 8000
 
 export interface ItemBatchWithCursor {
   items: Item[]

@@ -82,6 +82,7 @@ const ROUTES_BY_ACCESS = {
     GET /conta/copia.json
     GET /conta/fotografias.zip
     POST /conta/identidade
+    GET POST /conta/ligar
     GET POST /conta/openid
     GET /conta/openid/entrar
     POST /conta/openid/palavra-passe
@@ -240,6 +241,9 @@ const formatRoute = ({ method, url }: Pick<Route, 'method' | 'url'>) => `${metho
 const isRead = ({ method }: Pick<Route, 'method'>) => method === 'GET' || method === 'HEAD'
 const isListRoute = ({ url }: Pick<Route, 'url'>) => url.includes('/:list')
 const isApiRoute = ({ url }: Pick<Route, 'url'>) => url.startsWith('/api/v1')
+/** These have their own authentication and errors. test/http/caldav/access.test.ts covers them. */
+const isCalDavRoute = (route: Pick<Route, 'method' | 'url'>) =>
+  / \/(dav\/|\.well-known\/caldav)|^(OPTIONS|PROPFIND) \/$/.test(formatRoute(route))
 const routesWithHead = ROUTES.flatMap(route =>
   route.method === 'GET' ? [route, { ...route, method: 'HEAD' }] : [route]
 )
@@ -423,7 +427,7 @@ forEachEngine('authorisation of every route', engine => {
       .flatMap(({ method, url, config }) =>
         [method].flat().map(name => ({ method: name, url, needs: config?.requiredRole }))
       )
-      .filter(({ method }) => method !== 'HEAD')
+      .filter(route => route.method !== 'HEAD' && !isCalDavRoute(route))
     const firstListRoutes = routes.filter(({ url }) => url.startsWith('/carrinho/'))
     const others = routes.filter(candidate => !firstListRoutes.includes(candidate))
     assert.deepEqual(others.map(formatRoute).sort(), ROUTES.map(formatRoute).sort())

@@ -1,0 +1,114 @@
+// Converts to-dos to and from iCalendar (RFC 5545).
+
+import ICAL from 'ical.js'
+import { decodeUtf8 } from '../../http/request/body-parser.ts'
+import type { TodoList } from '../../lists/todos/service.ts'
+import { cleanDescription, cleanSummary, replaceControlCharacters } from '../../lists/todos/text.ts'
+import type { JcalComponent, JcalProperty, SubmittedTodo, Todo } from '../../lists/todos/todo.ts'
+import { DavConditionError } from './errors.ts'
+import { isValidTodoId } from './paths.ts'
+
+// ical.js does not count the space that starts a folded line towards its 75 octets.
+ICAL.foldLength = 74
+// Otherwise it garbles a date that lacks `VALUE=DATE`.
+ICAL.design.strict = false
+
+export const TODO_CONTENT_TYPE = 'text/calendar; charset=utf-8; component=VTODO'
+
+/** A calendar, its to-do, an alarm, and the alarm's location (RFC 9074). */
+const MAX_DEPTH = 4
+
+/** The properties that the item supplies, and those that would be outdated after its next change. */
+const UNSTORED_PROPERTIES = new Set([
+  'uid',
+  'summary',
+  'description',
+  'status',
+  'completed',
+  'percent-complete',
+  'dtstamp',
+  'last-modified',
+  'sequence'
+])
+
+const toText = (name: string, text: string): JcalProperty => [name, {}, 'text', replaceControlCharacters(text)]
+const toTime = (name: string, at: number): JcalProperty => [
+  name,
+  {},
+  'date-time',
+  `${new Date(at).toISOString().slice(0, 19)}Z`
+]
+
+export function toCalendar({ row }: TodoList, { uid, summary, description, doneAt, extras }: Todo): JcalComponent {
+  // Items have no modification time, and one ETag must always mean the same bytes.
+  const properties = [toText('uid', uid), toTime('dtstamp', row.createdAt), toText('summary', summary)]
+  if (description !== '') properties.push(toText('description', description))
+  if (doneAt === null) properties.push(toText('status', 'NEEDS-ACTION'))
+  else properties.push(toText('status', 'COMPLETED'), toTime('completed', doneAt))
+  return [
+    'vcalendar',
+    [toText('version', '2.0'), toText('prodid', '-//carrinho//CalDAV//EN')],
+    [...extras.timeZones, ['vtodo', [...properties, ...extras.properties], extras.components]]
+  ]
+}
+
+export const formatTodo = (list: TodoList, todo: Todo): string => ICAL.stringify(toCalendar(list, todo))
+
+export function findValue([, properties]: JcalComponent, name: string): string | undefined {
+  const property = properties.find(([candidate]) => candidate === name)
+  return property && String(property[3])
+}
+
+const isName = (name: string): boolean => /^(?!begin$|end$)[\w-]+$/.test(name)
+
+const isValidProperty = ([name, parameters, type, ...values]: JcalProperty): boolean =>
+  [name, type, ...Object.keys(parameters)].every(isName) &&
+  (!type.startsWith('date') || values.every(value => /^\d{4}-\d\d-\d\d(T\d\d:\d\d:\d\dZ?)?$/.test(String(value))))
+
+/** ical.js accepts almost anything, but what is stored must be readable for the account's other apps. */
+const isValidComponent = ([name, properties, components]: JcalComponent, depth = 1): boolean =>
+  depth <= MAX_DEPTH &&
+  isName(name) &&
+  properties.every(isValidProperty) &&
+  components.every(child => isValidComponent(child, depth + 1))
+
+function parseCalendar(body: Buffer): JcalComponent | undefined {
+  try {
+    // A line may be folded in the middle of a character.
+    const unfolded = Buffer.from(body.toString('latin1').replace(/\r?\n[ \t]/g, ''), 'latin1')
+    const text = replaceControlCharacters(decodeUtf8(unfolded).replace(/\r(?!\n)|[\u2028\u2029]/g, '\\n')).trim()
+    const calendar: JcalComponent = ICAL.parse(text)
+    if (calendar[0] !== 'vcalendar' || !isValidComponent(calendar)) return undefined
+    // This proves that the stored form can be written, and gives the form in which an app returns it.
+    return ICAL.parse(ICAL.stringify(JSON.parse(JSON.stringify(calendar))))
+  } catch {
+    return undefined
+  }
+}
+
+/** Home Assistant unticks without removing COMPLETED, and Thunderbird by removing both properties. */
+function isDone(todo: JcalComponent): boolean {
+  const status = findValue(todo, 'status')?.trim().toUpperCase()
+  return status ? status === 'COMPLETED' || status === 'CANCELLED' : findValue(todo, 'completed') !== undefined
+}
+
+/** @throws DavConditionError unless the body is a calendar with one to-do */
+export function parseTodo(name: string, body: Buffer): SubmittedTodo {
+  const calendar = parseCalendar(body)
+  if (!calendar) throw new DavConditionError('c:valid-calendar-data')
+  const timeZones = calendar[2].filter(([type]) => type === 'vtimezone')
+  const others = calendar[2].filter(([type]) => type !== 'vtimezone')
+  if (others.some(([type]) => type !== 'vtodo')) throw new DavConditionError('c:supported-calendar-component')
+  const [todo, second] = others
+  const uid = (todo && findValue(todo, 'uid')) ?? ''
+  if (!todo || second || !isValidTodoId(uid)) throw new DavConditionError('c:valid-calendar-object-resource')
+  const [, properties, components] = todo
+  return {
+    name,
+    uid,
+    summary: cleanSummary(findValue(todo, 'summary') ?? ''),
+    description: cleanDescription(findValue(todo, 'description') ?? ''),
+    isDone: isDone(todo),
+    extras: { properties: properties.filter(([key]) => !UNSTORED_PROPERTIES.has(key)), components, timeZones }
+  }
+}

@@ -1,0 +1,38 @@
+import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { newApiTokenForm } from '../../accounts/tokens/schema.ts'
+import { getSignedInAccount } from '../../http/auth/require-login.ts'
+import { getFormBody } from '../../http/request/body-parser.ts'
+import { getPublicBaseUrl } from '../../http/request/public-url.ts'
+import { type FormErrors, NO_ERRORS } from '../../http/response/respond.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
+import { createTokenFromForm, type TokenRoutesDeps } from './token-form.ts'
+
+const CONNECT_APP_PATH = '/conta/ligar'
+
+/** Registers the page that creates a token for a CalDAV app, and shows what to enter there. */
+export function registerConnectAppPage(app: FastifyInstance, deps: TokenRoutesDeps): void {
+  const renderPage = async (
+    request: FastifyRequest,
+    reply: FastifyReply,
+    form: Record<string, string>,
+    formErrors: FormErrors
+  ) =>
+    reply.page('account/connect-app', {
+      lacksPassword: !(await deps.accountService.hasPassword(request.db, getSignedInAccount(request).id)),
+      fields: newApiTokenForm.fields,
+      form: { ...form, operation: form.operation || generateRandomId() },
+      ...formErrors
+    })
+
+  app.get(CONNECT_APP_PATH, (request, reply) => renderPage(request, reply, { name: 'CalDAV' }, NO_ERRORS))
+
+  app.post(CONNECT_APP_PATH, { config: { form: newApiTokenForm, page: CONNECT_APP_PATH } }, (request, reply) => {
+    // `Host` will do here, because only the client that sent it sees the result.
+    const siteUrl = getPublicBaseUrl(deps.config, request) || `${request.protocol}://${request.host}`
+    return createTokenFromForm(request, reply, deps, {
+      fields: { ...getFormBody(request), scope: 'write', days: '0' },
+      renderForm: (form, formErrors) => renderPage(request, reply, form, formErrors),
+      renderToken: created => reply.page('account/app-credentials', { ...created, siteUrl })
+    })
+  })
+}

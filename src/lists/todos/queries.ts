@@ -1,0 +1,108 @@
+import { and, asc, eq, inArray, isNull, type SQL } from 'drizzle-orm'
+import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { accounts, items, type ListRole, lists, members, todoExtras, todoIdentities } from '../../store/tables.ts'
+import { ITEM_SELECT_COLUMNS, type ListRow, rowToItem, toLockedList } from '../changes/list-writer.ts'
+import { findDefaultItemId, getDefaultIdentity, type TodoIdentity } from './identity.ts'
+import { NO_EXTRAS, type StoredTodo } from './todo.ts'
+
+interface ListWithRole {
+  list: ListRow
+  role: ListRole
+  owner?: string
+}
+
+const isOnList = (list: ListRow): SQL | undefined =>
+  and(eq(items.accountId, list.ownerId), eq(items.listId, toLockedList(list).itemListId))
+
+/** Returns the identities of items, whether or not they are still on the list. */
+async function getIdentities(db: Db, list: ListRow, ids: readonly number[]): Promise<Map<number, TodoIdentity>> {
+  const identities = new Map(ids.map(id => [id, getDefaultIdentity(list, id)]))
+  if (ids.length === 0) return identities
+  const rows = await db
+    .select()
+    .from(todoIdentities)
+    .where(and(eq(todoIdentities.listId, list.id), inArray(todoIdentities.itemId, padSqlParamsToPowerOfTwo(ids))))
+  for (const { itemId, name, uid } of rows) identities.set(itemId, { name, uid })
+  return identities
+}
+
+/** Queries for `todo_identities` and `todo_extras`. Both are written only under the list's lock. */
+export const todoQueries = {
+  getIdentities,
+
+  /** Returns an account's own and joined lists. Apps poll this, so it does not count their items. */
+  async findLists(db: Db, accountId: number): Promise<ListWithRole[]> {
+    const owned = await db
+      .select()
+      .from(lists)
+      .where(and(eq(lists.ownerId, accountId), isNull(lists.removedAt)))
+      .orderBy(isNull(lists.firstOf), asc(lists.id))
+    const joined = await db
+      .select({ list: lists, role: members.role, owner: accounts.name })
+      .from(members)
+      .innerJoin(lists, and(eq(lists.id, members.listId), isNull(lists.removedAt)))
+      .innerJoin(accounts, eq(accounts.id, lists.ownerId))
+      .where(eq(members.accountId, accountId))
+      .orderBy(asc(members.listId))
+    return [...owned.map(list => ({ list, role: 'owner' as const })), ...joined]
+  },
+
+  async findItemIds(db: Db, list: ListRow): Promise<number[]> {
+    const rows = await db.select({ id: items.id }).from(items).where(isOnList(list)).orderBy(asc(items.id))
+    return rows.map(({ id }) => id)
+  },
+
+  /** Returns those of these items that are on the list, with the account's extras. */
+  async findByIds(db: Db, list: ListRow, accountId: number, ids: readonly number[]): Promise<StoredTodo[]> {
+    if (ids.length === 0) return []
+    const { name, uid } = todoIdentities
+    const rows = await db
+      .select({ item: ITEM_SELECT_COLUMNS, identity: { name, uid }, extras: todoExtras.extras })
+      .from(items)
+      .leftJoin(todoIdentities, and(eq(todoIdentities.listId, list.id), eq(todoIdentities.itemId, items.id)))
+      .leftJoin(todoExtras, and(eq(todoExtras.accountId, accountId), eq(todoExtras.itemId, items.id)))
+      .where(and(inArray(items.id, padSqlParamsToPowerOfTwo(ids)), isOnList(list)))
+    return rows.map(({ item, identity, extras }) => ({
+      ...(identity ?? getDefaultIdentity(list, item.id)),
+      item: rowToItem(item),
+      extras: extras === null ? NO_EXTRAS : JSON.parse(extras)
+    }))
+  },
+
+  /** Finds the items that have these names or UIDs, including removed ones. */
+  async findHolders(
+    db: Db,
+    list: ListRow,
+    field: keyof TodoIdentity,
+    values: readonly string[]
+  ): Promise<(TodoIdentity & { itemId: number })[]> {
+    if (values.length === 0) return []
+    const stored = await db
+      .select({ itemId: todoIdentities.itemId, name: todoIdentities.name, uid: todoIdentities.uid })
+      .from(todoIdentities)
+      .where(and(eq(todoIdentities.listId, list.id), inArray(todoIdentities[field], padSqlParamsToPowerOfTwo(values))))
+    const others = new Set(values)
+    for (const row of stored) others.delete(row[field])
+    const candidates = await getIdentities(
+      db,
+      list,
+      [...others].flatMap(value => findDefaultItemId(value) ?? [])
+    )
+    const byDefault = [...candidates].map(([itemId, identity]) => ({ itemId, ...identity }))
+    return [...stored, ...byDefault.filter(holder => others.has(holder[field]))]
+  },
+
+  async saveIdentity(tx: Db, row: typeof todoIdentities.$inferSelect): Promise<void> {
+    const { name, uid, checkedAt } = row
+    await tx.buildUpsert(todoIdentities, [row], [todoIdentities.listId, todoIdentities.itemId], {
+      name,
+      uid,
+      checkedAt
+    })
+  },
+
+  async saveExtras(tx: Db, row: typeof todoExtras.$inferSelect): Promise<void> {
+    const { listId, extras, checkedAt } = row
+    await tx.buildUpsert(todoExtras, [row], [todoExtras.accountId, todoExtras.itemId], { listId, extras, checkedAt })
+  }
+}

@@ -1,0 +1,110 @@
+// Converts between an item's fields and a to-do's summary and description. No text is refused, because one refused
+// to-do stops the whole sync in some apps.
+
+import type { Language } from '../../i18n/index.ts'
+import {
+  CONTROL_CHARS_REGEX_CLASS,
+  hasVisibleCharacters,
+  MAX_TEXT_FIELD_LENGTH,
+  stripInvisible,
+  truncate
+} from '../../shared/text.ts'
+import {
+  formatItemQuantityLabel,
+  formatQuantity,
+  inflectUnit,
+  isValidQuantity,
+  parseThousandthsWithUnitHint,
+  QUANTITY_SCALE
+} from '../amounts/quantity.ts'
+import type { Amount } from '../amounts/units.ts'
+import type { NewItem } from '../items/add/types.ts'
+import { MAX_NOTE_LENGTH } from '../limits.ts'
+import { resolveCurrency } from '../prices/currency.ts'
+import { parseItemLine } from '../quick-entry/line.ts'
+import type { KnownShopNameMap } from '../quick-entry/line-options.ts'
+import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../quick-entry/text-lines.ts'
+import type { NamedAmount } from '../quick-entry/units.ts'
+
+export interface SummaryOptions {
+  language: Language
+  knownShops: KnownShopNameMap
+  /** The list's currency; empty if it has none. */
+  currency: string
+}
+
+const UNSTORABLE_CHARACTERS = new RegExp(`(?![\\n\\t])[${CONTROL_CHARS_REGEX_CLASS}\\ufffe\\uffff]`, 'gu')
+
+/** Replaces the characters that items, iCalendar or XML cannot hold. Adopted rows may have any. */
+export const replaceControlCharacters = (text: string): string =>
+  text.replace(/\r\n?|[\u2028\u2029]/g, '\n').replace(UNSTORABLE_CHARACTERS, ' ')
+
+export function cleanDescription(text: string): string {
+  const cleaned = stripInvisible(replaceControlCharacters(text)).replaceAll('\t', ' ').trim()
+  return hasVisibleCharacters(cleaned) ? cleaned : ''
+}
+
+export const cleanSummary = (text: string): string => cleanDescription(text).replace(/\s+/g, ' ')
+
+/** Compares cleaned texts. An app may return them in another Unicode form. */
+export const isSameText = (a: string, b: string): boolean => a.normalize() === b.normalize()
+
+export const toItemNote = (description: string): string => truncate(description, MAX_NOTE_LENGTH)
+
+export const formatSummary = ({ name, thousandths, unit }: NamedAmount, language: Language): string =>
+  cleanSummary(`${formatItemQuantityLabel(thousandths, unit, language)} ${name}`)
+
+/** Takes a text as a name. One that is too long goes into the note as well. */
+function toLiteralItem(text: string): NewItem {
+  const name = truncate(text, MAX_TEXT_FIELD_LENGTH)
+  return { name, thousandths: QUANTITY_SCALE, unit: '', shop: '', note: name === text ? '' : text }
+}
+
+/** Reads a cleaned summary as one typed item. A price in another currency than the list's stays in the name. */
+export function parseSummary(summary: string, { knownShops, currency }: SummaryOptions): NewItem {
+  if (summary.length > MAX_QUICK_ENTRY_LINE_LENGTH) return toLiteralItem(summary)
+  const options = { knownShops, expectedCurrency: currency || undefined }
+  let parsed = parseItemLine(summary, options).value
+  if (parsed?.currency && currency && resolveCurrency(parsed.currency, currency) !== currency)
+    parsed = parseItemLine(summary, { ...options, readsPrices: false }).value
+  if (!parsed || !isValidQuantity(parsed.thousandths)) return toLiteralItem(summary)
+  const { text, note = '', explicit: _explicit, doubt: _doubt, done: _done, ...fields } = parsed
+  return { ...fields, note, written: text }
+}
+
+/** Splits off a leading amount in the item's own unit, which the parser need not know. */
+function splitOffOwnAmount(summary: string, item: Amount, language: Language): (Amount & { rest: string }) | undefined {
+  const { unit } = item
+  const [number = ''] = summary.split(' ', 1)
+  const isSameNumber = number === formatQuantity(item.thousandths, language)
+  const thousandths = isSameNumber ? item.thousandths : parseThousandthsWithUnitHint(number, unit)
+  if (unit === '' || thousandths === undefined || !isValidQuantity(thousandths)) return undefined
+  const prefix = [thousandths, item.thousandths]
+    .map(count => `${number} ${inflectUnit(count, unit)} `)
+    .find(text => summary.startsWith(text))
+  return prefix === undefined ? undefined : { thousandths, unit, rest: summary.slice(prefix.length) }
+}
+
+/** Keeps a name whole if only the text around it is new: `2 19 Crimes`, `2 garlic, crushed`. */
+function parseAroundName(summary: string, name: string, options: SummaryOptions): NewItem {
+  const shown = cleanSummary(name)
+  const index = ` ${summary} `.lastIndexOf(` ${shown} `)
+  if (index >= 0) {
+    const quoted = `${summary.slice(0, index)}"${shown.replaceAll('"', '""')}"${summary.slice(index + shown.length)}`
+    const parsed = parseSummary(quoted, options)
+    if (parsed.name === shown) return { ...parsed, name }
+  }
+  return parseSummary(summary, options)
+}
+
+/** Reads the edited summary of an item. The parts that the user left alone keep their meaning. */
+export function parseEditedSummary(summary: string, item: NamedAmount, options: SummaryOptions): NewItem {
+  const parsed = parseAroundName(summary, item.name, options)
+  const own = splitOffOwnAmount(summary, item, options.language)
+  if (!own) return parsed
+  const { rest, ...amount } = own
+  if (parsed.unit !== '' && parsed.thousandths === amount.thousandths) return { ...parsed, ...amount }
+  const withoutAmount = parseAroundName(rest, item.name, options)
+  const hasSecondAmount = withoutAmount.thousandths !== QUANTITY_SCALE || withoutAmount.unit !== ''
+  return hasSecondAmount ? parsed : { ...withoutAmount, ...amount }
+}

@@ -1,0 +1,62 @@
+// An item as task apps see it. src/features/caldav/ converts it to and from iCalendar.
+
+import { hash } from 'node:crypto'
+import type { Language } from '../../i18n/index.ts'
+import type { Item } from '../changes/list-writer.ts'
+import type { TodoIdentity } from './identity.ts'
+import { formatSummary, toItemNote } from './text.ts'
+
+/** iCalendar as JSON (RFC 7265). */
+export type JcalProperty = [name: string, parameters: Record<string, unknown>, type: string, ...values: unknown[]]
+export type JcalComponent = [name: string, properties: JcalProperty[], components: JcalComponent[]]
+
+/** What an account's apps wrote that an item has no field for. The members are stored names. */
+export interface TodoExtras {
+  properties: JcalProperty[]
+  /** The to-do's own components, which are usually alarms. */
+  components: JcalComponent[]
+  timeZones: JcalComponent[]
+  /** A description that is too long for a note. It applies while the note is its beginning. */
+  longNote?: string
+}
+
+export const NO_EXTRAS: TodoExtras = { properties: [], components: [], timeZones: [] }
+
+export interface StoredTodo extends TodoIdentity {
+  item: Item
+  extras: TodoExtras
+}
+
+export interface SubmittedTodo extends TodoIdentity {
+  summary: string
+  description: string
+  isDone: boolean
+  extras: TodoExtras
+}
+
+export interface Todo extends Omit<SubmittedTodo, 'isDone'> {
+  itemId: number
+  doneAt: number | null
+  /**
+   * A quoted digest of the other members. The item's version would also change with a price or an aisle, and some apps
+   * discard their user's edit after a 412.
+   */
+  etag: string
+}
+
+export function toTodo({ item, name, uid, extras: stored }: StoredTodo, language: Language): Todo {
+  const { longNote = '', ...withoutLongNote } = stored
+  const extras: TodoExtras = toItemNote(longNote) === item.note ? stored : withoutLongNote
+  const description = extras.longNote ?? item.note
+  const summary = formatSummary(item, language)
+  const content = { itemId: item.id, name, uid, summary, description, doneAt: item.doneAt, extras }
+  return { ...content, etag: `"${hash('sha256', JSON.stringify(content)).slice(0, 24)}"` }
+}
+
+/** The ETags of a request's `If-Match` and `If-None-Match`. */
+export type TodoPreconditions = Record<'ifMatch' | 'ifNoneMatch', string[] | '*' | undefined>
+
+export function meetsPreconditions({ ifMatch, ifNoneMatch }: TodoPreconditions, current: Todo | undefined): boolean {
+  const matches = (etags: string[] | '*') => current !== undefined && (etags === '*' || etags.includes(current.etag))
+  return (ifMatch === undefined || matches(ifMatch)) && (ifNoneMatch === undefined || !matches(ifNoneMatch))
+}

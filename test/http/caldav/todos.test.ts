@@ -1,0 +1,239 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { assertDavError, buildCalendar, buildTodo, readTodoProperty, TestTaskApp } from '../../helper/caldav.ts'
+import {
+  addTestItemWithPictures,
+  createSharedTestList,
+  createTestList,
+  forEachEngine,
+  setUpSuiteSite,
+  type TestList
+} from '../../helper.ts'
+
+const ALARM = ['BEGIN:VALARM', 'ACTION:AUDIO', 'TRIGGER;RELATED=END:-PT15M', 'END:VALARM']
+const DUE = 'DUE;VALUE=DATE:20270105'
+
+async function assertItem(list: TestList, name: string, expected: object) {
+  const item = await list.getItem(name)
+  assert.deepEqual(item, { ...item, ...expected })
+}
+
+const getVersion = async ({ user, id }: TestList) => (await user.api.getChangesSince(0, id)).version
+
+forEachEngine('CalDAV: writing to-dos', engine => {
+  const site = setUpSuiteSite(engine, { household: true, pictures: true })
+  const setUp = async () => {
+    const lists = await createSharedTestList(site.users)
+    return { ...lists, app: new TestTaskApp(lists.ana) }
+  }
+
+  test('a new to-do is one typed item with an aisle, and its PUT has no ETag', async () => {
+    const { app, rui } = await setUp()
+    const put = await app.send(
+      'PUT',
+      'a.ics',
+      buildTodo('123', 'SUMMARY:oranges 2kg @Lidl', 'DESCRIPTION:ripe\\nsweet')
+    )
+    assert.deepEqual([put.status, put.headers.etag], [201, undefined])
+    await assertItem(rui, 'oranges', { quantity: 2, unit: 'kg', shop: 'Lidl', note: 'ripe\nsweet', aisle: 'produce' })
+    assert.match((await app.get('a.ics')).data, /UID:123\r\n.*SUMMARY:2 kg oranges\r\n/s)
+    await app.create('b', 'SUMMARY:salt\\, pepper and oil')
+    await app.create('c', 'SUMMARY:milk at Lidl')
+    assert.deepEqual(await app.syncSummaries(), ['2 kg oranges', 'milk', 'salt, pepper and oil'])
+  })
+
+  test('a listed product gets a second row, which the page offers to merge', async () => {
+    const { app, ana } = await setUp()
+    await ana.add('milk')
+    await app.create('a', 'SUMMARY:milk')
+    assert.equal((await ana.getItems()).length, 2)
+    assert.match(await ana.getPage('/', { 'accept-language': 'en' }), /Merge them/)
+  })
+
+  test('concurrent and repeated PUTs make one item and one change', async () => {
+    const { app, ana } = await setUp()
+    const before = await getVersion(ana)
+    const body = buildTodo('a', 'SUMMARY:3 onions\\, chopped 2€', DUE)
+    const responses = await Promise.all([1, 2, 3, 4].map(() => app.send('PUT', 'a.ics', body)))
+    assert.deepEqual(responses.map(({ status }) => status).sort(), [201, 204, 204, 204])
+    assert.equal((await app.send('PUT', 'a.ics', body, { 'if-none-match': '*' })).status, 412)
+    assert.deepEqual([(await ana.getItems()).length, await getVersion(ana)], [1, before + 1])
+  })
+
+  test('a rename, a note and a tick keep the price, shop, aisle and pictures', async () => {
+    const { app, ana } = await setUp()
+    await addTestItemWithPictures(ana.user, ana.id, 'coffee')
+    await ana.edit('coffee', { price: 3.5, shop: 'Lidl', aisle: 'pets' })
+    const { pictures } = await ana.getItem('coffee')
+    await app.update(await app.find('coffee'), { SUMMARY: '2 tea', DESCRIPTION: 'green', STATUS: 'COMPLETED' })
+    await assertItem(ana, 'tea', {
+      id: 'coffee',
+      quantity: 2,
+      note: 'green',
+      done: true,
+      price: 3.5,
+      shop: 'Lidl',
+      aisle: 'pets',
+      pictures
+    })
+  })
+
+  test('an edited summary can set a shop and a price, and a missing description clears the note', async () => {
+    const { app, ana } = await setUp()
+    const todo = await app.create('a', 'SUMMARY:rice', 'DESCRIPTION:brown')
+    await app.update(todo, { SUMMARY: '2 kg rice 3€ @Aldi', DESCRIPTION: null })
+    await assertItem(ana, 'rice', { quantity: 2, total: 3, shop: 'Aldi', note: '' })
+  })
+
+  test('an addition, an edit, a tick and a deletion can each be undone', async () => {
+    const { app, ana } = await setUp()
+    const todo = await app.create('a', 'SUMMARY:milk', DUE)
+    const added = await getVersion(ana)
+    for (const write of [
+      () => app.update(todo, { SUMMARY: 'tea' }),
+      () => app.update(todo, { STATUS: 'COMPLETED' }),
+      () => app.send('DELETE', todo.href)
+    ]) {
+      await write()
+      await ana.undo(await getVersion(ana))
+      assert.deepEqual(await app.get(todo.href), todo)
+    }
+    await ana.undo(added)
+    for (const method of ['GET', 'DELETE']) assert.equal((await app.send(method, todo.href)).status, 404)
+  })
+
+  test('STATUS decides the tick, and COMPLETED only without it', async () => {
+    const { app, ana } = await setUp()
+    const todo = await app.create('a', 'SUMMARY:milk')
+    const at = '20270101T100000Z'
+    for (const [STATUS, COMPLETED, done] of [
+      ['COMPLETED', null, true],
+      ['NEEDS-ACTION', at, false],
+      ['CANCELLED', null, true],
+      [null, null, false],
+      [null, at, true]
+    ] as const) {
+      await app.update(todo, { STATUS, COMPLETED })
+      await assertItem(ana, 'milk', { done })
+    }
+  })
+
+  test('a stale tick, its retry and a stale untick keep a partner’s quantity and note', async () => {
+    const { app, rui } = await setUp()
+    const cached = await app.create('a', 'SUMMARY:oranges 2kg', 'DESCRIPTION:ripe')
+    await rui.edit('oranges', { quantity: 3 })
+    await rui.edit('oranges', { name: 'blood oranges', note: 'for juice' })
+    for (const [STATUS, SUMMARY] of [
+      ['COMPLETED', '2 kg oranges'],
+      ['COMPLETED', 'oranges 2kg'],
+      ['NEEDS-ACTION', '3 kg oranges']
+    ] as const) {
+      await app.update(cached, { STATUS, SUMMARY })
+      await assertItem(rui, 'blood oranges', { quantity: 3, note: 'for juice', done: STATUS === 'COMPLETED' })
+    }
+  })
+
+  test('a tick by voice, with nothing but the summary, keeps the note, the due date and the alarm', async () => {
+    const { app } = await setUp()
+    await app.create('a', 'SUMMARY:milk', 'DESCRIPTION:whole', DUE, ...ALARM)
+    await app.send('PUT', 'a.ics', buildTodo('a', 'SUMMARY:milk', 'STATUS:COMPLETED'))
+    assert.match((await app.get('a.ics')).data, /DESCRIPTION:whole.*STATUS:COMPLETED.*DUE.*VALARM/s)
+  })
+
+  test('an earlier summary applies without a tick, or with a current ETag', async () => {
+    const { app, rui } = await setUp()
+    const cached = await app.create('a', 'SUMMARY:2 milk')
+    await rui.edit('milk', { quantity: 3 })
+    const current = await app.update(cached, {})
+    await assertItem(rui, 'milk', { quantity: 2 })
+    await app.update(current, { SUMMARY: '3 milk', STATUS: 'COMPLETED' }, { 'if-match': current.etag })
+    await assertItem(rui, 'milk', { quantity: 3, done: true })
+  })
+
+  test('an ETag is outdated by a partner’s quantity, but not by a price', async () => {
+    const { app, rui } = await setUp()
+    const { href, etag, data } = await app.create('a', 'SUMMARY:milk')
+    await rui.edit('milk', { price: 1 })
+    assert.equal((await app.send('GET', href, '', { 'if-none-match': etag })).status, 304)
+    await rui.edit('milk', { quantity: 3 })
+    for (const [method, path, body] of [
+      ['PUT', href, data],
+      ['DELETE', href],
+      ['GET', href],
+      ['PUT', 'b.ics', buildTodo('b')]
+    ] as const)
+      assert.equal((await app.send(method, path, body, { 'if-match': etag })).status, 412, method)
+    assert.deepEqual(await app.syncSummaries(), ['3 milk'])
+  })
+
+  test('due dates, alarms and time zones survive edits and a move, and only their account gets them', async () => {
+    const { app, ana, rui } = await setUp()
+    const zone = ['BEGIN:VTIMEZONE', 'TZID:Europe/Lisbon', 'END:VTIMEZONE']
+    const own = ['DUE;TZID=Europe/Lisbon:20270105T100000', 'X-APPLE-SORT-ORDER:7', ...ALARM]
+    await app.send('PUT', 'a.ics', buildCalendar(...zone, 'BEGIN:VTODO', 'UID:a', 'SUMMARY:milk', ...own, 'END:VTODO'))
+    const ruisApp = new TestTaskApp(rui)
+    const seen = await ruisApp.update(await ruisApp.find('milk'), { SUMMARY: '2 milk', PRIORITY: '1' })
+    assert.doesNotMatch(seen.data, /Lisbon|APPLE|VALARM/)
+    assert.match((await ana.user.get('/conta/copia.json')).text, /Lisbon/)
+    assert.doesNotMatch((await ana.user.get('/conta/copia.json')).text, /priority/i)
+
+    const other = await createTestList(ana.user)
+    await ana.post('/move', { items: [(await ana.getItem('milk')).id], to: other.id })
+    const { data } = await new TestTaskApp(other).find('2 milk')
+    for (const lines of [zone, own]) assert.ok(data.includes(lines.join('\r\n')), data)
+    assert.doesNotMatch(data, /PRIORITY/)
+  })
+
+  test('a changed due date reaches the account’s other apps, and leaves the item as it is', async () => {
+    const { app, ana } = await setUp()
+    const todo = await app.create('a', 'SUMMARY:milk')
+    const [phone, item] = [new TestTaskApp(ana), await ana.getItem('milk')]
+    await phone.sync()
+    for (const due of ['20270105', null]) {
+      await app.update(todo, { DUE: due })
+      assert.equal(readTodoProperty((await phone.find('milk')).data, 'DUE') ?? null, due)
+    }
+    assert.deepEqual(await ana.getItem('milk'), item)
+  })
+
+  test('a long description is cut for others, and stays whole for its account until the note is edited', async () => {
+    const { app, rui } = await setUp()
+    const text = '🍊'.repeat(900)
+    const todo = await app.update(await app.create('a', 'SUMMARY:milk', `DESCRIPTION:${text}`), { STATUS: 'COMPLETED' })
+    assert.equal(readTodoProperty(todo.data, 'DESCRIPTION'), text)
+    await assertItem(rui, 'milk', { note: `${'🍊'.repeat(499)}…` })
+    await rui.edit('milk', { note: 'short' })
+    assert.equal(readTodoProperty((await app.get(todo.href)).data, 'DESCRIPTION'), 'short')
+  })
+
+  test('a summary that is too long, empty or no item is still accepted', async () => {
+    const { app } = await setUp()
+    const long = 'x'.repeat(700)
+    assert.equal(readTodoProperty((await app.create('a', `SUMMARY:${long}`)).data, 'DESCRIPTION'), long)
+    for (const [index, summary] of ['', '@Lidl', 'a\0b\\nc', 'tea 2€', 'jam £3'].entries())
+      await app.create(`${index}`, `SUMMARY:${summary}`)
+    assert.deepEqual(await app.syncSummaries(), ['@Lidl', 'Untitled', 'a b c', 'jam £3', 'tea', `${'x'.repeat(139)}…`])
+  })
+
+  test('names and UIDs are kept exactly', async () => {
+    const { app } = await setUp()
+    const uids = ['a', 'A', 'á', 'a ', '7312', 'x@host/1 %41+&<🍊', 'y'.repeat(251)]
+    for (const uid of uids) assert.equal(readTodoProperty((await app.create(uid, 'SUMMARY:milk')).data, 'UID'), uid)
+    assert.deepEqual(
+      (await app.sync()).map(({ href }) => decodeURIComponent(href)).sort(),
+      uids.map(uid => `${app.path}${uid}.ics`).sort()
+    )
+  })
+
+  test('a UID cannot be used twice or changed', async () => {
+    const { app, ana } = await setUp()
+    await ana.add('tea')
+    for (const { href, data } of [await app.create('a', 'SUMMARY:milk'), await app.find('tea')]) {
+      const response = await app.send('PUT', 'other.ics', data)
+      assertDavError(response, 409, 'no-uid-conflict')
+      assert.ok(response.text.includes(href))
+      assertDavError(await app.send('PUT', href, buildTodo('other', 'SUMMARY:jam')), 409, 'no-uid-conflict')
+    }
+    assert.deepEqual(await app.syncSummaries(), ['milk', 'tea'])
+  })
+})
