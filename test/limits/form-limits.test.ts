@@ -12,7 +12,7 @@ import {
   newPasswordForm,
   signupForm
 } from '../../src/accounts/schema.ts'
-import { newApiTokenForm } from '../../src/accounts/tokens/schema.ts'
+import { connectAppForm, newApiTokenForm } from '../../src/accounts/tokens/schema.ts'
 import { importForm } from '../../src/features/import-export/import-form.ts'
 import { searchForm } from '../../src/http/request/search-form.ts'
 import { listViewTemplatePaths, VIEWS_FOLDER } from '../../src/http/response/views.ts'
@@ -137,6 +137,12 @@ function casesFor(
       page: '/conta/tokens',
       action: '/conta/tokens',
       validValues: { name: 'portátil', scope: 'read', days: '30', password: current }
+    },
+    {
+      form: connectAppForm,
+      page: '/conta/ligar',
+      action: '/conta/ligar',
+      validValues: { name: 'portátil', password: current }
     },
     ...['/procurar', '/listas/'].map(page => ({
       form: searchForm,

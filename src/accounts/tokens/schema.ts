@@ -49,5 +49,10 @@ export const newApiTokenForm = defineForm(tokenSchema, {
     current: validateCurrentPasswordField
   }
 })
+/** The inputs of `newApiTokenForm` that a user fills in to connect a task app. */
+export const connectAppForm = defineForm(Type.Pick(tokenSchema, ['name', 'current']), {
+  hidden: ['operation'],
+  validators: { current: validateCurrentPasswordField }
+})
 /** The form behind the buttons that revoke an API token. */
 export const revokeTokenForm = defineForm(Type.Object({}), { hidden: ['id'] })

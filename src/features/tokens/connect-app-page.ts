@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { newApiTokenForm } from '../../accounts/tokens/schema.ts'
+import { connectAppForm } from '../../accounts/tokens/schema.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getPublicBaseUrl } from '../../http/request/public-url.ts'
@@ -19,14 +19,14 @@ export function registerConnectAppPage(app: FastifyInstance, deps: TokenRoutesDe
   ) =>
     reply.page('account/connect-app', {
       lacksPassword: !(await deps.accountService.hasPassword(request.db, getSignedInAccount(request).id)),
-      fields: newApiTokenForm.fields,
+      fields: connectAppForm.fields,
       form: { ...form, operation: form.operation || generateRandomId() },
       ...formErrors
     })
 
   app.get(CONNECT_APP_PATH, (request, reply) => renderPage(request, reply, { name: 'CalDAV' }, NO_ERRORS))
 
-  app.post(CONNECT_APP_PATH, { config: { form: newApiTokenForm, page: CONNECT_APP_PATH } }, (request, reply) => {
+  app.post(CONNECT_APP_PATH, { config: { form: connectAppForm, page: CONNECT_APP_PATH } }, (request, reply) => {
     // `Host` will do here, because only the client that sent it sees the result.
     const siteUrl = getPublicBaseUrl(deps.config, request) || `${request.protocol}://${request.host}`
     return createTokenFromForm(request, reply, deps, {
