@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { createTestApiToken } from '../test/helper/api.ts'
+import { toBasicAuthorization } from '../test/helper/caldav.ts'
 import { BenchHttpClient } from './visitor.ts'
 
 export type StallClient = Awaited<ReturnType<typeof createStallClient>>
@@ -15,7 +16,8 @@ async function readBody(response: Response, refusals: number[] = []): Promise<Bu
 export async function createStallClient(url: string, env: Record<string, string>) {
   const email = `${randomUUID()}@example.org`
   const visitor = await new BenchHttpClient(url).signUp(email)
-  const authorization = `Bearer ${await createTestApiToken({ database: { env } }, email, 'write')}`
+  const token = await createTestApiToken({ database: { env } }, email, 'write')
+  const authorization = `Bearer ${token}`
 
   const getJson = async (path: string) =>
     JSON.parse(String(await readBody(await fetch(`${url}/api/v1${path}`, { headers: { authorization } }))))
@@ -34,6 +36,11 @@ export async function createStallClient(url: string, env: Record<string, string>
     getVersion: async (list: string): Promise<number> => (await getJson(`/lists/${list}`)).version,
     getItemIds: async (list: string, limit: number): Promise<string[]> =>
       (await getJson(`/lists/${list}/items?limit=${limit}`)).items.map(({ id }: { id: string }) => id),
+
+    async report(list: string, body: string): Promise<Buffer> {
+      const headers = { authorization: toBasicAuthorization(email, token) }
+      return readBody(await fetch(`${url}/dav/${list}/`, { method: 'REPORT', headers, body }))
+    },
 
     async previewOnPage(file: Buffer): Promise<void> {
       const body = new FormData()

@@ -258,6 +258,16 @@ const authenticatedPages: PageCase[] = [
       await page.getByLabel(translateToPortuguese('tokens.shown.label')).waitFor()
     }
   },
+  { name: 'the page that connects an app', open: page => page.goto('/conta/ligar') },
+  {
+    name: 'the page with an app’s credentials',
+    async open(page, { password }) {
+      await page.goto('/conta/ligar')
+      await page.getByLabel(translateToPortuguese('label.confirmPassword')).fill(password)
+      await page.getByRole('button', { name: translateToPortuguese('caldav.submit') }).click()
+      await page.getByLabel(translateToPortuguese('caldav.shown.address')).waitFor()
+    }
+  },
   { name: 'the delete-account confirmation', open: page => page.goto('/conta/apagar') },
   {
     name: 'the delete-account form with an error',

@@ -50,6 +50,7 @@ const SITE_PAGES = [
   '/lojas',
   '/lojas?loja=',
   '/conta',
+  '/conta/ligar',
   '/conta/tokens',
   '/conta/apagar',
   '/servidor'

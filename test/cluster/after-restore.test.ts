@@ -2,11 +2,14 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { type TestContext, test } from 'node:test'
 import { MAX_DATABASE_ID } from '../../src/lists/ids.ts'
+import { assertDavError, TestTaskApp } from '../helper/caldav.ts'
 import {
   cloneDatabaseViaBackup,
   createSignedInClient,
   createTestApiToken,
   createTestDatabase,
+  createTestList,
+  createTestUser,
   forEachEngine,
   runCliInChildProcess,
   skipWithoutDumpProgram,
@@ -131,6 +134,23 @@ forEachEngine('migrate --after-restore', engine => {
       ['Pão', false],
       ['Sal', true]
     ])
+  })
+
+  test('a CalDAV client has to start again, and can then follow its new sync token', options, async t => {
+    const site = await start(t)
+    const app = new TestTaskApp(await createTestList(await createTestUser(t, site)))
+    await app.create('a', 'SUMMARY:salt')
+    const restored = await cloneDatabaseViaBackup(t, site.database)
+    await app.create('b', 'SUMMARY:lost')
+    await app.sync()
+    await migrateAfterRestore(restored)
+    app.url = (await startTestServerProcess(t, restored.env)).url
+    assertDavError(await app.requestSync(), 403, 'valid-sync-token')
+    app.syncToken = ''
+    app.cache.clear()
+    await app.sync()
+    await app.create('c', 'SUMMARY:tea')
+    assert.deepEqual(await app.syncSummaries(), ['salt', 'tea'])
   })
 
   test('warns near the 32-bit limit and leaves ids available', options, async t => {

@@ -27,6 +27,7 @@ const PAGES = [
   '/listas/ultima',
   '/conta',
   '/conta/copia.json',
+  '/conta/ligar',
   '/conta/tokens',
   '/carrinho/habituais',
   '/lojas',

@@ -15,6 +15,8 @@ import { findReadableVersions } from '../../src/lists/live/queries.ts'
 import { priceBasisQueries } from '../../src/lists/prices/basis-choices.ts'
 import { hasLastPrices, readLastPrices, storeLastPrices } from '../../src/lists/prices/last-price-queries.ts'
 import { recipeQueries } from '../../src/lists/recipes/queries.ts'
+import { todoQueries } from '../../src/lists/todos/queries.ts'
+import { sweepRemovedTodos } from '../../src/lists/todos/sweep.ts'
 import { createStore, type Store } from '../../src/open-store.ts'
 import { getPruneCutoffs } from '../../src/pruning.ts'
 import { openDialect } from '../../src/store/database.ts'
@@ -54,6 +56,8 @@ const GROWING_TABLES = [
   'aisle_corrections',
   'last_prices',
   'recipes',
+  'todo_identities',
+  'todo_extras',
   'hidden_suggestions',
   'shop_orders',
   'pictures',
@@ -178,6 +182,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   const hiddenSuggestions = trackCalls('hiddenSuggestions', store.hiddenSuggestions)
   const aisleCorrections = trackCalls('aisleCorrections', aisleCorrectionQueries)
   const recipes = trackCalls('recipes', recipeQueries)
+  const todos = trackCalls('todos', todoQueries)
   const shopOrders = trackCalls('shopOrders', store.shopOrders)
   const loginFailures = trackCalls('loginFailures', store.loginFailures)
   const servers = trackCalls('servers', store.servers)
@@ -402,6 +407,8 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await pushQueue.count(db)
   await pushQueue.reschedule(db, message, { dueAt: now + 1, tries: 1 })
   await pushQueue.remove(db, 'a')
+  await todos.saveExtras(db, { accountId: id, listId: id, itemId: 0, extras: '{}', checkedAt: 0 })
+  await sweepRemovedTodos(store, now)
 
   await db.transaction(async tx => {
     const refs = [
@@ -465,6 +472,13 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
     await recipes.findAll(tx, list)
     await recipes.findSummaries(tx, list)
     await recipes.remove(tx, list, recipe.id)
+    const todo = { listId: list.id, itemId: item.id, checkedAt: now }
+    await todos.saveIdentity(tx, { ...todo, name: 'a', uid: 'a' })
+    await todos.saveExtras(tx, { ...todo, accountId: id, extras: '{}' })
+    await todos.findLists(tx, id)
+    await todos.findByIds(tx, list, id, await todos.findItemIds(tx, list))
+    await todos.getIdentities(tx, list, [item.id])
+    for (const field of ['name', 'uid'] as const) await todos.findHolders(tx, list, field, ['a', 'b'])
     await rows.move(tx, list, otherList, [item], [item])
     await rows.remove(tx, list, [item.id])
     await rows.removeAll(tx, list, [item])
@@ -527,6 +541,10 @@ async function seedDatabase(database: TestDatabase, now: number): Promise<void> 
       select ${owner}, ${concatSql('k')}, 'Leite', '', '', 100, ${position} from ${allRows}`,
     `insert into recipes (list_id, id, title, url, ingredients, unchecked, version)
       select ${owner}, ${concatSql('r')}, 'Sopa', '', '["sal"]', '[]', ${position} from ${allRows}`,
+    `insert into todo_identities (list_id, item_id, name, uid, checked_at)
+      select ${owner}, n, ${concatSql('n')}, ${concatSql('u')}, ${now} + n from ${allRows}`,
+    `insert into todo_extras (account_id, item_id, list_id, extras, checked_at)
+      select ${owner}, n, ${owner}, '{}', ${now} + n from ${allRows}`,
     `insert into hidden_suggestions (list_id, stem, bought_at)
       select ${owner}, ${concatSql('leite ')}, ${now} + n from ${allRows}`,
     `insert into shop_orders (account_id, shop, name, ordered, by_hand, trips, learns, version)

@@ -201,7 +201,7 @@ forEachEngine('OpenID Connect sign-in: accounts', engine => {
     const { email, login } = addVerifiedUser(site)
     const ana = new TestClient(t, site.server)
     await signInViaProvider(t, site, ana, login)
-    for (const path of ['/conta', '/conta/apagar', '/conta/tokens']) {
+    for (const path of ['/conta', '/conta/apagar', '/conta/ligar', '/conta/tokens']) {
       await ana.get(path)
       assert.ok(extractVisibleText(ana.page).includes(translate('openid.noPassword')), path)
       assert.equal(ana.hidden('password'), undefined, path)
