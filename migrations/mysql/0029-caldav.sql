@@ -21,6 +21,6 @@ create table if not exists todo_extras (
   extras text not null,
   checked_at bigint not null,
   primary key (account_id, item_id),
-  key todo_extras_list (list_id, item_id),
+  key todo_extras_item (item_id),
   key todo_extras_checked (checked_at)
 ) engine = InnoDB default charset = utf8mb4 collate = utf8mb4_unicode_ci;

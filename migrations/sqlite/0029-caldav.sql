@@ -22,5 +22,5 @@ create table if not exists todo_extras (
   checked_at integer not null,
   primary key (account_id, item_id)
 );
-create index if not exists todo_extras_list on todo_extras (list_id, item_id);
+create index if not exists todo_extras_item on todo_extras (item_id);
 create index if not exists todo_extras_checked on todo_extras (checked_at);

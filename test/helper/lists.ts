@@ -77,6 +77,16 @@ export class TestList {
     assert.equal((await this.user.postRaw(findHtmlTagAttributes(found, 'form')[0]?.action ?? '', fields)).status, 303)
   }
 
+  /** Presses the list page's *Merge them*, if it has that button. */
+  async acceptMergeOffer(): Promise<undefined> {
+    const buttons = findHtmlTagAttributes(await this.getPage(), 'button')
+    const { formaction, name = '', value = '' } = buttons.find(button => button.formaction?.endsWith('/juntar')) ?? {}
+    if (!formaction) return
+    const before = await this.getItems()
+    await this.user.post(formaction, { [name]: value, shown: this.user.hidden('shown') ?? '' })
+    assert.ok((await this.getItems()).length < before.length)
+  }
+
   undo(version: number): Promise<number> {
     return this.post(`/changes/${version}/undo`)
   }

@@ -475,6 +475,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
     const todo = { listId: list.id, itemId: item.id, checkedAt: now }
     await todos.saveIdentity(tx, { ...todo, name: 'a', uid: 'a' })
     await todos.saveExtras(tx, { ...todo, accountId: id, extras: '{}' })
+    for (const key of await todos.findExtrasKeys(tx, [item.id])) await todos.getExtras(tx, key)
     await todos.findLists(tx, id)
     await todos.findByIds(tx, list, id, await todos.findItemIds(tx, list))
     await todos.getIdentities(tx, list, [item.id])

@@ -4,7 +4,7 @@ import ICAL from 'ical.js'
 import { decodeUtf8 } from '../../http/request/body-parser.ts'
 import type { TodoList } from '../../lists/todos/service.ts'
 import { cleanDescription, cleanSummary, replaceControlCharacters } from '../../lists/todos/text.ts'
-import type { JcalComponent, JcalProperty, SubmittedTodo, Todo } from '../../lists/todos/todo.ts'
+import type { JcalComponent, JcalProperty, SubmittedTodo, Todo, TodoExtras } from '../../lists/todos/todo.ts'
 import { DavConditionError } from './errors.ts'
 import { isValidTodoId } from './paths.ts'
 
@@ -15,8 +15,8 @@ ICAL.design.strict = false
 
 export const TODO_CONTENT_TYPE = 'text/calendar; charset=utf-8; component=VTODO'
 
-/** A calendar, its to-do, an alarm, and the alarm's location (RFC 9074). */
-const MAX_DEPTH = 4
+/** An alarm and its location (RFC 9074), or a time zone and its rules. */
+const MAX_DEPTH = 2
 
 /** The properties that the item supplies, and those that would be outdated after its next change. */
 const UNSTORED_PROPERTIES = new Set([
@@ -54,35 +54,57 @@ export function toCalendar({ row }: TodoList, { uid, summary, description, doneA
 
 export const formatTodo = (list: TodoList, todo: Todo): string => ICAL.stringify(toCalendar(list, todo))
 
+/** The value of a recurrence rule is an object without a prototype, for which `String` throws. */
+const toValueText = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value))
+
 export function findValue([, properties]: JcalComponent, name: string): string | undefined {
-  const property = properties.find(([candidate]) => candidate === name)
-  return property && String(property[3])
+  const value = properties.find(([candidate]) => candidate === name)?.[3]
+  return value === undefined ? undefined : toValueText(value)
 }
 
-const isName = (name: string): boolean => /^(?!begin$|end$)[\w-]+$/.test(name)
+const isName = (name: string): boolean => /^(?!(?:begin|end|vcalendar|vevent|vtodo)$)[\w-]+$/.test(name)
 
 const isValidProperty = ([name, parameters, type, ...values]: JcalProperty): boolean =>
   [name, type, ...Object.keys(parameters)].every(isName) &&
   (!type.startsWith('date') || values.every(value => /^\d{4}-\d\d-\d\d(T\d\d:\d\d:\d\dZ?)?$/.test(String(value))))
 
-/** ical.js accepts almost anything, but what is stored must be readable for the account's other apps. */
 const isValidComponent = ([name, properties, components]: JcalComponent, depth = 1): boolean =>
   depth <= MAX_DEPTH &&
   isName(name) &&
   properties.every(isValidProperty) &&
   components.every(child => isValidComponent(child, depth + 1))
 
-function parseCalendar(body: Buffer): JcalComponent | undefined {
+/**
+ * Returns the extras in the form in which an app will send them back.
+ * @throws Error if another app might not read them, because ical.js accepts almost anything
+ */
+function toExtras([, all, components]: JcalComponent, timeZones: JcalComponent[]): TodoExtras {
+  const properties = all.filter(([name]) => !UNSTORED_PROPERTIES.has(name))
+  if (!properties.every(isValidProperty) || ![...components, ...timeZones].every(child => isValidComponent(child)))
+    throw new Error('invalid property or component')
+  const text = ICAL.stringify(['vcalendar', [], [['vtodo', properties, components], ...timeZones]])
+  const stored = JSON.parse(JSON.stringify(ICAL.parse(text)))
+  if (ICAL.stringify(stored) !== text) throw new Error('a value changes each time it is written')
+  const [todo, ...zones]: [JcalComponent, ...JcalComponent[]] = stored[2]
+  return { properties: todo[1], components: todo[2], timeZones: zones }
+}
+
+/** @throws Error unless the body is one calendar */
+function parseCalendar(body: Buffer): JcalComponent {
+  // A line may be folded in the middle of a character.
+  const unfolded = Buffer.from(body.toString('latin1').replace(/\r?\n[ \t]/g, ''), 'latin1')
+  const text = replaceControlCharacters(decodeUtf8(unfolded).replace(/\r(?!\n)|[\u2028\u2029]/g, '\\n'))
+  // An empty property, such as `DUE:`, counts as missing.
+  const calendar: JcalComponent = ICAL.parse(text.replace(/^[\w-]+:\n/gm, '').trim())
+  if (calendar[0] !== 'vcalendar') throw new Error('not a calendar')
+  return calendar
+}
+
+function requireValidData<Result>(read: () => Result): Result {
   try {
-    // A line may be folded in the middle of a character.
-    const unfolded = Buffer.from(body.toString('latin1').replace(/\r?\n[ \t]/g, ''), 'latin1')
-    const text = replaceControlCharacters(decodeUtf8(unfolded).replace(/\r(?!\n)|[\u2028\u2029]/g, '\\n')).trim()
-    const calendar: JcalComponent = ICAL.parse(text)
-    if (calendar[0] !== 'vcalendar' || !isValidComponent(calendar)) return undefined
-    // This proves that the stored form can be written, and gives the form in which an app returns it.
-    return ICAL.parse(ICAL.stringify(JSON.parse(JSON.stringify(calendar))))
+    return read()
   } catch {
-    return undefined
+    throw new DavConditionError('c:valid-calendar-data')
   }
 }
 
@@ -94,21 +116,20 @@ function isDone(todo: JcalComponent): boolean {
 
 /** @throws DavConditionError unless the body is a calendar with one to-do */
 export function parseTodo(name: string, body: Buffer): SubmittedTodo {
-  const calendar = parseCalendar(body)
-  if (!calendar) throw new DavConditionError('c:valid-calendar-data')
+  const calendar = requireValidData(() => parseCalendar(body))
   const timeZones = calendar[2].filter(([type]) => type === 'vtimezone')
   const others = calendar[2].filter(([type]) => type !== 'vtimezone')
   if (others.some(([type]) => type !== 'vtodo')) throw new DavConditionError('c:supported-calendar-component')
   const [todo, second] = others
   const uid = (todo && findValue(todo, 'uid')) ?? ''
   if (!todo || second || !isValidTodoId(uid)) throw new DavConditionError('c:valid-calendar-object-resource')
-  const [, properties, components] = todo
   return {
     name,
     uid,
     summary: cleanSummary(findValue(todo, 'summary') ?? ''),
     description: cleanDescription(findValue(todo, 'description') ?? ''),
     isDone: isDone(todo),
-    extras: { properties: properties.filter(([key]) => !UNSTORED_PROPERTIES.has(key)), components, timeZones }
+    hasCompletionTime: findValue(todo, 'completed') !== undefined,
+    extras: requireValidData(() => toExtras(todo, timeZones))
   }
 }

@@ -22,7 +22,8 @@ import {
   describeRoot,
   describeTodo,
   refuseListPropertyUpdate,
-  refusePropertyUpdate
+  refusePropertyUpdate,
+  refuseTodoPropertyUpdate
 } from './property-requests.ts'
 import { reportOnList, reportOnTodo } from './reports.ts'
 import { registerTodoRoutes, TODO_ROUTE } from './todo-routes.ts'
@@ -53,7 +54,7 @@ const MULTISTATUS_ROUTES = [
   ['PROPFIND', TODO_ROUTE, describeTodo],
   ['PROPPATCH', HOME_PATH, refusePropertyUpdate],
   ['PROPPATCH', LIST_ROUTE, refuseListPropertyUpdate],
-  ['PROPPATCH', TODO_ROUTE, refuseListPropertyUpdate],
+  ['PROPPATCH', TODO_ROUTE, refuseTodoPropertyUpdate],
   ['REPORT', LIST_ROUTE, reportOnList],
   ['REPORT', TODO_ROUTE, reportOnTodo]
 ] as const

@@ -62,3 +62,11 @@ export async function* refuseListPropertyUpdate(
   await loadTodoList(request, todoService)
   yield* refusePropertyUpdate(request)
 }
+
+export async function* refuseTodoPropertyUpdate(
+  request: FastifyRequest,
+  todoService: TodoService
+): AsyncGenerator<string> {
+  await loadTodo(request, todoService, await loadTodoList(request, todoService))
+  yield* refusePropertyUpdate(request)
+}

@@ -8,6 +8,7 @@ const PREFIXES = new Map([
   ['urn:ietf:params:xml:ns:caldav', 'c'],
   ['http://calendarserver.org/ns/', 'cs']
 ])
+const RESERVED_NAMESPACES = ['http://www.w3.org/XML/1998/namespace', 'http://www.w3.org/2000/xmlns/']
 
 export const XML_CONTENT_TYPE = 'application/xml; charset=utf-8'
 
@@ -32,8 +33,9 @@ export interface XmlElement {
 function toElement({ uri, local, attributes }: sax.QualifiedTag): XmlElement {
   const prefix = PREFIXES.get(uri)
   const name = prefix ? `${prefix}:${local}` : `{${uri}}${local}`
-  // sax accepts `a:1`, whose local name could not be written back.
-  if (name.length > MAX_NAME_LENGTH || !/^[\p{L}_]/u.test(local)) throw new Error('invalid element name')
+  // sax accepts `a:1` and `xml:a`, which could not be written back with a default namespace.
+  const isWritable = /^[\p{L}_]/u.test(local) && !RESERVED_NAMESPACES.includes(uri)
+  if (name.length > MAX_NAME_LENGTH || !isWritable) throw new Error('invalid element name')
   const values = Object.values(attributes).map(attribute => [attribute.name, attribute.value])
   return { name, attributes: Object.fromEntries(values), children: [], text: '' }
 }

@@ -12,6 +12,7 @@ import { type Item, type LockedList, listWriter, toItemContent } from '../change
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
 import { createMergeCandidates } from '../merging/candidates.ts'
 import type { ListStore } from '../store.ts'
+import { copyExtrasOnMerge } from '../todos/extras.ts'
 import {
   type ButtonPress,
   type EarlierValues,
@@ -129,7 +130,8 @@ export function createRowMergeOperations({ changes }: ListStore) {
             if (diff) await listWriter.update(tx, list, item.id, content)
             items.push({ id: item.id, before: {}, after: {}, ...diff })
           }
-          return { kind: 'edit', detail: { items } }
+          const targetIds = new Map([...targets].map(([source, { item }]) => [source.id, item.id]))
+          return { kind: 'edit', detail: { items }, otherBytes: await copyExtrasOnMerge(tx, list.id, targetIds) }
         }
       )
       return toChangeResult(outcome, ({ detail }) => ({

@@ -3,13 +3,15 @@ import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { accounts, items, type ListRole, lists, members, todoExtras, todoIdentities } from '../../store/tables.ts'
 import { ITEM_SELECT_COLUMNS, type ListRow, rowToItem, toLockedList } from '../changes/list-writer.ts'
 import { findDefaultItemId, getDefaultIdentity, type TodoIdentity } from './identity.ts'
-import { NO_EXTRAS, type StoredTodo } from './todo.ts'
+import { NO_EXTRAS, type StoredTodo, type TodoExtras } from './todo.ts'
 
 interface ListWithRole {
   list: ListRow
   role: ListRole
   owner?: string
 }
+
+type ExtrasKey = Record<'accountId' | 'itemId', number>
 
 const isOnList = (list: ListRow): SQL | undefined =>
   and(eq(items.accountId, list.ownerId), eq(items.listId, toLockedList(list).itemListId))
@@ -90,6 +92,19 @@ export const todoQueries = {
     )
     const byDefault = [...candidates].map(([itemId, identity]) => ({ itemId, ...identity }))
     return [...stored, ...byDefault.filter(holder => others.has(holder[field]))]
+  },
+
+  /** Finds which accounts have extras for these items, of which there must be at least one. */
+  findExtrasKeys: async (db: Db, itemIds: readonly number[]): Promise<ExtrasKey[]> =>
+    db
+      .select({ accountId: todoExtras.accountId, itemId: todoExtras.itemId })
+      .from(todoExtras)
+      .where(inArray(todoExtras.itemId, padSqlParamsToPowerOfTwo(itemIds))),
+
+  async getExtras(db: Db, { accountId, itemId }: ExtrasKey): Promise<TodoExtras> {
+    const matchesKey = and(eq(todoExtras.accountId, accountId), eq(todoExtras.itemId, itemId))
+    const [row] = await db.select({ extras: todoExtras.extras }).from(todoExtras).where(matchesKey)
+    return row ? JSON.parse(row.extras) : NO_EXTRAS
   },
 
   async saveIdentity(tx: Db, row: typeof todoIdentities.$inferSelect): Promise<void> {

@@ -6,8 +6,18 @@ import type { ItemContent } from '../changes/diff.ts'
 import type { Item, LockedList } from '../changes/list-writer.ts'
 import { historyQueries } from '../history/queries.ts'
 import { ITEM_SEARCH_LIMITS } from '../history/scans.ts'
-import { cleanDescription, formatSummary, isSameText, parseSummary, type SummaryOptions, toItemNote } from './text.ts'
-import type { SubmittedTodo, Todo, TodoExtras } from './todo.ts'
+import type { NewItem } from '../items/add/types.ts'
+import { completeExtras } from './extras.ts'
+import {
+  cleanDescription,
+  formatSummary,
+  isSameText,
+  joinNotes,
+  parseEditedSummary,
+  type SummaryOptions,
+  toItemNote
+} from './text.ts'
+import type { SubmittedTodo, Todo } from './todo.ts'
 
 async function readEarlierStates(tx: Db, list: LockedList, item: Item): Promise<ItemContent[]> {
   const states: ItemContent[] = []
@@ -21,27 +31,12 @@ async function readEarlierStates(tx: Db, list: LockedList, item: Item): Promise<
   return states
 }
 
-/** An app may have cached our summary, or still the wording with which its user created the item. */
-function isEarlierSummary(summary: string, states: readonly ItemContent[], options: SummaryOptions): boolean {
-  const { name, thousandths, unit, shop, price } = parseSummary(summary, options)
-  return states.some(state => {
-    const isSameAmount = state.name === name && state.thousandths === thousandths && state.unit === unit
-    const addsNothing = (shop === '' || shop === state.shop) && (price === undefined || price === state.price)
-    return (isSameAmount && addsNothing) || isSameText(summary, formatSummary(state, options.language))
-  })
-}
-
-/** Adds the stored properties or components of which the app sent none by that name. */
-function addMissing<Entry extends [string, ...unknown[]]>(sent: Entry[], stored: Entry[]): Entry[] {
-  const names = new Set(sent.map(([name]) => name))
-  return [...sent, ...stored.filter(([name]) => !names.has(name))]
-}
-
-const completeExtras = (sent: TodoExtras, stored: TodoExtras): TodoExtras => ({
-  properties: addMissing(sent.properties, stored.properties),
-  components: addMissing(sent.components, stored.components),
-  timeZones: addMissing(sent.timeZones, stored.timeZones)
-})
+const describesState = ({ name, thousandths, unit, shop, price }: NewItem, state: ItemContent): boolean =>
+  state.name === name &&
+  state.thousandths === thousandths &&
+  state.unit === unit &&
+  (shop === '' || shop === state.shop) &&
+  (price === undefined || price === state.price)
 
 /** Replaces what is missing or outdated in a tick by the current values. Text that the item never had is an edit. */
 export async function refreshStaleTick(
@@ -53,12 +48,19 @@ export async function refreshStaleTick(
   const { summary, description } = submitted
   const isCurrent = summary === current.summary && (description === '' || description === current.description)
   const states = isCurrent ? [] : await readEarlierStates(tx, list, item)
-  const note = toItemNote(description)
-  const isEarlierNote = note !== item.note && states.some(state => isSameText(note, cleanDescription(state.note)))
+  // An app may have cached our text, or still the wording that its user typed.
+  const parsed = parseEditedSummary(summary, item, options)
+  const isEarlierSummary = states.some(
+    state => isSameText(summary, formatSummary(state, options.language)) || describesState(parsed, state)
+  )
+  const notes = [description, joinNotes(parsed.note, description)].map(toItemNote)
+  const isKnownNote = states.some(state => notes.some(note => isSameText(note, cleanDescription(state.note))))
+  // An edit of a long description may leave the note, which is its beginning, as it is.
+  const keepsNote = description === '' || (isKnownNote && toItemNote(description) !== item.note)
   return {
     ...submitted,
-    summary: !isCurrent && isEarlierSummary(summary, states, options) ? current.summary : summary,
-    description: note === '' || isEarlierNote ? cleanDescription(current.description) : description,
+    summary: isEarlierSummary ? current.summary : summary,
+    description: keepsNote ? cleanDescription(current.description) : description,
     extras: completeExtras(submitted.extras, current.extras)
   }
 }

@@ -51,6 +51,10 @@ export const isSameText = (a: string, b: string): boolean => a.normalize() === b
 
 export const toItemNote = (description: string): string => truncate(description, MAX_NOTE_LENGTH)
 
+/** Puts a remark from the summary, as in `garlic, crushed`, above the description. */
+export const joinNotes = (remark: string, description: string): string =>
+  description.split('\n').includes(remark) ? description : `${remark}\n${description}`.trim()
+
 export const formatSummary = ({ name, thousandths, unit }: NamedAmount, language: Language): string =>
   cleanSummary(`${formatItemQuantityLabel(thousandths, unit, language)} ${name}`)
 
@@ -85,16 +89,16 @@ function splitOffOwnAmount(summary: string, item: Amount, language: Language): (
   return prefix === undefined ? undefined : { thousandths, unit, rest: summary.slice(prefix.length) }
 }
 
-/** Keeps a name whole if only the text around it is new: `2 19 Crimes`, `2 garlic, crushed`. */
+/** Keeps a name whole if only the text around it is new: `2 garlic, crushed`, `19 Crimes red`. */
 function parseAroundName(summary: string, name: string, options: SummaryOptions): NewItem {
   const shown = cleanSummary(name)
   const index = ` ${summary} `.lastIndexOf(` ${shown} `)
-  if (index >= 0) {
-    const quoted = `${summary.slice(0, index)}"${shown.replaceAll('"', '""')}"${summary.slice(index + shown.length)}`
-    const parsed = parseSummary(quoted, options)
-    if (parsed.name === shown) return { ...parsed, name }
-  }
-  return parseSummary(summary, options)
+  if (index < 0) return parseSummary(summary, options)
+  const quoted = `"${shown.replaceAll('"', '""')}"`
+  const parsed = parseSummary(summary.slice(0, index) + quoted + summary.slice(index + shown.length), options)
+  if (parsed.name === shown) return { ...parsed, name }
+  const hasOwnNumber = /\d/.test(shown) && parsed.name.includes(quoted) && !parsed.note.includes(quoted)
+  return hasOwnNumber ? { ...parsed, name: parsed.name.replace(quoted, () => shown) } : parseSummary(summary, options)
 }
 
 /** Reads the edited summary of an item. The parts that the user left alone keep their meaning. */

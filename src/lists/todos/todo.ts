@@ -31,10 +31,12 @@ export interface SubmittedTodo extends TodoIdentity {
   summary: string
   description: string
   isDone: boolean
+  /** Home Assistant leaves this time in a to-do that it unticks. */
+  hasCompletionTime: boolean
   extras: TodoExtras
 }
 
-export interface Todo extends Omit<SubmittedTodo, 'isDone'> {
+export interface Todo extends Omit<SubmittedTodo, 'isDone' | 'hasCompletionTime'> {
   itemId: number
   doneAt: number | null
   /**

@@ -14,12 +14,14 @@ import { MAX_TODO_EXTRAS_BYTES } from '../limits.ts'
 import { toPricePer } from '../prices/basis.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
 import type { ListStore } from '../store.ts'
+import { serializeExtras } from './extras.ts'
 import { generateIdentity, type TodoIdentity } from './identity.ts'
 import { todoQueries } from './queries.ts'
 import { refreshStaleTick } from './stale-ticks.ts'
 import {
   cleanDescription,
   isSameText,
+  joinNotes,
   parseEditedSummary,
   parseSummary,
   type SummaryOptions,
@@ -35,19 +37,6 @@ export interface TodoWriteContext extends SummaryOptions {
 
 /** For `uidConflict`, `name` is that of the to-do which has the UID, or whose UID would change. */
 export type TodoRejection = { status: 'uidConflict'; name: string } | { status: 'extrasTooLarge' }
-
-/** Puts a remark from the summary, as in `garlic, crushed`, above the description. */
-const joinNotes = (remark: string, description: string): string =>
-  description.includes(remark) ? description : `${remark}\n${description}`.trim()
-
-/** Sorts the properties, because apps reorder them. */
-const serializeExtras = ({ properties, components, timeZones, longNote }: TodoExtras): string =>
-  JSON.stringify({
-    properties: properties.toSorted(([a], [b]) => Number(a > b) - Number(a < b)),
-    components,
-    timeZones,
-    longNote
-  })
 
 /** Stores the actor's extras if they have changed, and returns the bytes written. */
 async function writeExtras(
@@ -128,8 +117,8 @@ export async function updateTodo(
   if (submitted.uid !== stored.uid) throw new Rollback<TodoRejection>({ status: 'uidConflict', name: stored.name })
   const { item } = stored
   const current = toTodo(stored, context.language)
-  // This includes a tick of what a partner has already ticked.
-  const mayBeStaleTick = !isCopyCurrent && (submitted.isDone || item.doneAt !== null)
+  // This includes a tick of what a partner has already ticked, and the retry of an untick.
+  const mayBeStaleTick = !isCopyCurrent && (submitted.isDone || submitted.hasCompletionTime || item.doneAt !== null)
   const { summary, description, isDone, extras } = mayBeStaleTick
     ? await refreshStaleTick(tx, list, { item, current, submitted }, context)
     : submitted

@@ -77,6 +77,7 @@ describe('CalDAV: protocol', () => {
     const found = await app.send('PROPFIND', '', buildPropfind(`<D:displayname/>${color}`))
     assert.match(found.text, /Casa.*200 OK.*<color xmlns="urn:&quot;&lt;}"\/>.*404 Not Found/)
     const update = buildDavXml('D:propertyupdate', `<D:set><D:prop>${color}</D:prop></D:set>`)
+    assert.equal((await app.send('PROPPATCH', 'missing.ics', update)).status, 404)
     const [refused] = parseMultistatus(await app.send('PROPPATCH', '', update)).responses
     assert.deepEqual([refused?.color, refused?.status], ['', 'HTTP/1.1 403 Forbidden'])
     assert.match((await app.send('PROPFIND', '', buildDavXml('D:propfind', '<D:propname/>'))).text, /<d:displayname\/>/)
@@ -170,6 +171,7 @@ describe('CalDAV: protocol', () => {
       'text',
       wrap('<a>'),
       wrap('&nbsp;'),
+      wrap('<xml:a/>'),
       wrap('').replace('?>', '?><!DOCTYPE a [<!ENTITY b "c">]>'),
       wrap('<a>'.repeat(16) + '</a>'.repeat(16)),
       wrap('<a/>'.repeat(50_000)),
@@ -193,6 +195,8 @@ describe('CalDAV: protocol', () => {
       ['', 'valid-calendar-data'],
       [Buffer.from(buildTodo('a', 'SUMMARY:pão'), 'latin1'), 'valid-calendar-data'],
       [buildTodo('a').repeat(2), 'valid-calendar-data'],
+      [buildTodo('a', 'RRULE:FREQ=DAILY;UNTIL=202'), 'valid-calendar-data'],
+      [buildTodo('a', 'BEGIN:VTODO', 'END:VTODO'), 'valid-calendar-data'],
       [buildTodo('a', 'DUE:soon'), 'valid-calendar-data'],
       [buildTodo('a', 'END;X=1:VTODO'), 'valid-calendar-data'],
       [buildTodo('a', ...Array(3000).fill('BEGIN:A'), ...Array(3000).fill('END:A')), 'valid-calendar-data'],
@@ -204,6 +208,18 @@ describe('CalDAV: protocol', () => {
     ] as const)
       assertDavError(await app.send('PUT', 'a.ics', body), 403, condition)
     assert.deepEqual(await app.sync(), [])
+  })
+
+  test('an empty property, or a fault in one that is not stored, does not refuse the to-do', async () => {
+    const app = await createApp()
+    const { data } = await app.create(
+      'a',
+      'SUMMARY:milk',
+      'DUE:',
+      'LAST-MODIFIED:today',
+      'STATUS;VALUE=RECUR:FREQ=DAILY'
+    )
+    assert.match(data, /SUMMARY:milk\s+STATUS:NEEDS-ACTION\s+END:VTODO/)
   })
 
   test('a byte order mark, bare line feeds and a fold inside a character are read', async () => {

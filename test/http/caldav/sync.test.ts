@@ -5,12 +5,10 @@ import { fc } from '../../helper/fast-check.ts'
 import {
   createSharedTestList,
   createTestList,
-  findHtmlTagAttributes,
   forEachEngine,
   IF_MATCH_ANY_OPTIONS,
   reduceCaseCountInQuickRun,
-  setUpSuiteSite,
-  type TestList
+  setUpSuiteSite
 } from '../../helper.ts'
 
 const WORDS = [
@@ -60,15 +58,6 @@ const STEPS = [
   'revert',
   'sync'
 ] as const
-
-async function acceptMergeOffer(list: TestList): Promise<undefined> {
-  const buttons = findHtmlTagAttributes(await list.getPage(), 'button')
-  const { formaction, name = '', value = '' } = buttons.find(button => button.formaction?.endsWith('/juntar')) ?? {}
-  if (!formaction) return
-  const before = await list.getItems()
-  await list.user.post(formaction, { [name]: value, shown: list.user.hidden('shown') ?? '' })
-  assert.ok((await list.getItems()).length < before.length)
-}
 
 forEachEngine('CalDAV: syncing', engine => {
   const site = setUpSuiteSite(engine, { household: true, env: { API_LIMIT: '100000', WRITE_LIMIT: '100000' } })
@@ -152,7 +141,7 @@ forEachEngine('CalDAV: syncing', engine => {
               ),
             clear: () =>
               item && api.post(`${rui.apiPath}/clear`, { items: items.map(({ id, version }) => ({ id, version })) }),
-            merge: () => acceptMergeOffer(rui),
+            merge: () => rui.acceptMergeOffer(),
             moveOut: () => item && api.post(`${rui.apiPath}/move`, { items: [item.id], to: other.id }),
             moveIn: async () => {
               const away = pick(await other.getItems())

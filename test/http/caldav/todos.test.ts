@@ -50,6 +50,19 @@ forEachEngine('CalDAV: writing to-dos', engine => {
     assert.match(await ana.getPage('/', { 'accept-language': 'en' }), /Merge them/)
   })
 
+  test('a merge gives each account’s due date and alarm to the row that remains', async () => {
+    const { app, rui } = await setUp()
+    const ruisApp = new TestTaskApp(rui)
+    await ruisApp.create('a', 'SUMMARY:2 milk', 'DTSTART:20270201T100000Z', 'DURATION:PT1H')
+    await ruisApp.update(await ruisApp.get((await app.create('b', 'SUMMARY:3 milk', DUE, ...ALARM)).href), {
+      DUE: '20270301T100000Z'
+    })
+    await app.sync()
+    await rui.acceptMergeOffer()
+    assert.ok((await app.find('5 milk')).data.includes(['NEEDS-ACTION', DUE, ...ALARM].join('\r\n')))
+    assert.match((await ruisApp.find('5 milk')).data, /NEEDS-ACTION\s+DTSTART:\S+\s+DURATION:PT1H\s+END:VTODO/)
+  })
+
   test('concurrent and repeated PUTs make one item and one change', async () => {
     const { app, ana } = await setUp()
     const before = await getVersion(ana)
@@ -130,6 +143,18 @@ forEachEngine('CalDAV: writing to-dos', engine => {
     ] as const) {
       await app.update(cached, { STATUS, SUMMARY })
       await assertItem(rui, 'blood oranges', { quantity: 3, note: 'for juice', done: STATUS === 'COMPLETED' })
+    }
+  })
+
+  test('a stale tick in the app’s own wording, and a repeated untick, keep a partner’s edits', async () => {
+    const { app, rui } = await setUp()
+    const lines = ['SUMMARY:3 onions\\, chopped', 'DESCRIPTION:or unchopped']
+    await app.create('a', ...lines)
+    await assertItem(rui, 'onions', { note: 'chopped\nor unchopped' })
+    await rui.edit('onions', { quantity: 5, note: 'white' })
+    for (const status of ['COMPLETED', 'NEEDS-ACTION', 'NEEDS-ACTION']) {
+      await app.send('PUT', 'a.ics', buildTodo('a', ...lines, `STATUS:${status}`, 'COMPLETED:20270101T100000Z'))
+      await assertItem(rui, 'onions', { quantity: 5, note: 'white', done: status === 'COMPLETED' })
     }
   })
 

@@ -13,6 +13,7 @@ const EDITS: [before: Fields, summary: string, after: Fields][] = [
   [[1, '', 'milk'], 'milk x3', [3, '', 'milk']],
   [[1, '', 'milk'], 'oat milk', [1, '', 'oat milk']],
   [[1, '', '19 Crimes'], '2 19 Crimes', [2, '', '19 Crimes']],
+  [[1, '', '19 Crimes'], '19 Crimes red', [1, '', '19 Crimes red']],
   [[2, '', '19 Crimes'], '19 Crimes', [1, '', '19 Crimes']],
   [[1, '', 'voucher 5€'], '2 voucher 5€', [2, '', 'voucher 5€']],
   [[1, '', 'gift @home'], '2 gift @home', [2, '', 'gift @home']],
