@@ -4,6 +4,7 @@ import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { type TestContext, test } from 'node:test'
 import { startHaproxyWithLabConfig } from '../helper/lab-balancer.ts'
+import { startMockHttpServer } from '../helper/mock-http.ts'
 import { registerTestCleanup, sendTestRequest, skipWithoutHaproxy, sleepMs } from '../helper.ts'
 
 const skip = skipWithoutHaproxy()
@@ -102,7 +103,7 @@ test('web.cfg: retries reads and writes with an idempotency key after a dropped 
   const { site } = await startHaproxyWithLabConfig(t, 'web.cfg', (server.address() as AddressInfo).port)
   const key = { 'idempotency-key': '8a7d4c0e-3f5b-4c3a-9a57-0c5f0a1f7d11' }
   const form = { 'content-type': 'application/x-www-form-urlencoded' }
-  for (const [method, headers, body, isRetried] of [
+  for (const [method, headers, body, isRetried, folder = ''] of [
     ['POST', { ...key, 'content-type': 'application/json' }, '{"name":"a"}', true],
     ['PATCH', { ...key, 'content-type': 'application/json' }, '{"done":true}', true],
     ['DELETE', key, undefined, true],
@@ -111,9 +112,19 @@ test('web.cfg: retries reads and writes with an idempotency key after a dropped 
     ['POST', form, 'product_type=a', false],
     ['POST', { 'content-type': 'application/json', 'idempotency-key': '' }, '{"name":"a"}', false],
     ['PATCH', { 'content-type': 'application/json' }, '{"done":true}', false],
-    ['DELETE', {}, undefined, false]
+    ['DELETE', {}, undefined, false],
+    ['MOVE', {}, undefined, false],
+    ['GET', {}, undefined, true, '/dav/1'],
+    ['HEAD', {}, undefined, true, '/dav/1'],
+    ['OPTIONS', {}, undefined, true, '/dav/1'],
+    ['PROPFIND', {}, '<propfind/>', true, '/dav/1'],
+    ['REPORT', {}, '<sync-collection/>', true, '/dav/1'],
+    ['PROPPATCH', {}, '<propertyupdate/>', false, '/dav/1'],
+    ['PUT', {}, 'SUMMARY:a&operation=x', false, '/dav/1'],
+    ['PUT', key, 'SUMMARY:a', false, '/dav/1'],
+    ['DELETE', key, undefined, false, '/dav/1']
   ] as const) {
-    const path = `/${method}-${attempts.size}`
+    const path = `${folder}/${method}-${attempts.size}`
     const bodyOptions =
       body === undefined ? {} : { body, headers: { ...headers, 'content-length': String(body.length) } }
     // When a reused connection breaks, HAProxy closes the client's connection too, without a response.
@@ -169,6 +180,24 @@ test('web.cfg: bodies larger than the buffer and slow uploads neither time out n
   ]
   assert.deepEqual(await Promise.all(replies), [200, 200, 200, 200])
   assert.deepEqual(receivedPaths.sort(), ['/chunked', '/paused', '/slow', '/whole'], 'each request is forwarded once')
+})
+
+test('web.cfg: waits for slow CalDAV responses, without requesting interim ones', { skip }, async t => {
+  const server = await startMockHttpServer(t, (request, response) => {
+    // Longer than the default server timeout.
+    const delayMs = request.url === '/health/ready' ? 0 : 2_000
+    request.resume().once('end', () => setTimeout(() => response.end(request.headers['x-carrinho-interim']), delayMs))
+  })
+  const { site } = await startHaproxyWithLabConfig(t, 'web.cfg', Number(new URL(server.url).port))
+  const assertPasses = async (method: string, path: string, body = '') => {
+    const { status, text } = await sendTestRequest(site + path, { method, body, headers: { 'sec-fetch-mode': 'cors' } })
+    assert.deepEqual([status, text], [200, ''], `${method} ${path}`)
+  }
+  await Promise.all([
+    assertPasses('PROPFIND', '/'),
+    assertPasses('REPORT', '/dav/1/', 'a'.repeat(2 * 1024 * 1024)),
+    ...['REPORT', 'GET', 'PUT', 'DELETE'].map(method => assertPasses(method, '/dav/1/a.ics'))
+  ])
 })
 
 test('web.cfg: an event stream stays open through a pause of several seconds', { skip }, async t => {

@@ -16,7 +16,7 @@ import {
   skipWithoutProxyProgram
 } from '../helper.ts'
 
-test("Apache's balancer.conf forwards every API method, blocks PROPFIND, and drops proxy headers sent by the client", {
+test("Apache's balancer.conf forwards the methods of the API and CalDAV, blocks others, and drops proxy headers sent by the client", {
   skip: skipWithoutProxyProgram('apache') ?? false
 }, async t => {
   const echoServer = http.createServer(({ method, headers }, response) =>
@@ -38,7 +38,7 @@ test("Apache's balancer.conf forwards every API method, blocks PROPFIND, and dro
   const file = join(folder, 'config')
   await writeFile(file, await buildApacheConfig({ folder, ports: [port], modules, site }))
   await startProxyProcess(t, [process.env.CARRINHO_TEST_APACHE as string, ...buildApacheArguments(file)], [port])
-  for (const method of ['GET', 'POST', 'PUT', 'PATCH', 'DELETE']) {
+  for (const method of ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS', 'PROPFIND', 'PROPPATCH', 'REPORT']) {
     const response = await sendTestRequest(`http://127.0.0.1:${port}/`, {
       method,
       headers: { 'x-forwarded-for': '203.0.113.7', 'x-carrinho-interim': '102', 'content-length': '0' }
@@ -49,5 +49,6 @@ test("Apache's balancer.conf forwards every API method, blocks PROPFIND, and dro
     assert.equal(forwarded.headers['x-forwarded-for'], '127.0.0.1')
     assert.equal(forwarded.headers['x-carrinho-interim'], undefined)
   }
-  assert.equal((await sendTestRequest(`http://127.0.0.1:${port}/`, { method: 'PROPFIND' })).status, 403)
+  for (const method of ['MKCALENDAR', 'MKCOL', 'MOVE', 'COPY', 'LOCK'])
+    assert.equal((await sendTestRequest(`http://127.0.0.1:${port}/`, { method })).status, 403, method)
 })
