@@ -6,6 +6,7 @@ import type { FaultImpactRecord } from '../report/result.ts'
 import type { ScenarioContext } from '../runner/context.ts'
 import type { LabHostName } from '../runner/network.ts'
 import type { LabScenario } from '../runner/scenario.ts'
+import { checkCalDavSync } from '../trials/caldav-sync.ts'
 import { checkFaultSurvived, checkScenarioGuarantees } from '../trials/common-checks.ts'
 
 /** The latency target for each failover. The measured values are far lower. */
@@ -33,6 +34,7 @@ export const scenario: LabScenario = {
     context.explain(
       `${lab.webVirtualAddress} → haproxy01|02 → web01|02 → ${lab.databaseVirtualAddress} → haproxy03|04 → mariadb01|02`
     )
+    await checkCalDavSync(context)
     await context.startWorkload()
     await context.pause(4_000)
 
