@@ -1,31 +1,37 @@
 import assert from 'node:assert/strict'
-import { chmod, writeFile } from 'node:fs/promises'
+import { chmod, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { buildApacheArguments, buildApacheConfig } from './apache.ts'
 import { createSelfSignedCertificate } from './certificates.ts'
 import { readInstallGuideFile } from './documented-files.ts'
 import { reserveFreePort } from './ports.ts'
+import { REPO_ROOT } from './processes.ts'
 import { startProxyProcess } from './proxy-process.ts'
 import { sendTestRequest } from './requests.ts'
 import { createTempFolder, type TestCleanupScope } from './scope.ts'
 import { eventually } from './timeouts.ts'
 
-/** The local folder, ports and web server that replace those in a file of deploy/, so that a test can run it. */
+/** The local folder, ports and web servers that replace those in a file of deploy/, so that a test can run it. */
 interface LocalSetup {
   folder: string
   http: number
   https: number
   server: { port: number }
+  secondServer: { port: number }
 }
 
-async function readAdaptedConfig(name: string, { folder, http, https, server }: LocalSetup): Promise<string> {
+async function readAdaptedConfig(
+  name: string,
+  { folder, http, https, server, secondServer }: LocalSetup
+): Promise<string> {
   const text = await readInstallGuideFile(name)
   return text
     .replace(/(bind :|listen |\*:)(80|443)\b/g, (_, before: string, port: string) => {
       const address = before === '*:' ? before : `${before.replace(':', '')}127.0.0.1:`
       return `${address}${port === '80' ? http : https}`
     })
-    .replace(/192\.168\.1\.18[01]:5000/g, `127.0.0.1:${server.port}`)
+    .replace('192.168.1.180:5000', `127.0.0.1:${server.port}`)
+    .replace('192.168.1.181:5000', `127.0.0.1:${secondServer.port}`)
     .replaceAll('shop.example', 'localhost')
     .replace(/\/etc\/\w+\/carrinho\.(pem|key)/g, `${folder}/carrinho.$1`)
 }
@@ -90,18 +96,19 @@ ${text.replace(/^localhost \{$/m, `$&\n  tls ${setup.folder}/carrinho.pem ${setu
 type InstallGuideProxyName = keyof typeof configBuilders
 export const INSTALL_GUIDE_PROXY_NAMES = Object.keys(configBuilders) as InstallGuideProxyName[]
 
-/** Starts a proxy configured as in docs/installing.md, with `server` as both of its backends. `url` is its HTTPS URL. */
+/** Starts a proxy configured as in docs/installing.md. `url` is its HTTPS URL. */
 export async function startInstallGuideProxy(
   t: TestCleanupScope,
   name: InstallGuideProxyName,
-  server: LocalSetup['server']
+  server: LocalSetup['server'],
+  secondServer = server
 ): Promise<{ url: string; plainUrl: string; logs: string[] }> {
   const program = process.env[`CARRINHO_TEST_${name.toUpperCase()}`]
   assert.ok(program, `no ${name} to test with`)
   const folder = await createTempFolder(t)
   // Some proxies run their workers as another user.
   await chmod(folder, 0o755)
-  const setup = { folder, http: await reserveFreePort(), https: await reserveFreePort(), server }
+  const setup = { folder, http: await reserveFreePort(), https: await reserveFreePort(), server, secondServer }
   const { certificate, pem } = await createSelfSignedCertificate(folder)
   // HAProxy needs the certificate and key in one file; the other proxies read only the certificate from it.
   await writeFile(certificate, pem)
@@ -115,4 +122,20 @@ export async function startInstallGuideProxy(
   // Traefik listens before it has loaded its routes.
   await eventually(async () => assert.equal((await sendTestRequest(`${url}/health/live`)).status, 200))
   return { url, plainUrl: `http://localhost:${setup.http}`, logs }
+}
+
+/** Starts Caddy with deploy/Caddyfile, over plain HTTP. */
+export async function startComposeCaddy(t: TestCleanupScope, server: { port: number }) {
+  const folder = await createTempFolder(t)
+  const file = join(folder, 'Caddyfile')
+  const text = await readFile(join(REPO_ROOT, 'deploy/Caddyfile'), 'utf8')
+  await writeFile(
+    file,
+    text.replace(/^\{$/m, '{\nadmin off\ndefault_bind 127.0.0.1').replace('carrinho:5000', `127.0.0.1:${server.port}`)
+  )
+  const port = await reserveFreePort()
+  const url = `http://127.0.0.1:${port}`
+  const program = process.env.CARRINHO_TEST_CADDY as string
+  await startProxyProcess(t, [program, 'run', '--config', file], [port], { HOME: folder, DOMAIN: url })
+  return { url }
 }

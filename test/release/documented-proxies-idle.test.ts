@@ -2,21 +2,15 @@
 // expired connection only when they next need one, so these tests check which connections are reused.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { readFile, writeFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
-import { join } from 'node:path'
 import { before, describe, type TestContext, test } from 'node:test'
-import { INSTALL_GUIDE_PROXY_NAMES, startInstallGuideProxy } from '../helper/documented-proxies.ts'
-import { startProxyProcess } from '../helper/proxy-process.ts'
+import { INSTALL_GUIDE_PROXY_NAMES, startComposeCaddy, startInstallGuideProxy } from '../helper/documented-proxies.ts'
 import {
   createSuiteCleanupScope,
-  createTempFolder,
   createTestDatabase,
   eventually,
-  REPO_ROOT,
   registerTestCleanup,
-  reserveFreePort,
   sendTestRequest,
   skipWithoutProxyProgram,
   sleepMs,
@@ -43,22 +37,6 @@ async function startRecordingServer(t: TestContext) {
   await once(server.listen(0, '127.0.0.1'), 'listening')
   registerTestCleanup(t, () => server.close().closeAllConnections())
   return { port: (server.address() as AddressInfo).port, idleTimesMs }
-}
-
-/** Starts Caddy with deploy/Caddyfile, over plain HTTP. */
-async function startComposeCaddy(t: TestContext, server: { port: number }) {
-  const folder = await createTempFolder(t)
-  const file = join(folder, 'Caddyfile')
-  const text = await readFile(join(REPO_ROOT, 'deploy/Caddyfile'), 'utf8')
-  await writeFile(
-    file,
-    text.replace(/^\{$/m, '{\nadmin off\ndefault_bind 127.0.0.1').replace('carrinho:5000', `127.0.0.1:${server.port}`)
-  )
-  const port = await reserveFreePort()
-  const url = `http://127.0.0.1:${port}`
-  const program = process.env.CARRINHO_TEST_CADDY as string
-  await startProxyProcess(t, [program, 'run', '--config', file], [port], { HOME: folder, DOMAIN: url })
-  return { url }
 }
 
 /** Retries, because on a busy machine a proxy's health check can time out. */
