@@ -10,7 +10,7 @@ http:
     carrinho:
       rule: Host(`shop.example`)
       entryPoints: [websecure]
-      middlewares: [carrinho-headers]
+      middlewares: [carrinho-headers, carrinho-retry]
       service: carrinho
       # With a certificate resolver, write `tls: { certResolver: NAME }` and delete the last section.
       tls: {}
@@ -25,6 +25,9 @@ http:
           Forwarded: ""
           X-Request-Id: ""
           X-Carrinho-Interim: ""
+    # If a connection fails, try the next server. This never resends a request that has been sent.
+    carrinho-retry:
+      retry: { attempts: 3 }
 
   services:
     carrinho:

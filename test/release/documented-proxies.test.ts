@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import http2 from 'node:http2'
-import { before, describe, test } from 'node:test'
+import { before, describe, type TestContext, test } from 'node:test'
+import { buildDavXml, DAV_DATA_PROPERTIES, parseMultistatus, TestTaskApp } from '../helper/caldav.ts'
 import { INSTALL_GUIDE_PROXY_NAMES, startInstallGuideProxy } from '../helper/documented-proxies.ts'
 import { openEventStream } from '../helper/event-stream.ts'
+import { createTestList } from '../helper/lists.ts'
 import type { TestServer } from '../helper/test-server.ts'
+import { createTestUser } from '../helper/users.ts'
 import {
   createSignedInClient,
   createSuiteCleanupScope,
@@ -148,6 +151,48 @@ forEachEngine(
           assert.equal(order.status, 200, order.text)
           assert.equal((await api.delete(path)).status, 200)
         })
+
+        test('a CalDAV client discovers its list, and gets a multiget of nearly 2 MiB', async t => {
+          const app = await createTaskApp(proxy, t)
+          const { status, headers } = await app.send('PROPFIND', '/.well-known/caldav')
+          assert.deepEqual([status, headers.location], [307, '/dav/'])
+          assert.match(String((await app.send('OPTIONS')).headers.dav), /calendar-access/)
+          const propfind = async (path: string, depth: string) =>
+            parseMultistatus(await app.send('PROPFIND', path, '', { depth })).responses
+          assert.equal((await propfind('/', '0'))[0]?.['current-user-principal'], '/dav/')
+          assert.ok((await propfind('/dav/', '1')).some(({ href }) => href === app.path))
+          const update = buildDavXml('D:propertyupdate', '<D:set><D:prop><D:displayname/></D:prop></D:set>')
+          assert.equal((await app.send('PROPPATCH', '', update)).status, 207)
+
+          const todo = await app.create('a', 'SUMMARY:Peras')
+          const missing = Array.from({ length: 9999 }, (_, index) => app.path + String(index).padStart(180, '0'))
+          const hrefs = [...missing, todo.href].map(href => `<D:href>${href}</D:href>`).join('')
+          const multiget = buildDavXml('C:calendar-multiget', DAV_DATA_PROPERTIES + hrefs)
+          const { responses } = parseMultistatus(await app.send('REPORT', '', multiget))
+          assert.equal(responses.length, 10_000)
+          assert.equal(responses.find(({ href }) => href === todo.href)?.getetag, todo.etag)
+        })
+
+        test('conditional CalDAV requests work on an escaped name, with ETags from plain and gzip responses', async t => {
+          const app = await createTaskApp(proxy, t)
+          for (const encoding of ['identity', 'gzip']) {
+            // Long enough for a proxy to compress.
+            const todo = await app.create(`${encoding} 1@example.org`, 'SUMMARY:Peras', `X-NOTE:${'a'.repeat(1500)}`)
+            const send = (method: string, headers = {}) =>
+              app.send(method, todo.href, method === 'PUT' ? todo.data : '', {
+                'accept-encoding': encoding,
+                ...headers
+              })
+            assert.equal((await app.find('Peras')).href, todo.href)
+            assert.equal((await send('PUT', { 'if-none-match': '*' })).status, 412)
+            const { etag } = (await send('GET')).headers
+            assert.equal((await send('GET', { 'if-none-match': etag })).status, 304, etag)
+            const updated = await app.update(todo, { SUMMARY: 'Figos' }, { 'if-match': etag })
+            for (const method of ['PUT', 'DELETE']) assert.equal((await send(method, { 'if-match': etag })).status, 412)
+            assert.equal((await send('DELETE', { 'if-match': updated.etag })).status, 204)
+            assert.deepEqual(await app.syncSummaries(), [])
+          }
+        })
       })
     }
 
@@ -168,6 +213,9 @@ forEachEngine(
         assert.match(text, /<\/html>\s*$/)
       }
     })
+
+    const createTaskApp = async ({ url }: { url: string }, t: TestContext) =>
+      Object.assign(new TestTaskApp(await createTestList(await createTestUser(t, { database, server }))), { url })
 
     /** Creates an API client for a new user with one item. */
     const createApiClientWithItem = async (proxy: { url: string }, t: Parameters<typeof createSignedInClient>[0]) => {
