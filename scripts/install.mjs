@@ -22,6 +22,9 @@ const packages = {
   firefox: 'firefox-esr',
   // WebKitGTK has no headless mode, and needs glib-networking for HTTPS.
   webkit: 'webkit2gtk-driver xvfb glib-networking',
+  python_caldav: 'python3-caldav',
+  vdirsyncer: 'vdirsyncer',
+  thunderbird: 'thunderbird',
   // Tools that individual tests need: a C compiler, openssl, prlimit, the database backup clients, a connection pooler,
   // systemd-analyze and the BusyBox shell.
   tools: 'gcc libc6-dev openssl util-linux mariadb-client postgresql-client pgbouncer systemd busybox'
@@ -50,8 +53,10 @@ function readOsRelease() {
 export function filterAptInstallableServers(missing) {
   const release = readOsRelease()
   if (process.getuid?.() !== 0 || !/^ID(_LIKE)?=.*\b(debian|ubuntu)\b/m.test(release)) return []
-  // Ubuntu has Chromium and Firefox only as snaps, which do not run in most places tests run.
-  const snaps = /^ID=ubuntu/m.test(release) ? ['chromium', 'full_chromium', 'chromedriver', 'firefox'] : []
+  // Ubuntu has Chromium, Firefox and Thunderbird only as snaps, which do not run in most places tests run.
+  const snaps = /^ID=ubuntu/m.test(release)
+    ? ['chromium', 'full_chromium', 'chromedriver', 'firefox', 'thunderbird']
+    : []
   return missing.filter(name => packages[name] && !snaps.includes(name))
 }
 

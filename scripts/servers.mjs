@@ -103,6 +103,13 @@ const binaryFinders = {
   firefox: () => findBinary(['firefox-esr', 'firefox']),
   geckodriver: () => findBinary(['geckodriver'], [join(getCondaPrefix('geckodriver'), 'bin')]),
   webkit: () => findBinary(['Xvfb']) && findBinary(['WebKitWebDriver']),
+  // Debian installs the library for its own interpreter, which may not be the first on the PATH.
+  python_caldav: () =>
+    ['/usr/bin/python3', findBinary(['python3'])].find(
+      python => python && spawnSync(python, ['-c', 'import caldav']).status === 0
+    ),
+  vdirsyncer: () => findBinary(['vdirsyncer']),
+  thunderbird: () => findBinary(['thunderbird']),
   tools: () => REQUIRED_TOOLS.every(name => findBinary([name], postgresFolders())) && REQUIRED_TOOLS.join(',')
 }
 

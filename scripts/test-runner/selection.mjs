@@ -9,7 +9,14 @@ import { TEST_DEPENDENCY_NAMES } from '../servers.mjs'
 export const REPOSITORY_FOLDER = fileURLToPath(new URL('../..', import.meta.url))
 
 /** Folders that a quick run never includes. Slow tests belong in one of them. */
-const SLOW_FOLDERS = ['test/browser', 'test/cluster', 'test/deploy', 'test/limits', 'test/release']
+const SLOW_FOLDERS = [
+  'test/browser',
+  'test/caldav-clients',
+  'test/cluster',
+  'test/deploy',
+  'test/limits',
+  'test/release'
+]
 /** Folders that `npm test` omits. The first runs if a path includes it, as in `npm test -- --fast test/http`. */
 export const OMITTED_FOLDERS = ['test/http/extended', ...SLOW_FOLDERS]
 
@@ -20,7 +27,10 @@ const ON_DEMAND_PROGRAMS = {
   chromedriver: 'test/browser/journeys/chromium',
   firefox: 'test/browser/journeys/firefox',
   geckodriver: 'test/browser/journeys/firefox',
-  webkit: 'test/browser/journeys/webkit'
+  webkit: 'test/browser/journeys/webkit',
+  python_caldav: 'test/caldav-clients/python-caldav',
+  vdirsyncer: 'test/caldav-clients/vdirsyncer',
+  thunderbird: 'test/caldav-clients/thunderbird'
 }
 
 /** @type {(path: string) => string} */
