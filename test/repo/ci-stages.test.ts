@@ -4,6 +4,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { copyFile, mkdir, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
+// @ts-expect-error: plain JavaScript, because it runs without the TypeScript loader
+import { selectTestDependencies, selectTestFiles } from '../../scripts/test-runner/selection.mjs'
 import { createTempFolder, REPO_ROOT, type TestCleanupScope } from '../helper.ts'
 
 const needsLinux = { skip: process.platform !== 'linux' && 'the CI scripts need Linux' }
@@ -13,6 +15,7 @@ const REQUIRED_TESTS = [
   'store/contract',
   'cluster/schema-compatibility',
   'cluster/after-restore',
+  'caldav-clients/tsdav',
   'browser/first-visit',
   'browser/two-accounts',
   'browser/session-end',
@@ -68,6 +71,14 @@ describe('.ci/run', needsLinux, () => {
 })
 
 describe('.ci/full', needsLinux, () => {
+  test('installs the CalDAV clients, which .ci/run does not', async t => {
+    const forRun = selectTestDependencies(getTestPaths(await listCommands(t, '.ci/run')))
+    const paths = getTestPaths(await listCommands(t, '.ci/full', 'caldav'))
+    const forFull = selectTestDependencies(selectTestFiles({ paths, isQuick: false }))
+    for (const name of ['python_caldav', 'vdirsyncer', 'thunderbird'])
+      assert.deepEqual([forRun.includes(name), forFull.includes(name)], [false, true], name)
+  })
+
   test('runs every test file exactly once in full', async t => {
     const paths = getTestPaths(await listCommands(t, '.ci/full'))
     const names = readdirSync(join(REPO_ROOT, 'test'), { recursive: true, encoding: 'utf8' })
