@@ -45,8 +45,13 @@ export const MAX_SERVINGS = 999
 
 /** The maximum length of the resource name and of the UID that a task app gives to an item. */
 export const MAX_TODO_ID_LENGTH = 255
-/** The size limit of one account's `TodoExtras` for an item. Thunderbird sends a time zone with its whole history. */
-export const MAX_TODO_EXTRAS_BYTES = 32 * 1024
+/**
+ * The size limit of one account's `TodoExtras` for an item, which fits MariaDB's `text`. Thunderbird sends a time zone
+ * with its whole history, which takes up to 60 KiB.
+ */
+export const MAX_TODO_EXTRAS_BYTES = 63 * 1024
+/** The size limit of a to-do as iCalendar. An app must be able to send back one with the largest extras and note. */
+export const MAX_TODO_BYTES = 80 * 1024
 
 /** The maximum number of members of a list, not counting its owner. */
 export const MAX_MEMBERS_PER_LIST = 50

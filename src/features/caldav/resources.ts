@@ -1,9 +1,9 @@
 // The WebDAV properties of the site's root, an account, a list and a to-do.
 
 import type { ApiCaller } from '../../accounts/tokens/service.ts'
-import { MAX_REQUEST_BODY_BYTES } from '../../http/request/body-parser.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
 import { hasRole } from '../../lists/access.ts'
+import { MAX_TODO_BYTES } from '../../lists/limits.ts'
 import { formatListName } from '../../lists/list-name.ts'
 import { formatSyncToken } from '../../lists/todos/identity.ts'
 import type { TodoList } from '../../lists/todos/service.ts'
@@ -65,7 +65,7 @@ export function toListResource(caller: ApiCaller, list: TodoList): DavResource {
       'cs:getctag': () => formatSyncToken(row),
       'c:supported-calendar-component-set': () => '<c:comp name="VTODO"/>',
       'c:supported-collation-set': () => formatEach('c:supported-collation', [...COLLATIONS.keys()]),
-      'c:max-resource-size': () => String(MAX_REQUEST_BODY_BYTES)
+      'c:max-resource-size': () => String(MAX_TODO_BYTES)
     }
   }
 }

@@ -2,6 +2,7 @@ import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { matchesIfNoneMatch, parseEtags } from '../../http/response/etags.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
+import { MAX_TODO_BYTES } from '../../lists/limits.ts'
 import type { TodoService } from '../../lists/todos/service.ts'
 import { meetsPreconditions, type TodoPreconditions } from '../../lists/todos/todo.ts'
 import { notFoundError } from '../../shared/errors.ts'
@@ -31,7 +32,7 @@ export function registerTodoRoutes(scope: FastifyInstance, todoService: TodoServ
   })
 
   // The response has no ETag, because the to-do is not stored as it was sent (RFC 4791, section 5.3.4).
-  scope.put(TODO_ROUTE, async (request, reply) => {
+  scope.put(TODO_ROUTE, { bodyLimit: MAX_TODO_BYTES }, async (request, reply) => {
     const list = await loadTodoList(request, todoService)
     const name = findTodoName(list.row.id, request.url)
     if (name === undefined) throw new DavConditionError('c:valid-calendar-object-resource')

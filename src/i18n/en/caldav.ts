@@ -21,8 +21,7 @@ export const calDavTexts: Translations<typeof pt> = {
   'caldav.error.malformed': 'The request is not valid WebDAV, has a DOCTYPE or is too complex.',
   'caldav.error.invalidTodo':
     'Send a single to-do as iCalendar. Its UID and its file name may have up to 255 characters.',
-  'caldav.error.tooLarge':
-    'A request may have up to 64 KiB, and a REPORT up to 2 MiB. A to-do’s notes, alarms and attachments may take up to 32 KiB.',
+  'caldav.error.tooLarge': 'The request is too large. A to-do’s notes, alarms and attachments may take up to 63 KiB.',
   'caldav.error.uidConflict': 'A to-do’s UID cannot change, or occur twice on a list.',
   'caldav.error.changed': 'The item has changed meanwhile. Sync and try again.',
   'caldav.error.syncToken': 'The whole list has to be synced again.',

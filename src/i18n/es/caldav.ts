@@ -24,7 +24,7 @@ export const calDavTexts: Translations<typeof pt> = {
   'caldav.error.invalidTodo':
     'Envía una sola tarea en iCalendar. Su UID y su nombre de archivo pueden tener hasta 255 caracteres.',
   'caldav.error.tooLarge':
-    'Una solicitud puede tener hasta 64 KiB, y un REPORT hasta 2 MiB. Las notas, alarmas y adjuntos de una tarea pueden ocupar hasta 32 KiB.',
+    'La solicitud es demasiado grande. Las notas, alarmas y adjuntos de una tarea pueden ocupar hasta 63 KiB.',
   'caldav.error.uidConflict': 'El UID de una tarea no puede cambiar ni repetirse en la lista.',
   'caldav.error.changed': 'El artículo ha cambiado entretanto. Sincroniza e inténtalo de nuevo.',
   'caldav.error.syncToken': 'Hay que volver a sincronizar toda la lista.',

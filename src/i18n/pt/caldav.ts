@@ -21,7 +21,7 @@ export const calDavTexts = {
   'caldav.error.invalidTodo':
     'Envie uma só tarefa em iCalendar. O UID e o nome do ficheiro podem ter até 255 caracteres.',
   'caldav.error.tooLarge':
-    'Um pedido pode ter até 64 KiB, e um REPORT até 2 MiB. As notas, os alarmes e os anexos de uma tarefa podem ocupar até 32 KiB.',
+    'O pedido é demasiado grande. As notas, os alarmes e os anexos de uma tarefa podem ocupar até 63 KiB.',
   'caldav.error.uidConflict': 'O UID de uma tarefa não pode mudar nem repetir-se na lista.',
   'caldav.error.changed': 'O artigo foi alterado entretanto. Sincronize e tente de novo.',
   'caldav.error.syncToken': 'É preciso sincronizar de novo a lista inteira.',

@@ -67,7 +67,7 @@ export const todoQueries = {
     return rows.map(({ item, identity, extras }) => ({
       ...(identity ?? getDefaultIdentity(list, item.id)),
       item: rowToItem(item),
-      extras: extras === null ? NO_EXTRAS : JSON.parse(extras)
+      extras
     }))
   },
 

@@ -28,7 +28,7 @@ import {
 import { addTodo, type TodoRejection, updateTodo } from './write.ts'
 
 /** With the largest extras, a batch has 4 MB. */
-const BATCH_SIZE = 128
+const BATCH_SIZE = 64
 
 /** A list as one account's app sees it. */
 export interface TodoList {

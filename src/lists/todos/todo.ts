@@ -24,7 +24,8 @@ export const NO_EXTRAS: TodoExtras = { properties: [], components: [], timeZones
 
 export interface StoredTodo extends TodoIdentity {
   item: Item
-  extras: TodoExtras
+  /** JSON, which takes far less memory while a batch waits for its client. */
+  extras: string | null
 }
 
 export interface SubmittedTodo extends TodoIdentity {
@@ -46,7 +47,8 @@ export interface Todo extends Omit<SubmittedTodo, 'isDone' | 'hasCompletionTime'
   etag: string
 }
 
-export function toTodo({ item, name, uid, extras: stored }: StoredTodo, language: Language): Todo {
+export function toTodo({ item, name, uid, extras: json }: StoredTodo, language: Language): Todo {
+  const stored: TodoExtras = json === null ? NO_EXTRAS : JSON.parse(json)
   const { longNote = '', ...withoutLongNote } = stored
   const extras: TodoExtras = toItemNote(longNote) === item.note ? stored : withoutLongNote
   const description = extras.longNote ?? item.note

@@ -184,7 +184,7 @@ describe('CalDAV: protocol', () => {
     for (const [method, kilobytes] of [
       ['REPORT', 2048],
       ['PROPFIND', 64],
-      ['PUT', 64]
+      ['PUT', 80]
     ] as const)
       assert.equal((await app.send(method, 'a.ics', ' '.repeat(kilobytes * 1024 + 1))).status, 413)
   })
@@ -204,7 +204,7 @@ describe('CalDAV: protocol', () => {
       [buildCalendar(), 'valid-calendar-object-resource'],
       [buildTodo('a'.repeat(256)), 'valid-calendar-object-resource'],
       [buildTodo('a', 'END:VTODO', 'BEGIN:VTODO', 'UID:b'), 'valid-calendar-object-resource'],
-      [buildTodo('a', `X-LARGE:${'a'.repeat(33_000)}`), 'max-resource-size']
+      [buildTodo('a', `X-LARGE:${'a'.repeat(65_000)}`), 'max-resource-size']
     ] as const)
       assertDavError(await app.send('PUT', 'a.ics', body), 403, condition)
     assert.deepEqual(await app.sync(), [])

@@ -231,6 +231,13 @@ forEachEngine('CalDAV: writing to-dos', engine => {
     assert.equal(readTodoProperty((await app.get(todo.href)).data, 'DESCRIPTION'), 'short')
   })
 
+  test('a to-do with the largest extras and note can be sent back', async () => {
+    const { app, rui } = await setUp()
+    await app.create('a', 'SUMMARY:milk', `X-LARGE:${'a'.repeat(64_400)}`)
+    await rui.edit('milk', { note: '🍊'.repeat(500) })
+    assert.equal((await app.send('PUT', 'a.ics', (await app.get('a.ics')).data)).status, 204)
+  })
+
   test('a summary that is too long, empty or no item is still accepted', async () => {
     const { app } = await setUp()
     const long = 'x'.repeat(700)
