@@ -1,8 +1,9 @@
 /** `npm run bench -- caldav`: how a sync grows with its list, and how long it delays other requests. */
 import { MAX_ITEMS_PER_LIST } from '../src/lists/limits.ts'
+import { NO_EXTRAS } from '../src/lists/todos/todo.ts'
 import { buildDavXml, DAV_DATA_PROPERTIES } from '../test/helper/caldav.ts'
 import type { TestCleanupScope } from '../test/helper/scope.ts'
-import { BENCH_ENGINES, type BenchEngine, createBenchDatabase } from './database.ts'
+import { BENCH_ENGINES, type BenchDatabase, type BenchEngine, createBenchDatabase } from './database.ts'
 import { measureLongestHealthCheck } from './health-checks.ts'
 import { type BenchServerProcess, startBenchDependencies, startBenchServer } from './processes.ts'
 import { formatBenchNumber, median, recordBenchResult } from './results.ts'
@@ -18,9 +19,15 @@ type Step = keyof typeof MAX_GROWTH
 const buildSync = (token = ''): string =>
   buildDavXml('D:sync-collection', `<D:sync-token>${token}</D:sync-token>${DAV_DATA_PROPERTIES}`)
 
-async function prepareList(app: BenchServerProcess, client: StallClient, size: number) {
+async function prepareList(database: BenchDatabase, app: BenchServerProcess, client: StallClient, size: number) {
   const [list, file] = [await client.createList(), buildOrdinaryFile(size)]
   const importDelayMs = await measureLongestHealthCheck(app, () => client.post(`/import?to=${list}`, file))
+  // Half of the items look as if an app had added them.
+  const half = `${Date.now()} from compras where list_id = ${list} and id_compras % 2 = 0`
+  await database.run(`insert into todo_identities select list_id, id_compras, id_compras, id_compras, ${half}`)
+  await database.run(
+    `insert into todo_extras select id_cliente, id_compras, list_id, '${JSON.stringify(NO_EXTRAS)}', ${half}`
+  )
   const synced = String(await client.report(list, buildSync()))
   const hrefs = [...synced.matchAll(/<d:href>(.*?)</g)].map(([, href]) => `<D:href>${href}</D:href>`)
   if (hrefs.length !== size) throw new Error(`synced ${hrefs.length} of ${size} items`)
@@ -38,11 +45,12 @@ async function prepareList(app: BenchServerProcess, client: StallClient, size: n
 }
 
 async function benchmarkEngine(scope: TestCleanupScope, engine: BenchEngine): Promise<void> {
-  const { env } = await createBenchDatabase(scope, engine, 'caldav')
+  const database = await createBenchDatabase(scope, engine, 'caldav')
+  const { env } = database
   const app = await startBenchServer(scope, env)
   const client = await createStallClient(app.url, env)
-  const short = await prepareList(app, client, MAX_ITEMS_PER_LIST / 10)
-  const full = await prepareList(app, client, MAX_ITEMS_PER_LIST)
+  const short = await prepareList(database, app, client, MAX_ITEMS_PER_LIST / 10)
+  const full = await prepareList(database, app, client, MAX_ITEMS_PER_LIST)
   const record = (label: string, ratio: number, max: number) =>
     recordBenchResult(`${engine}: ${label}`, formatBenchNumber(ratio), `at most ${max}`, ratio <= max)
 

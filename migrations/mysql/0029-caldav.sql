@@ -9,8 +9,9 @@ create table if not exists todo_identities (
   uid varchar(255) character set utf8mb4 collate utf8mb4_nopad_bin not null,
   checked_at bigint not null,
   primary key (list_id, item_id),
-  key todo_identities_name (list_id, name),
-  key todo_identities_uid (list_id, uid),
+  key todo_identities_item (item_id),
+  key todo_identities_name (name),
+  key todo_identities_uid (uid),
   key todo_identities_checked (checked_at)
 ) engine = InnoDB default charset = utf8mb4 collate = utf8mb4_unicode_ci;
 

@@ -10,8 +10,9 @@ create table if not exists todo_identities (
   checked_at bigint not null,
   primary key (list_id, item_id)
 );
-create index if not exists todo_identities_name on todo_identities (list_id, name);
-create index if not exists todo_identities_uid on todo_identities (list_id, uid);
+create index if not exists todo_identities_item on todo_identities (item_id);
+create index if not exists todo_identities_name on todo_identities (name);
+create index if not exists todo_identities_uid on todo_identities (uid);
 create index if not exists todo_identities_checked on todo_identities (checked_at);
 
 create table if not exists todo_extras (

@@ -1,4 +1,4 @@
-import { and, asc, eq, inArray, isNull, type SQL } from 'drizzle-orm'
+import { and, asc, eq, inArray, isNull, type SQL, type SQLWrapper, sql } from 'drizzle-orm'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { accounts, items, type ListRole, lists, members, todoExtras, todoIdentities } from '../../store/tables.ts'
 import { ITEM_SELECT_COLUMNS, type ListRow, rowToItem, toLockedList } from '../changes/list-writer.ts'
@@ -13,8 +13,14 @@ interface ListWithRole {
 
 type ExtrasKey = Record<'accountId' | 'itemId', number>
 
-const isOnList = (list: ListRow): SQL | undefined =>
-  and(eq(items.accountId, list.ownerId), eq(items.listId, toLockedList(list).itemListId))
+/**
+ * Compares a column without using its index. Until PostgreSQL's statistics show that a list has grown, it would read the
+ * whole list for each batch, instead of looking up the batch's keys.
+ */
+const eqWithoutIndex = (column: SQLWrapper, value: number): SQL => eq(sql`${column} + 0`, value)
+
+const isOnList = (list: ListRow, equals: typeof eqWithoutIndex = eq): SQL | undefined =>
+  and(equals(items.accountId, list.ownerId), equals(items.listId, toLockedList(list).itemListId))
 
 /** Returns the identities of items, whether or not they are still on the list. */
 async function getIdentities(db: Db, list: ListRow, ids: readonly number[]): Promise<Map<number, TodoIdentity>> {
@@ -23,7 +29,9 @@ async function getIdentities(db: Db, list: ListRow, ids: readonly number[]): Pro
   const rows = await db
     .select()
     .from(todoIdentities)
-    .where(and(eq(todoIdentities.listId, list.id), inArray(todoIdentities.itemId, padSqlParamsToPowerOfTwo(ids))))
+    .where(
+      and(eqWithoutIndex(todoIdentities.listId, list.id), inArray(todoIdentities.itemId, padSqlParamsToPowerOfTwo(ids)))
+    )
   for (const { itemId, name, uid } of rows) identities.set(itemId, { name, uid })
   return identities
 }
@@ -57,17 +65,21 @@ export const todoQueries = {
   /** Returns those of these items that are on the list, with the account's extras. */
   async findByIds(db: Db, list: ListRow, accountId: number, ids: readonly number[]): Promise<StoredTodo[]> {
     if (ids.length === 0) return []
-    const { name, uid } = todoIdentities
+    const padded = padSqlParamsToPowerOfTwo(ids)
     const rows = await db
-      .select({ item: ITEM_SELECT_COLUMNS, identity: { name, uid }, extras: todoExtras.extras })
+      .select(ITEM_SELECT_COLUMNS)
       .from(items)
-      .leftJoin(todoIdentities, and(eq(todoIdentities.listId, list.id), eq(todoIdentities.itemId, items.id)))
-      .leftJoin(todoExtras, and(eq(todoExtras.accountId, accountId), eq(todoExtras.itemId, items.id)))
-      .where(and(inArray(items.id, padSqlParamsToPowerOfTwo(ids)), isOnList(list)))
-    return rows.map(({ item, identity, extras }) => ({
-      ...(identity ?? getDefaultIdentity(list, item.id)),
-      item: rowToItem(item),
-      extras
+      .where(and(inArray(items.id, padded), isOnList(list, eqWithoutIndex)))
+    const identities = await getIdentities(db, list, ids)
+    const ownExtras = await db
+      .select()
+      .from(todoExtras)
+      .where(and(inArray(todoExtras.itemId, padded), eqWithoutIndex(todoExtras.accountId, accountId)))
+    const extrasById = new Map(ownExtras.map(({ itemId, extras }) => [itemId, extras]))
+    return rows.map(row => ({
+      ...(identities.get(row.id) as TodoIdentity),
+      item: rowToItem(row),
+      extras: extrasById.get(row.id) ?? null
     }))
   },
 
@@ -82,7 +94,12 @@ export const todoQueries = {
     const stored = await db
       .select({ itemId: todoIdentities.itemId, name: todoIdentities.name, uid: todoIdentities.uid })
       .from(todoIdentities)
-      .where(and(eq(todoIdentities.listId, list.id), inArray(todoIdentities[field], padSqlParamsToPowerOfTwo(values))))
+      .where(
+        and(
+          eqWithoutIndex(todoIdentities.listId, list.id),
+          inArray(todoIdentities[field], padSqlParamsToPowerOfTwo(values))
+        )
+      )
     const others = new Set(values)
     for (const row of stored) others.delete(row[field])
     const candidates = await getIdentities(
