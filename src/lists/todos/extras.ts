@@ -44,7 +44,8 @@ export async function copyExtrasOnMerge(
   for (const source of await todoQueries.findExtrasKeys(tx, [...targetIds.keys()])) {
     const target = { accountId: source.accountId, itemId: targetIds.get(source.itemId) as number }
     const own = await todoQueries.getExtras(tx, target)
-    const extras = serializeExtras(completeExtras(own, await todoQueries.getExtras(tx, source)))
+    const merged = await todoQueries.getExtras(tx, source)
+    const extras = serializeExtras({ ...completeExtras(own, merged), longNote: own.longNote ?? merged.longNote })
     const bytes = Buffer.byteLength(extras)
     if (bytes > MAX_TODO_EXTRAS_BYTES) continue
     await todoQueries.saveExtras(tx, { ...target, listId, extras, checkedAt: Date.now() })

@@ -63,6 +63,15 @@ forEachEngine('CalDAV: writing to-dos', engine => {
     assert.match((await ruisApp.find('5 milk')).data, /NEEDS-ACTION\s+DTSTART:\S+\s+DURATION:PT1H\s+END:VTODO/)
   })
 
+  test('a merge keeps a long description whole', async () => {
+    const { app, rui } = await setUp()
+    const text = 'x'.repeat(900)
+    await rui.add({ name: 'milk', quantity: 2 })
+    await app.create('a', 'SUMMARY:3 milk', `DESCRIPTION:${text}`)
+    await rui.acceptMergeOffer()
+    assert.equal(readTodoProperty((await app.find('5 milk')).data, 'DESCRIPTION'), text)
+  })
+
   test('concurrent and repeated PUTs make one item and one change', async () => {
     const { app, ana } = await setUp()
     const before = await getVersion(ana)
