@@ -1,8 +1,13 @@
 /** Scores the aisle guesses and the icons on the labelled names in bench/aisle-names/. docs/aisles.md describes the two sets. */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import type { Language } from '../src/i18n/index.ts'
 import { guessAisle } from '../src/lists/aisles/guess.ts'
 import { findProductIcon } from '../src/lists/aisles/icons.ts'
+
+/** The languages that have test names. */
+export const MEASURED_LANGUAGES: readonly Language[] = readdirSync(new URL('aisle-names/weekly', import.meta.url)).map(
+  name => name.replace('.txt', '')
+)
 
 export type NameSet = 'held-out' | 'development'
 

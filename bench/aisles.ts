@@ -3,11 +3,13 @@
  * costs. With `development`, it scores that set instead, and lists its misses and its icons. The misses of the held-out
  * set are never shown.
  */
+
 import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { type Language, SUPPORTED_LANGUAGES } from '../src/i18n/index.ts'
+import type { Language } from '../src/i18n/index.ts'
 import {
   ACCURACY_TARGETS,
+  MEASURED_LANGUAGES,
   MIN_WEEKLY_ICON_COVERAGE,
   type NameKind,
   type NameSet,
@@ -76,7 +78,7 @@ function benchmarkIcons(set: NameSet, language: Language): void {
 export function benchmarkAisles([set = 'held-out']: string[]): void {
   if (set !== 'held-out' && set !== 'development')
     throw new Error(`unknown set ${set}: expected held-out or development`)
-  for (const language of SUPPORTED_LANGUAGES) {
+  for (const language of MEASURED_LANGUAGES) {
     for (const kind of Object.keys(ACCURACY_TARGETS) as NameKind[]) {
       const { count, right, wrong, misses } = scoreGuesses(set, language, kind)
       const target = ACCURACY_TARGETS[kind]

@@ -1,5 +1,5 @@
 /** Prints what the lexicon costs a new process, as JSON. aisles.ts runs this with `--expose-gc`. */
-import { SUPPORTED_LANGUAGES } from '../src/i18n/index.ts'
+import { PARSER_LANGUAGES } from '../src/i18n/languages.ts'
 import { measureOwnCpuMs } from './cpu.ts'
 
 function readMemoryMb(): number {
@@ -9,12 +9,13 @@ function readMemoryMb(): number {
 }
 
 const memoryBefore = readMemoryMb()
-const { getLexicon, listProductNames, readLexiconFiles } = await import('../src/lists/aisles/lexicon.ts')
+const { readLexiconFiles } = await import('../src/lists/aisles/lexicon-files.ts')
+const { getLexicon, listProductNames } = await import('../src/lists/aisles/lexicon.ts')
 const { completeProductName } = await import('../src/lists/aisles/completions.ts')
 // The import has already read the files, but its time is mostly that of compiling TypeScript.
-const startMs = await measureOwnCpuMs(() => SUPPORTED_LANGUAGES.map(readLexiconFiles))
-const indexMs = (await measureOwnCpuMs(() => SUPPORTED_LANGUAGES.map(getLexicon))) / SUPPORTED_LANGUAGES.length
-for (const language of SUPPORTED_LANGUAGES) completeProductName('ba', language, 1, [])
+const startMs = await measureOwnCpuMs(() => PARSER_LANGUAGES.map(readLexiconFiles))
+const indexMs = (await measureOwnCpuMs(() => PARSER_LANGUAGES.map(getLexicon))) / PARSER_LANGUAGES.length
+for (const language of PARSER_LANGUAGES) completeProductName('ba', language, 1, [])
 const megabytes = readMemoryMb() - memoryBefore
 
 const { findProductIcon } = await import('../src/lists/aisles/icons.ts')

@@ -2,8 +2,9 @@
  * `npm run bench -- recipes`: scores the quick-entry parser on the model-labelled ingredient lines in
  * bench/recipe-lines/. docs/typing.md describes the method.
  */
+
 import { readFileSync } from 'node:fs'
-import { SUPPORTED_LANGUAGES } from '../src/i18n/index.ts'
+import { PARSER_LANGUAGES } from '../src/i18n/languages.ts'
 import { QUANTITY_SCALE, toUnitComparisonKey } from '../src/lists/amounts/quantity.ts'
 import { parseQuickEntryText } from '../src/lists/quick-entry/entries.ts'
 import type { ParsedLine } from '../src/lists/quick-entry/line.ts'
@@ -75,7 +76,7 @@ function judgeInBlocks(lines: readonly LabelledLine[], blockSize: number): Verdi
 }
 
 export function benchmarkRecipeLines(): void {
-  for (const language of SUPPORTED_LANGUAGES) {
+  for (const language of PARSER_LANGUAGES) {
     const lines = readLabelledLines(language)
     for (const blockSize of [1, LINES_PER_PASTE]) {
       const verdicts = judgeInBlocks(lines, blockSize)

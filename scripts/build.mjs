@@ -1,4 +1,4 @@
-// Builds dist/ from src/, web/ and static/. Exits quickly if nothing has changed since the last build.
+// Builds dist/ from src/, web/, static/ and locales/. Exits quickly if nothing has changed since the last build.
 
 import {
   chmodSync,
@@ -25,6 +25,7 @@ const inputs = [
   'src',
   'web',
   'static',
+  'locales',
   'tsconfig.json',
   'package.json',
   'scripts/build.mjs',

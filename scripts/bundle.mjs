@@ -1,6 +1,7 @@
-import { createHash } from 'node:crypto'
-import { readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { createHash, randomUUID } from 'node:crypto'
+import { cp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { basename, extname, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { brotliCompress, constants, gzip } from 'node:zlib'
 import { build } from 'esbuild'
@@ -41,33 +42,41 @@ function getAssetName(file) {
  * app.ts is the only script that imports another dynamically. Shared code is duplicated in both, because a shared chunk
  * would be a third request to wait for.
  */
-const isApp = ({ out }) => out === 'app'
-const hashedImportsPlugin = hashedNames => ({
+const hashedImportsPlugin = (hashedNames, language) => ({
   name: 'hashed-dynamic-imports',
   setup(build) {
-    build.onResolve({ filter: /./ }, ({ kind, path }) =>
-      kind === 'dynamic-import'
-        ? { path: `${PUBLIC_PATH}/${hashedNames[`${getAssetName(path)}.js`]}`, external: true }
-        : undefined
-    )
+    build.onResolve({ filter: /./ }, ({ kind, path }) => {
+      if (kind !== 'dynamic-import') return undefined
+      const name = getAssetName(path)
+      return {
+        path: `${PUBLIC_PATH}/${hashedNames[`${name}.${language}.js`] ?? hashedNames[`${name}.js`]}`,
+        external: true
+      }
+    })
   }
 })
 
-/**
- * Returns the name and the texts of each build of app.ts. Pages link the one for their language. Pages of earlier
- * releases request `app.js`, which has all languages.
- */
-async function listAppVariants(root) {
+/** Returns `SCRIPT_BUILDS`, for the translations as they are now. */
+async function listScriptBuilds(root) {
   const { outputFiles } = await build({
     absWorkingDir: root,
-    entryPoints: ['src/i18n/list-page-texts.ts'],
+    entryPoints: ['src/i18n/script-texts.ts'],
     bundle: true,
     format: 'esm',
+    platform: 'node',
+    // That module finds locales/ from its own place.
+    define: { 'import.meta.url': JSON.stringify(pathToFileURL(join(root, 'src/shared/release.ts'))) },
+    // Node would otherwise reuse the module of an earlier build in this process.
+    footer: { js: `// ${randomUUID()}` },
     write: false
   })
-  const { LIST_PAGE_TEXTS } = await import(`data:text/javascript,${encodeURIComponent(outputFiles[0].text)}`)
-  const languages = Object.entries(LIST_PAGE_TEXTS)
-  return [['app', LIST_PAGE_TEXTS], ...languages.map(([language, texts]) => [`app.${language}`, { [language]: texts }])]
+  const { SCRIPT_BUILDS } = await import(`data:text/javascript,${encodeURIComponent(outputFiles[0].text)}`).catch(
+    error => {
+      // The error's stack contains the whole module.
+      throw new Error(error.message)
+    }
+  )
+  return SCRIPT_BUILDS
 }
 
 /**
@@ -95,11 +104,16 @@ const ENTRY_POINTS = [
 ]
 
 /**
- * Bundles the server code in src/ and its dependencies into `toDir`. Resolving and reading a thousand separate files
- * would make start-up 50% slower. A development build has source maps, and leaves out the dependencies to rebuild sooner.
+ * Bundles the server code in src/ and its dependencies into `toDir`, and copies the translations there. Resolving and
+ * reading a thousand separate files would make start-up 50% slower. A development build has source maps, and leaves out
+ * the dependencies to rebuild sooner.
  */
-export const bundleServerCode = (root, toDir, { isDevelopment = false } = {}) =>
-  build({
+export async function bundleServerCode(root, toDir, { isDevelopment = false } = {}) {
+  await cp(join(root, 'locales'), join(toDir, 'locales'), {
+    recursive: true,
+    filter: file => isSourceName(basename(file))
+  })
+  await build({
     absWorkingDir: root,
     entryPoints: ENTRY_POINTS.map(name => `src/${name}.ts`),
     outdir: toDir,
@@ -119,6 +133,7 @@ export const bundleServerCode = (root, toDir, { isDevelopment = false } = {}) =>
     },
     logLevel: 'warning'
   })
+}
 
 /**
  * Empties `toDir` and builds the browser assets into it: one bundle per script in web/entries/, the service worker, and
@@ -131,7 +146,7 @@ export async function bundleBrowserAssets(root, toDir, { isDevelopment = false }
   const scripts = sources.map(file => ({ in: file, out: getAssetName(file) }))
   const staticFiles = await listFiles(join(root, 'static'))
   const hashedNames = {}
-  const bundleEntries = async (entryPoints, options = {}) => {
+  const bundleEntries = async (entryPoints, { manifestName, ...options } = {}) => {
     const { metafile } = await build({
       absWorkingDir: root,
       entryPoints,
@@ -155,20 +170,25 @@ export async function bundleBrowserAssets(root, toDir, { isDevelopment = false }
     })
     for (const output of Object.keys(metafile.outputs)) {
       const name = basename(output)
-      hashedNames[name.replace(/\.[0-9A-Z]{8}(?=\.\w+$)/, '')] = name
+      hashedNames[manifestName ?? name.replace(/\.[0-9A-Z]{8}(?=\.\w+$)/, '')] = name
     }
   }
   await bundleEntries(staticFiles.filter(file => extname(file) !== '.webmanifest'))
-  const otherScripts = scripts.filter(file => !isApp(file))
+  const builds = await listScriptBuilds(root)
+  const otherScripts = scripts.filter(({ out }) => !builds.some(({ script }) => script === out))
   const sourcemap = isDevelopment && 'inline'
   await bundleEntries(otherScripts, {
     sourcemap,
     define: { ICON_URL: JSON.stringify(`${PUBLIC_PATH}/${hashedNames['icon.png']}`) }
   })
-  for (const [out, texts] of await listAppVariants(root)) {
-    await bundleEntries([{ ...scripts.find(isApp), out }], {
+  for (const { script, language, texts } of builds) {
+    const name = language ? `${script}.${language}` : script
+    // Release 1.2 has `app.pt.js`, but only one `hints.js`. It can stand in only for a URL with the same plain name.
+    const out = script === 'app' ? name : script
+    await bundleEntries([{ ...scripts.find(entry => entry.out === script), out }], {
+      manifestName: `${name}.js`,
       sourcemap,
-      plugins: [hashedImportsPlugin(hashedNames)],
+      plugins: [hashedImportsPlugin(hashedNames, language)],
       define: { BUNDLED_TEXTS: JSON.stringify(texts) }
     })
   }

@@ -15,7 +15,7 @@ import { runDevServer } from './dev-server.ts'
 const HOST = '127.0.0.1'
 const DEFAULT_PORT = '3000'
 
-const BUNDLED_PATHS = ['src', 'web', 'static']
+const BUNDLED_PATHS = ['src', 'web', 'static', 'locales']
 const COPIED_PATHS = ['views', 'resources', 'migrations', 'package.json']
 /** Files are polled, because `fs.watch` differs between systems, and can lose a file that an editor saves by rename. */
 const POLL_INTERVAL_MS = 300

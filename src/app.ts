@@ -16,6 +16,7 @@ import { MAX_REQUEST_BODY_BYTES, registerBodyParsers } from './http/request/body
 import { createRequestIdGenerator, registerRequestContext } from './http/request/context.ts'
 import { registerForwardedHeaders } from './http/request/forwarded-headers.ts'
 import { registerHistoryReadLimit } from './http/request/history-concurrency.ts'
+import { registerLexiconLoading } from './http/request/lexicon-loading.ts'
 import { closeUnusedConnectionsOnShutdown } from './http/request/unused-connections.ts'
 import { readAssetManifest, registerStaticAssets } from './http/response/assets.ts'
 import { createRequestErrorLogger, registerErrorPages, sendPlainError } from './http/response/error-handler.ts'
@@ -119,6 +120,7 @@ function registerRequestPlugins(app: FastifyInstance, { config, serverState, sto
   registerRequestLog(app, { config, logThrottled })
   registerHistoryReadLimit(app)
   registerInterimResponses(app, { config, serverState })
+  registerLexiconLoading(app)
   const logFailure = createRequestErrorLogger(logThrottled)
   app.setErrorHandler(async (thrown, request, reply) => {
     const error = logFailure(thrown, request)

@@ -2,7 +2,8 @@
 
 import type { Config } from './config/config.ts'
 import { getServerHeartbeatTimeoutMs } from './config/heartbeat-intervals.ts'
-import { SUPPORTED_LANGUAGES } from './i18n/index.ts'
+import { getTranslatorForLanguage } from './i18n/index.ts'
+import { getDefaultMoneyLocale, PARSER_LANGUAGES } from './i18n/languages.ts'
 import { completeProductName } from './lists/aisles/completions.ts'
 import { guessAisle } from './lists/aisles/guess.ts'
 import { parsePastedText } from './lists/import-export/parsers/pasted-text.ts'
@@ -25,14 +26,15 @@ export async function areOtherServersServing(store: Store, config: Config): Prom
 
 /** Builds the indexes and compiles the code that showing a list and adding an item need. */
 export function warmUp(): void {
-  for (const language of SUPPORTED_LANGUAGES) {
+  for (const language of PARSER_LANGUAGES) {
     for (const line of SAMPLE_LINES) {
       parsePastedText(line)
       guessAisle(line, language)
-      estimateCommonness(line)
+      estimateCommonness(line, language)
     }
     completeProductName('pa', language, 1, [])
-    formatMoney(100, 'EUR', language)
+    formatMoney(100, { currency: 'EUR', moneyLocale: getDefaultMoneyLocale(language) })
+    getTranslatorForLanguage(language)('list.left', { count: 1 })
   }
   // Node loads its HTTP client on the first use of this class, which @fastify/compress compares each response with.
   void Response

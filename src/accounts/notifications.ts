@@ -1,4 +1,5 @@
 import type { Language } from '../i18n/index.ts'
+import { toStoredLanguage } from '../i18n/stored-language.ts'
 import { generateRandomId } from '../shared/crypto.ts'
 import type { mails } from '../store/tables.ts'
 import type { AccountDeps } from './deps.ts'
@@ -16,6 +17,14 @@ export function buildNotificationMails(
 ): NotificationMailRow[] {
   const now = Date.now()
   return (hasMail ? messages : []).map(message => {
-    return { id: generateRandomId(), accountId, language, ...message, queuedAt: now, dueAt: now, tries: 0 }
+    return {
+      id: generateRandomId(),
+      accountId,
+      ...toStoredLanguage(language),
+      ...message,
+      queuedAt: now,
+      dueAt: now,
+      tries: 0
+    }
   })
 }

@@ -1,15 +1,10 @@
-import type { ptCatalogue } from './pt/index.ts'
+import type english from '../../locales/en.json'
 
-/**
- * A translated text with `{name}` placeholders, or a singular and plural pair that is chosen by the parameter `count`.
- */
-export type I18nMessageTemplate = string | { readonly one: string; readonly other: string }
-/** A translation of a set of Portuguese texts, which must have the same keys. */
-export type Translations<Portuguese> = { readonly [K in keyof Portuguese]: I18nMessageTemplate }
+type WithoutPluralSuffix<Key> = Key extends `${infer Stem}_${Intl.LDMLPluralRule}` ? Stem : Key
 
+/** The key of a message in locales/en.json. The forms of a plural share one, and the parameter `count` chooses. */
+export type MessageKey = WithoutPluralSuffix<keyof typeof english>
 export type I18nMessageParams = Record<string, string | number>
-export type MessageKey = keyof typeof ptCatalogue
-export type MessageCatalogue = Translations<typeof ptCatalogue>
 
 /** A message key with its parameters, to be translated later, when the reader's language is known. */
 export interface MessageDescriptor {

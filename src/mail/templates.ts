@@ -1,4 +1,6 @@
 import { formatDateTime, getTranslatorForLanguage } from '../i18n/index.ts'
+import { fromStoredLanguage } from '../i18n/stored-language.ts'
+import { escapeHtml } from '../shared/escape-html.ts'
 import type { QueuedMailRow } from './queries.ts'
 
 export interface RenderedMail {
@@ -24,9 +26,11 @@ export const toSafeRecipientName = (name: string): string => (/[/@]|\.\S/.test(n
 
 /** Renders a mail's subject, plain text and HTML in the recipient's language. */
 export function renderMail(
-  { kind, language, accountId, queuedAt }: Pick<QueuedMailRow, 'kind' | 'language' | 'accountId' | 'queuedAt'>,
+  mail: Pick<QueuedMailRow, 'kind' | 'language' | 'languageTag' | 'accountId' | 'queuedAt'>,
   { name, site, link }: MailContext
 ): RenderedMail {
+  const { kind, accountId, queuedAt } = mail
+  const language = fromStoredLanguage(mail)
   const t = getTranslatorForLanguage(language)
   const params = { time: formatDateTime(language, new Date(queuedAt)), account: accountId }
   const safeName = toSafeRecipientName(name)
@@ -55,12 +59,3 @@ export function renderMail(
 
 const BUTTON_STYLE =
   'display:inline-block;padding:12px 20px;border-radius:6px;background:#1f4fa3;color:#ffffff;text-decoration:none'
-
-const ENTITIES: Readonly<Record<string, string>> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-  "'": '&#39;'
-}
-const escapeHtml = (text: string): string => text.replace(/[&<>"']/g, character => ENTITIES[character] ?? character)

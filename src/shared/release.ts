@@ -3,8 +3,11 @@ import { fileURLToPath } from 'node:url'
 import compare from 'semver/functions/compare.js'
 import valid from 'semver/functions/valid.js'
 
+/** False where the source files run as they are: in tests and in scripts. */
+export const IS_BUNDLED = !import.meta.url.endsWith('.ts')
+
 // The build puts every module directly into dist/, which is one level less deep than this source file.
-const RELEASE_ROOT = new URL(import.meta.url.endsWith('.ts') ? '../../' : '../', import.meta.url)
+const RELEASE_ROOT = new URL(IS_BUNDLED ? '../' : '../../', import.meta.url)
 
 /**
  * Resolves the path of a file or folder shipped with this release, relative to the package root. Both src/ and the
@@ -12,11 +15,12 @@ const RELEASE_ROOT = new URL(import.meta.url.endsWith('.ts') ? '../../' : '../',
  */
 export const resolveFromPackageRoot = (path: string): string => fileURLToPath(new URL(path, RELEASE_ROOT))
 
-/** Reads a text file shipped with this release. Its lines end in `\n`, even if it was saved on Windows. */
+/** Gives a file's text line ends of `\n`, even if it was saved on Windows. */
+export const normalizePackageText = (text: string): string => text.replace(/^\ufeff/, '').replaceAll('\r\n', '\n')
+
+/** Reads a text file shipped with this release. */
 export const readPackageText = (path: string): string =>
-  readFileSync(resolveFromPackageRoot(path), 'utf8')
-    .replace(/^\ufeff/, '')
-    .replaceAll('\r\n', '\n')
+  normalizePackageText(readFileSync(resolveFromPackageRoot(path), 'utf8'))
 
 /** The version of this release from package.json, such as `0.2.0`. */
 export const { version: RELEASE_VERSION } = JSON.parse(readPackageText('package.json')) as {

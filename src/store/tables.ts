@@ -1,5 +1,5 @@
 import { bigint, bigserial, type PgColumn, type PgTable, pgTable as table, text } from 'drizzle-orm/pg-core'
-import type { Language } from '../i18n/index.ts'
+import type { ParserLanguage } from '../i18n/languages.ts'
 
 /**
  * The application's tables, which the files in `migrations/` create. The legacy tables and columns (from the lab guide)
@@ -465,7 +465,9 @@ export const mails = table('mails', {
   /** The recipient's account; 0 means no account, and the mail is not sent. */
   accountId: number('account_id').notNull(),
   kind: text('kind').$type<MailKind>().notNull(),
-  language: text('language').$type<Language>().notNull(),
+  /** See `StoredLanguage`. */
+  language: text('language').$type<ParserLanguage>().notNull(),
+  languageTag: text('language_tag'),
   /** The recipient's e-mail address; null means the account's address at sending time. */
   address: text('address'),
   queuedAt: number('queued_at').notNull(),
@@ -493,7 +495,9 @@ export const pushSubscriptions = table('push_subscriptions', {
   /** The browser's public key and authentication secret (RFC 8291), in base64url. */
   p256dh: text('p256dh').notNull(),
   auth: text('auth').notNull(),
-  language: text('language').$type<Language>().notNull(),
+  /** See `StoredLanguage`. */
+  language: text('language').$type<ParserLanguage>().notNull(),
+  languageTag: text('language_tag'),
   /** The origin under which the device uses the site. */
   origin: text('origin').notNull(),
   createdAt: number('created_at').notNull()

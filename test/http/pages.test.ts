@@ -249,8 +249,8 @@ forEachEngine(
         ['pt-PT,pt;q=0.9', /^pt/],
         ['en-US,en;q=0.5', /^en/],
         ['es', /^es/],
-        ['de,es;q=0.8,en;q=0.5', /^es/],
-        ['ja', /^pt|^en/]
+        ['tlh,es;q=0.8,en;q=0.5', /^es/],
+        ['tlh', /^en/]
       ] as const) {
         const client = new TestClient(t, site.server)
         const { text } = await client.get('/login', { 'accept-language': accept })

@@ -366,7 +366,15 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await resets.find(db, 'a')
   await resets.consume(db, 'a', now)
   await resets.invalidateAll(db, id, now)
-  const mail = { id: 'a', accountId: id, kind: 'reset', language: 'pt', address: null, queuedAt: now } as const
+  const mail = {
+    id: 'a',
+    accountId: id,
+    kind: 'reset',
+    language: 'pt',
+    languageTag: null,
+    address: null,
+    queuedAt: now
+  } as const
   await mails.add(db, { ...mail, dueAt: now, tries: 0 })
   await mails.summarize(db, now)
   await mails.listDue(db, now, 10)
@@ -379,7 +387,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await loginFailures.addIfAbsent(db, { id: 'b', subject: 's', failedAt: now })
 
   const device = { accountId: id, id: 'a' }
-  const browser = { endpoint: '-', p256dh: '-', auth: '-', language: 'pt', origin: '-' } as const
+  const browser = { endpoint: '-', p256dh: '-', auth: '-', language: 'pt', languageTag: null, origin: '-' } as const
   await pushSubscriptions.addKeys(db, { publicKey: '-', privateKey: '-' })
   await pushSubscriptions.findKeys(db)
   await pushSubscriptions.hasAny(db)

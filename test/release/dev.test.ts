@@ -33,6 +33,7 @@ const SOURCE_PATHS = [
   'src',
   'web',
   'static',
+  'locales',
   'views',
   'resources',
   'migrations',

@@ -65,7 +65,7 @@ const LAYERS = {
   store: /^src\/store\//,
   outbound: /^src\/outbound\//,
   files: /^src\/files\//,
-  shared: /^src\/(config|i18n|shared)\//
+  shared: /^(src\/(config|i18n|shared)|locales)\//
 }
 
 const getLayerIndex = (path: string): number => Object.values(LAYERS).findIndex(pattern => pattern.test(path))
@@ -183,13 +183,7 @@ const isIsomorphic = (path: string) =>
     'src/shared/share-target.ts',
     'src/i18n/times.ts',
     'src/accounts/email-typos.ts',
-    'src/i18n/en/recipes.ts',
-    'src/i18n/es/recipes.ts',
-    'src/i18n/pt/recipes.ts',
-    // A pasted export names its aisles in its own language.
-    'src/i18n/en/aisles.ts',
-    'src/i18n/es/aisles.ts',
-    'src/i18n/pt/aisles.ts',
+    'src/i18n/languages.ts',
     'src/lists/limits.ts',
     'src/lists/recipes/adding.ts',
     'src/lists/recipes/ingredients.ts',

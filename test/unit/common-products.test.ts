@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { SUPPORTED_LANGUAGES } from '../../src/i18n/index.ts'
 import { AISLES } from '../../src/lists/aisles/aisle.ts'
 import { guessAisle } from '../../src/lists/aisles/guess.ts'
 import { toProductKey } from '../../src/lists/aisles/product-key.ts'
-import { estimateCommonness, listCommonProducts } from '../../src/lists/suggestions/common-products.ts'
+import {
+  COMMON_PRODUCT_LANGUAGES,
+  estimateCommonness,
+  listCommonProducts
+} from '../../src/lists/suggestions/common-products.ts'
 
-for (const language of SUPPORTED_LANGUAGES) {
+for (const language of COMMON_PRODUCT_LANGUAGES) {
   test(`each aisle has 6 to 12 common products in ${language}, which are guessed to be in it`, () => {
     for (const aisle of AISLES) {
       const names = listCommonProducts(language, aisle)
@@ -28,7 +31,7 @@ test('a staple is more common than its varieties, then come the lexicon’s firs
     ['leite', 'leite meio-gordo', 'ovos caseiros', 'arroz', 'alho', 'leite de coco'],
     ['leche', 'leche entera', 'huevos camperos', 'arroz', 'ajos', 'leche de coco']
   ]) {
-    const values = names.map(estimateCommonness)
+    const values = names.map(name => estimateCommonness(name, 'en'))
     assert.ok(
       values.every((value, index) => index === 0 || value < Number(values[index - 1])),
       `${names}: ${values}`

@@ -1,6 +1,7 @@
 // Loads the quick-entry hints and preview, recipe links, the editor, the sum of prices, and the shop filter for offline use. Fetched
 // when the field gets the focus, or when one of those is needed.
 
+import '../shared/bundled-texts.ts'
 import '../elements/entry/entry-preview.ts'
 import '../elements/entry/only-here.ts'
 import '../elements/list/price-sum.ts'

@@ -1,25 +1,33 @@
-import type { ptCatalogue } from '../../src/i18n/pt/index.ts'
+import type { MessageKey } from '../../src/i18n/catalogue.ts'
+import { getDefaultMoneyLocale, getLocale, type Language } from '../../src/i18n/languages.ts'
 import { isolateBidi } from '../../src/shared/text.ts'
 
-export type MessageKey = keyof typeof ptCatalogue
+export type { MessageKey }
 
 /**
- * Returns the page's locale, such as `pt-PT`. It is not read from `<html lang>`, which changes when the browser
- * translates the page.
+ * Returns the page's language. Only one that release 1.2 lacks has `data-language`. It is not read from `<html lang>`,
+ * which changes when the browser translates the page.
  */
-export const getPageLocale = (): string => document.body.dataset.lang ?? 'pt'
+export function getPageLanguage(): Language {
+  const { language, lang = 'pt' } = document.body.dataset
+  return language ?? lang.slice(0, 2)
+}
 
-/** Returns the page's language without its region: `pt` for `pt-PT`. */
-export const getPageLanguage = () => getPageLocale().slice(0, 2) as 'pt' | 'en' | 'es'
+export const getPageLocale = (): string => getLocale(getPageLanguage())
+
+export const getPageMoneyLocale = (): string => document.body.dataset.money ?? getDefaultMoneyLocale(getPageLanguage())
 
 let texts: Partial<Record<string, string>> | undefined
 
-export const fillPlaceholders = (text: string, params: Record<string, unknown>): string =>
-  text.replace(/\{(\w+)\}/g, (placeholder, name: string) => isolateBidi(String(params[name] ?? placeholder)))
-
-/** Returns the translated text for a message key from the page's `#texts`, with its `{…}` placeholders filled in. */
+/**
+ * Returns the translated text for a message key from the page's `#texts`, with its `{…}` placeholders filled in.
+ * src/i18n/browser-texts.ts describes the format.
+ */
 export function t(key: MessageKey, params: Record<string, unknown> = {}): string {
   texts ??= JSON.parse(document.getElementById('texts')?.textContent ?? '{}') as Partial<Record<string, string>>
-  const singular = params.count === 1 ? texts[`${key}#one`] : undefined
-  return fillPlaceholders(singular ?? texts[key] ?? key, params)
+  const { count } = params
+  const category =
+    typeof count === 'number' ? new Intl.PluralRules(texts[`${key}#locale`] ?? getPageLocale()).select(count) : 'other'
+  const text = texts[`${key}#${category}`] ?? texts[key] ?? key
+  return text.replace(/\{(\w+)\}/g, (placeholder, name: string) => isolateBidi(String(params[name] ?? placeholder)))
 }

@@ -151,7 +151,8 @@ export function registerImportExportApiRoutes(
       ...(decimal && { decimal: decimal as DecimalSeparator }),
       shops: knownShops,
       aisleNames: target && (await itemService.getAisleNames(request.db, target.access)),
-      expectedCurrency: target?.currency || getRequestCurrency(request)
+      expectedCurrency: target?.currency || getRequestCurrency(request),
+      language: getRequestLanguage(request)
     }).finally(() => request.db.resetDeadline())
   }
 

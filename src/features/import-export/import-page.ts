@@ -124,7 +124,8 @@ export async function registerImportRoutes(
         shops: knownShops,
         aisleNames: input.aisleNames,
         columns: input.choices.roles,
-        expectedCurrency: getExpectedCurrency(request, input.targets, input.to)
+        expectedCurrency: getExpectedCurrency(request, input.targets, input.to),
+        language: getRequestLanguage(request)
       }
       const source = hasFile ? upload.bytes : input.text
       const sourceField = hasFile ? FILE_FIELD : TEXT_FIELD

@@ -1,6 +1,6 @@
 import type { FastifyReply } from 'fastify'
 import { type ColumnChoices, isLayoutDoubt, presentColumnChooser } from '../../http/request/column-choices.ts'
-import { getRequestLanguage } from '../../http/request/language.ts'
+import { getRequestLanguage, getRequestMoneyLocale } from '../../http/request/language.ts'
 import type { Confirmation } from '../../http/response/confirmation.ts'
 import type { FormErrors } from '../../http/response/respond.ts'
 import type { Language } from '../../i18n/index.ts'
@@ -16,7 +16,7 @@ import type { ImportExportItem, ListData, ParsedFile, SheetNote } from '../../li
 import { toOwnAisleJson } from '../../lists/import-export/writers/write.ts'
 import { withItemFieldDefaults } from '../../lists/items/fields.ts'
 import { MAX_IMPORT_MB } from '../../lists/limits.ts'
-import { formatMoney } from '../../lists/prices/currency.ts'
+import { formatMoney, type MoneyFormat } from '../../lists/prices/currency.ts'
 import { computeRowTotal } from '../../lists/prices/price.ts'
 import { listNameForm } from '../../lists/schema.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
@@ -46,22 +46,25 @@ export interface ImportInput {
 
 export const EMPTY_INPUT: ImportInput = { text: '', name: '', to: '' }
 
-function presentItem(item: ImportExportItem, currency: string, language: Language, aisleNames: AisleNames) {
+type PreviewFormat = MoneyFormat & { language: Language }
+
+function presentItem(item: ImportExportItem, format: PreviewFormat, aisleNames: AisleNames) {
+  const { language } = format
   const { shelfPrice, shelfUnit, ...fields } = withItemFieldDefaults(item)
   const total = computeRowTotal(fields)
-  const shelfLabel = shelfPrice === null ? '' : `${formatMoney(shelfPrice, currency, language)}/${shelfUnit}`
+  const shelfLabel = shelfPrice === null ? '' : `${formatMoney(shelfPrice, format)}/${shelfUnit}`
   return {
     ...item,
     amount: formatItemQuantityLabel(item.thousandths, item.unit, language),
     aisle: formatAisle(item.aisle ?? '', language, aisleNames),
-    total: total === null ? shelfLabel : formatMoney(total, currency, language)
+    total: total === null ? shelfLabel : formatMoney(total, format)
   }
 }
 
 export const countItems = (lists: readonly ListData[]): number =>
   lists.reduce((sum, { items }) => sum + items.length, 0)
 
-function presentPreview(parsed: ParsedFile, expectedCurrency: string, language: Language, targetNames?: AisleNames) {
+function presentPreview(parsed: ParsedFile, format: PreviewFormat, targetNames?: AisleNames) {
   const getAisleNames = ({ layout }: ListData): AisleNames =>
     new Map([...(layout?.aisles ?? []).map(({ id, name }) => [id, name] as const), ...(targetNames ?? [])])
   return {
@@ -75,7 +78,7 @@ function presentPreview(parsed: ParsedFile, expectedCurrency: string, language: 
       ...list,
       items: list.items
         .slice(0, MAX_PREVIEW_ROWS)
-        .map(item => presentItem(item, list.currency ?? expectedCurrency, language, getAisleNames(list))),
+        .map(item => presentItem(item, { ...format, currency: list.currency ?? format.currency }, getAisleNames(list))),
       more: Math.max(0, list.items.length - MAX_PREVIEW_ROWS)
     }))
   }
@@ -87,8 +90,12 @@ export async function renderImportPage(
   formErrors: FormErrors,
   isLost = false
 ) {
-  const language = getRequestLanguage(reply.request)
-  const expectedCurrency = getExpectedCurrency(reply.request, targets, to)
+  const { request } = reply
+  const format = {
+    currency: getExpectedCurrency(request, targets, to),
+    moneyLocale: getRequestMoneyLocale(request),
+    language: getRequestLanguage(request)
+  }
   return reply.page('lists/import', {
     ...(await toCarriedText(text)),
     packedField: PACKED_TEXT_FIELD,
@@ -103,7 +110,7 @@ export async function renderImportPage(
     form: { name, to },
     targets,
     columns: presentColumnChooser(tables, choices),
-    read: parsed && presentPreview(parsed, expectedCurrency, language, aisleNames),
+    read: parsed && presentPreview(parsed, format, aisleNames),
     ...formErrors
   })
 }

@@ -6,11 +6,11 @@ import { getRequestLanguage } from '../../http/request/language.ts'
 import { getPendingFlashKey } from '../../http/response/flash.ts'
 import { formIdempotencyKey, rejectAction } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
-import { getTranslatorForLanguage, type Language, type MessageKey, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
+import { getTranslatorForLanguage, type Language, type MessageKey } from '../../i18n/index.ts'
+import { getLocale, PARSER_LANGUAGES } from '../../i18n/languages.ts'
 import { hasRole } from '../../lists/access.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import { findListById, listBasePath, toListIdOrFirst } from '../../lists/ids.ts'
-import { LOCALES } from '../../lists/prices/currency.ts'
 import { COMMON_CURRENCIES, isCurrencyCode } from '../../lists/prices/locale-currency.ts'
 import { listActionForm, listNameForm } from '../../lists/schema.ts'
 import type { ListService, ListSummary } from '../../lists/service.ts'
@@ -53,7 +53,7 @@ async function respondChanged(
 
 /** Returns the currencies to choose from, sorted by their names in a language. */
 function listCurrencyOptions(current: string, language: Language): { code: string; name: string }[] {
-  const names = new Intl.DisplayNames(LOCALES[language], { type: 'currency' })
+  const names = new Intl.DisplayNames(getLocale(language), { type: 'currency' })
   const { compare } = new Intl.Collator(language)
   return [...new Set([current, ...COMMON_CURRENCIES])]
     .map(code => ({ code, name: names.of(code) ?? code }))
@@ -61,12 +61,12 @@ function listCurrencyOptions(current: string, language: Language): { code: strin
 }
 
 /**
- * Returns whether `text` is what the options page shows the owner in place of a missing name. Every language counts,
- * because the user may have chosen another one since the page was rendered.
+ * Returns whether `text` is what the options page shows the owner in place of a missing name. The parser languages
+ * count too, because the user may have switched from one of them since the page was rendered.
  */
-function isDefaultName({ name, isFirst }: ListSummary, owner: string, text: string): boolean {
+function isDefaultName({ name, isFirst }: ListSummary, owner: string, text: string, language: Language): boolean {
   const key = isFirst ? 'list.title' : 'list.ofOwner'
-  const defaults = SUPPORTED_LANGUAGES.map(language => getTranslatorForLanguage(language)(key, { owner }))
+  const defaults = [language, ...PARSER_LANGUAGES].map(shown => getTranslatorForLanguage(shown)(key, { owner }))
   return name === '' && defaults.includes(text.trim())
 }
 
@@ -116,7 +116,10 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
   scope.post('/nome', { compress: false, config: { ...config, form: listNameForm } }, async (request, reply) => {
     const fields = getFormBody(request)
     const current = await listService.find(request.db, request.list)
-    if (current && isDefaultName(current, getSignedInAccount(request).name, rawValue(fields, 'name'))) {
+    if (
+      current &&
+      isDefaultName(current, getSignedInAccount(request).name, rawValue(fields, 'name'), getRequestLanguage(request))
+    ) {
       // Storing it would show "My list" to every member, in the owner's language.
       return sendRedirect(reply, {
         redirectTo: `${listBasePath(toListIdOrFirst(current))}/`,

@@ -20,7 +20,7 @@ import { joinWithoutBlocking } from '../../shared/join-without-blocking.ts'
 function formatTotal(items: readonly Item[], format: PriceFormat): string {
   const sum = sumPrices(items, () => false)
   if (sum.pricedCount === 0n) return ''
-  const total = formatMoney(sum.total, format.currency, format.language)
+  const total = formatMoney(sum.total, format)
   return appendUnpricedCount(getTranslatorForLanguage(format.language)('price.toBuy', { total }), sum, format)
 }
 

@@ -8,6 +8,7 @@ import { ApiProblem, createInvalidFieldsProblem, getApiLanguage } from '../../ht
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { formatDuration } from '../../i18n/index.ts'
+import { toStoredLanguage } from '../../i18n/stored-language.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { OutboundClient } from '../../outbound/client.ts'
 import type { AnnouncementService } from '../../push/announcements.ts'
@@ -74,7 +75,7 @@ export function registerPushApiRoutes(
         ...checked.value,
         accountId: account.id,
         credential: tokenId,
-        language: getApiLanguage(request),
+        ...toStoredLanguage(getApiLanguage(request)),
         origin: getSubscriberOrigin(config, request)
       })
       if (result.status === 'subscriptionGone') {

@@ -7,6 +7,7 @@ import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { rejectAction } from '../../http/response/form-actions.ts'
 import { sendRedirect } from '../../http/response/respond.ts'
+import { toStoredLanguage } from '../../i18n/stored-language.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { OutboundClient } from '../../outbound/client.ts'
 import { checkSubscription } from '../../push/subscriptions/schema.ts'
@@ -50,7 +51,7 @@ export function registerPushDeviceRoutes(
       ...checked.value,
       accountId: getSignedInAccount(request).id,
       credential: getCurrentSessionHash(request),
-      language: getRequestLanguage(request),
+      ...toStoredLanguage(getRequestLanguage(request)),
       origin: getSubscriberOrigin(config, request)
     }
     const result = await subscriptions.subscribe(request.db, subscription, { isSession: true })

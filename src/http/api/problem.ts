@@ -203,12 +203,8 @@ export function toApiProblem(raw: unknown): ApiProblem {
  * Returns the language for an API response. Defaults to English if `Accept-Language` is missing, empty or `*`, which
  * Node's `fetch` sends.
  */
-export const getApiLanguage = (request: FastifyRequest): Language => {
-  const acceptLanguage = request.headers['accept-language']
-  return acceptLanguage === undefined || ['', '*'].includes(acceptLanguage.trim())
-    ? 'en'
-    : negotiateLanguage(acceptLanguage)
-}
+export const getApiLanguage = (request: FastifyRequest): Language =>
+  negotiateLanguage(request.headers['accept-language'], 'en')
 
 /** Builds the translated body and the headers of a problem response. */
 export function buildProblemResponse(

@@ -6,6 +6,7 @@ import {
   negotiateLanguage,
   type TranslateFunction
 } from '../../i18n/index.ts'
+import { negotiateMoneyLocale } from '../../i18n/negotiation.ts'
 import { getLocaleCurrency } from '../../lists/prices/locale-currency.ts'
 import { cookieValues, trustedCookieValues } from './cookies.ts'
 
@@ -21,9 +22,12 @@ export function getRequestLanguage(request: FastifyRequest): Language {
   return chosen ?? negotiateLanguage(request.headers['accept-language'])
 }
 
-/** Returns the currency of the browser's locale. The language cookie has no region, so it plays no part. */
+/** Returns the currency of the browser's locale. The language cookie plays no part. */
 export const getRequestCurrency = (request: FastifyRequest): string =>
   getLocaleCurrency(request.headers['accept-language'])
+
+export const getRequestMoneyLocale = (request: FastifyRequest): string =>
+  negotiateMoneyLocale(getRequestLanguage(request), request.headers['accept-language'])
 
 /** Returns what a list's services need to know about the user's locale. */
 export const getActorLocale = (request: FastifyRequest): { language: Language; localeCurrency: string } => ({

@@ -1,4 +1,5 @@
 import type { FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import { getLocale } from '../../i18n/languages.ts'
 import {
   AppError,
   badRequestError,
@@ -10,11 +11,12 @@ import {
   tooLargeError,
   unsupportedMediaTypeError
 } from '../../shared/errors.ts'
+import { escapeHtml } from '../../shared/escape-html.ts'
 import { type FormFieldDescriptor, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { isCrossSite } from '../auth/csrf.ts'
 import { requestListStillExists } from '../auth/list-access.ts'
 import type { LogThrottle } from '../logging/log-throttle.ts'
-import { getRequestTranslator, wantsJson } from '../request/language.ts'
+import { getRequestLanguage, getRequestTranslator, wantsJson } from '../request/language.ts'
 import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
 import { isNonEmptyUpload } from '../request/uploads.ts'
 
@@ -140,9 +142,9 @@ export function sendPlainError(error: AppError, request: FastifyRequest, reply: 
     return reply.send({ error: error.code, message: t(error.text), requestId: request.id })
   }
   reply.type('text/html; charset=utf-8')
-  const title = t(error.title)
+  const [title, text, home] = [error.title, error.text, 'error.home' as const].map(key => escapeHtml(t(key)))
   return reply.send(
-    `<!doctype html><html lang="${t('html.lang')}"><meta charset="utf-8"><title>${title}</title><h1>${title}</h1><p>${t(error.text)}</p><p><a href="/">${t('error.home')}</a></p></html>`
+    `<!doctype html><html lang="${getLocale(getRequestLanguage(request))}"><meta charset="utf-8"><title>${title}</title><h1>${title}</h1><p>${text}</p><p><a href="/">${home}</a></p></html>`
   )
 }
 

@@ -4,22 +4,15 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import nunjucks from 'nunjucks'
 import type { ServerState } from '../../cluster/server-state.ts'
 import type { Config } from '../../config/config.ts'
-import {
-  createBrowserI18nSerializer,
-  createTimeElementFormatter,
-  getTranslatorForLanguage,
-  type Language,
-  NATIVE_LANGUAGE_NAMES,
-  SUPPORTED_LANGUAGES,
-  type TranslateFunction,
-  translateMessage
-} from '../../i18n/index.ts'
+import { type TranslateFunction, translateMessage } from '../../i18n/index.ts'
+import { getDefaultMoneyLocale } from '../../i18n/languages.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { resolveFromPackageRoot } from '../../shared/release.ts'
-import { getRequestLanguage } from '../request/language.ts'
+import { getRequestLanguage, getRequestMoneyLocale } from '../request/language.ts'
 import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
 import type { AssetManifest } from './assets.ts'
 import { consumeFlashMessage, type FlashMessage, getFlashButtons, translateFlashButton } from './flash.ts'
+import { getPageLanguageVariables } from './page-language.ts'
 import { createStylesheetChooser } from './stylesheet.ts'
 
 declare module 'fastify' {
@@ -127,7 +120,9 @@ export async function registerViews(
   app.decorateReply('page', async function page(this: FastifyReply, name, data = {}) {
     const { request } = this
     const lang = getRequestLanguage(request)
-    const t = getTranslatorForLanguage(lang)
+    const { t, time, tWithTime, scriptTexts, locale, languageAttributes, languageButtons } =
+      getPageLanguageVariables(lang)
+    const moneyLocale = getRequestMoneyLocale(request)
     const flash = request.routeOptions.config.ignoresSession ? undefined : consumeFlashMessage(request, this)
     const account = request.account
     const { inlineCss, headers } = chooseStylesheet(request, name === 'items/list')
@@ -135,10 +130,14 @@ export async function registerViews(
     return this.viewAsync(name, {
       lang,
       inlineCss,
-      languages: languageChoices[lang],
       t,
-      scriptTexts: scriptTextsByLanguage[lang],
-      time: timeElementByLanguage[lang],
+      time,
+      tWithTime,
+      scriptTexts,
+      locale,
+      languageAttributes,
+      languageButtons,
+      regionalMoneyLocale: moneyLocale === getDefaultMoneyLocale(lang) ? '' : moneyLocale,
       path: getPagePath(request),
       csrfToken: this.formToken(),
       account: account ? { id: account.id, name: account.name, email: account.email } : null,
@@ -170,20 +169,6 @@ function toFlashView(flash: FlashMessage, t: TranslateFunction) {
     operation: generateRandomId()
   }
 }
-
-const perLanguage = <T>(create: (language: Language) => T): Record<Language, T> => ({
-  pt: create('pt'),
-  en: create('en'),
-  es: create('es')
-})
-
-const scriptTextsByLanguage = perLanguage(language => createBrowserI18nSerializer(getTranslatorForLanguage(language)))
-
-const timeElementByLanguage = perLanguage(createTimeElementFormatter)
-
-const languageChoices = perLanguage(current =>
-  SUPPORTED_LANGUAGES.map(code => ({ code, name: NATIVE_LANGUAGE_NAMES[code], current: code === current }))
-)
 
 /** Returns a path at which the current page can be requested again with GET. For a POST, that is its form's page. */
 function getPagePath(request: FastifyRequest): string {

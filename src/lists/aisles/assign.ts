@@ -1,12 +1,13 @@
 // Decides an item's aisle: the one that was sent with it, or else the list's correction for its name, or else a guess.
 
-import { type Language, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
+import type { Language } from '../../i18n/index.ts'
 import { memoize } from '../../shared/memoize.ts'
 import type { Db } from '../../store/db.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 import { findCorrectedAisle, readAisleCorrections } from './corrections.ts'
 import { guessAisle } from './guess.ts'
 import { isOwnAisleId, withAisleId } from './item-aisle.ts'
+import { listLexiconLanguages } from './lexicon-files.ts'
 
 /** An item whose aisle is empty if it has none yet. */
 interface NamedItem {
@@ -50,6 +51,7 @@ export async function findAisleAfterRename(
   const oldCorrection = findCorrectedAisle(corrections, item.name)
   // The user who added the item may have used another language.
   const wasGuessed =
-    item.aisle !== oldCorrection && SUPPORTED_LANGUAGES.some(other => item.aisle === guessAisle(item.name, other))
+    item.aisle !== oldCorrection &&
+    listLexiconLanguages(language).some(other => item.aisle === guessAisle(item.name, other))
   return findCorrectedAisle(corrections, name) ?? (wasGuessed ? guessAisle(name, language) : item.aisle)
 }

@@ -1,7 +1,8 @@
-import type { Language } from '../../i18n/index.ts'
+import { cacheByLanguage, type Language } from '../../i18n/languages.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { AISLES } from './aisle.ts'
 import { listProductNames } from './lexicon.ts'
+import { listLexiconLanguages } from './lexicon-files.ts'
 import { toProductKey } from './product-key.ts'
 
 /** A single letter begins too many names to be of use. */
@@ -12,19 +13,13 @@ interface Completion {
   folded: string
 }
 
-const completionsByLanguage = new Map<Language, readonly Completion[]>()
-
-/** Returns a language's product names, the most common of each aisle first. */
-function getCompletions(language: Language): readonly Completion[] {
-  const completions =
-    completionsByLanguage.get(language) ??
-    AISLES.filter(aisle => aisle !== 'other')
-      .flatMap(aisle => listProductNames(language, aisle).map((name, rank) => ({ name, rank })))
-      .sort((a, b) => a.rank - b.rank)
-      .map(({ name }) => ({ name, folded: foldCaseAndAccents(name) }))
-  completionsByLanguage.set(language, completions)
-  return completions
-}
+/** Returns a lexicon's product names, the most common of each aisle first. */
+const getCompletions = cacheByLanguage((language): readonly Completion[] =>
+  AISLES.filter(aisle => aisle !== 'other')
+    .flatMap(aisle => listProductNames(language, aisle).map((name, rank) => ({ name, rank })))
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ name }) => ({ name, folded: foldCaseAndAccents(name) }))
+)
 
 /** Returns up to `limit` products from the lexicon that begin with a text, each in one form, other than those in `except`. */
 export function completeProductName(
@@ -37,7 +32,7 @@ export function completeProductName(
   if (prefix.length < MIN_PREFIX_LENGTH) return []
   const excluded = new Set(except.map(({ name }) => toProductKey(name)))
   const names: string[] = []
-  for (const { name, folded } of getCompletions(language)) {
+  for (const { name, folded } of getCompletions(listLexiconLanguages(language)[0])) {
     if (names.length === limit) break
     if (!folded.startsWith(prefix) || excluded.has(toProductKey(name))) continue
     excluded.add(toProductKey(name))

@@ -1,8 +1,10 @@
 // Guesses an item's aisle from its name. docs/aisles.md describes the rules.
 
-import { type Language, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
+import { type Language, PARSER_LANGUAGES } from '../../i18n/languages.ts'
 import type { Aisle } from './aisle.ts'
+import { getGrammar } from './grammar.ts'
 import { getLexicon, type Modifier } from './lexicon.ts'
+import { listLexiconLanguages } from './lexicon-files.ts'
 import { divideIntoPhrases, findSimilarStems, type Phrase, type StemmedWord, stemWords } from './phrases.ts'
 import { normalizeForLexicon, splitIntoTokens, toWords } from './words.ts'
 
@@ -51,7 +53,7 @@ const isProduct = ({ product, isNeutral }: Phrase): boolean => product !== undef
 
 /** Orders phrases by how likely each is the head. It comes last in English, but before an `of`. */
 function orderHeadFirst(phrases: readonly Phrase[], language: Language): readonly Phrase[] {
-  if (language !== 'en') return phrases
+  if (!getGrammar(language).isHeadLast) return phrases
   const of = phrases.findLastIndex(({ words }) => words[0]?.link === 'of')
   // In `bar of soap` the product follows.
   return of > 0 && !phrases.slice(of).some(isProduct) ? phrases.slice(0, of).toReversed() : phrases.toReversed()
@@ -66,7 +68,7 @@ export function findHead(part: readonly Phrase[], language: Language): Head | un
     if (!phrase.isKnown) isCertain = false
     if (!isProduct(phrase) || (isCounted(phrase) && phrase !== products[0])) continue
     // In `xarope de limão`, the unknown word is the product.
-    if (!isCertain && language !== 'en' && phrase.words[0]?.link === 'of') return undefined
+    if (!isCertain && !getGrammar(language).isHeadLast && phrase.words[0]?.link === 'of') return undefined
     return { phrase, aisle: phrase.product as Aisle, isCertain }
   }
   return undefined
@@ -110,7 +112,8 @@ function applyModifiers(aisle: Aisle | undefined, modifiers: ReadonlyMap<Modifie
   const isSmallVariety = isIngredient || modifiers.has('frozen')
   if (modifiers.has('pets')) return 'pets'
   // Baby carrots are not for babies.
-  if (modifiers.has('baby') && (!isSmallVariety || /^(for|para)$/.test(modifiers.get('baby') ?? ''))) return 'baby'
+  if (modifiers.has('baby') && (!isSmallVariety || /^(for|para|fur|fuer)$/.test(modifiers.get('baby') ?? '')))
+    return 'baby'
   if (aisle !== undefined && NON_FOOD.includes(aisle)) return aisle
   if (modifiers.has('frozen')) return 'frozen'
   if (modifiers.has('preserved') && (isIngredient || aisle === 'deli' || aisle === 'frozen')) return 'pantry'
@@ -130,13 +133,22 @@ function interpret(words: readonly StemmedWord[], language: Language): Reading {
 
 const tokenize = (name: string): string[] => splitIntoTokens(normalizeForLexicon(name)).slice(0, MAX_TOKENS)
 
-/** Reads a name in one language, as it is spelled. */
+const toStemmedWords = (tokens: readonly string[], language: Language): StemmedWord[] =>
+  stemWords(toWords(tokens, language), language)
+
+/** Reads a name with one lexicon, as it is spelled. */
 export const readName = (name: string, language: Language): Reading =>
-  interpret(stemWords(toWords(tokenize(name), language)), language)
+  interpret(toStemmedWords(tokenize(name), language), language)
 
 /** Guesses the aisle of a name with its misspelled words corrected. Returns undefined if the possible corrections disagree. */
-function guessWithTypos(words: readonly StemmedWord[], language: Language): Aisle | undefined {
-  const unknown = words.filter(({ stem }) => SUPPORTED_LANGUAGES.every(other => !getLexicon(other).stems.has(stem)))
+function guessWithTypos(
+  words: readonly StemmedWord[],
+  languages: readonly [Language, ...Language[]]
+): Aisle | undefined {
+  const [language] = languages
+  const unknown = words.filter(({ text }) =>
+    languages.every(other => !getLexicon(other).stems.has(getGrammar(other).stem(text)))
+  )
   const aisles = unknown
     .slice(0, MAX_TYPOS)
     .flatMap(word =>
@@ -151,15 +163,24 @@ function guessWithTypos(words: readonly StemmedWord[], language: Language): Aisl
  * Guesses the aisle of a name; `other` in doubt. The writer's language is preferred, unless another one knows more of
  * the name's words.
  */
-export function guessAisle(name: string, language: Language, correctsTypos = true): Aisle {
+export function guessAisle(name: string, writerLanguage: Language, correctsTypos = true): Aisle {
+  const languages = listLexiconLanguages(writerLanguage)
+  const [language, ...others] = languages
   const tokens = tokenize(name)
-  const words = stemWords(toWords(tokens, language))
+  const words = toStemmedWords(tokens, language)
   let best = interpret(words, language)
   if (best.unknownCount === 0) return best.aisle ?? 'other'
-  for (const other of SUPPORTED_LANGUAGES.filter(candidate => candidate !== language)) {
-    const reading = interpret(stemWords(toWords(tokens, other)), other)
+  for (const other of others) {
+    const reading = interpret(toStemmedWords(tokens, other), other)
     if (reading.aisle && reading.unknownCount === 0) return reading.aisle
     if (reading.aisle && !best.aisle && reading.unknownCount < best.unknownCount) best = reading
   }
-  return (correctsTypos ? guessWithTypos(words, language) : undefined) ?? best.aisle ?? 'other'
+  return (correctsTypos ? guessWithTypos(words, languages) : undefined) ?? best.aisle ?? 'other'
+}
+
+/** Returns the aisle that every parser language guesses, which our Markdown exports need not write. */
+export function findImpliedAisle(name: string): Aisle | undefined {
+  const [first, ...others] = PARSER_LANGUAGES
+  const aisle = guessAisle(name, first)
+  return others.every(language => guessAisle(name, language) === aisle) ? aisle : undefined
 }

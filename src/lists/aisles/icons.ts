@@ -1,11 +1,13 @@
 // Finds the emoji that depicts an item. A wrong icon is worse than none. docs/aisles.md describes the rules.
 
-import { type Language, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
+import { cacheByLanguage, type Language } from '../../i18n/languages.ts'
 import { memoize } from '../../shared/memoize.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 import { AISLES, type Aisle, isAisle } from './aisle.ts'
+import { getGrammar } from './grammar.ts'
 import { findHead, findNameProper, NON_FOOD, type Reading, readName } from './guess.ts'
 import { getBuiltInAisle } from './item-aisle.ts'
+import { listLexiconLanguages } from './lexicon-files.ts'
 import { findPhrase, type Phrase } from './phrases.ts'
 
 /** What one language makes of a name. */
@@ -54,7 +56,9 @@ function findSubject(name: readonly Phrase[], language: Language): Phrase | unde
 /** Returns the other product that a remark makes of the subject: `milk (coconut)`, but not `tomatoes, chopped`. */
 function joinWithRemark(subject: Phrase, remark: Phrase | undefined, language: Language): Phrase | undefined {
   if (remark?.words[0]?.linkText !== ',' || remark.isNeutral) return undefined
-  const words = language === 'en' ? [...remark.words, ...subject.words] : [...subject.words, ...remark.words]
+  const words = getGrammar(language).isHeadLast
+    ? [...remark.words, ...subject.words]
+    : [...subject.words, ...remark.words]
   return findPhrase(
     words.map(word => (word.linkText === ',' ? { ...word, link: 'none' } : word)),
     language
@@ -104,11 +108,7 @@ const createDepicter = (language: Language): ((name: string) => Depiction) =>
   }, MAX_ITEMS_PER_LIST)
 
 /** Cached, because every view of a list needs the icon of every row. */
-const DEPICTERS: Record<Language, (name: string) => Depiction> = {
-  pt: createDepicter('pt'),
-  en: createDepicter('en'),
-  es: createDepicter('es')
-}
+const getDepicter = cacheByLanguage(createDepicter)
 
 /** Whether a user has filed food as something that is not, or the reverse. `other` may mean either. */
 const contradicts = (stored: string, guessed: Aisle | undefined): boolean =>
@@ -120,9 +120,10 @@ const contradicts = (stored: string, guessed: Aisle | undefined): boolean =>
  */
 export function findProductIcon(item: { name: string; aisle: string }, language: Language): string | undefined {
   const [name, aisle] = [item.name, getBuiltInAisle(item.aisle)]
-  const own = DEPICTERS[language](name)
+  const languages = listLexiconLanguages(language)
+  const own = getDepicter(languages[0])(name)
   if (own.knowsAllWords && (own.aisle === aisle || !isAisle(aisle))) return own.icon
-  const all = [own, ...SUPPORTED_LANGUAGES.filter(other => other !== language).map(other => DEPICTERS[other](name))]
+  const all = languages.map(other => getDepicter(other)(name))
   const best =
     all.find(depiction => depiction.knowsAllWords && depiction.aisle === aisle) ??
     all.find(depiction => depiction.knowsAllWords) ??

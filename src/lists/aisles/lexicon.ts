@@ -1,9 +1,9 @@
-// Loads and indexes the word lists in resources/aisles/. docs/aisles.md describes their format.
+// Indexes the word lists of a lexicon.
 
-import type { Language } from '../../i18n/index.ts'
-import { readPackageText } from '../../shared/release.ts'
-import { stemWord } from '../names/stems.ts'
+import { cacheByLanguage, type Language } from '../../i18n/languages.ts'
 import { AISLES, type Aisle } from './aisle.ts'
+import { getGrammar } from './grammar.ts'
+import { getLexiconFiles, toLines, toSectionLines } from './lexicon-files.ts'
 import { normalizeForLexicon, splitIntoTokens, toPhraseKey, toWords } from './words.ts'
 
 /** The sections of `modifiers.txt`: words that move a product to another aisle. */
@@ -32,44 +32,19 @@ interface Lexicon {
   modifiers: ReadonlyMap<string, Modifier>
 }
 
-const FILE_NAMES = [...AISLES, 'brands', 'neutral', 'modifiers', 'icons'] as const
-type LexiconFiles = Record<(typeof FILE_NAMES)[number], string>
-
-export const readLexiconFiles = (language: Language): LexiconFiles =>
-  Object.fromEntries(
-    FILE_NAMES.map(name => [name, readPackageText(`resources/aisles/${language}/${name}.txt`)])
-  ) as LexiconFiles
-
-/** Read at start-up: a ready server must not depend on the release directory, whose storage may fail. */
-const FILES: Record<Language, LexiconFiles> = {
-  pt: readLexiconFiles('pt'),
-  en: readLexiconFiles('en'),
-  es: readLexiconFiles('es')
-}
-
-const toLines = (text: string): string[] => text.split('\n').filter(line => line !== '' && !line.startsWith('#'))
-
-/** Returns the lines of a file that has `[section]` headers, each with its section. */
-export function toSectionLines<Section extends string>(text: string): [Section, string][] {
-  let section = ''
-  return toLines(text).flatMap(line => {
-    if (!line.startsWith('[')) return [[section as Section, line]]
-    section = line.slice(1, -1)
-    return []
-  })
-}
-
 /** Returns the product names of an aisle as they are spelled, the most common first. */
-export const listProductNames = (language: Language, aisle: Aisle): string[] => toLines(FILES[language][aisle])
+export const listProductNames = (language: Language, aisle: Aisle): string[] =>
+  toLines(getLexiconFiles(language)[aisle])
 
 function buildLexicon(language: Language): Lexicon {
-  const files = FILES[language]
+  const files = getLexiconFiles(language)
+  const grammar = getGrammar(language)
   const entries = new Map<string, LexiconEntry>()
   const stemsByWord = new Map<string, string>()
   const firstSpellings = new Map<LexiconEntry, string>()
 
   const getStem = (word: string): string => {
-    const stem = stemsByWord.get(word) ?? stemWord(word)
+    const stem = stemsByWord.get(word) ?? grammar.stem(word)
     stemsByWord.set(word, stem)
     return stem
   }
@@ -115,11 +90,5 @@ function buildLexicon(language: Language): Lexicon {
   return { entries, stems: new Set(stemsByWord.values()), wordsByInitial, modifiers }
 }
 
-const lexicons = new Map<Language, Lexicon>()
-
-/** Returns a language's lexicon. It is indexed on first use, because most commands never need it. */
-export function getLexicon(language: Language): Lexicon {
-  const lexicon = lexicons.get(language) ?? buildLexicon(language)
-  lexicons.set(language, lexicon)
-  return lexicon
-}
+/** Returns the lexicon of one of `LEXICON_LANGUAGES`. It is indexed on first use, because most commands never need it. */
+export const getLexicon = cacheByLanguage(buildLexicon)

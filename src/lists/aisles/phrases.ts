@@ -1,8 +1,9 @@
 // Divides the words of a name into the phrases that a lexicon knows.
 
 import type { Language } from '../../i18n/index.ts'
-import { stemWord } from '../names/stems.ts'
 import type { Aisle } from './aisle.ts'
+import { splitCompound } from './compounds.ts'
+import { getGrammar } from './grammar.ts'
 import { getLexicon } from './lexicon.ts'
 import { toPhraseKey, type Word } from './words.ts'
 
@@ -27,11 +28,20 @@ const MIN_TYPO_LENGTH = 5
 /** Matches sizes, counts and initials, which are neutral unless they are part of a phrase. */
 const SIZE_OR_INITIAL = /\d|^.$/
 
-export const stemWords = (words: readonly Word[]): StemmedWord[] =>
-  words.map(({ text, link, linkText }) => ({ text, link, linkText, stem: stemWord(text) }))
+export function stemWords(words: readonly Word[], language: Language): StemmedWord[] {
+  const { stem } = getGrammar(language)
+  return words.map(({ text, link, linkText }) => ({ text, link, linkText, stem: stem(text) }))
+}
+
+/** Finds the compound that was written as several words: `Erdnuss-Butter`. */
+function findJoinedEntry(words: readonly StemmedWord[], language: Language) {
+  const { hasCompounds, stem } = getGrammar(language)
+  if (!hasCompounds || words.slice(1).some(({ link }) => link !== 'none')) return undefined
+  return getLexicon(language).entries.get(stem(words.map(({ text }) => text).join('')))
+}
 
 export function findPhrase(words: readonly StemmedWord[], language: Language): Phrase | undefined {
-  const entry = getLexicon(language).entries.get(toPhraseKey(words, language))
+  const entry = getLexicon(language).entries.get(toPhraseKey(words, language)) ?? findJoinedEntry(words, language)
   if (!entry) return undefined
   const product = entry.spellings?.get(words.map(({ text }) => text).join(' ')) ?? entry.product
   const icon = product === entry.product ? entry.icon : undefined
@@ -41,10 +51,10 @@ export function findPhrase(words: readonly StemmedWord[], language: Language): P
 /** Divides words into the longest known phrases, beginning at the head noun's end of the name. */
 export function divideIntoPhrases(words: readonly StemmedWord[], language: Language): Phrase[] {
   const { stems } = getLexicon(language)
-  const isHeadLast = language === 'en'
+  const { isHeadLast, hasCompounds } = getGrammar(language)
   // No phrase continues after a comma.
   const mayContinue = ({ stem, linkText }: StemmedWord, isFirst: boolean) =>
-    stems.has(stem) && (isFirst || linkText !== ',')
+    (hasCompounds || stems.has(stem)) && (isFirst || linkText !== ',')
   const phrases: Phrase[] = []
   let rest = words
   while (rest.length > 0) {
@@ -56,7 +66,14 @@ export function divideIntoPhrases(words: readonly StemmedWord[], language: Langu
       phrase = findPhrase(candidate, language) ?? phrase
     }
     if (!phrase) {
-      const isSize = SIZE_OR_INITIAL.test(take(1)[0]?.text ?? '')
+      const word = take(1)[0] as StemmedWord
+      const isSize = SIZE_OR_INITIAL.test(word.text)
+      const parts = hasCompounds && !isSize && splitCompound(word.text, language)
+      if (parts) {
+        const partWords = [{ ...word, text: parts[0] }, { text: parts[1], link: 'none', linkText: '' } as const]
+        rest = rest.toSpliced(rest.indexOf(word), 1, ...stemWords(partWords, language))
+        continue
+      }
       phrase = {
         words: take(1),
         product: undefined,
@@ -88,14 +105,15 @@ function isOneEditApart(a: string, b: string): boolean {
 export function findSimilarStems({ text }: Word, language: Language): string[] {
   if (text.length < MIN_TYPO_LENGTH || SIZE_OR_INITIAL.test(text)) return []
   const { stems, wordsByInitial } = getLexicon(language)
-  if (stems.has(stemWord(`h${text}`))) return [stemWord(`h${text}`)]
+  const { stem } = getGrammar(language)
+  if (stems.has(stem(`h${text}`))) return [stem(`h${text}`)]
   const candidates = wordsByInitial.get(text.charAt(0)) ?? []
   const otherNumber = text.endsWith('s') ? text.slice(0, -1) : `${text}s`
   // A wrongly doubled letter often comes with a missing one: `brocolli`.
   const spellings = [...new Set([text, otherNumber, text.replace(/(.)\1/g, '$1')])]
   for (const spelling of spellings.filter(({ length }) => length >= MIN_TYPO_LENGTH)) {
     const similar = candidates.filter(word => isOneEditApart(spelling, word))
-    if (similar.length > 0) return similar.map(stemWord)
+    if (similar.length > 0) return similar.map(stem)
   }
   return []
 }

@@ -2,12 +2,7 @@
 
 import type { Language } from '../../i18n/index.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-
-/**
- * How a word is attached to the one before it. `of`: as a complement (`sumo de laranja`). `aside`: it starts a remark
- * or a description (`for the cake`, or anything after a comma).
- */
-export type Link = 'none' | 'of' | 'aside'
+import { getGrammar, type Link } from './grammar.ts'
 
 export interface Word {
   /** The folded word. */
@@ -15,20 +10,6 @@ export interface Word {
   link: Link
   /** The preposition or conjunction before the word, if any. */
   linkText: string
-}
-
-const toLinks = (links: Record<Link, string>): ReadonlyMap<string, Link> =>
-  new Map(Object.entries(links).flatMap(([link, words]) => words.split(' ').map(word => [word, link as Link])))
-
-/** The articles, prepositions and conjunctions, which names often omit. Each describes the link to the next word. */
-const LINKS: Record<Language, ReadonlyMap<string, Link>> = {
-  pt: toLinks({
-    none: 'o a os as',
-    of: 'de do da dos das d e',
-    aside: 'para pra pro p com c em no na nos nas ao ou , &'
-  }),
-  es: toLinks({ none: 'el la los las', of: 'de del d y e', aside: 'para pa p con c en a al o , &' }),
-  en: toLinks({ none: 'a an the and n &', of: 'of', aside: 'for with in from or if not to on ,' })
 }
 
 /** Matches the product whose `on` is no preposition. Without that word it would be a bread roll. */
@@ -46,11 +27,12 @@ export const splitIntoTokens = (normalized: string): string[] => normalized.matc
 
 /** Returns the words among `tokens` that carry meaning in a language, each with its link. */
 export function toWords(tokens: readonly string[], language: Language): Word[] {
+  const { links } = getGrammar(language)
   const words: Word[] = []
   let link: Link = 'none'
   let linkText = ''
   for (const text of tokens) {
-    const found = LINKS[language].get(text)
+    const found = links.get(text)
     if (found === undefined) {
       words.push({ text, link, linkText })
       link = 'none'
@@ -64,12 +46,12 @@ export function toWords(tokens: readonly string[], language: Language): Word[] {
 }
 
 /**
- * Joins the stems of a phrase into its key in the lexicon. English keeps its prepositions, which reverse the meaning:
- * `bananas for bread` are not banana bread.
+ * Joins the stems of a phrase into its key in the lexicon. Where the head comes last, prepositions stay, because
+ * they reverse the meaning: `bananas for bread` are not banana bread.
  */
 export const toPhraseKey = (words: readonly (Word & { stem: string })[], language: Language): string =>
   words
     .map(({ stem, link, linkText }, index) =>
-      index > 0 && link === 'aside' && language === 'en' ? `${linkText} ${stem}` : stem
+      index > 0 && link === 'aside' && getGrammar(language).isHeadLast ? `${linkText} ${stem}` : stem
     )
     .join(' ')

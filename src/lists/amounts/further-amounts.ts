@@ -3,6 +3,7 @@
  * stored, so it must not change. This module also runs in browsers.
  */
 
+import type { Language } from '../../i18n/languages.ts'
 import { memoize } from '../../shared/memoize.ts'
 import { truncate } from '../../shared/text.ts'
 import { MAX_FURTHER_AMOUNTS } from '../limits.ts'
@@ -11,8 +12,7 @@ import {
   formatQuantityWithUnit,
   hasUnitForms,
   inflectUnit,
-  parseQuantityToThousandths,
-  type QuantityLanguage
+  parseQuantityToThousandths
 } from './quantity.ts'
 import { type Amount, addAmounts, convertQuantity, findDimension, hasStatedAmount, toUnitGroupKey } from './units.ts'
 
@@ -32,7 +32,7 @@ function parseLine(line: string): Amount | undefined {
   return thousandths && (sign || isCommonUnit(unit)) ? { thousandths, unit } : undefined
 }
 
-const formatLine = ({ thousandths, unit }: Amount, language: QuantityLanguage): string =>
+const formatLine = ({ thousandths, unit }: Amount, language: Language): string =>
   isCommonUnit(unit)
     ? `+ ${formatQuantityWithUnit(thousandths, unit, language)}`
     : `+ ${formatQuantity(thousandths, language)} × ${unit}`
@@ -50,7 +50,7 @@ export const readFurtherAmounts = (note: string): readonly Amount[] => splitNote
 
 export const removeFurtherAmounts = (note: string): string => splitNote(note).words
 
-export const appendFurtherAmounts = (note: string, amounts: readonly Amount[], language: QuantityLanguage): string =>
+export const appendFurtherAmounts = (note: string, amounts: readonly Amount[], language: Language): string =>
   [note, ...amounts.map(amount => formatLine(amount, language))].filter(Boolean).join('\n')
 
 /** Returns a row's own amount, and then its further ones. */
@@ -83,7 +83,7 @@ export function listIncreases(before: RowAmounts, after: RowAmounts): Amount[] {
 }
 
 /** Formats amounts for a message: `200 g + 3 tbsp`. */
-export function formatAmounts(amounts: readonly Amount[], language: QuantityLanguage): string {
+export function formatAmounts(amounts: readonly Amount[], language: Language): string {
   const texts = amounts.map(({ thousandths, unit }) => formatQuantityWithUnit(thousandths, unit, language))
   return truncate(texts.join(' + '), MAX_MESSAGE_LENGTH)
 }

@@ -1,3 +1,4 @@
+import { getDecimalSeparator, type Language } from '../../i18n/languages.ts'
 import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, isTextTooLongToClean, stripInvisible } from '../../shared/text.ts'
 
@@ -88,31 +89,28 @@ export function parseQuantityField(raw: unknown): FieldValidationResult<number> 
   return value === undefined ? createFieldErrorResult('field.amount', { max: MAX_QUANTITY }) : { value }
 }
 
-const DECIMAL_SEPARATORS = { pt: ',', en: '.', es: ',' } as const
-export type QuantityLanguage = keyof typeof DECIMAL_SEPARATORS
-
 /** Formats thousandths with the language's decimal separator and without trailing zeros: `1,5`. */
-export function formatQuantity(thousandths: number, language: QuantityLanguage): string {
+export function formatQuantity(thousandths: number, language: Language): string {
   const rest = thousandths % QUANTITY_SCALE
   const integer = String((thousandths - rest) / QUANTITY_SCALE)
   return rest === 0
     ? integer
-    : integer + DECIMAL_SEPARATORS[language] + String(rest).padStart(3, '0').replace(/0+$/, '')
+    : integer + getDecimalSeparator(language) + String(rest).padStart(3, '0').replace(/0+$/, '')
 }
 
 /** Formats a quantity with its unit, if it has one: `1,5 kg`, `2 latas` or `3`. */
-export const formatQuantityWithUnit = (thousandths: number, unit: string, language: QuantityLanguage): string =>
+export const formatQuantityWithUnit = (thousandths: number, unit: string, language: Language): string =>
   formatQuantity(thousandths, language) + (unit && ` ${inflectUnit(thousandths, unit)}`)
 
 /** Formats the amount shown next to an item's name. Returns an empty string for a quantity of 1 without a unit. */
-export const formatItemQuantityLabel = (thousandths: number, unit: string, language: QuantityLanguage): string =>
+export const formatItemQuantityLabel = (thousandths: number, unit: string, language: Language): string =>
   thousandths === QUANTITY_SCALE && unit === '' ? '' : formatQuantityWithUnit(thousandths, unit, language)
 
 /**
  * Formats an amount so that `parseThousandthsWithUnitHint` parses it back unchanged, adding a leading zero if it would
  * be ambiguous.
  */
-export function formatRoundTripQuantity(thousandths: number, unit: string, language: QuantityLanguage): string {
+export function formatRoundTripQuantity(thousandths: number, unit: string, language: Language): string {
   const amount = formatQuantityWithUnit(thousandths, unit, language)
   const number = formatQuantity(thousandths, language)
   return parseThousandthsWithUnitHint(number, unit) === thousandths ? amount : `0${amount}`

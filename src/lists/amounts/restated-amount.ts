@@ -3,14 +3,14 @@
  * format is stored, so it must not change. This module also runs in browsers.
  */
 
+import type { Language } from '../../i18n/languages.ts'
 import type { RowAmounts } from './further-amounts.ts'
 import {
   formatQuantityWithUnit,
   inflectUnit,
   isValidQuantity,
   parseQuantityToThousandths,
-  QUANTITY_SCALE,
-  type QuantityLanguage
+  QUANTITY_SCALE
 } from './quantity.ts'
 import { type Amount, addAmounts, areUnitsRelated, convertQuantity } from './units.ts'
 
@@ -25,7 +25,7 @@ export function readRestatedAmount(note: string): Amount | undefined {
 export const removeRestatedAmount = (note: string): string =>
   readRestatedAmount(note) ? note.replace(LINE, '').trim() : note
 
-export function appendRestatedAmount(note: string, amount: Amount | undefined, language: QuantityLanguage): string {
+export function appendRestatedAmount(note: string, amount: Amount | undefined, language: Language): string {
   if (!amount || !isValidQuantity(amount.thousandths)) return note
   return `${note}\n≈ ${formatQuantityWithUnit(amount.thousandths, amount.unit, language)}`.trim()
 }

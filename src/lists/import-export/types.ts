@@ -1,3 +1,4 @@
+import type { Language } from '../../i18n/index.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import type { SubmittedItemFields } from '../items/fields.ts'
 import type { AisleOrder } from '../layout/layout.ts'
@@ -76,6 +77,8 @@ export interface ImportParseOptions extends PlaceNames {
   decimal?: DecimalSeparator
   /** The currency of the target list, or else of the user's locale. It decides between the meanings of `$`. */
   expectedCurrency?: string | undefined
+  /** The user's language, in which the aisles that the file lacks will be guessed. */
+  language?: Language
 }
 
 export interface ParsedFile {

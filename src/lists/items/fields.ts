@@ -73,8 +73,8 @@ interface FieldSpec<V> {
   merge: ItemFieldMergeRule<V> | null
   /** Describes an edit in the history, with `{before}` and `{after}`. Null for the two parts of the amount. */
   historyText: MessageKey | null
-  /** The heading of the field's column in CSV files. */
-  columnTitle: MessageKey
+  /** The field's name in a message about it. Its title in CSV files is in `COLUMN_TITLES`. */
+  shortLabel: MessageKey
 }
 
 function parseJsonQuantity(quantity: unknown): FieldValidationResult<number> {
@@ -98,7 +98,7 @@ export const ITEM_FIELDS = {
     apiExample: 'Laranjas',
     merge: keepExistingOnMerge,
     historyText: 'history.field.type',
-    columnTitle: 'file.column.name'
+    shortLabel: 'file.column.name'
   },
   thousandths: {
     default: QUANTITY_SCALE,
@@ -123,7 +123,7 @@ export const ITEM_FIELDS = {
     fromJson: parseJsonQuantity,
     merge: null,
     historyText: null,
-    columnTitle: 'file.column.quantity'
+    shortLabel: 'file.column.quantity'
   },
   unit: {
     default: '',
@@ -137,7 +137,7 @@ export const ITEM_FIELDS = {
     apiExample: 'kg',
     merge: null,
     historyText: null,
-    columnTitle: 'file.column.unit'
+    shortLabel: 'file.column.unit'
   },
   shop: {
     default: '',
@@ -147,7 +147,7 @@ export const ITEM_FIELDS = {
     apiExample: 'Mercado',
     merge: mergeShops,
     historyText: 'history.field.shop',
-    columnTitle: 'file.column.shop'
+    shortLabel: 'file.column.shop'
   },
   note: {
     default: '',
@@ -160,7 +160,7 @@ export const ITEM_FIELDS = {
     apiExample: 'sem caroço',
     merge: mergeNotes,
     historyText: 'history.field.note',
-    columnTitle: 'file.column.note'
+    shortLabel: 'file.column.note'
   },
   aisle: {
     // Stands for "not chosen". The item then gets the list's correction or a guess: see ../aisles/assign.ts.
@@ -183,7 +183,7 @@ export const ITEM_FIELDS = {
     toJson: getBuiltInAisle,
     merge: mergeAisles,
     historyText: 'history.field.aisle',
-    columnTitle: 'file.column.aisle'
+    shortLabel: 'file.column.aisle'
   },
   price: {
     default: null,
@@ -201,7 +201,7 @@ export const ITEM_FIELDS = {
     toJson: centsToJson,
     merge: null,
     historyText: 'history.field.price',
-    columnTitle: 'file.column.price'
+    shortLabel: 'file.column.price'
   },
   pricePer: {
     default: null,
@@ -229,7 +229,7 @@ export const ITEM_FIELDS = {
     fromJson: parseJsonQuantity,
     merge: null,
     historyText: 'history.field.pricePer',
-    columnTitle: 'file.column.pricePer'
+    shortLabel: 'file.column.pricePer'
   },
   shelfPrice: {
     default: null,
@@ -247,7 +247,7 @@ export const ITEM_FIELDS = {
     toJson: centsToJson,
     merge: null,
     historyText: 'history.field.shelfPrice',
-    columnTitle: 'file.column.shelfPrice'
+    shortLabel: 'file.column.shelfPrice'
   },
   shelfUnit: {
     default: DEFAULT_SHELF_UNIT,
@@ -261,7 +261,7 @@ export const ITEM_FIELDS = {
     apiExample: undefined,
     merge: null,
     historyText: 'history.field.shelfUnit',
-    columnTitle: 'file.column.shelfUnit'
+    shortLabel: 'file.column.shelfUnit'
   }
 } as const satisfies { [K in ItemFieldKey]: FieldSpec<EditableItem[K]> }
 

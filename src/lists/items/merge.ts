@@ -1,8 +1,9 @@
 // Merges whole items: by the rule for what users enter, or by the sum that programs, imports and templates get.
 
+import type { Language } from '../../i18n/languages.ts'
 import { hasMoreCodePointsThan } from '../../shared/text.ts'
 import { toProductKey } from '../aisles/product-key.ts'
-import { isValidQuantity, type QuantityLanguage } from '../amounts/quantity.ts'
+import { isValidQuantity } from '../amounts/quantity.ts'
 import { appendRestatedAmount, removeRestatedAmount, restateAmount } from '../amounts/restated-amount.ts'
 import { type Amount, addAmounts, areUnitsRelated, hasStatedAmount, toCanonicalUnit } from '../amounts/units.ts'
 import type { ItemContent } from '../changes/diff.ts'
@@ -67,7 +68,7 @@ function sumAmounts(existing: ItemContent, added: ItemContent): Amount | undefin
 function mergeBySum(
   { content: existing }: ItemLine,
   { content: added }: ItemLine,
-  language: QuantityLanguage
+  language: Language
 ): MergeResult<ItemContent> | undefined {
   const amount = sumAmounts(existing, added)
   const withoutRestated = (item: ItemContent) => ({ ...item, note: removeRestatedAmount(item.note) })
@@ -95,7 +96,7 @@ function mergeEntered(
 export function mergeRows(
   target: ItemContent,
   source: ItemContent,
-  language: QuantityLanguage = 'en'
+  language: Language = 'en'
 ): ItemContent | undefined {
   if ((target.doneAt === null) !== (source.doneAt === null)) return undefined
   const merged = mergeEntered({ content: target }, { content: { ...source, aisle: target.aisle } }, { language })

@@ -1,5 +1,6 @@
 // The rule for what users enter: one product has one row, whatever its amounts. docs/list.md states it.
 
+import type { Language } from '../../i18n/languages.ts'
 import { hasMoreCodePointsThan } from '../../shared/text.ts'
 import {
   appendFurtherAmounts,
@@ -8,7 +9,7 @@ import {
   removeFurtherAmounts,
   sumByUnitGroup
 } from '../amounts/further-amounts.ts'
-import { isValidQuantity, type QuantityLanguage } from '../amounts/quantity.ts'
+import { isValidQuantity } from '../amounts/quantity.ts'
 import {
   appendRestatedAmount,
   readRestatedAmount,
@@ -27,7 +28,7 @@ import type { MergeLine, MergeResult, MergeRow } from './targets.ts'
 
 export interface OneRowOptions {
   /** Decides the decimal separator of further amounts. */
-  language: QuantityLanguage
+  language: Language
   /** Set if the user has agreed to add to a listed amount. */
   addsUp?: boolean
   findPriceBasis?: PriceBasisFinder

@@ -1,10 +1,11 @@
 /** The words whose singular and plural can be different products. This module also runs in browsers. */
 
+import type { ParserLanguage } from '../../i18n/languages.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { stemWord } from './stems.ts'
 
 /** Each singular, with the language whose lexicon has it in another aisle than its plural. A test compares the two. */
-export const DISTINCT_SINGULARS: ReadonlyMap<string, 'pt' | 'en' | 'es'> = new Map([
+export const DISTINCT_SINGULARS: ReadonlyMap<string, ParserLanguage> = new Map([
   ['pepper', 'en'],
   ['mint', 'en'],
   ['castanha', 'pt'],

@@ -98,24 +98,29 @@ export function resolveCurrency(signOrCode: string, expected: string): string {
   return meanings.includes(expected) ? expected : (meanings[0] as string)
 }
 
-/** The `Intl` locale of each language. Plain `pt` would be that of Brazil. */
-export const LOCALES = { pt: 'pt-PT', en: 'en', es: 'es' } as const
+export interface MoneyFormat {
+  currency: string
+  /** The `Intl` locale of the user's language and region. */
+  moneyLocale: string
+}
 
+const MAX_CACHED_FORMATTERS = 500
 const formatters = new Map<string, Intl.NumberFormat>()
 
-/** Formats cents as money in a language: `12,40 €`, `€12.40`. */
-export function formatMoney(cents: number | bigint, currency: string, language: 'pt' | 'en' | 'es'): string {
+/** Formats cents as money to be read, never to be parsed: `12,40 €`, `R$ 12,40`. */
+export function formatMoney(cents: number | bigint, { currency, moneyLocale }: MoneyFormat): string {
   const decimal = centsToDecimal(cents)
   // A currency without cents, such as the yen, shows decimals only if the amount has any.
   const hasCents = !decimal.endsWith('.00')
-  const key = `${language} ${currency} ${hasCents}`
+  const key = `${moneyLocale} ${currency} ${hasCents}`
   let formatter = formatters.get(key)
   if (!formatter) {
-    formatter = new Intl.NumberFormat(LOCALES[language], {
+    formatter = new Intl.NumberFormat(moneyLocale, {
       style: 'currency',
       currency,
       ...(hasCents && { minimumFractionDigits: 2, maximumFractionDigits: 2 })
     })
+    if (formatters.size >= MAX_CACHED_FORMATTERS) formatters.clear()
     formatters.set(key, formatter)
   }
   // `format` takes a decimal string without converting it to a floating-point number.

@@ -52,7 +52,7 @@ export function listPriceChoices(item: PricedItem, unit: string): PriceChoice[] 
   return [...new Set(choices.map(choice => fitPriceChoice(choice, unit)))]
 }
 
-export function formatPriceChoice(choice: PriceChoice, { language, t }: Omit<PriceFormat, 'currency'>): string {
+export function formatPriceChoice(choice: PriceChoice, { language, t }: Pick<PriceFormat, 'language' | 't'>): string {
   if (isPriceBasis(choice)) return t(`price.js.choice.${choice}`, {})
   const { thousandths, unit } = parseAmount(choice)
   return thousandths === QUANTITY_SCALE && unit
@@ -62,7 +62,7 @@ export function formatPriceChoice(choice: PriceChoice, { language, t }: Omit<Pri
 
 /** Formats an entered price briefly: with its choice only if that names an amount, as in `£8.99 per kg`. */
 export function formatEnteredPrice(cents: number, choice: string, format: PriceFormat): string {
-  const money = formatMoney(cents, format.currency, format.language)
+  const money = formatMoney(cents, format)
   return isPriceChoice(choice) && !isPriceBasis(choice) ? `${money} ${formatPriceChoice(choice, format)}` : money
 }
 

@@ -1,13 +1,11 @@
 /** Prices in the fields of an item's form. This module also runs in browsers. */
 
+import type { Language } from '../../i18n/languages.ts'
 import { formatQuantity } from '../amounts/quantity.ts'
 import type { Amount } from '../amounts/units.ts'
 import type { PricedItem } from './conversion.ts'
 import { applyEnteredPrice, type EnteredPrice } from './entered-price.ts'
-import type { PriceFormat } from './labels.ts'
 import { formatPriceNumber, getPricePer } from './price.ts'
-
-type Language = PriceFormat['language']
 
 /** The name of the radio buttons that hold a `PriceChoice`. */
 export const PRICE_CHOICE_FIELD = 'price_basis'

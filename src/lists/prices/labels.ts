@@ -1,7 +1,8 @@
 /** Prices as shoppers read them. This module runs on the server and in all supported browsers, including the oldest. */
 
+import type { Language } from '../../i18n/languages.ts'
 import { formatQuantity, formatQuantityWithUnit, inflectUnit, QUANTITY_SCALE } from '../amounts/quantity.ts'
-import { formatMoney } from './currency.ts'
+import { formatMoney, type MoneyFormat } from './currency.ts'
 import {
   computeRowTotal,
   DEFAULT_SHELF_UNIT,
@@ -14,9 +15,8 @@ import type { PriceSum } from './sum.ts'
 
 type PriceText = 'each' | 'forCount' | 'sum' | 'own' | 'unpriced' | `choice.${'each' | 'all' | 'unit' | 'amount'}`
 
-export interface PriceFormat {
-  currency: string
-  language: 'pt' | 'en' | 'es'
+export interface PriceFormat extends MoneyFormat {
+  language: Language
   t(key: `price.js.${PriceText}`, params: Record<string, string | number>): string
 }
 
@@ -27,13 +27,10 @@ export const LARGE_UNITS = new Map([
 ])
 
 /** Formats a price with the quantity that it buys: `8,99 €/kg`, `4,50 €/500 g`, `0,35 € cada` or `3 por 2,00 €`. */
-export function formatPriceWithBasis(
-  cents: number,
-  item: PricedAmount,
-  { currency, language, t }: PriceFormat
-): string {
+export function formatPriceWithBasis(cents: number, item: PricedAmount, format: PriceFormat): string {
+  const { language, t } = format
   const { unit } = item
-  const price = formatMoney(cents, currency, language)
+  const price = formatMoney(cents, format)
   const per = getPricePer(item)
   if (per === getDefaultPricePer(unit))
     return unit
@@ -47,7 +44,7 @@ export function formatPriceWithBasis(
 function formatTotalWithPrice(item: PricedAmount, format: PriceFormat): string {
   const cents = computeRowTotal(item)
   if (cents === null || item.price === null) return ''
-  const total = formatMoney(cents, format.currency, format.language)
+  const total = formatMoney(cents, format)
   return getPricePer(item) === item.thousandths ? total : `${total} · ${formatPriceWithBasis(item.price, item, format)}`
 }
 
@@ -59,7 +56,7 @@ export function formatItemPriceLabel(item: PricedAmount & Partial<ShelfPrice>, f
   const { shelfPrice = null, shelfUnit = DEFAULT_SHELF_UNIT } = item
   const total = formatTotalWithPrice(item, format)
   if (shelfPrice === null) return total
-  const shelfLabel = `${formatMoney(shelfPrice, format.currency, format.language)}/${shelfUnit}`
+  const shelfLabel = `${formatMoney(shelfPrice, format)}/${shelfUnit}`
   return total ? `${total} · ${shelfLabel}` : shelfLabel
 }
 
@@ -70,14 +67,14 @@ export const appendUnpricedCount = (text: string, { unpricedCount }: PriceSum, {
 /** Appends what the user pays to the text of a sum, if others have ticked priced items. */
 export function appendOwnPart(text: string, { basket, othersPart }: PriceSum, format: PriceFormat): string {
   if (othersPart === 0n) return text
-  const own = formatMoney(basket > othersPart ? basket - othersPart : 0n, format.currency, format.language)
+  const own = formatMoney(basket > othersPart ? basket - othersPart : 0n, format)
   return format.t('price.js.own', { sum: text, own })
 }
 
 /** Formats the line that sums up a list. Returns an empty string if no item has a price. */
 export function formatPriceSum(sum: PriceSum, format: PriceFormat): string {
   if (sum.pricedCount === 0n) return ''
-  const toMoney = (cents: bigint) => formatMoney(cents, format.currency, format.language)
+  const toMoney = (cents: bigint) => formatMoney(cents, format)
   const text = format.t('price.js.sum', { basket: toMoney(sum.basket), total: toMoney(sum.total) })
   return appendUnpricedCount(appendOwnPart(text, sum, format), sum, format)
 }

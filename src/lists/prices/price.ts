@@ -3,6 +3,7 @@
  * supported browsers, including the oldest.
  */
 
+import { getDecimalSeparator, type Language } from '../../i18n/languages.ts'
 import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
 import { isTextTooLongToClean, stripInvisible } from '../../shared/text.ts'
 import { QUANTITY_SCALE } from '../amounts/quantity.ts'
@@ -69,8 +70,8 @@ export const centsToJson = (cents: number | null): number | null =>
   cents === null ? null : Number(centsToDecimal(cents))
 
 /** Formats cents as a user types them, without a currency: `12,40`. */
-export const formatPriceNumber = (cents: number, language: 'pt' | 'en' | 'es'): string =>
-  language === 'en' ? centsToDecimal(cents) : centsToDecimal(cents).replace('.', ',')
+export const formatPriceNumber = (cents: number, language: Language): string =>
+  centsToDecimal(cents).replace('.', getDecimalSeparator(language))
 
 /**
  * The currencies whose prices `Intl` or shops write without decimals. They are listed, because `Intl`'s data differs

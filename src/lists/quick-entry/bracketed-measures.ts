@@ -1,8 +1,9 @@
 /** Moves the measures that restate or extend an amount out of a name, where they would make it another product. */
 
+import type { Language } from '../../i18n/languages.ts'
 import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { appendFurtherAmounts, sumByUnitGroup } from '../amounts/further-amounts.ts'
-import { formatQuantityWithUnit, isValidQuantity, QUANTITY_SCALE, type QuantityLanguage } from '../amounts/quantity.ts'
+import { formatQuantityWithUnit, isValidQuantity, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { appendRestatedAmount } from '../amounts/restated-amount.ts'
 import { type Amount, convertQuantity } from '../amounts/units.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
@@ -39,7 +40,7 @@ function contradicts(measure: Amount, { thousandths, unit }: Amount): boolean {
 }
 
 /** Turns `milk (240 ml)` into milk with a restated amount, and `flour (plus 2 tbsp)` into flour with a further one. */
-export function moveMeasuresToNote<E extends ParsedLine>(entry: E, written: string, language: QuantityLanguage): E {
+export function moveMeasuresToNote<E extends ParsedLine>(entry: E, written: string, language: Language): E {
   // One spelling of a size keeps equal containers in one row.
   if (!restatesAmount(entry, written)) return { ...entry, name: entry.name.replace(/(\(\d+)(k?g|m?l|oz)\)$/, '$1 $2)') }
   let restated: Amount | undefined
@@ -62,7 +63,7 @@ export function moveMeasuresToNote<E extends ParsedLine>(entry: E, written: stri
 }
 
 /** Like `moveMeasuresToNote`, for an ingredient. There, `400 g tin of tomatoes` is one tin, whose size stays. */
-export function readRecipeMeasures<E extends ParsedLine>(entry: E, written: string, language: QuantityLanguage): E {
+export function readRecipeMeasures<E extends ParsedLine>(entry: E, written: string, language: Language): E {
   const [, product, container = ''] = /^(.+) \((\p{L}+)\)$/u.exec(entry.name) ?? []
   const isOneContainer = isWeightOrVolume(entry.unit) && !written.includes(`(${container})`) && !/s$/i.test(container)
   if (!product || !isOneContainer || !isInContainer({ name: '', unit: container }))

@@ -1,10 +1,8 @@
 /** Parses the escapes and item marks of our Markdown exports, which may be imported or pasted. */
 
-import { aisleTexts as en } from '../../i18n/en/aisles.ts'
-import { aisleTexts as es } from '../../i18n/es/aisles.ts'
-import { aisleTexts as pt } from '../../i18n/pt/aisles.ts'
 import { AISLES } from '../aisles/aisle.ts'
 import { parseQuantityToThousandths } from '../amounts/quantity.ts'
+import { EXPORT_WORDS, EXPORTED_AISLE_NAMES } from './export-words.ts'
 import type { ParsedLine } from './line.ts'
 import type { TextLine } from './text-lines.ts'
 
@@ -17,8 +15,10 @@ export type ItemMarks = Pick<ParsedLine, 'aisle' | 'pricePer'>
 
 /** The names under which our exports write the built-in aisles. */
 export const AISLES_BY_NAME = new Map(
-  [pt, en, es].flatMap(texts => AISLES.map(aisle => [texts[`aisle.${aisle}`], aisle] as const))
+  Object.values(EXPORTED_AISLE_NAMES).flatMap(names => AISLES.map(aisle => [names[aisle], aisle] as const))
 )
+const LIST_MARKS = Object.values(EXPORT_WORDS).map(({ pricesIn, template }) => `${pricesIn} [A-Z]{3}|${template}`)
+const LIST_MARK = new RegExp(`^\\*(?:${LIST_MARKS.join('|')})\\*`, 'm')
 const PRICE_PER_MARK = / — \*\?\/([\d.,]{1,8})\*$/
 const AISLE_MARK = / — \*([^*]{1,40})\*$/
 
@@ -42,5 +42,4 @@ export function parseLineMarks(line: TextLine): TextLine & { marks: ItemMarks } 
 
 /** Returns whether a text with an export's shape is certainly one, as it has a list's mark or an aisle. */
 export const hasExportMarks = (text: string): boolean =>
-  /^\*(?:(?:Preços em|Prices in|Precios en) [A-Z]{3}|Modelo|Template|Plantilla)\*/m.test(text) ||
-  AISLES_BY_NAME.has(/ — \*([^*]{1,40})\*$/m.exec(text)?.[1] ?? '')
+  LIST_MARK.test(text) || AISLES_BY_NAME.has(/ — \*([^*]{1,40})\*$/m.exec(text)?.[1] ?? '')

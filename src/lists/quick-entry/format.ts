@@ -1,3 +1,4 @@
+import { type Language, toParserLanguage } from '../../i18n/languages.ts'
 import { stripInvisible } from '../../shared/text.ts'
 import { formatRoundTripQuantity, inflectUnit, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { FALLBACK_CURRENCY } from '../prices/currency.ts'
@@ -6,6 +7,7 @@ import { pickShopSpelling, splitShopNames, toShopsComparisonKey } from '../shops
 import { mayHaveAmount } from './amount.ts'
 import { looksLikeNumberedLine } from './bullets-and-checkboxes.ts'
 import { parseQuickEntryText } from './entries.ts'
+import { EXPORT_WORDS } from './export-words.ts'
 import { parseHeadingMarks } from './headings.ts'
 import { type ParsedLine, parseItemLine } from './line.ts'
 import type { LineParseOptions } from './line-options.ts'
@@ -22,7 +24,6 @@ export interface ItemToFormatAsText
 }
 
 type LineFields = Omit<ItemToFormatAsText, 'note'>
-type Language = 'pt' | 'en' | 'es'
 
 /** Returns whether a parsed item equals the original, whose unit is compared in its displayed form. */
 const isSameItem = (parsed: LineFields | undefined, item: LineFields, shop: string): boolean =>
@@ -46,8 +47,6 @@ const cleanItem = (item: ItemToFormatAsText): ItemToFormatAsText => ({
   note: clean(item.note)
 })
 
-const EACH = { pt: 'cada', en: 'each', es: 'c/u' }
-
 function formatMoneyAsText(cents: number, { currency }: LineFields, language: Language): string {
   const code = currency || FALLBACK_CURRENCY
   return `${formatPriceNumber(cents, language)} ${code === 'EUR' ? '€' : code}`
@@ -58,7 +57,7 @@ function formatPriceBasis(item: LineFields, language: Language, statesEach: bool
   const { pricePer = null, thousandths, unit } = item
   const per = getPricePer({ pricePer, unit })
   if (per === (isMeasureUnit(unit) ? thousandths : QUANTITY_SCALE))
-    return statesEach && per !== thousandths ? ` ${EACH[language]}` : ''
+    return statesEach && per !== thousandths ? ` ${EXPORT_WORDS[toParserLanguage(language)].each}` : ''
   if (pricePer === null && (unit === 'g' || unit === 'ml')) return unit === 'g' ? '/kg' : '/l'
   // A bare number is in the item's own unit, whatever that is.
   const basis = formatRoundTripQuantity(per, isWeightOrVolume(unit) && /^[a-z]+$/.test(unit) ? unit : '', language)

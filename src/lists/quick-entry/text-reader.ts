@@ -1,8 +1,8 @@
 /** Reads the decoded lines of a typed or imported text: classifies them, and reads each item below its headings. */
 
+import type { Language } from '../../i18n/languages.ts'
 import type { FieldValidationResult } from '../../shared/field-error.ts'
 import { foldCaseAndAccents, hasVisibleCharacters } from '../../shared/text.ts'
-import type { QuantityLanguage } from '../amounts/quantity.ts'
 import { moveMeasuresToNote, readRecipeMeasures } from './bracketed-measures.ts'
 import { areLinesNumbered, stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
 import { createHeadingTracker, type TrackedHeading } from './heading-tracker.ts'
@@ -32,7 +32,7 @@ import { isDivisible } from './units.ts'
 export type TextReadOptions = PlaceNames &
   Pick<LineParseOptions, 'readsPrices' | 'expectedCurrency'> & {
     /** Decides the decimal separator of the amounts that go into notes. */
-    language?: QuantityLanguage
+    language?: Language
   }
 
 /** `label` is the unknown heading above the item, which is also the last line of its note. */

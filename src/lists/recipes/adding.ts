@@ -1,8 +1,8 @@
 // What the previews with and without scripts share. This module also runs in browsers.
 
+import type { Language } from '../../i18n/languages.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import { formatAmounts, listAmounts } from '../amounts/further-amounts.ts'
-import type { QuantityLanguage } from '../amounts/quantity.ts'
 import type { MergeableItem } from '../merging/field-rules.ts'
 import { hasAmount } from '../merging/one-row.ts'
 import type { MergeLine, MergeTarget } from '../merging/targets.ts'
@@ -25,7 +25,7 @@ export function describeSum(
   line: MergeLine,
   { row, isDuplicate }: MergeTarget<MergeableItem, MergeableItem>,
   targets: readonly MergeTarget<MergeableItem, MergeableItem>[],
-  language: QuantityLanguage
+  language: Language
 ): FieldError | undefined {
   const isListed = row.item?.doneAt === null
   const isShared = targets.filter(other => other.row === row).length > 1

@@ -1,8 +1,9 @@
 // Reads a recipe's ingredients as items, and turns the items of a pasted recipe into its ingredients. This module also
 // runs in browsers.
 
+import type { Language } from '../../i18n/languages.ts'
 import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import { QUANTITY_SCALE, type QuantityLanguage } from '../amounts/quantity.ts'
+import { QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { readRecipeMeasures } from '../quick-entry/bracketed-measures.ts'
 import { ONLY_LIST_MARKERS_REGEX } from '../quick-entry/bullets-and-checkboxes.ts'
 import { formatItemAsQuickEntry } from '../quick-entry/format.ts'
@@ -47,17 +48,13 @@ function toLiteralItem(line: string): ParsedQuickEntryItem {
 }
 
 /** Takes the sizes and measures out of an item's name. A quoted name has no `written` text, and stays. */
-export function readAsIngredient<E extends ParsedLine>(entry: E, written: string, language: QuantityLanguage): E {
+export function readAsIngredient<E extends ParsedLine>(entry: E, written: string, language: Language): E {
   const isMeasured = written !== '' && entry.explicit.quantity && entry.price === undefined
   return isMeasured ? readRecipeMeasures(moveSizeToNote(entry), written, language) : entry
 }
 
 /** Reads one item from each line. `firstLine` is the number that the first ingredient gets. */
-export function readIngredients(
-  ingredients: readonly string[],
-  language: QuantityLanguage,
-  firstLine = 0
-): IngredientReading {
+export function readIngredients(ingredients: readonly string[], language: Language, firstLine = 0): IngredientReading {
   const reading: IngredientReading = { entries: [], texts: [], doubts: [], asides: [] }
   for (const [index, written] of ingredients.entries()) {
     const line = firstLine + index
@@ -74,7 +71,7 @@ export function readIngredients(
 }
 
 /** Returns a line that is read as this item: what the user wrote, unless that needs its neighbours or has several. */
-function toIngredient(entry: ParsedLine, written: string[], language: QuantityLanguage): string {
+function toIngredient(entry: ParsedLine, written: string[], language: Language): string {
   const plain = formatItemAsQuickEntry({ ...entry, done: false }, language)
   const readsBack = (line: string) => {
     const [item] = readIngredients([line], language).entries
@@ -88,7 +85,7 @@ export function toRecipe(
   text: string,
   { entries, texts }: Pick<TextReading, 'entries' | 'texts'>,
   range: TextRecipe,
-  language: QuantityLanguage
+  language: Language
 ): Recipe {
   const { lines } = decodeTextLines(text)
   const ingredients = entries.flatMap((entry, index) => {

@@ -1,14 +1,9 @@
 /** Multiplies the amounts of an ingredient. This module also runs in browsers. */
 
+import type { Language } from '../../i18n/languages.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { appendFurtherAmounts, readFurtherAmounts, removeFurtherAmounts } from '../amounts/further-amounts.ts'
-import {
-  formatRoundTripQuantity,
-  inflectUnit,
-  MAX_QUANTITY,
-  QUANTITY_SCALE,
-  type QuantityLanguage
-} from '../amounts/quantity.ts'
+import { formatRoundTripQuantity, inflectUnit, MAX_QUANTITY, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { appendRestatedAmount, removeRestatedAmount, restateAmount } from '../amounts/restated-amount.ts'
 import type { Amount } from '../amounts/units.ts'
 import { parseMeasure } from '../quick-entry/bracketed-measures.ts'
@@ -34,7 +29,7 @@ export function scaleAmount({ thousandths, unit }: Amount, factor: number): Amou
   return { thousandths: Math.max(1, Math.round(exact / step)) * step, unit }
 }
 
-export const formatAmount = ({ thousandths, unit }: Amount, language: QuantityLanguage): string =>
+export const formatAmount = ({ thousandths, unit }: Amount, language: Language): string =>
   formatRoundTripQuantity(thousandths, unit, language)
 
 const AMOUNT = `${NUMBER}(?:${RANGE_WORD}${NUMBER})?`
@@ -43,7 +38,7 @@ const MEASURE = new RegExp(createLatinRegex(`(\\d+ ?[x×] ?)?${AMOUNT} ?(?:fl\\.
 const FRUIT_COUNT = createLatinRegex(`^(\\D+ (?:of|from|de) )(${AMOUNT})(?= )`)
 
 /** Scales the measures in a text: `water (240 ml)`, but not `tomatoes (two 14 oz cans)`. */
-export function scaleMeasures(text: string, factor: number, language: QuantityLanguage): string {
+export function scaleMeasures(text: string, factor: number, language: Language): string {
   return text.replace(MEASURE, (written, times: string | undefined, next: string) => {
     const isSize = times || isContainer(next, true) || /^(?:each|cada)$/.test(next)
     const measure = isSize ? undefined : parseMeasure(written)
@@ -52,7 +47,7 @@ export function scaleMeasures(text: string, factor: number, language: QuantityLa
 }
 
 /** Scales the count in `juice of 2 limes`, which the reader leaves in the name. */
-export function scaleFruitCount(text: string, factor: number, language: QuantityLanguage): string {
+export function scaleFruitCount(text: string, factor: number, language: Language): string {
   return text.replace(FRUIT_COUNT, (whole, start: string, written: string) => {
     const count = parseMeasure(written)
     const words = foldCaseAndAccents(start).split(' ')
@@ -62,7 +57,7 @@ export function scaleFruitCount(text: string, factor: number, language: Quantity
 }
 
 /** Returns an ingredient for other servings. One without an amount stays as it is. */
-export function scaleIngredient<E extends ParsedLine>(entry: E, factor: number, language: QuantityLanguage): E {
+export function scaleIngredient<E extends ParsedLine>(entry: E, factor: number, language: Language): E {
   if (factor === 1) return entry
   if (!entry.explicit.quantity) return { ...entry, name: scaleFruitCount(entry.name, factor, language) }
   const amount = scaleAmount(entry, factor)

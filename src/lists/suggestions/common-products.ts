@@ -1,10 +1,19 @@
 // The products in resources/common-products/, and an estimate of how commonly any product is bought.
 
-import { type Language, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
-import { readPackageText } from '../../shared/release.ts'
+import { readdirSync } from 'node:fs'
+import {
+  cacheByLanguage,
+  isParserLanguage,
+  type Language,
+  listFallbackLanguages,
+  PARSER_LANGUAGES
+} from '../../i18n/languages.ts'
+import { readPackageText, resolveFromPackageRoot } from '../../shared/release.ts'
 import { AISLES, type Aisle } from '../aisles/aisle.ts'
+import { getGrammar } from '../aisles/grammar.ts'
 import { guessAisle } from '../aisles/guess.ts'
 import { listProductNames } from '../aisles/lexicon.ts'
+import { listLexiconLanguages, toSectionLines } from '../aisles/lexicon-files.ts'
 import { stemItemName } from '../names/stems.ts'
 
 type Section = Aisle | 'staples'
@@ -18,62 +27,68 @@ const VARIETY_DISTANCE = 1.5
 /** The rank whose commonness is a half. */
 const HALF_RANK = 6
 
-function readSections(language: Language): Map<string, string[]> {
-  const text = readPackageText(`resources/common-products/${language}.txt`)
-  const sections = new Map<string, string[]>()
-  for (const section of text.split('[').slice(1)) {
-    const [heading = '', ...names] = section.trim().split('\n')
-    sections.set(heading.replace(']', ''), names)
-  }
-  return sections
-}
+const FOLDER = 'resources/common-products'
 
-/** Read at start-up, like the lexicon. */
-const SECTIONS: Record<Language, Map<string, string[]>> = {
-  pt: readSections('pt'),
-  en: readSections('en'),
-  es: readSections('es')
-}
+/** The lines of each language that has a file. They are read at start-up, like the translations. */
+const LINES_BY_LANGUAGE = new Map(
+  readdirSync(resolveFromPackageRoot(FOLDER))
+    .flatMap(name => /^(\w.*)\.txt$/.exec(name)?.[1] ?? [])
+    .map(language => [language, toSectionLines<Section>(readPackageText(`${FOLDER}/${language}.txt`))])
+)
 
+export const COMMON_PRODUCT_LANGUAGES: readonly Language[] = [...LINES_BY_LANGUAGE.keys()]
+
+const findNearestLanguage = (language: Language): Language =>
+  listFallbackLanguages(language).find(other => LINES_BY_LANGUAGE.has(other)) ?? 'en'
+
+/** Returns a section of the language's file, or else of the file that it falls back to. */
 export const listCommonProducts = (language: Language, section: Section): readonly string[] =>
-  SECTIONS[language].get(section) ?? []
+  (LINES_BY_LANGUAGE.get(findNearestLanguage(language)) ?? []).flatMap(([other, name]) =>
+    other === section ? name : []
+  )
 
-let lexiconRanks: Map<string, number> | undefined
-
-/** Maps the stems of the lexicon's most common names to their best rank in any language. */
-function buildLexiconRanks(): Map<string, number> {
+/** Maps the stems of a lexicon's most common names to their best rank. */
+const getLexiconRanks = cacheByLanguage(language => {
   const ranks = new Map<string, number>()
-  for (const language of SUPPORTED_LANGUAGES) {
-    for (const aisle of AISLES) {
-      for (const [index, name] of listProductNames(language, aisle).slice(0, RANKED_NAMES_PER_AISLE).entries()) {
-        const stem = stemItemName(name)
-        ranks.set(stem, Math.min(FIRST_LEXICON_RANK + index, ranks.get(stem) ?? Number.POSITIVE_INFINITY))
-      }
+  for (const aisle of AISLES) {
+    for (const [index, name] of listProductNames(language, aisle).slice(0, RANKED_NAMES_PER_AISLE).entries()) {
+      const stem = stemItemName(name)
+      ranks.set(stem, Math.min(FIRST_LEXICON_RANK + index, ranks.get(stem) ?? Number.POSITIVE_INFINITY))
     }
   }
   return ranks
+})
+
+/** Returns the staples that count for a user: those of a further language, and then those of the parser languages. */
+const getStaples = cacheByLanguage(userLanguage => {
+  const own = findNearestLanguage(userLanguage)
+  return [...(isParserLanguage(own) ? [] : [own]), ...PARSER_LANGUAGES].flatMap(language =>
+    listCommonProducts(language, 'staples').map((name, rank) => ({ language, name, rank, stem: stemItemName(name) }))
+  )
+})
+
+/** Whether a name has a staple as its head noun. */
+function hasHead(stem: string, staple: { stem: string; language: Language }): boolean {
+  const { isHeadLast, hasCompounds } = getGrammar(listLexiconLanguages(staple.language)[0])
+  return isHeadLast ? stem.endsWith(hasCompounds ? staple.stem : ` ${staple.stem}`) : stem.startsWith(`${staple.stem} `)
 }
 
-const STAPLES = SUPPORTED_LANGUAGES.flatMap(language =>
-  listCommonProducts(language, 'staples').map((name, rank) => ({ language, name, rank, stem: stemItemName(name) }))
-)
-
-function findStapleRank(name: string, stem: string): number | undefined {
-  const exact = STAPLES.find(staple => staple.stem === stem)
+function findStapleRank(name: string, stem: string, language: Language): number | undefined {
+  const staples = getStaples(language)
+  const exact = staples.find(staple => staple.stem === stem)
   if (exact) return exact.rank
-  // The head noun comes last in English. Coconut milk has one of a staple, but is in another aisle.
-  const general = STAPLES.find(
-    staple =>
-      (staple.language === 'en' ? stem.endsWith(` ${staple.stem}`) : stem.startsWith(`${staple.stem} `)) &&
-      guessAisle(name, staple.language) === guessAisle(staple.name, staple.language)
+  // Coconut milk has the head noun of a staple, but is in another aisle.
+  const general = staples.find(
+    staple => hasHead(stem, staple) && guessAisle(name, staple.language) === guessAisle(staple.name, staple.language)
   )
   return general && general.rank + VARIETY_DISTANCE
 }
 
-/** Estimates how commonly households buy a product, in any language: from 1 for milk to 0 for an unknown name. */
-export function estimateCommonness(name: string): number {
-  lexiconRanks ??= buildLexiconRanks()
+/** Estimates how commonly households buy a product: from 1 for milk to 0 for a name that the user's lexicons lack. */
+export function estimateCommonness(name: string, language: Language): number {
   const stem = stemItemName(name)
-  const rank = findStapleRank(name, stem) ?? lexiconRanks.get(stem)
-  return rank === undefined ? 0 : HALF_RANK / (HALF_RANK + rank)
+  const rank =
+    findStapleRank(name, stem, language) ??
+    Math.min(...listLexiconLanguages(language).flatMap(other => getLexiconRanks(other).get(stem) ?? []))
+  return HALF_RANK / (HALF_RANK + rank)
 }

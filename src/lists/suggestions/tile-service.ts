@@ -151,7 +151,7 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
             )
 
       const browse = async () => {
-        const regulars = await withAisles(db, view, rankRegulars(await findRegulars()), language)
+        const regulars = await withAisles(db, view, rankRegulars(await findRegulars(), language), language)
         const usedHere = [...regulars.filter(({ isFromThisList }) => isFromThisList), ...itemsBefore]
         return { regulars, sections: arrangeTiles(regulars, list.isFirst || isMostlyFood(usedHere), language) }
       }

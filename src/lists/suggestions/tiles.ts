@@ -37,10 +37,10 @@ export interface TileSection {
 }
 
 /** Returns the regulars to show, best first. How common a product is decides among those that were bought about as often. */
-export function rankRegulars(regulars: readonly Regular[]): Regular[] {
+export function rankRegulars(regulars: readonly Regular[], language: Language): Regular[] {
   const ranked = regulars.map(regular => ({
     ...regular,
-    score: regular.score * (1 + COMMONNESS_WEIGHT * estimateCommonness(regular.name))
+    score: regular.score * (1 + COMMONNESS_WEIGHT * estimateCommonness(regular.name, language))
   }))
   ranked.sort(
     (a, b) => Number(b.isFromThisList) - Number(a.isFromThisList) || b.score - a.score || a.name.localeCompare(b.name)

@@ -1,4 +1,5 @@
 import { formatList, getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
+import { fromStoredLanguage } from '../../i18n/stored-language.ts'
 import { formatAuthorName } from '../../lists/history/authors.ts'
 import { listBasePath } from '../../lists/ids.ts'
 import { formatListName } from '../../lists/list-name.ts'
@@ -48,13 +49,14 @@ export async function composePayload(
   store: PushStore,
   db: Db,
   message: PushMessageRow,
-  { language, origin, createdAt }: Pick<SubscriptionRow, 'language' | 'origin' | 'createdAt'>
+  { origin, createdAt, ...stored }: Pick<SubscriptionRow, 'language' | 'languageTag' | 'origin' | 'createdAt'>
 ): Promise<PushPayload | undefined> {
   const { accountId, listId, senderId } = message
   const list = await store.pushQueue.findList(db, listId)
   if (!list || !(await store.members.findAccess(db, listId, accountId))) return undefined
   if (await store.pushSubscriptions.isMuted(db, { accountId, listId })) return undefined
 
+  const language = fromStoredLanguage(stored)
   const t = getTranslatorForLanguage(language)
   let body: string | undefined
   if (message.kind === 'additions') {

@@ -31,6 +31,7 @@ async function buildNextRelease(t: TestCleanupScope): Promise<string> {
     'package.json',
     'tsconfig.json',
     'static',
+    'locales',
     'web',
     'src'
   ]) {

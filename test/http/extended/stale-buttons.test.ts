@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { enCatalogue } from '../../../src/i18n/en/index.ts'
+import { getMessages } from '../../../src/i18n/translator.ts'
 import { ITEM_FIELD_KEYS } from '../../../src/lists/items/fields.ts'
 import {
   type ButtonClient,
@@ -191,7 +191,11 @@ async function checkButton(list: ButtonList, key: ConfirmationButtonKey, edit: E
 
 test('the table of outdated buttons has every button and every field of an item', () => {
   // The one other key that a button may have is `recipe.get`, which changes no item.
-  const keys = [...Object.keys(enCatalogue).filter(key => key.startsWith('offer.')), 'list.anywhere', 'undo.button']
+  const keys = [
+    ...[...getMessages('en').keys()].filter(key => key.startsWith('offer.')),
+    'list.anywhere',
+    'undo.button'
+  ]
   assert.deepEqual(CONFIRMATION_BUTTON_KEYS.toSorted(), keys.sort())
   assert.deepEqual(
     ITEM_FIELD_KEYS.filter(key => !(key in EDITS)),

@@ -74,6 +74,7 @@ forEachEngine('mail rate limit', engine => {
       accountId: 1,
       kind: 'password',
       language: 'pt',
+      languageTag: null,
       address: 'eva@example.org',
       queuedAt: 1,
       dueAt: 0,

@@ -1,21 +1,23 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
+import { PARSER_LANGUAGES } from '../../../src/i18n/languages.ts'
+import { toStoredLanguage } from '../../../src/i18n/stored-language.ts'
 import { renderMail } from '../../../src/mail/templates.ts'
 import type { MailKind } from '../../../src/store/tables.ts'
 
 const SITE = 'https://lista.example'
+const LANGUAGES = [...PARSER_LANGUAGES, 'de']
 const KINDS: MailKind[] = ['reset', 'password', 'email', 'formerEmail']
-const mail = (kind: MailKind, language = SUPPORTED_LANGUAGES[0] ?? 'pt') => ({
+const mail = (kind: MailKind, language = 'pt') => ({
   kind,
-  language,
+  ...toStoredLanguage(language),
   accountId: 7,
   queuedAt: 0
 })
 
 test('every mail has the same content in text and HTML, and its own subject in each language', () => {
   const subjects = new Set<string>()
-  for (const language of SUPPORTED_LANGUAGES) {
+  for (const language of LANGUAGES) {
     for (const kind of KINDS) {
       const link = kind === 'formerEmail' ? undefined : `${SITE}/there`
       const { subject, text, html } = renderMail(mail(kind, language), { name: 'Ana', site: SITE, link })
@@ -25,7 +27,7 @@ test('every mail has the same content in text and HTML, and its own subject in e
       assert.ok(!/[{}]/.test(text), text)
     }
   }
-  assert.equal(subjects.size, SUPPORTED_LANGUAGES.length * KINDS.length)
+  assert.equal(subjects.size, LANGUAGES.length * KINDS.length)
 })
 
 test("a recipient's name is HTML-escaped, and omitted if it could become a link", () => {

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { ACCURACY_TARGETS, scoreGuesses } from '../../../bench/aisle-accuracy.ts'
-import { type Language, SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
+import { ACCURACY_TARGETS, MEASURED_LANGUAGES, scoreGuesses } from '../../../bench/aisle-accuracy.ts'
+import type { Language } from '../../../src/i18n/index.ts'
+import { PARSER_LANGUAGES } from '../../../src/i18n/languages.ts'
 import type { Aisle } from '../../../src/lists/aisles/aisle.ts'
 import { guessAisle } from '../../../src/lists/aisles/guess.ts'
 
@@ -58,7 +59,7 @@ const RULES: Record<string, Examples> = {
 describe('guessing an aisle', () => {
   for (const [rule, examples] of Object.entries(RULES)) {
     test(rule, () => {
-      for (const language of SUPPORTED_LANGUAGES) {
+      for (const language of PARSER_LANGUAGES) {
         const expected = examples[language] ?? {}
         const guesses = Object.keys(expected).map(name => [name, guessAisle(name, language)])
         assert.deepEqual(Object.fromEntries(guesses), expected)
@@ -67,7 +68,7 @@ describe('guessing an aisle', () => {
   }
 
   test('meets its targets on the held-out names', () => {
-    for (const language of SUPPORTED_LANGUAGES) {
+    for (const language of MEASURED_LANGUAGES) {
       for (const kind of ['list', 'products'] as const) {
         const { right, wrong } = scoreGuesses('held-out', language, kind)
         const target = ACCURACY_TARGETS[kind]

@@ -1,11 +1,18 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { MIN_WEEKLY_ICON_COVERAGE, readWeeklyList, scoreIcons } from '../../../bench/aisle-accuracy.ts'
-import { type Language, SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
+import {
+  MEASURED_LANGUAGES,
+  MIN_WEEKLY_ICON_COVERAGE,
+  readWeeklyList,
+  scoreIcons
+} from '../../../bench/aisle-accuracy.ts'
+import type { Language } from '../../../src/i18n/index.ts'
+import { PARSER_LANGUAGES } from '../../../src/i18n/languages.ts'
 import { AISLES } from '../../../src/lists/aisles/aisle.ts'
 import { guessAisle } from '../../../src/lists/aisles/guess.ts'
 import { findProductIcon } from '../../../src/lists/aisles/icons.ts'
-import { listProductNames, readLexiconFiles, toSectionLines } from '../../../src/lists/aisles/lexicon.ts'
+import { listProductNames } from '../../../src/lists/aisles/lexicon.ts'
+import { LEXICON_LANGUAGES, readLexiconFiles, toSectionLines } from '../../../src/lists/aisles/lexicon-files.ts'
 
 const findIcon = (name: string, writer: Language, viewer = writer): string | undefined =>
   findProductIcon({ name, aisle: guessAisle(name, writer) }, viewer)
@@ -78,7 +85,7 @@ const RULES: Record<string, Examples> = {
 describe("a product's icon", () => {
   for (const [rule, examples] of Object.entries(RULES)) {
     test(rule, () => {
-      for (const language of SUPPORTED_LANGUAGES) {
+      for (const language of PARSER_LANGUAGES) {
         for (const [name, icon] of Object.entries(examples[language] ?? {}))
           assert.equal(findIcon(name, language), icon, name)
       }
@@ -86,7 +93,7 @@ describe("a product's icon", () => {
   }
 
   test('is found for a viewer who reads another language', () => {
-    for (const viewer of SUPPORTED_LANGUAGES) {
+    for (const viewer of PARSER_LANGUAGES) {
       assert.equal(findIcon('cenouras', 'pt', viewer), '🥕')
       assert.equal(findIcon('apple juice', 'en', viewer), '🧃')
       assert.equal(findIcon('huevos', 'es', viewer), '🥚')
@@ -94,7 +101,7 @@ describe("a product's icon", () => {
   })
 
   test('follows the aisle where a word differs between languages', () => {
-    for (const viewer of SUPPORTED_LANGUAGES) {
+    for (const viewer of PARSER_LANGUAGES) {
       assert.equal(findIcon('salsa', 'pt', viewer), '🌿')
       assert.equal(findIcon('salsa', 'es', viewer), NONE)
       assert.equal(findIcon('pan', 'es', viewer), '🍞')
@@ -118,7 +125,7 @@ const EMOJI = /^(\p{Emoji_Presentation}|(?!\p{Emoji_Presentation})\p{Emoji}\ufe0
 const NEWER_EMOJI =
   /[\u{1f6d6}-\u{1f6df}\u{1f6fb}\u{1f6fc}\u{1f7f0}\u{1f90c}\u{1f972}\u{1f977}-\u{1f979}\u{1f9a3}\u{1f9a4}\u{1f9ab}-\u{1f9ad}\u{1f9cb}\u{1f9cc}\u{1fa74}-\u{1fa77}\u{1fa7b}-\u{1fa7f}\u{1fa83}-\u{1fa8f}\u{1fa96}-\u{1faff}]/u
 
-for (const language of SUPPORTED_LANGUAGES) {
+for (const language of LEXICON_LANGUAGES) {
   describe(`the icons (${language})`, () => {
     const files = readLexiconFiles(language)
     const lines = toSectionLines(files.icons)
@@ -145,10 +152,12 @@ for (const language of SUPPORTED_LANGUAGES) {
         []
       )
     })
-
-    test('cover six in ten items of a weekly list', () => {
-      const { coverage } = scoreIcons(readWeeklyList(language), language)
-      assert.ok(coverage >= MIN_WEEKLY_ICON_COVERAGE, `${coverage} %`)
-    })
   })
 }
+
+test('the icons cover six in ten items of a weekly list', () => {
+  for (const language of MEASURED_LANGUAGES) {
+    const { coverage } = scoreIcons(readWeeklyList(language), language)
+    assert.ok(coverage >= MIN_WEEKLY_ICON_COVERAGE, `${language}: ${coverage} %`)
+  }
+})

@@ -1,16 +1,18 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
+import { isParserLanguage } from '../../../src/i18n/languages.ts'
 import { AISLES } from '../../../src/lists/aisles/aisle.ts'
 import { completeProductName } from '../../../src/lists/aisles/completions.ts'
+import { GRAMMAR_SECTIONS } from '../../../src/lists/aisles/grammar.ts'
 import { guessAisle } from '../../../src/lists/aisles/guess.ts'
-import { getLexicon, listProductNames, readLexiconFiles } from '../../../src/lists/aisles/lexicon.ts'
+import { getLexicon, listProductNames } from '../../../src/lists/aisles/lexicon.ts'
+import { LEXICON_LANGUAGES, readLexiconFiles } from '../../../src/lists/aisles/lexicon-files.ts'
 import { DISTINCT_SINGULARS } from '../../../src/lists/names/distinct-forms.ts'
 import { foldItemName } from '../../../src/lists/names/fold.ts'
 import { listNameForms } from '../../../src/lists/names/forms.ts'
 import { stemItemName } from '../../../src/lists/names/stems.ts'
 
-for (const language of SUPPORTED_LANGUAGES) {
+for (const language of LEXICON_LANGUAGES) {
   describe(`the lexicon (${language})`, () => {
     test('gives each of its names the aisle whose file lists it', () => {
       const misplaced = AISLES.flatMap(aisle =>
@@ -21,16 +23,19 @@ for (const language of SUPPORTED_LANGUAGES) {
       assert.deepEqual(misplaced, [])
     })
 
-    test('tells singular and plural apart for exactly the words in DISTINCT_SINGULARS', () => {
-      const found = [...getLexicon(language).entries].flatMap(([key, { spellings }]) => (spellings ? key : []))
-      const listed = [...DISTINCT_SINGULARS].flatMap(([word, source]) => (source === language ? word : []))
-      assert.deepEqual(found.sort(), listed.map(stemItemName).sort())
-    })
+    // Only the parser languages take part in the keys that are stored.
+    if (isParserLanguage(language))
+      test('tells singular and plural apart for exactly the words in DISTINCT_SINGULARS', () => {
+        const found = [...getLexicon(language).entries].flatMap(([key, { spellings }]) => (spellings ? key : []))
+        const listed = [...DISTINCT_SINGULARS].flatMap(([word, source]) => (source === language ? word : []))
+        assert.deepEqual(found.sort(), listed.map(stemItemName).sort())
+      })
 
     test('has only known sections', () => {
-      const { brands, modifiers } = readLexiconFiles(language)
+      const { brands, modifiers, grammar } = readLexiconFiles(language)
       const findUnknown = (text: string, known: readonly string[]) =>
         text.split('\n').filter(line => line.startsWith('[') && !known.includes(line.slice(1, -1)))
+      assert.deepEqual(findUnknown(grammar, GRAMMAR_SECTIONS), [])
       assert.deepEqual(findUnknown(brands, AISLES), [])
       assert.deepEqual(findUnknown(modifiers, ['frozen', 'preserved', 'dried', 'pets', 'baby']), [])
     })

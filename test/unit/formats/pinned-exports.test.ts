@@ -4,7 +4,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
-import { type Language, SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
+import type { Language } from '../../../src/i18n/index.ts'
+import { PARSER_LANGUAGES } from '../../../src/i18n/languages.ts'
 import { parsePastedText } from '../../../src/lists/import-export/parsers/pasted-text.ts'
 import type { ImportExportItem, ListData } from '../../../src/lists/import-export/types.ts'
 import { EXPORT_FORMATS, type ExportFormat } from '../../../src/lists/import-export/writers/write.ts'
@@ -58,7 +59,7 @@ function testExport(fileName: string, ...[list, format, language]: Parameters<ty
 
 describe('the stored exports', () => {
   for (const format of [...EXPORT_FORMATS, 'txt'] as const) {
-    for (const language of format === 'json' ? (['en'] as const) : SUPPORTED_LANGUAGES)
+    for (const language of format === 'json' ? (['en'] as const) : PARSER_LANGUAGES)
       testExport(`list.${language}.${format}`, PINNED_LIST, format, language)
   }
   for (const format of ['md', 'txt'] as const) testExport(`plain.en.${format}`, PLAIN_LIST, format, 'en')

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
+import { COLUMN_TITLES } from '../../../src/lists/import-export/column-titles.ts'
 import { formatImportedItemsForTest, formatImportRemarksForTest, parseImportFileOrFail } from './parse-helpers.ts'
 
 const rows = (...lines: string[]) => lines.join('\r\n')
@@ -135,8 +135,8 @@ describe('spreadsheet import', () => {
   })
 
   test('recognises the column names of our export in every language', () => {
-    for (const t of SUPPORTED_LANGUAGES.map(getTranslatorForLanguage)) {
-      const names = (['name', 'shop', 'list', 'done'] as const).map(column => t(`file.column.${column}`))
+    for (const titles of Object.values(COLUMN_TITLES)) {
+      const names = (['name', 'shop', 'list', 'done'] as const).map(column => titles[column])
       assert.deepEqual(formatImportedItemsForTest(parseImportFileOrFail(`${names.join(';')}\nSal;Lidl;Casa;x`)), [
         'Casa: 1 Sal @Lidl ✓'
       ])

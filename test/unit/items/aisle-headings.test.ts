@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
+import { PARSER_LANGUAGES } from '../../../src/i18n/languages.ts'
 import { AISLES } from '../../../src/lists/aisles/aisle.ts'
 import { findAisleByHeading, findAislesByHeading } from '../../../src/lists/aisles/headings.ts'
 import { formatAisle } from '../../../src/lists/aisles/labels.ts'
 
 test('each aisle’s key, and its label in every language, names that aisle alone', () => {
   for (const aisle of AISLES) {
-    for (const label of [aisle, ...SUPPORTED_LANGUAGES.map(language => formatAisle(aisle, language))])
+    for (const label of [aisle, ...PARSER_LANGUAGES.map(language => formatAisle(aisle, language))])
       assert.deepEqual(findAislesByHeading(label), [aisle], label)
   }
 })

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { formatRecipeAsText } from '../../../src/features/items/recipes/legacy-text.ts'
 import { removeOwnNotations } from '../../../src/features/items/recipes/open-link.ts'
-import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
+import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
 import { parsePastedText } from '../../../src/lists/import-export/parsers/pasted-text.ts'
 import { dropSharedTitle, findRecipeLink } from '../../../src/shared/share-target.ts'
 
@@ -16,12 +16,7 @@ function readItems(text: string): string[] {
 }
 
 const readIngredients = (...ingredients: string[]) =>
-  readItems(
-    formatRecipeAsText(
-      { title: 'Stew', servings: 4, ingredients: ingredients.map(removeOwnNotations) },
-      getTranslatorForLanguage('en')
-    )
-  )
+  readItems(formatRecipeAsText({ title: 'Stew', servings: 4, ingredients: ingredients.map(removeOwnNotations) }, 'en'))
 
 describe('a recipe from a page, as text', () => {
   test('never makes its title or its servings an item, a note or an aisle', () => {
@@ -29,7 +24,7 @@ describe('a recipe from a page, as text', () => {
       for (const title of ['', 'Pão', 'Molho', 'Sobremesas', '3 leches', 'Rice, peas; 5 € @home', 'Preparação']) {
         for (const servings of [4, null]) {
           const recipe = { title, servings, ingredients: ['2 ovos', 'sal'] }
-          const text = formatRecipeAsText(recipe, getTranslatorForLanguage(language))
+          const text = formatRecipeAsText(recipe, language)
           assert.deepEqual(readItems(text), ['2|ovos', '1|sal'], text)
           const parsed = parsePastedText(text)
           assert.equal(parsed.ok && (parsed.recipes?.[0]?.servings?.count ?? null), servings)

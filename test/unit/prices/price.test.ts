@@ -113,10 +113,13 @@ describe('a currency', () => {
   })
 
   test('is formatted in the user’s language, without losing digits', () => {
-    assert.equal(formatMoney(1240, 'EUR', 'pt'), '12,40\u00a0€')
-    assert.equal(formatMoney(1200, 'USD', 'en'), '$12.00')
-    assert.equal(formatMoney(50_000, 'JPY', 'en'), '¥500')
-    assert.equal(formatMoney(50_050, 'JPY', 'en'), '¥500.50')
-    assert.equal(formatMoney(9_999_000_000_000_000_001n, 'GBP', 'en'), '£99,990,000,000,000,000.01')
+    assert.equal(formatMoney(1240, { currency: 'EUR', moneyLocale: 'pt-PT' }), '12,40\u00a0€')
+    assert.equal(formatMoney(1200, { currency: 'USD', moneyLocale: 'en' }), '$12.00')
+    assert.equal(formatMoney(50_000, { currency: 'JPY', moneyLocale: 'en' }), '¥500')
+    assert.equal(formatMoney(50_050, { currency: 'JPY', moneyLocale: 'en' }), '¥500.50')
+    assert.equal(
+      formatMoney(9_999_000_000_000_000_001n, { currency: 'GBP', moneyLocale: 'en' }),
+      '£99,990,000,000,000,000.01'
+    )
   })
 })

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import { createBrowserI18nSerializer, getTranslatorForLanguage } from '../../../src/i18n/index.ts'
-import { LIST_PAGE_TEXTS } from '../../../src/i18n/list-page-texts.ts'
+import { selectBrowserTexts } from '../../../src/i18n/browser-texts.ts'
+import { SCRIPT_BUILDS } from '../../../src/i18n/script-texts.ts'
 import { REPO_ROOT } from '../../helper.ts'
 
 const read = (path: string) => readFileSync(join(REPO_ROOT, path), 'utf8')
@@ -16,15 +16,15 @@ const findUsedKeys = (folder: string): string[] =>
   readdirSync(join(REPO_ROOT, folder), { recursive: true, encoding: 'utf8' })
     .filter(name => name.endsWith('.ts'))
     .flatMap(name =>
-      [...read(`${folder}/${name}`).matchAll(/['`]((?:list|flash|resend|cluster)\.[\w.]+)/g)].map(([, key = '']) => key)
+      [...read(`${folder}/${name}`).matchAll(/['`]((?:list|flash|resend|cluster|recipe)\.[\w.]+)/g)].map(
+        ([, key = '']) => key
+      )
     )
 
 /** Returns the message keys that a page's template embeds for its scripts. */
 const findEmbeddedKeys = (view: string): string[] => {
   const [, prefixes = ''] = /scriptTexts\(\[(.*?)\]/s.exec(read(`views/${view}.njk`)) ?? []
-  return Object.keys(
-    JSON.parse(createBrowserI18nSerializer(getTranslatorForLanguage('pt'))(prefixes.match(/[\w.]+/g) ?? []))
-  )
+  return Object.keys(selectBrowserTexts('pt', prefixes.match(/[\w.]+/g) ?? []))
 }
 
 describe('translated texts for scripts', () => {
@@ -33,7 +33,10 @@ describe('translated texts for scripts', () => {
       ['web/elements', 'items/suggestions', 'errors/resend'],
       ['web/cluster', 'site/cluster']
     ] as const) {
-      const embedded = [...views.flatMap(findEmbeddedKeys), ...Object.keys(LIST_PAGE_TEXTS.pt ?? {})]
+      const embedded = [
+        ...views.flatMap(findEmbeddedKeys),
+        ...SCRIPT_BUILDS.flatMap(({ texts }) => Object.keys(texts.pt ?? {}))
+      ]
       const used = findUsedKeys(folder)
       assert.ok(used.length > 5)
       assert.deepEqual(
@@ -45,13 +48,7 @@ describe('translated texts for scripts', () => {
     }
   })
 
-  test('the embedded JSON cannot close its script element', () => {
-    const json = createBrowserI18nSerializer(key => `</script><script>alert('${key}')<!--`)(['list.js.'])
-    assert.doesNotMatch(json, /</)
-    assert.match(Object.values<string>(JSON.parse(json))[0] ?? '', /^<\/script><script>/)
-  })
-
   test('a key prefix that matches no text throws', () => {
-    assert.throws(() => createBrowserI18nSerializer(getTranslatorForLanguage('pt'))(['list.jss.']), /list\.jss\./)
+    assert.throws(() => selectBrowserTexts('pt', ['list.jss.']), /list\.jss\./)
   })
 })

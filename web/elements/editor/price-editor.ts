@@ -104,12 +104,11 @@ export class PriceEditor {
     if (amount && !this.isTouched) this.showOwnPrice(amount)
     if (amount) this.showChoices(amount)
     const { entered, error } = this.read()
-    const { currency, language } = this.format
     const cents =
       amount && !error ? computeRowTotal(predictPrices(this.item, { ...this.item, ...amount }, entered)) : null
     // A total that equals the price says nothing new.
-    const isObvious = cents === null || cents === parsePriceInput(this.input.value, currency)?.cents
-    const text = isObvious ? '' : t('price.toBuy', { total: formatMoney(cents, currency, language) })
+    const isObvious = cents === null || cents === parsePriceInput(this.input.value, this.format.currency)?.cents
+    const text = isObvious ? '' : t('price.toBuy', { total: formatMoney(cents, this.format) })
     setElementTextIfChanged(this.total, text)
   }
 

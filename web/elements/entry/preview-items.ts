@@ -8,7 +8,6 @@ import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import { getPageLanguage, t } from '../../shared/texts.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'
 import { type PlannedItem, planItems, readListedRows } from './planned-rows.ts'
-import { translateRecipeText } from './recipe-texts.ts'
 
 /** `key` identifies the item while the text around it is edited. */
 export type PreviewEntry = ParsedLine & IngredientFields & { key: string }
@@ -59,6 +58,6 @@ export function toPreviewItems(
     const shop = row.content.shop || usualShop || ''
     if (isLeftOut(entry)) return { entry, shop, remark: row.item?.doneAt === null ? t('preview.js.listed') : '' }
     const sum = describeSum(planned.line, planned, added, getPageLanguage())
-    return { entry, shop, remark: sum ? translateRecipeText(sum.key, sum.params) : planned.remark }
+    return { entry, shop, remark: sum ? t(sum.key, sum.params) : planned.remark }
   })
 }

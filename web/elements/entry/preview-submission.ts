@@ -8,7 +8,6 @@ import type { PreviewEntry } from './preview-items.ts'
 import type { confirmRecipe } from './preview-recipes.ts'
 import { toChosenItemFields } from './preview-request.ts'
 import { findCurrencyError } from './price-preview.ts'
-import { translateRecipeText } from './recipe-texts.ts'
 
 /** The size limit of a request, less the form's other fields. */
 const MAX_FIELD_BYTES = 62 * 1024
@@ -29,7 +28,7 @@ function findError(entries: readonly PreviewEntry[]): string | undefined {
   // A heading that became a note may not fit.
   const noteError = entries.map(({ note }) => findNoteError(note)).find(Boolean)
   if (noteError) return `${t('file.column.note')}: ${t(noteError.key, noteError.params)}`
-  if (entries.length > MAX_QUICK_ENTRY_LINES) return translateRecipeText('recipe.tooMuch')
+  if (entries.length > MAX_QUICK_ENTRY_LINES) return t('recipe.tooMuch')
   return entries.length === 0 ? t('preview.js.nothing') : findCurrencyError(entries)
 }
 
@@ -38,12 +37,12 @@ export function toSubmission(
   confirmations: readonly ReturnType<typeof confirmRecipe>[]
 ): PreviewSubmission {
   const recipeError = confirmations.find(result => typeof result === 'string')
-  const error = findError(entries) ?? (recipeError && translateRecipeText(recipeError))
+  const error = findError(entries) ?? (recipeError && t(recipeError))
   if (error) return { error }
   const recipes = confirmations.filter(result => typeof result === 'object')
   const whole = { ...toChosenItemFields(entries), ...(recipes.length > 0 && { recipes: JSON.stringify(recipes) }) }
   // The text only repeats the chosen items.
   const fields = [whole, { ...whole, entry: entries[0]?.name ?? '' }].find(fitsIntoRequest)
-  if (!fields) return { error: translateRecipeText('recipe.tooMuch') }
+  if (!fields) return { error: t('recipe.tooMuch') }
   return { rows: toOptimisticRows(entries), fields, name: recipes[0]?.title ?? '' }
 }

@@ -42,5 +42,5 @@ export function formatTotalOfLines(lines: readonly ParsedLine[]): string {
   if (only && lines.length === 1) return formatItemPriceLabel(only, format)
   const sum = sumPrices(items, () => false)
   if (sum.pricedCount === 0n) return ''
-  return appendUnpricedCount(formatMoney(sum.total, format.currency, format.language), sum, format)
+  return appendUnpricedCount(formatMoney(sum.total, format), sum, format)
 }

@@ -18,7 +18,6 @@ import { readEntryText, toOptimisticRows } from './entry-reading.ts'
 import { knownToAccount } from './known-to-account.ts'
 import { fetchPriceBases } from './preview-request.ts'
 import { findPriceError, formatTotalOfLines } from './price-preview.ts'
-import { translateRecipeText } from './recipe-texts.ts'
 
 const DEBOUNCE_MS = 120
 const TIMEOUT_MS = 3_000
@@ -216,7 +215,7 @@ class QuickHints extends HTMLElement {
       this.clear()
       document.querySelector('entry-preview')?.openRecipe(recipe)
     })
-    button.append(' ', createElement('small', 'kind', translateRecipeText('recipe.untitled')))
+    button.append(' ', createElement('small', 'kind', t('recipe.untitled')))
     const row = createElement('li')
     row.append(button)
     return row

@@ -7,7 +7,6 @@ import { createElement } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
 import { fitsList, type PreviewRecipe } from './preview-recipes.ts'
 import { createParent, createUserText, type PreviewRow } from './preview-rows.ts'
-import { translateRecipeText } from './recipe-texts.ts'
 
 function createControl<Tag extends 'button' | 'input'>(tag: Tag, name: string, { key }: PreviewRecipe) {
   const control = Object.assign(createElement(tag), { name })
@@ -23,18 +22,18 @@ function createButton(recipe: PreviewRecipe, name: string, sign: string, label: 
 
 function createTitleRow(recipe: PreviewRecipe): HTMLElement {
   const { url } = recipe
-  const title = recipe.title || translateRecipeText('recipe.untitled')
+  const title = recipe.title || t('recipe.untitled')
   const name = createUserText(title, 'strong')
   const link =
     parseWebUrl(url) &&
     Object.assign(createElement('a', 'link'), { href: url, target: '_blank', rel: 'noopener noreferrer' })
   link?.append(name)
-  const close = createButton(recipe, 'close', '×', translateRecipeText('recipe.close', { title }))
+  const close = createButton(recipe, 'close', '×', t('recipe.close', { title }))
   return createParent('li', 'servings recipe', link ?? name, close)
 }
 
 function createServingsRow(recipe: PreviewRecipe, count: number): HTMLElement {
-  const format = (servings: number) => translateRecipeText('recipe.servings', { servings })
+  const format = (servings: number) => t('recipe.servings', { servings })
   const createStep = (sign: string, label: string, step: number) => {
     const next = Math.min(Math.max(count + step, 1), MAX_SERVINGS)
     return createButton(recipe, 'servings', sign, `${label}: ${format(next)}`, String(next))
@@ -57,10 +56,10 @@ export function createRecipeRows(recipe: PreviewRecipe): PreviewRow[] {
 export function createKeepControls(recipe: PreviewRecipe, index: number): HTMLElement[] {
   const { opened, settings } = recipe
   if (opened?.id) return []
-  if (opened && !fitsList(opened)) return [createElement('p', 'hint', translateRecipeText('recipe.tooLong'))]
+  if (opened && !fitsList(opened)) return [createElement('p', 'hint', t('recipe.tooLong'))]
   const box = Object.assign(createControl('input', 'keep', recipe), { type: 'checkbox', checked: settings.keeps })
   const label = createElement('label')
-  label.append(box, translateRecipeText('recipe.keep'))
+  label.append(box, t('recipe.keep'))
   const choice = createElement('div', 'choices keep')
   choice.append(label)
   if (!settings.keeps) return [choice]
@@ -73,9 +72,9 @@ export function createKeepControls(recipe: PreviewRecipe, index: number): HTMLEl
     autocomplete: 'off'
   })
   const field = createElement('div', 'field')
-  field.append(Object.assign(createElement('label', '', translateRecipeText('recipe.name')), { htmlFor: id }), name)
+  field.append(Object.assign(createElement('label', '', t('recipe.name')), { htmlFor: id }), name)
   return [choice, field]
 }
 
 export const createOwnDishButton = (): HTMLElement =>
-  Object.assign(createElement('button', 'link', translateRecipeText('recipe.make')), { name: 'dish' })
+  Object.assign(createElement('button', 'link', t('recipe.make')), { name: 'dish' })

@@ -2,8 +2,8 @@ import { type OpenedRecipe, toLinkKey } from '../../../src/lists/recipes/recipe.
 import { dropSharedTitle, findRecipeLink } from '../../../src/shared/share-target.ts'
 import { fetchAccountJson } from '../../shared/account-request.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow, updateAttribute } from '../../shared/dom.ts'
+import { t } from '../../shared/texts.ts'
 import { findCachedRecipes } from './cached-recipes.ts'
-import { translateRecipeText as translate } from './recipe-texts.ts'
 
 /** Longer than the server's deadline for a page (DB_REQUEST_MS, at most a minute), so that its message arrives. */
 const TIMEOUT_MS = 70_000
@@ -18,7 +18,7 @@ interface LinkResponse {
 
 /** Offers to take a link out of the quick-entry field, and to open its recipe in the preview. */
 class RecipeLink extends HTMLElement {
-  private readonly button = createNonSubmitButton('wide', translate('recipe.get'), () => void this.read())
+  private readonly button = createNonSubmitButton('wide', t('recipe.get'), () => void this.read())
   private readonly status = createElement('div')
   private requestId = 0
 
@@ -43,8 +43,8 @@ class RecipeLink extends HTMLElement {
 
   private showProgress(isWaiting: boolean): void {
     updateAttribute(this.button, 'aria-disabled', isWaiting ? 'true' : null)
-    this.button.textContent = translate(isWaiting ? 'recipe.reading' : 'recipe.get')
-    if (isWaiting) this.report('unseen', translate('recipe.reading'))
+    this.button.textContent = t(isWaiting ? 'recipe.reading' : 'recipe.get')
+    if (isWaiting) this.report('unseen', t('recipe.reading'))
     else this.status.replaceChildren()
   }
 
@@ -56,7 +56,7 @@ class RecipeLink extends HTMLElement {
   private async findKept(entry: string): Promise<LinkResponse> {
     const { url = '', otherText = '' } = findRecipeLink(entry) ?? {}
     const recipe = (await findCachedRecipes()).find(kept => kept.url && toLinkKey(kept.url) === toLinkKey(url))
-    const message = translate(navigator.onLine ? 'recipe.noResponse' : 'recipe.offline')
+    const message = t(navigator.onLine ? 'recipe.noResponse' : 'recipe.offline')
     return recipe ? { recipe, otherText: dropSharedTitle(otherText, recipe.title) } : { message }
   }
 
@@ -82,7 +82,7 @@ class RecipeLink extends HTMLElement {
     field.value = newText
     field.dispatchEvent(new Event('input'))
     if (recipe) preview?.openRecipe(recipe, false)
-    this.report('unseen', translate('recipe.ready'))
+    this.report('unseen', t('recipe.ready'))
     // The button is gone, and the field would open a phone's keyboard over the preview.
     if (hadFocus) preview?.querySelector('h2')?.focus()
   }

@@ -98,7 +98,7 @@ export function setDisplayedQuantity(row: Element, thousandths: number, unit = r
   if (!button) return
   button.textContent = amount
   button.classList.toggle(ITEM_ROW_CSS_CLASSES.amount, amount !== '')
-  button.setAttribute('aria-label', `${t('list.edit')} ${label}`)
+  button.setAttribute('aria-label', t('list.editItem', { name: label }))
   findItemRowCheckbox(row)?.setAttribute('aria-label', label)
 }
 

@@ -3,13 +3,18 @@
 import { formatItemPriceLabel, type PriceFormat } from '../../../src/lists/prices/labels.ts'
 import { type PriceSum, parsePriceSum, sumPrices } from '../../../src/lists/prices/sum.ts'
 import { createElement, setElementTextIfChanged } from '../../shared/dom.ts'
-import { getPageLanguage, t } from '../../shared/texts.ts'
+import { getPageLanguage, getPageMoneyLocale, t } from '../../shared/texts.ts'
 import { type DisplayedItem, ITEM_ROW_CSS_CLASSES, readDisplayedItem } from './item-rows.ts'
 
 /** The attribute of a list that holds the sum of its items without a row on this page. */
 const ELSEWHERE_ATTRIBUTE = 'data-sum-elsewhere'
 
-export const createPriceFormat = (currency: string): PriceFormat => ({ currency, language: getPageLanguage(), t })
+export const createPriceFormat = (currency: string): PriceFormat => ({
+  currency,
+  moneyLocale: getPageMoneyLocale(),
+  language: getPageLanguage(),
+  t
+})
 
 /** Returns the list's currency, or the one that the user's locale implies if it has none yet. */
 export const readExpectedCurrency = (list: Element): string =>

@@ -76,8 +76,7 @@ class PriceSumElement extends HTMLElement {
     for (const { fields } of entries) othersTicks.delete(fields.open ?? '')
     const sum = addPriceSums(sumRows(list, othersTicks), sumItemsElsewhere(list, rows, entries))
     setElementTextIfChanged(this, formatPriceSum(sum, format))
-    this.basketText =
-      sum.basket > 0n ? appendOwnPart(formatMoney(sum.basket, this.currency, format.language), sum, format) : ''
+    this.basketText = sum.basket > 0n ? appendOwnPart(formatMoney(sum.basket, format), sum, format) : ''
   }
 }
 

@@ -23,7 +23,7 @@ export function buildPriceBasisButton(
   const basis = findPriceBasis(item) === 'all' ? 'each' : 'all'
   const price =
     basis === 'all'
-      ? formatMoney(item.price, format.currency, format.language)
+      ? formatMoney(item.price, format)
       : formatPriceWithBasis(item.price, { ...item, pricePer: null }, format)
   return {
     key: name ? `offer.basisOfItem.${basis}` : `offer.basis.${basis}`,

@@ -92,7 +92,7 @@ export function registerEditItemRoutes(
     const [authors, savedValues] = [await findAuthors(request, item), toFormValues(request, item)]
     return choices.map(({ field, theirs, yours }) => {
       const { name } = itemFieldsForm.fields[field]
-      const label = getRequestTranslator(request)(field === 'name' ? 'label.name' : getItemFieldSpec(field).columnTitle)
+      const label = getRequestTranslator(request)(field === 'name' ? 'label.name' : getItemFieldSpec(field).shortLabel)
       const author = authors?.others[field]
       const seen = field === 'aisle' ? getAisleId(item.aisle) : savedValues[name]
       return { name, label, theirs, yours, seen, who: author && getFirstName(author) }

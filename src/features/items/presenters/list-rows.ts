@@ -128,7 +128,7 @@ function formatRow(
     icon: toCharacterReferences(findProductIcon(item, language) ?? ''),
     amount,
     label,
-    editLabel: member?.mayWrite ? `${t('list.edit')} ${label}` : '',
+    editLabel: member?.mayWrite ? t('list.editItem', { name: label }) : '',
     pictures:
       member && item.pictures !== null
         ? { url: `${member.base}/artigo/${id}/fotografias`, label: `${t('pictures.link')}: ${name}` }

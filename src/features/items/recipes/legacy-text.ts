@@ -1,6 +1,6 @@
 // The pages of release 1.2 hold a recipe as text in the add field. This module writes and scales that text for them.
 
-import type { Language, TranslateFunction } from '../../../i18n/index.ts'
+import { type Language, toParserLanguage } from '../../../i18n/languages.ts'
 import { hasAnyPrice } from '../../../lists/prices/price.ts'
 import { restatesAmount } from '../../../lists/quick-entry/bracketed-measures.ts'
 import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
@@ -16,13 +16,18 @@ import type { Recipe } from '../../../lists/recipes/recipe.ts'
 import { formatAmount, scaleAmount, scaleFruitCount, scaleMeasures } from '../../../lists/recipes/scaling.ts'
 import { stripInvisible } from '../../../shared/text.ts'
 
-function formatIngredient(ingredients: readonly string[], index: number, t: TranslateFunction): string {
+/** The text is parsed again, so these are the parser's words and no translations. */
+const HEADINGS = {
+  pt: { ingredients: 'Ingredientes', servings: 'Doses' },
+  en: { ingredients: 'Ingredients', servings: 'Servings' },
+  es: { ingredients: 'Ingredientes', servings: 'Raciones' }
+}
+
+function formatIngredient(ingredients: readonly string[], index: number, ingredientsHeading: string): string {
   const heading = findSectionHeading(ingredients, index)
   // Any other heading would become a shop, an aisle or a note of all lines below it.
   if (heading)
-    return classifyHeading(heading).kind === 'section'
-      ? `${heading.text}:`
-      : `${t('recipe.ingredients')} (${heading.text}):`
+    return classifyHeading(heading).kind === 'section' ? `${heading.text}:` : `${ingredientsHeading} (${heading.text}):`
   const text = ingredients[index] ?? ''
   // The bullet keeps a line with commas from being split, or read as a table's row.
   const line = `- ${text.replace(/:$/, '')}`
@@ -30,15 +35,13 @@ function formatIngredient(ingredients: readonly string[], index: number, t: Tran
   return isReadable ? line : formatListAsText(readIngredients([text], 'en').entries, 'en')
 }
 
-export function formatRecipeAsText(
-  { title, servings, ingredients }: Omit<Recipe, 'url'>,
-  t: TranslateFunction
-): string {
+export function formatRecipeAsText({ title, servings, ingredients }: Omit<Recipe, 'url'>, language: Language): string {
+  const headings = HEADINGS[toParserLanguage(language)]
   return [
     ...(title ? [`# ${title}`] : []),
-    ...(servings ? [t('recipe.servings', { servings })] : []),
-    `${t('recipe.ingredients')}:`,
-    ...ingredients.map((_, index) => formatIngredient(ingredients, index, t))
+    ...(servings ? [`${headings.servings}: ${servings}`] : []),
+    `${headings.ingredients}:`,
+    ...ingredients.map((_, index) => formatIngredient(ingredients, index, headings.ingredients))
   ].join('\n')
 }
 

@@ -61,7 +61,7 @@ export function registerRecipeLinkRoutes(scope: FastifyInstance, deps: RecipeRou
     const result = await openRecipeLink(reply, deps)
     if (result.status !== 'done') return rejectRecipe(reply, renderList, result.status)
     const { recipe, otherText } = result
-    const text = `${otherText}\n\n${formatRecipeAsText(recipe, getRequestTranslator(request))}`.trim()
+    const text = `${otherText}\n\n${formatRecipeAsText(recipe, getRequestLanguage(request))}`.trim()
     return sendPage(reply, {
       json: () => ({ text, recipe, otherText }),
       page: () => renderText(reply, text, NO_ERRORS)

@@ -1,11 +1,14 @@
-import { getTranslatorForLanguage, type Language, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
-import { formatAisle } from '../../aisles/labels.ts'
+import { type Language, PARSER_LANGUAGES, toParserLanguage } from '../../../i18n/languages.ts'
 import { formatQuantity } from '../../amounts/quantity.ts'
 import { isCurrencyCode } from '../../prices/locale-currency.ts'
 import type { ItemMarks } from '../../quick-entry/export-marks.ts'
+import { EXPORT_WORDS, formatExportedAisle } from '../../quick-entry/export-words.ts'
 import type { ListData } from '../types.ts'
 
 /** Writes the escapes and italic marks with which Markdown holds what a typed line cannot, and parses a list's. */
+
+/** In a longer export every aisle is written, because guessing them all would block the server. */
+export const MAX_GUESSED_ITEMS = 500
 
 export const escapeMarkdownHeading = (text: string): string => text.replace(/\\(?=[!-/:-@[-`{-~])|[*]|#$/g, '\\$&')
 
@@ -21,10 +24,10 @@ export const escapeMarkup = (text: string): string => text.replace(MARKUP_OPENER
 type ListMarks = Partial<Pick<ListData, 'isTemplate' | 'currency'>>
 
 /** Returns the lines below a list's name that mark it as a template, and name its currency. */
-export const formatListMarks = ({ isTemplate, currency }: ListMarks, language: Language): string[] => [
-  ...(isTemplate ? [`*${getTranslatorForLanguage(language)('file.column.template')}*`] : []),
-  ...(currency ? [`*${getTranslatorForLanguage(language)('file.pricesIn', { currency })}*`] : [])
-]
+export function formatListMarks({ isTemplate, currency }: ListMarks, language: Language): string[] {
+  const { template, pricesIn } = EXPORT_WORDS[toParserLanguage(language)]
+  return [...(isTemplate ? [`*${template}*`] : []), ...(currency ? [`*${pricesIn} ${currency}*`] : [])]
+}
 
 /** Returns what a line of `formatListMarks` sets, or undefined for any other line. */
 export function parseListMark(line: string): ListMarks | undefined {
@@ -32,7 +35,7 @@ export function parseListMark(line: string): ListMarks | undefined {
   if (!mark.endsWith('*')) return undefined
   const currency = mark.slice(-4, -1)
   const marks = isCurrencyCode(currency) ? { currency } : { isTemplate: true }
-  return SUPPORTED_LANGUAGES.some(language => formatListMarks(marks, language).includes(mark)) ? marks : undefined
+  return PARSER_LANGUAGES.some(language => formatListMarks(marks, language).includes(mark)) ? marks : undefined
 }
 
 /**
@@ -41,4 +44,4 @@ export function parseListMark(line: string): ListMarks | undefined {
  */
 export const formatItemMarks = ({ aisle, pricePer }: ItemMarks, language: Language): string =>
   (pricePer ? ` — *?/${formatQuantity(pricePer, language)}*` : '') +
-  (aisle ? ` — *${formatAisle(aisle, language)}*` : '')
+  (aisle ? ` — *${formatExportedAisle(aisle, language)}*` : '')

@@ -1,10 +1,12 @@
+import { isParserLanguage } from '../../../i18n/languages.ts'
+import { findImpliedAisle } from '../../aisles/guess.ts'
 import { hasExportMarks, splitOffItemMarks, unescapeMarkdownHeading } from '../../quick-entry/export-marks.ts'
 import { createKnownShopCheck, parseHeadingMarks } from '../../quick-entry/headings.ts'
 import { parseItemLine } from '../../quick-entry/line.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
-import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
+import type { ImportExportItem, ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
 import { createImportCollector, MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
-import { parseListMark } from './markdown-marks.ts'
+import { MAX_GUESSED_ITEMS, parseListMark } from './markdown-marks.ts'
 
 /**
  * Parses the Markdown that we export, which has no marker and is recognised by its exact shape. Nothing in it is guessed:
@@ -23,10 +25,19 @@ const BLOCK = new RegExp(`${LIST}|${SHOP}|${ITEM}|(?<other>[^])`, 'g')
 /** A note of line breaks is five times as long with its markers. */
 const MAX_NOTE_SOURCE_LENGTH = 2 * MAX_IMPORT_VALUE_LENGTH
 
+/** Sets the aisles that an export left out. A further lexicon might guess others: `paprika` is a vegetable in German. */
+function setImpliedAisles(items: readonly ImportExportItem[]): void {
+  if (items.length > MAX_GUESSED_ITEMS) return
+  for (const item of items.filter(({ aisle }) => !aisle)) {
+    const aisle = findImpliedAisle(item.name)
+    if (aisle && aisle !== 'other') item.aisle = aisle
+  }
+}
+
 /** Returns undefined unless the whole text has the shape of an export. */
 export function parseOwnMarkdown(
   text: string,
-  { shops = [] }: ImportParseOptions
+  { shops = [], language = 'en' }: ImportParseOptions
 ): ParsedFile | ParseFailure | undefined {
   const collector = createImportCollector()
   let shop = ''
@@ -49,6 +60,7 @@ export function parseOwnMarkdown(
       collector.addItem(list, { ...value, ...marks, shop, note: unquoted }, line)
     } else shop = unescapeMarkdownHeading(heading)
   }
+  if (!isParserLanguage(language)) setImpliedAisles(collector.parsed.lists.flatMap(({ items }) => items))
   if (!hasExportMarks(text)) {
     const isKnown = createKnownShopCheck(shops)
     for (const name of new Set(collector.parsed.lists.flatMap(({ items }) => items.map(item => item.shop))))

@@ -1,7 +1,6 @@
-import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { findAisleByHeading } from '../../aisles/headings.ts'
-import { getItemFieldSpec, V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
+import { V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import {
   classifyPlace,
   isListTitle,
@@ -13,6 +12,7 @@ import { isCapitalised } from '../../quick-entry/line-roles.ts'
 import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
 import { isTotalLabel } from '../../quick-entry/totals.ts'
 import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
+import { COLUMN_TITLES } from '../column-titles.ts'
 import { isBoughtCell } from './bought-column.ts'
 import { MAX_CELLS } from './table-cells.ts'
 import { areProducts, areTexts, createColumns, findPlaceKind, isNumberCell, isVagueAmount } from './table-columns.ts'
@@ -38,11 +38,9 @@ export const MAX_HEADER_SEARCH_ROWS = 20
 
 export const countFilledCells = (row: readonly string[]): number => row.filter(Boolean).length
 
-const OWN_HEADERS = SUPPORTED_LANGUAGES.map(getTranslatorForLanguage).map(t => [
-  ...V1_ITEM_FIELD_KEYS.map(key => t(getItemFieldSpec(key).columnTitle)),
-  t('file.column.done'),
-  t('file.column.list')
-])
+const OWN_HEADERS = Object.values(COLUMN_TITLES).map(titles =>
+  ([...V1_ITEM_FIELD_KEYS, 'done', 'list'] as const).map(column => titles[column])
+)
 
 /** Returns whether a table's first row starts as the header of our CSV exports does, in every release. */
 export function isOwnExport(rows: Rows): boolean {

@@ -1,4 +1,4 @@
-import { SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
+import { PARSER_LANGUAGES } from '../../../i18n/languages.ts'
 import type { Aisle } from '../../aisles/aisle.ts'
 import { guessAisle } from '../../aisles/guess.ts'
 import { findAisleByHeading } from '../../aisles/headings.ts'
@@ -27,7 +27,7 @@ export const isProduct = (name: string): boolean => guessAisle(name, 'en', false
 export const isInAisle = (name: string, aisle: Aisle | undefined): boolean =>
   aisle !== undefined &&
   aisle !== 'other' &&
-  SUPPORTED_LANGUAGES.some(language => guessAisle(name, language, false) === aisle)
+  PARSER_LANGUAGES.some(language => guessAisle(name, language, false) === aisle)
 
 /**
  * Marks the rows that name a shop or an aisle. A row with nothing but a name is usually an item without a quantity, so

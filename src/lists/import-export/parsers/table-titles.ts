@@ -1,9 +1,9 @@
-import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { findStandardUnit } from '../../amounts/quantity.ts'
-import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
+import { POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { CURRENCIES_BY_NAME } from '../../quick-entry/money.ts'
 import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
+import { COLUMN_TITLES } from '../column-titles.ts'
 import { isUnitWord } from './amount-cells.ts'
 import { findCurrencyInTitle } from './table-prices.ts'
 import type { ColumnTitle, ImportColumnKind } from './table-types.ts'
@@ -48,12 +48,11 @@ const KINDS_BY_PHRASE = new Map(
     ['item description', 'note'] as const,
     ['item uncertain', 'unsure'] as const,
     ['list icon', 'nothing'] as const,
-    ...SUPPORTED_LANGUAGES.map(getTranslatorForLanguage).flatMap(t => [
-      [t('file.column.list'), 'list'] as const,
-      [t('file.column.template'), 'template'] as const,
-      [t('file.column.number'), 'number'] as const,
-      ...POST_V1_ITEM_FIELD_KEYS.map(key => [t(getItemFieldSpec(key).columnTitle), key] as const)
-    ])
+    ...Object.values(COLUMN_TITLES).flatMap(titles =>
+      (['list', 'template', 'number', ...POST_V1_ITEM_FIELD_KEYS] as const).map(
+        column => [titles[column], column] as const
+      )
+    )
   ].map(([title, kind]): [string, ImportColumnKind] => [splitTitleIntoWords(title).join(' '), kind])
 )
 

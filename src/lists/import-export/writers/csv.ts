@@ -1,5 +1,5 @@
 import Papa from 'papaparse'
-import { getTranslatorForLanguage, type Language, type MessageKey } from '../../../i18n/index.ts'
+import { getDecimalSeparator, type Language, toParserLanguage } from '../../../i18n/languages.ts'
 import {
   buildRecordFromItemFields,
   formatItemFieldValue,
@@ -10,12 +10,11 @@ import {
   V1_ITEM_FIELD_KEYS
 } from '../../items/fields.ts'
 import { hasAnyPrice } from '../../prices/price.ts'
+import { formatExportedAisle } from '../../quick-entry/export-words.ts'
+import { COLUMN_TITLES, type CsvColumn } from '../column-titles.ts'
 import type { ImportExportItem, ListData } from '../types.ts'
 
 /** Writes lists as CSV that a spreadsheet in the user's locale opens with a double click. */
-
-/** The CSV delimiter for each language. Spreadsheets expect semicolons where the comma is the decimal separator. */
-const DELIMITERS = { pt: ';', en: ',', es: ';' } as const
 
 /**
  * Matches a cell that a spreadsheet would treat as a formula. Leading apostrophes are escaped too, so that they survive
@@ -28,6 +27,7 @@ const hasShelfPrice = ({ shelfPrice }: ImportExportItem): boolean => typeof shel
 
 function formatCell(key: ItemFieldKey, item: ImportExportItem, language: Language): string {
   if (isShelfPriceField(key) && !hasShelfPrice(item)) return ''
+  if (key === 'aisle') return formatExportedAisle(item.aisle ?? '', language)
   const text = formatItemFieldValue(key, item[key] ?? getItemFieldSpec(key).default ?? null, language)
   // A quantity gets four decimals where three could be mistaken for thousands.
   return key === 'thousandths' || key === 'pricePer' ? text.replace(/[.,]\d{3}$/, '$&0') : escapeFormula(text)
@@ -45,21 +45,10 @@ const COLUMNS = [
   'number',
   ...POST_V1_ITEM_FIELD_KEYS.flatMap(key => (key === 'pricePer' ? ([key, 'currency'] as const) : key))
 ] as const
-type CsvColumn = (typeof COLUMNS)[number]
 type CsvRow = Partial<Record<CsvColumn, string>>
-
-const COLUMN_TITLES = {
-  ...(buildRecordFromItemFields((key, { columnTitle }) => [key, columnTitle]) as Record<ItemFieldKey, MessageKey>),
-  done: 'file.column.done',
-  list: 'file.column.list',
-  template: 'file.column.template',
-  number: 'file.column.number',
-  currency: 'export.column.currency'
-} satisfies Record<CsvColumn, MessageKey>
 
 /** Yields the file row by row. */
 export function* iterateCsvChunks(lists: readonly ListData[], language: Language): Generator<string> {
-  const t = getTranslatorForLanguage(language)
   const keys = lists.map(({ name, isTemplate }) => `${name} ${isTemplate}`)
   // List numbers distinguish lists with the same name, and keep an unnamed, empty list from becoming an empty row.
   const areNumbered =
@@ -83,8 +72,10 @@ export function* iterateCsvChunks(lists: readonly ListData[], language: Language
       ...listCells
     }))
   })
-  const formatRow = (cells: string[]) => `${Papa.unparse([cells], { delimiter: DELIMITERS[language] })}\r\n`
+  // Spreadsheets expect semicolons where the comma is the decimal separator.
+  const delimiter = getDecimalSeparator(language) === ',' ? ';' : ','
+  const formatRow = (cells: string[]) => `${Papa.unparse([cells], { delimiter })}\r\n`
   // Without the byte order mark, Excel assumes Windows-1252.
-  yield `\ufeff${formatRow(usedColumns.map(column => t(COLUMN_TITLES[column])))}`
+  yield `\ufeff${formatRow(usedColumns.map(column => COLUMN_TITLES[toParserLanguage(language)][column]))}`
   for (const row of rows) yield formatRow(usedColumns.map(column => row[column] ?? ''))
 }

@@ -1,19 +1,22 @@
-import { type Language, SUPPORTED_LANGUAGES } from '../../../i18n/index.ts'
-import { guessAisle } from '../../aisles/guess.ts'
+import { isParserLanguage, type Language } from '../../../i18n/languages.ts'
+import { findImpliedAisle, guessAisle } from '../../aisles/guess.ts'
 import { getBuiltInAisle } from '../../aisles/item-aisle.ts'
 import { FALLBACK_CURRENCY } from '../../prices/currency.ts'
 import { hasAnyPrice } from '../../prices/price.ts'
 import { formatItemAsBulletLine } from '../../quick-entry/format.ts'
-import { escapeMarkdownHeading, escapeMarkup, formatItemMarks, formatListMarks } from '../parsers/markdown-marks.ts'
+import {
+  escapeMarkdownHeading,
+  escapeMarkup,
+  formatItemMarks,
+  formatListMarks,
+  MAX_GUESSED_ITEMS
+} from '../parsers/markdown-marks.ts'
 import type { ImportExportItem, ListData } from '../types.ts'
 
 /**
  * Writes lists as Markdown for reading and sharing, with a heading for each list and a subheading for each shop.
  * `../parsers/own-markdown.ts` recognises this exact shape.
  */
-
-/** In a longer file every aisle is written, because guessing them all would block the server. */
-const MAX_GUESSED_ITEMS = 500
 
 /** Yields the file in small chunks, because each item is parsed back to check its line. */
 export function* iterateMarkdownChunks(lists: readonly ListData[], language: Language): Generator<string> {
@@ -24,9 +27,10 @@ export function* iterateMarkdownChunks(lists: readonly ListData[], language: Lan
   }
 }
 
-/** Returns whether an import in any language gives the item its aisle, which then need not clutter the line. */
-const hasGuessableAisle = ({ name, aisle = '' }: ImportExportItem): boolean =>
-  SUPPORTED_LANGUAGES.every(language => guessAisle(name, language) === getBuiltInAisle(aisle))
+/** Returns whether an import gives the item its aisle, which then need not clutter the line. */
+const hasGuessableAisle = ({ name, aisle = '' }: ImportExportItem, language: Language): boolean =>
+  findImpliedAisle(name) === getBuiltInAisle(aisle) &&
+  (isParserLanguage(language) || guessAisle(name, language) === getBuiltInAisle(aisle))
 
 function* iterateListLines(list: ListData, language: Language, omitsGuesses: boolean): Generator<string> {
   // Prices are read back only from a list that names its currency.
@@ -43,7 +47,7 @@ function* iterateListLines(list: ListData, language: Language, omitsGuesses: boo
       currentShop = shop
     }
     const marks = {
-      ...(aisle && !(omitsGuesses && hasGuessableAisle(item)) && { aisle }),
+      ...(aisle && !(omitsGuesses && hasGuessableAisle(item, language)) && { aisle }),
       ...(pricePer && typeof item.price !== 'number' && { pricePer })
     }
     const line = formatItemAsBulletLine({ ...item, currency }, language).replace(/^- (?!\[x\] )/, '- [ ] ')

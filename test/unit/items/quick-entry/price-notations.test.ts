@@ -1,13 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { priceTexts as en } from '../../../../src/i18n/en/prices.ts'
-import { priceTexts as es } from '../../../../src/i18n/es/prices.ts'
-import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
-import { priceTexts as pt } from '../../../../src/i18n/pt/prices.ts'
+import { getTranslatorForLanguage } from '../../../../src/i18n/index.ts'
+import { getDefaultMoneyLocale, PARSER_LANGUAGES } from '../../../../src/i18n/languages.ts'
 import { formatQuantityWithUnit } from '../../../../src/lists/amounts/quantity.ts'
 import { parsePriceCell } from '../../../../src/lists/import-export/parsers/price-cells.ts'
 import { formatMoney, resolveCurrency } from '../../../../src/lists/prices/currency.ts'
-import { formatItemPriceLabel, type PriceFormat } from '../../../../src/lists/prices/labels.ts'
+import { formatItemPriceLabel } from '../../../../src/lists/prices/labels.ts'
 import { getPricePer, parsePriceField } from '../../../../src/lists/prices/price.ts'
 import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
 import { formatItemAsBulletLine } from '../../../../src/lists/quick-entry/format.ts'
@@ -101,15 +99,19 @@ test('printed money, labels and sent lines are read back, in every currency and 
     { thousandths: 8000, unit: 'fl oz', pricePer: null }
   )
   for (const currency of Intl.supportedValuesOf('currency'))
-    for (const language of SUPPORTED_LANGUAGES) {
-      const t: PriceFormat['t'] = (key, params) =>
-        String({ pt, en, es }[language][key]).replace(/\{(\w+)\}/g, (_, name) => String(params[name]))
+    for (const language of PARSER_LANGUAGES) {
+      const format = {
+        currency,
+        language,
+        moneyLocale: getDefaultMoneyLocale(language),
+        t: getTranslatorForLanguage(language)
+      }
       const property = fc.property(prices, amounts, (price, amount) => {
-        const money = formatMoney(price, currency, language)
+        const money = formatMoney(price, format)
         assert.deepEqual(readItems(`sal ${money}`, currency), [`1|sal|${price} ${currency}/1`], money)
         assert.equal(parsePriceCell(money, currency)?.cents, price, money)
         const item = { ...amount, name: 'sal', shop: '', note: '', done: false, price, currency }
-        const label = formatItemPriceLabel(item, { currency, language, t })
+        const label = formatItemPriceLabel(item, format)
         const quantity = formatQuantityWithUnit(amount.thousandths, amount.unit, 'en')
         const expected = `${quantity}|sal|${price} ${currency}/${getPricePer(amount) / 1000}`
         for (const line of [`${quantity} sal ${label}`, formatItemAsBulletLine(item, language)])

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { changeServings, formatRecipeAsText } from '../../../../src/features/items/recipes/legacy-text.ts'
-import { getTranslatorForLanguage, SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
+import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
 import { parseQuickEntryOrFail } from './entry-helpers.ts'
 
 const read = (text: string): string[] => parseQuickEntryOrFail(text).map(({ name, note }) => `${name}|${note}`)
@@ -24,7 +24,7 @@ describe('the size of an ingredient', () => {
   test('goes to the note in a recipe from a link, also after scaling', () => {
     for (const language of SUPPORTED_LANGUAGES) {
       const recipe = { title: 'Tortilla', servings: 2, ingredients: Object.keys(SIZED) }
-      const text = formatRecipeAsText(recipe, getTranslatorForLanguage(language))
+      const text = formatRecipeAsText(recipe, language)
       assert.deepEqual(read(text), Object.values(SIZED))
       assert.deepEqual(read(changeServings({ text, originals: '' }, 6, language)?.text ?? ''), Object.values(SIZED))
     }

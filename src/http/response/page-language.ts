@@ -1,0 +1,46 @@
+// The template variables that depend on the page's language alone.
+
+import nunjucks from 'nunjucks'
+import { createBrowserI18nSerializer } from '../../i18n/browser-texts.ts'
+import { createTimeElementFormatter, getNativeLanguageName } from '../../i18n/formats.ts'
+import { getTranslatorForLanguage, type Language, type MessageKey, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
+import { cacheByLanguage, getLocale, isParserLanguage, toParserLanguage } from '../../i18n/languages.ts'
+import { escapeHtml } from '../../shared/escape-html.ts'
+
+const { SafeString } = nunjucks.runtime
+
+const compareLanguages = (a: Language, b: Language): number =>
+  getNativeLanguageName(a).localeCompare(getNativeLanguageName(b), 'en')
+
+/** Renders the footer's buttons. A loop in the template would make every page dearer with each language. */
+const renderLanguageButtons = (current: Language): string =>
+  SUPPORTED_LANGUAGES.toSorted(compareLanguages)
+    .map(language => {
+      // One character beyond Latin-1 would make V8 store the whole page with two bytes a character.
+      const name = escapeHtml(getNativeLanguageName(language)).replace(
+        /[^\0-\xff]/gu,
+        sign => `&#${sign.codePointAt(0)};`
+      )
+      const state = language === current ? ' aria-current="true"' : ''
+      return `<button class="plain" name="lang" value="${language}" lang="${language}"${state}>${name}</button>`
+    })
+    .join('\n')
+
+/** The scripts of earlier releases read `data-lang`, and fail on any language but the parser's. */
+const renderBodyAttributes = (language: Language): string =>
+  `data-lang="${getLocale(toParserLanguage(language))}"${isParserLanguage(language) ? '' : ` data-language="${language}"`}`
+
+export const getPageLanguageVariables = cacheByLanguage(language => {
+  const t = getTranslatorForLanguage(language)
+  const time = createTimeElementFormatter(language)
+  return {
+    t,
+    time,
+    /** Translates a message whose parameter `time` becomes a `<time>` element. */
+    tWithTime: (key: MessageKey, at: number | string) => new SafeString(escapeHtml(t(key)).replace('{time}', time(at))),
+    scriptTexts: createBrowserI18nSerializer(language),
+    locale: getLocale(language),
+    languageAttributes: new SafeString(renderBodyAttributes(language)),
+    languageButtons: new SafeString(renderLanguageButtons(language))
+  }
+})

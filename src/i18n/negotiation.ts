@@ -1,0 +1,69 @@
+// Chooses the language and the notation of money for an `Accept-Language` header.
+
+import { memoize } from '../shared/memoize.ts'
+import { getDefaultMoneyLocale, type Language } from './languages.ts'
+import { SUPPORTED_LANGUAGES } from './locale-files.ts'
+
+/** The number of characters of a header that are read. No browser sends more, so the rest is ignored. */
+const MAX_HEADER_LENGTH = 512
+/** Every request asks several times, and few headers are common. */
+const MAX_CACHED_HEADERS = 500
+
+const LANGUAGE_RANGE = /^\s*([a-z]{2,3})(?:-([a-z]{4}))?(?:-([a-z]{2}|\d{3}))?\b/i
+
+/** Parses the language, script and region at the start of a header or of one of its ranges. */
+export function parseLanguageRange(text: string): Intl.Locale | undefined {
+  const [, language, script, region] = LANGUAGE_RANGE.exec(text) ?? []
+  return language === undefined ? undefined : new Intl.Locale(language, { script, region })
+}
+
+/** Finds the closest of the languages: that of the same region, or script, or any variety of the same language. */
+export function findClosestLanguage(wanted: Intl.Locale, languages: readonly Language[]): Language | undefined {
+  const { baseName, language, region } = wanted
+  const varieties = languages.filter(tag => tag.split('-')[0] === language)
+  if (varieties.length < 2) return varieties[0]
+  const closest = [baseName, `${language}-${region}`, `${language}-${wanted.maximize().script}`, language]
+  return closest.find(tag => varieties.includes(tag)) ?? varieties[0]
+}
+
+/** Returns `*` if the header leaves the choice to us. */
+const findPreferredLanguage = memoize((header): Language => {
+  let best = header.trim() === '' ? '*' : 'en'
+  let bestQuality = 0
+  for (const range of header.split(',')) {
+    const [tag = '', ...parameters] = range.split(';')
+    const quality = parameters.find(parameter => /^\s*q\s*=/i.test(parameter))?.split('=')[1]
+    const weight = quality === undefined ? 1 : Number(quality.trim() || Number.NaN)
+    if (!(weight <= 1 && weight > bestQuality)) continue
+    const wanted = parseLanguageRange(tag)
+    const language = tag.trim() === '*' ? '*' : wanted && findClosestLanguage(wanted, SUPPORTED_LANGUAGES)
+    if (language === undefined) continue
+    best = language
+    bestQuality = weight
+  }
+  return best
+}, MAX_CACHED_HEADERS)
+
+/**
+ * Returns the supported language that a header prefers most, or English if it names only others.
+ * @param defaultLanguage the language for a missing header, and for `*`
+ */
+export function negotiateLanguage(acceptLanguage = '', defaultLanguage: Language = 'pt'): Language {
+  const language = findPreferredLanguage(acceptLanguage.slice(0, MAX_HEADER_LENGTH))
+  return language === '*' ? defaultLanguage : language
+}
+
+const findRegion = memoize(header => parseLanguageRange(header)?.region, MAX_CACHED_HEADERS)
+
+/** `Intl` would replace a locale that it lacks with the bare language, and so `pt-US` with the notation of Brazil. */
+const hasNumberFormat = memoize(
+  locale => new Intl.NumberFormat(locale).resolvedOptions().locale === locale,
+  MAX_CACHED_HEADERS
+)
+
+/** Returns the locale in which money is shown: the language, as it is written in the region of the header's first range. */
+export function negotiateMoneyLocale(language: Language, acceptLanguage = ''): string {
+  const region = findRegion(acceptLanguage.slice(0, MAX_HEADER_LENGTH))
+  const regional = `${language.replace(/-([A-Z]{2}|\d{3})$/, '')}-${region}`
+  return region && hasNumberFormat(regional) ? regional : getDefaultMoneyLocale(language)
+}

@@ -1,0 +1,71 @@
+// The build bundles these texts with the scripts (scripts/bundle.mjs), so that no list page has to carry them.
+
+import { selectBrowserTexts } from './browser-texts.ts'
+import { type Language, PARSER_LANGUAGES } from './languages.ts'
+import { SUPPORTED_LANGUAGES } from './locale-files.ts'
+
+const LIST_PAGE_PREFIXES = [
+  'aisle.',
+  'aisles.automatic',
+  'currency.otherThan',
+  'doubt.js.',
+  'field.amount',
+  'field.controlCharacters',
+  'field.price',
+  'field.required',
+  'field.tooLong',
+  'field.unit',
+  'file.column.aisle',
+  'file.column.name',
+  'file.column.note',
+  'file.column.price',
+  'file.column.quantity',
+  'file.column.shop',
+  'file.column.unit',
+  'flash.edited',
+  'item.empty',
+  'item.save',
+  'label.aisle',
+  'list.allShops',
+  'list.anywhere',
+  'list.basket',
+  'list.clear',
+  'list.edit',
+  'list.js.',
+  'list.left',
+  'list.less',
+  'list.more',
+  'list.remove',
+  'nav.login',
+  'news.js.',
+  'offer.onlyHere',
+  'offer.shop',
+  'pending.leave',
+  'pictures.add',
+  'preview.js.',
+  'price.js.',
+  'price.toBuy',
+  'quick.inLine',
+  'quick.onlyShop',
+  'quick.tooManyLines',
+  'undo.button'
+]
+
+/** The key prefixes of each script, in the order of building. Those of `hints` load later than the first page. */
+const PREFIXES_BY_SCRIPT = {
+  // The main script of release 1.2 lacks `list.editItem`.
+  hints: ['recipe.', 'list.editItem'],
+  app: LIST_PAGE_PREFIXES
+}
+
+const selectTexts = (languages: readonly Language[], prefixes: readonly string[]) =>
+  Object.fromEntries(languages.map(language => [language, selectBrowserTexts(language, prefixes)]))
+
+/**
+ * The builds of each script, with their texts by language and message key. The build without a language is for the
+ * pages of other releases.
+ */
+export const SCRIPT_BUILDS = Object.entries(PREFIXES_BY_SCRIPT).flatMap(([script, prefixes]) => [
+  { script, language: undefined, texts: selectTexts(PARSER_LANGUAGES, prefixes) },
+  ...SUPPORTED_LANGUAGES.map(language => ({ script, language, texts: selectTexts([language], prefixes) }))
+])
