@@ -51,6 +51,13 @@ export const findNameProper = (phrases: readonly Phrase[]): Phrase[] =>
 
 const isProduct = ({ product, isNeutral }: Phrase): boolean => product !== undefined && !isNeutral
 
+/** Where nouns are joined, a separate one may be a flavour that follows the head: `Joghurt Kirsche`. */
+function mayBeFlavour({ product, words }: Phrase, language: Language): boolean {
+  const { hasCompounds, flavours } = getGrammar(language)
+  if (!hasCompounds || words[0]?.isLastPart) return false
+  return INGREDIENTS.some(aisle => aisle === product) || words.every(({ stem }) => flavours.has(stem))
+}
+
 /** Orders phrases by how likely each is the head. It comes last in English, but before an `of`. */
 function orderHeadFirst(phrases: readonly Phrase[], language: Language): readonly Phrase[] {
   if (!getGrammar(language).isHeadLast) return phrases
@@ -67,6 +74,7 @@ export function findHead(part: readonly Phrase[], language: Language): Head | un
   for (const phrase of orderHeadFirst(part, language)) {
     if (!phrase.isKnown) isCertain = false
     if (!isProduct(phrase) || (isCounted(phrase) && phrase !== products[0])) continue
+    if (mayBeFlavour(phrase, language) && products.some(other => !mayBeFlavour(other, language))) continue
     // In `xarope de limão`, the unknown word is the product.
     if (!isCertain && !getGrammar(language).isHeadLast && phrase.words[0]?.link === 'of') return undefined
     return { phrase, aisle: phrase.product as Aisle, isCertain }
@@ -88,7 +96,8 @@ function chooseAisle(phrases: readonly Phrase[], language: Language): Aisle | un
   if (brand === undefined) return head.isCertain || !isIngredient ? head.aisle : undefined
   const isScent = NON_FOOD.includes(brand) && !NON_FOOD.includes(head.aisle)
   const namesProduct = brandPhrase === name[0] && PRODUCT_BRANDS.includes(brand) && !NON_FOOD.includes(head.aisle)
-  return isIngredient || isScent || namesProduct || !head.isCertain || brand === 'pets' || brand === 'baby'
+  const isFlavour = isIngredient || mayBeFlavour(head.phrase, language)
+  return isFlavour || isScent || namesProduct || !head.isCertain || brand === 'pets' || brand === 'baby'
     ? brand
     : head.aisle
 }

@@ -9,6 +9,8 @@ import { toPhraseKey, type Word } from './words.ts'
 
 export interface StemmedWord extends Word {
   stem: string
+  /** Set for the last part of a compound that was split. */
+  isLastPart?: true
 }
 
 export interface Phrase {
@@ -24,6 +26,11 @@ export interface Phrase {
 const MAX_PHRASE_WORDS = 6
 /** A shorter word is one letter away from too many others. */
 const MIN_TYPO_LENGTH = 5
+/**
+ * Where nouns are joined, the simple ones are alike: `Regel` is no `Riegel`. A word shorter than this is corrected
+ * only to one with the same letters: `Milhc`, `Buter`.
+ */
+const MIN_OTHER_LETTER_LENGTH = 8
 
 /** Matches sizes, counts and initials, which are neutral unless they are part of a phrase. */
 const SIZE_OR_INITIAL = /\d|^.$/
@@ -51,7 +58,7 @@ export function findPhrase(words: readonly StemmedWord[], language: Language): P
 /** Divides words into the longest known phrases, beginning at the head noun's end of the name. */
 export function divideIntoPhrases(words: readonly StemmedWord[], language: Language): Phrase[] {
   const { stems } = getLexicon(language)
-  const { isHeadLast, hasCompounds } = getGrammar(language)
+  const { isHeadLast, hasCompounds, stem } = getGrammar(language)
   // No phrase continues after a comma.
   const mayContinue = ({ stem, linkText }: StemmedWord, isFirst: boolean) =>
     (hasCompounds || stems.has(stem)) && (isFirst || linkText !== ',')
@@ -70,8 +77,13 @@ export function divideIntoPhrases(words: readonly StemmedWord[], language: Langu
       const isSize = SIZE_OR_INITIAL.test(word.text)
       const parts = hasCompounds && !isSize && splitCompound(word.text, language)
       if (parts) {
-        const partWords = [{ ...word, text: parts[0] }, { text: parts[1], link: 'none', linkText: '' } as const]
-        rest = rest.toSpliced(rest.indexOf(word), 1, ...stemWords(partWords, language))
+        const [first, last] = parts
+        rest = rest.toSpliced(
+          rest.indexOf(word),
+          1,
+          { ...word, text: first, stem: stem(first) },
+          { text: last, stem: stem(last), link: 'none', linkText: '', isLastPart: true }
+        )
         continue
       }
       phrase = {
@@ -101,18 +113,23 @@ function isOneEditApart(a: string, b: string): boolean {
   return lengthA === 2 && lengthB === 2 && a[start] === b[start + 1] && a[start + 1] === b[start]
 }
 
+const listLetters = (word: string): string => [...new Set(word)].sort().join('')
+
 /** Returns the stems that a word may be a misspelling of. The first letter must be right, or be a missing `h`. */
 export function findSimilarStems({ text }: Word, language: Language): string[] {
   if (text.length < MIN_TYPO_LENGTH || SIZE_OR_INITIAL.test(text)) return []
   const { stems, wordsByInitial } = getLexicon(language)
-  const { stem } = getGrammar(language)
-  if (stems.has(stem(`h${text}`))) return [stem(`h${text}`)]
+  const { hasCompounds, stem } = getGrammar(language)
+  const needsSameLetters = hasCompounds && text.length < MIN_OTHER_LETTER_LENGTH
+  if (!needsSameLetters && stems.has(stem(`h${text}`))) return [stem(`h${text}`)]
   const candidates = wordsByInitial.get(text.charAt(0)) ?? []
   const otherNumber = text.endsWith('s') ? text.slice(0, -1) : `${text}s`
   // A wrongly doubled letter often comes with a missing one: `brocolli`.
   const spellings = [...new Set([text, otherNumber, text.replace(/(.)\1/g, '$1')])]
   for (const spelling of spellings.filter(({ length }) => length >= MIN_TYPO_LENGTH)) {
-    const similar = candidates.filter(word => isOneEditApart(spelling, word))
+    const similar = candidates.filter(
+      word => isOneEditApart(spelling, word) && (!needsSameLetters || listLetters(word) === listLetters(text))
+    )
     if (similar.length > 0) return similar.map(stem)
   }
   return []
