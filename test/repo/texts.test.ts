@@ -18,7 +18,7 @@ function findProblem(language: string, fileKey: string, text: unknown): string |
   const sources = (category ? [`${key}_one`, `${key}_other`] : [key]).map(sourceKey => english[sourceKey])
   if (sources.includes(undefined)) return 'is not in en.json'
   const { pluralCategories } = new Intl.PluralRules(getLocale(language)).resolvedOptions()
-  if (category && !(pluralCategories as string[]).includes(category))
+  if (category && category !== 'zero' && !(pluralCategories as string[]).includes(category))
     return `is not one of the forms ${pluralCategories.join(', ')}`
   if (text.trim() === '') return undefined
   if (/[{}]/.test(text.replace(PLACEHOLDER, ''))) return 'has a brace outside a {{placeholder}}'

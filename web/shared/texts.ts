@@ -28,6 +28,7 @@ export function t(key: MessageKey, params: Record<string, unknown> = {}): string
   const { count } = params
   const category =
     typeof count === 'number' ? new Intl.PluralRules(texts[`${key}#locale`] ?? getPageLocale()).select(count) : 'other'
-  const text = texts[`${key}#${category}`] ?? texts[key] ?? key
+  const zero = count === 0 ? texts[`${key}#zero`] : undefined
+  const text = zero ?? texts[`${key}#${category}`] ?? texts[key] ?? key
   return text.replace(/\{(\w+)\}/g, (placeholder, name: string) => isolateBidi(String(params[name] ?? placeholder)))
 }
