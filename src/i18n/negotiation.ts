@@ -9,10 +9,11 @@ const MAX_HEADER_LENGTH = 512
 /** Every request asks several times, and few headers are common. */
 const MAX_CACHED_HEADERS = 500
 
-const LANGUAGE_RANGE = /^\s*([a-z]{2,3})(?:-([a-z]{4}))?(?:-([a-z]{2}|\d{3}))?\b/i
+/** Scripts sometimes send the name of a POSIX locale, such as `pt_PT`. */
+const LANGUAGE_RANGE = /^\s*([a-z]{2,3})(?:[-_]([a-z]{4}))?(?:[-_]([a-z]{2}|\d{3}))?\b/i
 
 /** Parses the language, script and region at the start of a header or of one of its ranges. */
-export function parseLanguageRange(text: string): Intl.Locale | undefined {
+function parseLanguageRange(text: string): Intl.Locale | undefined {
   const [, language, script, region] = LANGUAGE_RANGE.exec(text) ?? []
   return language === undefined ? undefined : new Intl.Locale(language, { script, region })
 }
