@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
 import { waitForPageCondition } from '../helper/page-condition.ts'
-import { eventually, setUpSuiteSite } from '../helper.ts'
+import { createTestList, createTestUser, eventually, setUpSuiteSite } from '../helper.ts'
 import { findAxeViolations, findOverflowingElements } from './accessibility.ts'
-import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, translateToPortuguese } from './browser.ts'
 import { goOffline, locateRow, openFamilyList } from './family.ts'
 import {
   clickItemAction,
@@ -49,6 +49,23 @@ async function typePrice(page: Page, name: string, price: string): Promise<void>
 
 describe('prices', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
+
+  test('keep the notation of the user’s region when a script sums them', async t => {
+    const list = await createTestList(await createTestUser(t, site))
+    await list.user.api.post(`${list.apiPath}/add`, { text: 'arroz R$ 1.318,90\nsal R$ 2,50' })
+    for (const [locale, sum] of [
+      ['pt-BR', /R\$\s2,50 .* R\$\s1\.321,40/],
+      ['de-AT', /R\$\s2,50 .* R\$\s1\.321,40/],
+      ['de-DE', /2,50\sR\$ .* 1\.321,40\sR\$/]
+    ] as const) {
+      const page = await openIsolatedPage(t, site, { as: list.user, locale, allowsNetworkErrors: true })
+      await page.goto(`${list.base}/`)
+      await page.locator('price-sum:defined').waitFor()
+      await page.context().setOffline(true)
+      await locateItemCheckbox(page, 'sal').check()
+      await eventually(async () => assert.match((await page.locator('price-sum').textContent()) ?? '', sum))
+    }
+  })
 
   test('are summed offline after ticks, steps, edits, removals, additions and clearing, as the server then does', async t => {
     const { page } = await openFamilyList(t, site, PRICED_LIST, { viewport: { width: 320, height: 568 } })
