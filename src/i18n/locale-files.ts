@@ -2,7 +2,7 @@
 
 import { readdirSync } from 'node:fs'
 import { IS_BUNDLED, readPackageText, resolveFromPackageRoot } from '../shared/release.ts'
-import { isParserLanguage, type Language, PARSER_LANGUAGES } from './languages.ts'
+import type { Language } from './languages.ts'
 
 /** A file's texts by their keys, which for a plural end in its category: `list.left_one`. */
 export type LocaleFile = Readonly<Record<string, string>>
@@ -24,15 +24,10 @@ function readLocaleFile(language: string): LocaleFile {
   }
 }
 
-const foundLanguages = readdirSync(resolveFromPackageRoot(FOLDER))
+/** The interface languages. */
+export const SUPPORTED_LANGUAGES: readonly Language[] = readdirSync(resolveFromPackageRoot(FOLDER))
   .flatMap(name => /^(\w.*)\.json$/.exec(name)?.[1] ?? [])
   .sort()
-
-/** The interface languages, in the order in which they are offered. */
-export const SUPPORTED_LANGUAGES: readonly Language[] = [
-  ...PARSER_LANGUAGES,
-  ...foundLanguages.filter(language => !isParserLanguage(language))
-]
 
 /** Read at start-up: a ready server must not depend on the release directory, whose storage may fail. */
 export const LOCALE_FILES: ReadonlyMap<Language, LocaleFile> = new Map(
