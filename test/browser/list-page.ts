@@ -32,10 +32,13 @@ export const locateItemCheckbox = (page: Page, type: string) =>
   page.getByRole('checkbox', { name: nameWithQuantityPattern(type) })
 /** Locates an item's quantity button, which opens the panel with its other actions. */
 export const locateQuantityButton = (page: Page, type: string) =>
-  page.getByRole('button', { name: nameWithQuantityPattern(`${translateToPortuguese('list.edit')} ${type}`) })
+  page.getByRole('button', { name: nameWithQuantityPattern(type, `${translateToPortuguese('list.edit')} `) })
 
-const nameWithQuantityPattern = (name: string): RegExp =>
-  new RegExp(`^${name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+')}(, [\\d.,]+( .*)?)?$`)
+/** A message isolates a right-to-left name. */
+const nameWithQuantityPattern = (name: string, prefix = ''): RegExp =>
+  new RegExp(
+    `^${prefix}\u2068?${name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+')}(, [\\d.,]+( .*)?)?\u2069?$`
+  )
 
 /**
  * Opens an item's panel and clicks an action. Without JavaScript, or before the scripts have run, the item's own page

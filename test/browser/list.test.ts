@@ -309,7 +309,7 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
       ['Português', 'pt-PT', 'A minha lista']
     ] as const
     for (const [name, lang, heading] of texts) {
-      await page.getByRole('contentinfo').getByRole('button', { name }).click()
+      await page.getByRole('contentinfo').getByRole('button', { name, exact: true }).click()
       await page.getByRole('heading', { level: 1, name: heading }).waitFor()
       assert.equal(new URL(page.url()).pathname, '/carrinho/')
       await page.goto('/servidor')

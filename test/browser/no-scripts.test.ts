@@ -198,7 +198,7 @@ describe('pages without JavaScript', BROWSER_SUITE_OPTIONS, () => {
     await page.getByRole('button', { name: 'English' }).click()
     await page.getByLabel(getTranslatorForLanguage('en')('quick.label'), { exact: true }).waitFor()
     assert.match(page.url(), /loja=Mercado/)
-    await page.getByRole('button', { name: 'Português' }).click()
+    await page.getByRole('button', { name: 'Português', exact: true }).click()
     await expectListRows(page, ['5 Pão Mercado', '✓ Leite 5 · Mercado'])
     await logOutInBrowser(page)
     await page.getByText(translateToPortuguese('flash.signedOut')).waitFor()

@@ -57,7 +57,7 @@ backend web
       '__Host-carrinho_session'
     ])
 
-    await page.getByRole('button', { name: 'Português' }).click()
+    await page.getByRole('button', { name: 'Português', exact: true }).click()
     await page.getByRole('heading', { name: translateToPortuguese('list.title') }).waitFor()
     const readStorage = () => page.evaluate('[sessionStorage.getItem("kept"), localStorage.getItem("kept")]')
     await page.evaluate('sessionStorage.setItem("kept", "1"); localStorage.setItem("kept", "1")')
