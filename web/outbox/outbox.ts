@@ -15,7 +15,12 @@ import {
   MAX_OUTBOX_RETRY_MS
 } from './send-order-and-retries.ts'
 import type { OutboxStore } from './storage.ts'
-import { discardOutboxEntries, recordOutboxEntryOutcome, resolveRefsToSettledOutboxEntries } from './transitions.ts'
+import {
+  discardOutboxEntries,
+  recordOutboxEntryOutcome,
+  refersToSettledOutboxEntry,
+  resolveRefsToSettledOutboxEntries
+} from './transitions.ts'
 import { type CsrfTokenHolder, postOutboxEntry } from './transport.ts'
 
 /** The time without a response after which the page shows that the change is waiting. */
@@ -153,6 +158,8 @@ export class OfflineOutbox {
   private async sendNext(): Promise<boolean> {
     await this.store.update(resolveRefsToSettledOutboxEntries)
     const entry = this.isPaused ? undefined : findNextOutboxEntryToSend(this.pending)
+    // It was enqueued during that update. `enqueue` requests another round, which resolves its references.
+    if (entry && refersToSettledOutboxEntry(entry, this.entries)) return false
     const delivery = entry && (await postOutboxEntry(entry, this.host))
     this.isOffline = delivery?.kind === 'unavailable'
     this.isIntercepted = delivery?.kind === 'unavailable' && delivery.isIntercepted

@@ -66,11 +66,17 @@ function resolveAll(entries: readonly OutboxEntry[], parent: OutboxEntry): reado
   return failed.reduce<readonly OutboxEntry[]>(resolveAll, resolved)
 }
 
+const mayHaveReferences = ({ action, fields }: OutboxEntry): boolean =>
+  /[\da-f]{8}-/.test([action, ...Object.values(fields)].join())
+
+/** Whether `resolveRefsToSettledOutboxEntries` has yet to be applied to a pending entry. */
+export const refersToSettledOutboxEntry = (entry: OutboxEntry, entries: readonly OutboxEntry[]): boolean =>
+  mayHaveReferences(entry) &&
+  entries.some(parent => !isPendingOutboxEntry(parent) && refersToOutboxEntry(entry, parent.key))
+
 /** Resolves a new entry's references to entries that were settled while its page still showed them as unsent. */
 export function resolveRefsToSettledOutboxEntries(entries: readonly OutboxEntry[]): readonly OutboxEntry[] {
-  const referring = entries.filter(
-    entry => isPendingOutboxEntry(entry) && /[\da-f]{8}-/.test([entry.action, ...Object.values(entry.fields)].join())
-  )
+  const referring = entries.filter(entry => isPendingOutboxEntry(entry) && mayHaveReferences(entry))
   return entries
     .filter(parent => !isPendingOutboxEntry(parent) && referring.some(entry => refersToOutboxEntry(entry, parent.key)))
     .reduce(resolveAll, entries)
