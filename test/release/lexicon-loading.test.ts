@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { cp, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
-import { TestTaskApp } from '../../helper/caldav.ts'
+import { TestTaskApp } from '../helper/caldav.ts'
 import {
   createFakeRelease,
   createTestDatabase,
@@ -12,7 +12,7 @@ import {
   eventually,
   REPO_ROOT,
   startTestServerProcess
-} from '../../helper.ts'
+} from '../helper.ts'
 
 /** Starts a server whose lexicons the test may change. */
 async function startSite(t: TestContext) {
