@@ -111,7 +111,7 @@ export async function createWebServer(config: Config, logStream: DestinationStre
       app.log.warn({ address, peer }, `a server on another host has the same address; ${SHARED_ADDRESS_REMEDY}`),
     onError: createBackgroundFailureLogger(app, 'failed to write heartbeat')
   })
-  const stopMonitor = startDatabaseMonitor(
+  const monitor = startDatabaseMonitor(
     store,
     serverState,
     peers,
@@ -127,6 +127,8 @@ export async function createWebServer(config: Config, logStream: DestinationStre
       else app.log.error({ failure, reason }, 'database unreachable')
     }
   )
+  // Requests get a 503 until the schema has been read, and a load balancer may send them as soon as the port is open.
+  await monitor.firstPoll
   const stopPruning = startExpiredDataPruning(store, files, (error, pruned) => {
     if (error) app.log.warn({ err: error }, 'pruning failed')
     else if (pruned > 0) app.log.info({ pruned }, 'pruned')
@@ -136,7 +138,7 @@ export async function createWebServer(config: Config, logStream: DestinationStre
   const stopMailing = await startMail(config, { store, serverState, events: metrics.mail }, app.log)
 
   const close = async () => {
-    stopMonitor()
+    monitor.stop()
     stopPruning()
     await Promise.all([app.close(), stopMailing?.()])
     // Only after the last request: `migrate` must see this server for as long as it uses the schema.

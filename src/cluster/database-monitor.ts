@@ -37,17 +37,23 @@ interface DatabaseStatusChange {
   isWritable?: true
 }
 
+interface DatabaseMonitor {
+  /** Resolves when the first poll has succeeded, failed or timed out. */
+  firstPoll: Promise<void>
+  stop(): void
+}
+
 /**
  * Polls the database and its schema version, so that health checks need no query. While the database is full or
  * read-only, it also tries a write. When the database stops responding, it checks with the peers whether it is down or
- * only this server is cut off. Returns a function that stops the monitor.
+ * only this server is cut off.
  */
 export function startDatabaseMonitor(
   store: Database & { probeWrite(db: DbSession): Promise<void> },
   serverState: ServerState,
   peers: Pick<PeerRegistry, 'findPeerWithDatabase' | 'findWritablePeer'>,
   onChange: (change: DatabaseStatusChange) => void
-): () => void {
+): DatabaseMonitor {
   let stopped = false
   let timer: NodeJS.Timeout | undefined
   let reachable: boolean | undefined
@@ -94,7 +100,7 @@ export function startDatabaseMonitor(
     timer = setTimeout(poll, reachable ? POLL_INTERVAL_MS : retryMs).unref()
     retryMs = Math.min(POLL_INTERVAL_MS, BACKOFF_FACTOR * retryMs)
   }
-  poll()
+  const firstPoll = poll()
 
   let nextPeerCheckAt = 0
   let isCheckingPeers = false
@@ -126,11 +132,12 @@ export function startDatabaseMonitor(
   }, SILENCE_CHECK_INTERVAL_MS)
   silenceTimer.unref()
 
-  return () => {
+  const stop = () => {
     stopped = true
     clearTimeout(timer)
     clearInterval(silenceTimer)
   }
+  return { firstPoll, stop }
 }
 
 /** Tries a write. Until one succeeds, readiness keeps reporting the storage as full or read-only. */

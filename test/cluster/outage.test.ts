@@ -72,6 +72,15 @@ forEachEngine(
       assert.equal((await client.get('/carrinho/')).status, 200, 'still signed in')
     })
 
+    test('a server opens its port only after it has tried to read the schema', async t => {
+      const database = await createTestDatabase(t, engine)
+      const { proxy, env } = await behindProxy(t, database)
+      proxy.freeze()
+
+      const server = await startTestServerProcess(t, env, { waitFor: 'live' })
+      await eventually(() => assert.match(server.logs.join('\n'), /database unreachable.*carrinho listens on/s))
+    })
+
     test('requests get 503 instead of a logout, and no acknowledged write is lost', async t => {
       const database = await createTestDatabase(t, engine)
       const { proxy, env } = await behindProxy(t, database)

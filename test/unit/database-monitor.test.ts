@@ -16,7 +16,8 @@ function startMonitor(t: TestContext) {
   const state = new ServerState('web01', 10_000)
   state.peerCount = 1
   const findPeer = async () => 'web02'
-  t.after(startDatabaseMonitor(store, state, { findPeerWithDatabase: findPeer, findWritablePeer: findPeer }, () => {}))
+  const peers = { findPeerWithDatabase: findPeer, findWritablePeer: findPeer }
+  t.after(startDatabaseMonitor(store, state, peers, () => {}).stop)
 
   async function runFor(ms: number) {
     for (let elapsedMs = 0; elapsedMs < ms; elapsedMs += 100) {
