@@ -55,10 +55,11 @@ export function areFailuresWithinAllowance(
   return failures.every(request => request.status === 503 && isExcused(request))
 }
 
+/** Counts failures by kind, as in `2 × read 503 from web01`. An error response without a server is a balancer's own. */
 export function describeFailedRequests(failures: readonly RequestRecord[]): string {
   const counts = new Map<string, number>()
-  for (const { what, status, error } of failures) {
-    const name = `${what} ${status ?? error ?? '?'}`
+  for (const { what, status, error, server } of failures) {
+    const name = `${what} ${status === undefined ? (error ?? '?') : `${status} from ${server ?? 'a balancer'}`}`
     counts.set(name, (counts.get(name) ?? 0) + 1)
   }
   return [...counts].map(([name, count]) => `${count} × ${name}`).join(', ') || 'none'

@@ -93,7 +93,17 @@ test("checkFaultSurvived fails on 503 responses to customers, even if the probe'
     isRead(request) && at >= 3_000 && at < 4_000 ? { outcome: 'fail', status: 503 } : {}
   const result = await runSurvivalChecks(errorPages, { withinMs: 3_000 })
   assert.equal(result.passed, false)
-  assert.match(listFailedChecks(result).join('\n'), /^functional: .*× read 503\)$/)
+  assert.match(listFailedChecks(result).join('\n'), /^functional: .*× read 503 from \w.*\)$/)
+})
+
+test('checkFaultSurvived says whether a web server or a balancer returned an error', async () => {
+  const errorPages = (at: number, request: RequestRecord): Partial<RequestRecord> =>
+    isRead(request) && at >= 3_000 && at < 4_000
+      ? { outcome: 'fail', status: 503, server: request.who === 'c01' ? 'web02' : undefined }
+      : {}
+  const evidence = listFailedChecks(await runSurvivalChecks(errorPages, { withinMs: 3_000 })).join('\n')
+  assert.match(evidence, /\d+ × read 503 from web02/)
+  assert.match(evidence, /\d+ × read 503 from a balancer/)
 })
 
 test('the "in flight" allowance permits one failed request per customer', async () => {
