@@ -1,6 +1,7 @@
 // Chooses the language and the notation of money for an `Accept-Language` header.
 
 import { memoize } from '../shared/memoize.ts'
+import { parseLanguageRange } from './language-range.ts'
 import { getDefaultMoneyLocale, type Language } from './languages.ts'
 import { SUPPORTED_LANGUAGES } from './locale-files.ts'
 
@@ -8,15 +9,6 @@ import { SUPPORTED_LANGUAGES } from './locale-files.ts'
 const MAX_HEADER_LENGTH = 512
 /** Every request asks several times, and few headers are common. */
 const MAX_CACHED_HEADERS = 500
-
-/** Scripts sometimes send the name of a POSIX locale, such as `pt_PT`. */
-const LANGUAGE_RANGE = /^\s*([a-z]{2,3})(?:[-_]([a-z]{4}))?(?:[-_]([a-z]{2}|\d{3}))?\b/i
-
-/** Parses the language, script and region at the start of a header or of one of its ranges. */
-function parseLanguageRange(text: string): Intl.Locale | undefined {
-  const [, language, script, region] = LANGUAGE_RANGE.exec(text) ?? []
-  return language === undefined ? undefined : new Intl.Locale(language, { script, region })
-}
 
 /** Finds the closest of the languages: that of the same region, or script, or any variety of the same language. */
 export function findClosestLanguage(wanted: Intl.Locale, languages: readonly Language[]): Language | undefined {

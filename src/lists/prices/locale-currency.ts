@@ -1,3 +1,4 @@
+import { parseLanguageRange } from '../../i18n/language-range.ts'
 import { FALLBACK_CURRENCY } from './currency.ts'
 
 /** The regions that use each currency. A region that is not listed uses the euro, or gets it as the fallback. */
@@ -37,10 +38,8 @@ export const isCurrencyCode = (value: unknown): value is string => knownCodes.ha
 
 /** Returns the currency of the first locale in an `Accept-Language` header: `BRL` for `pt-BR`, `PLN` for `pl`. */
 export function getLocaleCurrency(acceptLanguage = ''): string {
-  const [, language, script = '', region] =
-    /^\s*([a-z]{2,3})(-[a-z]{4})?(?:-([a-z]{2}|\d{3}))?\b/i.exec(acceptLanguage) ?? []
+  const locale = parseLanguageRange(acceptLanguage)
   // This application's Portuguese is that of Portugal, whereas the language's likely region is Brazil.
-  if (language === undefined || (language === 'pt' && !region)) return FALLBACK_CURRENCY
-  const likelyRegion = region?.toUpperCase() ?? new Intl.Locale(language + script).maximize().region
-  return currenciesByRegion.get(likelyRegion ?? '') ?? FALLBACK_CURRENCY
+  if (locale === undefined || (locale.language === 'pt' && !locale.region)) return FALLBACK_CURRENCY
+  return currenciesByRegion.get(locale.region ?? locale.maximize().region ?? '') ?? FALLBACK_CURRENCY
 }

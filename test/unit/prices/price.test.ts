@@ -70,7 +70,9 @@ describe('a currency', () => {
     const expected = {
       'pt-PT,pt;q=0.9': 'EUR',
       'pt-BR,pt;q=0.9': 'BRL',
+      pt_BR: 'BRL',
       pt: 'EUR',
+      PT: 'EUR',
       'en-gb': 'GBP',
       'en-US,en;q=0.5': 'USD',
       'es-MX': 'MXN',

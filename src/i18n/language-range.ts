@@ -1,0 +1,8 @@
+/** Scripts sometimes send the name of a POSIX locale, such as `pt_PT`. */
+const LANGUAGE_RANGE = /^\s*([a-z]{2,3})(?:[-_]([a-z]{4}))?(?:[-_]([a-z]{2}|\d{3}))?\b/i
+
+/** Parses the language, script and region at the start of an `Accept-Language` header or of one of its ranges. */
+export function parseLanguageRange(text: string): Intl.Locale | undefined {
+  const [, language, script, region] = LANGUAGE_RANGE.exec(text) ?? []
+  return language === undefined ? undefined : new Intl.Locale(language, { script, region })
+}
