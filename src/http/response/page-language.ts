@@ -5,7 +5,7 @@ import { createBrowserI18nSerializer } from '../../i18n/browser-texts.ts'
 import { createTimeElementFormatter, getNativeLanguageName } from '../../i18n/formats.ts'
 import { getTranslatorForLanguage, type Language, type MessageKey, SUPPORTED_LANGUAGES } from '../../i18n/index.ts'
 import { cacheByLanguage, getLocale, isParserLanguage, toParserLanguage } from '../../i18n/languages.ts'
-import { escapeHtml } from '../../shared/escape-html.ts'
+import { escapeHtml, escapeHtmlToLatin1 } from '../../shared/escape-html.ts'
 
 const { SafeString } = nunjucks.runtime
 
@@ -16,11 +16,7 @@ const compareLanguages = (a: Language, b: Language): number =>
 const renderLanguageButtons = (current: Language): string =>
   SUPPORTED_LANGUAGES.toSorted(compareLanguages)
     .map(language => {
-      // One character beyond Latin-1 would make V8 store the whole page with two bytes a character.
-      const name = escapeHtml(getNativeLanguageName(language)).replace(
-        /[^\0-\xff]/gu,
-        sign => `&#${sign.codePointAt(0)};`
-      )
+      const name = escapeHtmlToLatin1(getNativeLanguageName(language))
       const state = language === current ? ' aria-current="true"' : ''
       return `<button class="plain" name="lang" value="${language}" lang="${language}"${state}>${name}</button>`
     })

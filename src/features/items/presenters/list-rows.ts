@@ -7,6 +7,7 @@ import type { Item } from '../../../lists/items/service.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../lists/prices/labels.ts'
 import { formatRecipeTitles } from '../../../lists/recipes/marks.ts'
 import { splitShopNames } from '../../../lists/shops/shop-names.ts'
+import { escapeHtmlToLatin1 } from '../../../shared/escape-html.ts'
 import { getFirstName } from '../../../shared/text.ts'
 import { toShopQuery } from '../forms/filter.ts'
 import type { ListPageItemRow, ListPageView } from './list-view.ts'
@@ -64,13 +65,6 @@ interface RowContext {
 
 const BASKET: RowContext = { shop: '', isByAisle: false, isOneShop: false }
 
-/** One character beyond Latin-1 would make V8 store the whole page with two bytes a character. */
-function toCharacterReferences(text: string): string {
-  let html = ''
-  for (const character of text) html += `&#${character.codePointAt(0)};`
-  return html
-}
-
 /** Returns the values that web/elements/list/item-rows.ts cannot read from a row's text or from its headings. */
 function listRowData(item: Item, context: RowContext): RowDetails['data'] {
   return {
@@ -125,7 +119,7 @@ function formatRow(
     aisle,
     heading: startsAisle ? formatAisle(aisle, language, context.aisleNames) : '',
     isHeadingByUser: context.aisleNames?.has(aisle) ?? false,
-    icon: toCharacterReferences(findProductIcon(item, language) ?? ''),
+    icon: escapeHtmlToLatin1(findProductIcon(item, language) ?? ''),
     amount,
     label,
     editLabel: member?.mayWrite ? t('list.editItem', { name: label }) : '',
