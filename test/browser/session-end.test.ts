@@ -70,6 +70,21 @@ describe('a session that ends while the list is open', BROWSER_SUITE_OPTIONS, ()
     await expectOutboxDrained(page)
   })
 
+  test('a page that Back restores from the login leads there again', async t => {
+    const { page, client } = await signUpAndOpenListPage(t, site, { items })
+    await client.logout()
+    // Playwright turns the back/forward cache off. A 204 keeps the page alive as that cache would.
+    const isLogin = ({ pathname, searchParams }: URL) => pathname === '/login' && searchParams.has('kept')
+    await page.route(isLogin, route => route.fulfill({ status: 204 }), { times: 1 })
+    const firstNavigation = page.waitForResponse(response => response.status() === 204)
+    // Back comes at once, however slow this machine is.
+    await page.evaluate('{ const now = performance.now(); performance.now = () => now }')
+    await locateItemCheckbox(page, 'Leite').click({ noWaitAfter: true })
+    await firstNavigation
+    await page.evaluate("for (const type of ['pagehide', 'pageshow']) dispatchEvent(new Event(type))")
+    await expectLoginWithPendingChanges(page)
+  })
+
   test('changes queued behind a hanging request are also applied after the login', async t => {
     const { page, client } = await signUpAndOpenListPage(t, site, { items })
     await client.logout()

@@ -43,6 +43,8 @@ export function redirectToLogin(areChangesStored?: boolean): void {
   const isNavigating = performance.now() - pendingNavigation.at < NAVIGATION_TIMEOUT_MS
   if (isNavigating && (login === pendingNavigation.login || areChangesStored === undefined)) return
   Object.assign(pendingNavigation, { login, at: performance.now() })
+  // Back may restore this page within the timeout, and it must then be able to navigate again.
+  addEventListener('pagehide', () => Object.assign(pendingNavigation, { at: Number.NEGATIVE_INFINITY }), { once: true })
   location.assign(login)
 }
 
