@@ -43,9 +43,14 @@ export const findNoticeButtons = ({ document }: SimulatedPage, label?: string): 
     button => label === undefined || button.textContent === label
   )
 
-/** Returns the idempotency keys of the actions that the page shows as not done. */
+/**
+ * Returns the idempotency keys of the actions that the page shows as not done. That includes a tick of an item that
+ * somebody has already bought, whose notice is not styled as an error.
+ */
 export const readFailedActionKeys = ({ document }: SimulatedPage): string[] =>
-  Array.from(document.querySelectorAll('#questions .wrong[data-keys]'), readNoticeIdempotencyKeys).flat()
+  Array.from(document.querySelectorAll('#questions [data-keys]'))
+    .filter(notice => notice.matches('.wrong') || notice.textContent?.includes('has already bought'))
+    .flatMap(readNoticeIdempotencyKeys)
 
 export const hasNoticeWithText = ({ document }: SimulatedPage, text: string): boolean =>
   document.querySelector('#questions')?.textContent?.includes(text) === true
