@@ -93,7 +93,7 @@ test("checkFaultSurvived fails on 503 responses to customers, even if the probe'
     isRead(request) && at >= 3_000 && at < 4_000 ? { outcome: 'fail', status: 503 } : {}
   const result = await runSurvivalChecks(errorPages, { withinMs: 3_000 })
   assert.equal(result.passed, false)
-  assert.match(listFailedChecks(result).join('\n'), /^functional: .*× read 503 from \w.*\)$/)
+  assert.match(listFailedChecks(result).join('\n'), /^functional: .*× read 503 from (web0\d|a balancer)\)$/)
 })
 
 test('checkFaultSurvived says whether a web server or a balancer returned an error', async () => {
