@@ -43,15 +43,13 @@ RUN install -d -o nobody -g nogroup /data && ln -s /data /app/data \
 # SQLite needs a folder for temporary files, also when the root file system is read-only.
 ENV DATA_DIR=/data SQLITE_TMPDIR=/data
 VOLUME /data
-# The server works without these variables and the flags in CMD, but uses more memory and CPU:
+# The server works without these variables and the flag in CMD, but uses more memory and CPU:
 #  - MALLOC_*: glibc would retain the 19 MB of a password hash for every thread that has computed one.
 #  - hugetlb: hashing is slower with small memory pages.
-#  - --max-semi-space-size, --heap-growing-percent: V8 would let the heap grow to several times the memory in use.
-#  - --no-allocation-site-pretenuring: V8 would come to allocate a page's objects in the old generation, which only a
-#    major collection frees. On Node 20, a page would cost an eighth more.
+#  - --max-semi-space-size: Node 24 would let the young generation grow by 100 MB.
 ENV NODE_ENV=production MALLOC_ARENA_MAX=1 MALLOC_MMAP_THRESHOLD_=8388608 GLIBC_TUNABLES=glibc.malloc.hugetlb=1
 # The user nobody, as a number so that Kubernetes can verify runAsNonRoot.
 USER 65534:65534
 EXPOSE 5000
 HEALTHCHECK --interval=15s --timeout=10s --start-period=60s CMD ["carrinho", "healthcheck", "--ready"]
-CMD ["node", "--max-semi-space-size=8", "--heap-growing-percent=30", "--no-allocation-site-pretenuring", "dist/cli.js", "serve"]
+CMD ["node", "--max-semi-space-size=8", "dist/cli.js", "serve"]

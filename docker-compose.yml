@@ -65,7 +65,7 @@ x-web: &web
   # Scenario 09 and lab/faults/migration-rollout.ts run the command in another release's folder.
   entrypoint: ["${WEB_ENTRYPOINT:-env}"]
   # The image's command, which `entrypoint` resets.
-  command: node --max-semi-space-size=8 --heap-growing-percent=30 --no-allocation-site-pretenuring dist/cli.js serve
+  command: node --max-semi-space-size=8 dist/cli.js serve
   # Needed to mount the shared storage in scenario 09. The defaults grant nothing extra.
   user: ${WEB_USER:-nobody}
   cap_add: ["${WEB_CAPABILITY:-CHOWN}"]

@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- flags`: measures what each V8 flag gains, and what a server without any setting costs. Every round
+ * `npm run bench -- flags`: measures a page's CPU time and the peak memory for each way to start a server. Every round
  * starts a new server for each variant, because V8's decisions last for the life of a process. A round's servers run at
  * the same time, so that other load on the machine affects all alike.
  */
@@ -7,7 +7,7 @@ import { createTempFolder, type TestCleanupScope } from '../test/helper/scope.ts
 import { measureCpuCost } from './cpu.ts'
 import { BENCH_ACCOUNT_EMAIL } from './fill.ts'
 import { requestListPages } from './page-load.ts'
-import { PRODUCTION_RUNTIME, type RuntimeSettings, startBenchServer } from './processes.ts'
+import { PRODUCTION_RUNTIME, type RuntimeSettings, readNpmStartRuntime, startBenchServer } from './processes.ts'
 import { formatBenchNumber, median, recordBenchResult } from './results.ts'
 import { getMedian, getRatios } from './rounds.ts'
 import { runWithCleanup } from './scope.ts'
@@ -19,15 +19,13 @@ const PAGES = Number(process.env.BENCH_REQUESTS ?? 2000)
 /** Long, because the servers compete for the CPU. */
 const TIMEOUT_SECONDS = 120
 
-const { flags, env } = PRODUCTION_RUNTIME
 const VARIANTS: [label: string, runtime: RuntimeSettings][] = [
-  ['all settings', PRODUCTION_RUNTIME],
-  ...flags.map((flag): [string, RuntimeSettings] => [
-    `without ${flag}`,
-    { flags: flags.filter(other => other !== flag), env }
-  ]),
-  ['no flags and no glibc settings, as with npm start', { flags: [], env: {} }]
+  ['the image and the service', PRODUCTION_RUNTIME],
+  ['npm start', readNpmStartRuntime()],
+  ['carrinho serve', { flags: [], env: {} }],
+  ["V8's defaults", { flags: ['--heap-growing-percent=0', '--allocation-site-pretenuring'], env: {} }]
 ]
+const MAX_NPM_START_MEMORY_RATIO = 1.15
 
 interface Cost {
   pageCpuMs: number
@@ -57,11 +55,17 @@ export async function benchmarkRuntimeFlags(): Promise<void> {
       variants.map(({ runtime, costs }) => runWithCleanup(async scope => costs.push(await measureCost(scope, runtime))))
     )
   }
+  const imageCosts = variants[0]?.costs ?? []
   for (const { label, costs } of variants) {
-    const cpu = formatMedianAndRange(getRatios('pageCpuMs', costs, variants[0]?.costs ?? []))
-    const memory = formatMedianAndRange(costs.map(cost => cost.peakMb))
-    const ms = formatBenchNumber(getMedian('pageCpuMs', costs))
-    const measured = `a page ${ms} ms, relative to all settings ${cpu}; peak memory ${memory} MB`
-    recordBenchResult(`Node ${process.versions.node}, ${label}`, measured)
+    const cpu = formatMedianAndRange(getRatios('pageCpuMs', costs, imageCosts))
+    const memoryRatios = getRatios('peakMb', costs, imageCosts)
+    const [ms, mb] = [getMedian('pageCpuMs', costs), getMedian('peakMb', costs)].map(formatBenchNumber)
+    const hasTarget = label === 'npm start'
+    recordBenchResult(
+      `Node ${process.versions.node}, ${label}, relative to the image`,
+      `a page ${cpu}, ${ms} ms; peak memory ${formatMedianAndRange(memoryRatios)}, ${mb} MB`,
+      hasTarget ? `memory at most ${MAX_NPM_START_MEMORY_RATIO}` : undefined,
+      !hasTarget || median(memoryRatios) <= MAX_NPM_START_MEMORY_RATIO
+    )
   }
 }

@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { reserveFreePort } from '../scripts/ports.mjs'
@@ -24,8 +25,14 @@ export interface RuntimeSettings {
 
 /** The settings of the Dockerfile and of deploy/carrinho.service. */
 export const PRODUCTION_RUNTIME: RuntimeSettings = {
-  flags: ['--max-semi-space-size=8', '--heap-growing-percent=30', '--no-allocation-site-pretenuring'],
+  flags: ['--max-semi-space-size=8'],
   env: { MALLOC_ARENA_MAX: '1', MALLOC_MMAP_THRESHOLD_: '8388608', GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1' }
+}
+
+/** Returns the settings with which `npm start` runs the server in `folder`. */
+export function readNpmStartRuntime(folder = root): RuntimeSettings {
+  const { scripts } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { scripts: { start: string } }
+  return { flags: [...new Set(scripts.start.match(/--\S+/g))], env: {} }
 }
 
 export interface BenchServerProcess {

@@ -3,6 +3,7 @@ import { Command } from 'commander'
 import { readPassword } from './commands/prompts.ts'
 import { readConfig, readLocalServerUrl } from './config/config.ts'
 import { CliError, ConfigError } from './shared/errors.ts'
+import { setHeapFlags } from './shared/heap-flags.ts'
 import { RELEASE_VERSION } from './shared/release.ts'
 
 // Each command imports only what it needs, because containers run `healthcheck` every few seconds.
@@ -30,6 +31,7 @@ program
   .command('serve')
   .description('start the web server')
   .action(async () => {
+    setHeapFlags()
     const config = readConfig()
     const { runWebServer } = await import('./server.ts')
     await runWebServer(config)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { PRODUCTION_RUNTIME } from '../../bench/processes.ts'
+import { PRODUCTION_RUNTIME, readNpmStartRuntime } from '../../bench/processes.ts'
 import { REPO_ROOT } from '../helper.ts'
 
 const read = (path: string) => readFileSync(join(REPO_ROOT, path), 'utf8')
@@ -13,6 +13,10 @@ for (const path of ['Dockerfile', 'deploy/carrinho.service', 'docker-compose.yml
     assert.deepEqual(command.match(/--[\w=-]+/g), PRODUCTION_RUNTIME.flags)
   })
 }
+
+test('npm start has the V8 flags of the image', () => {
+  assert.deepEqual(readNpmStartRuntime().flags, PRODUCTION_RUNTIME.flags)
+})
 
 for (const path of ['Dockerfile', 'deploy/carrinho.service']) {
   test(`${path} has the glibc settings of the published figures`, () => {
