@@ -6,6 +6,13 @@ export async function requestListPages(
   amount: number,
   options: Partial<autocannon.Options> = {}
 ): Promise<void> {
-  const result = await autocannon({ url: `${url}/carrinho/`, headers: { cookie }, connections: 16, amount, ...options })
+  const result = await autocannon({
+    url: `${url}/carrinho/`,
+    headers: { cookie },
+    connections: 16,
+    amount,
+    sampleInt: 50,
+    ...options
+  })
   if (result['2xx'] !== amount) throw new Error('some page requests failed')
 }
