@@ -94,13 +94,29 @@ function listPauses(history: readonly RequestRecord[]): Pause[] {
     })
 }
 
+/** Describes the request that ended a pause, and how much of its time it spent on the database. */
+function describePause({ request }: Pause): string {
+  const { what, attempt = 1, ms, server = 'no web server', node, databaseMs, roundTrips } = request
+  const database =
+    databaseMs === undefined ? '' : `, ${Math.round(databaseMs)} ms of them in ${roundTrips} round trips to ${node}`
+  return `${what}${attempt > 1 ? `, attempt ${attempt}` : ''}: ${Math.round(ms)} ms on ${server}${database}`
+}
+
 /**
  * Returns the longest wait of a customer for one action, including retries, among the actions that overlap the window.
  */
 export function findLongestCustomerWait(history: readonly RequestRecord[], windowFromMs: number, windowToMs: number) {
   const window = { fromMs: windowFromMs, toMs: windowToMs }
   const longest = findLongest(listPauses(history).filter(pause => doIntervalsOverlap(pause, window)))
-  return longest && { fromMs: longest.fromMs, ms: longest.ms, who: longest.who, what: longest.what }
+  return (
+    longest && {
+      fromMs: longest.fromMs,
+      ms: longest.ms,
+      who: longest.who,
+      what: longest.what,
+      description: describePause(longest)
+    }
+  )
 }
 
 export interface SteadyStateStats {
@@ -111,6 +127,8 @@ export interface SteadyStateStats {
   longestGapMs: number | null
   longestDatabaseGapMs: number | null
   longestPauseMs: number | null
+  /** Describes the request that ended the longest wait. */
+  pauseDescription: string | undefined
   /** The start of the longest of the three. */
   atMs: number | null
   failed: RequestRecord[]
@@ -146,6 +164,7 @@ export function findGapsOutsideFaults(
     longestGapMs: longest[0]?.ms ?? null,
     longestDatabaseGapMs: longest[1]?.ms ?? null,
     longestPauseMs: longest[2]?.ms ?? null,
+    pauseDescription: longest[2] && describePause(longest[2]),
     atMs: findLongest(longest.filter(span => span !== undefined))?.fromMs ?? null,
     failed: pauses.map(({ request }) => request).filter(request => request.outcome !== 'ok')
   }

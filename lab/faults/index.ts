@@ -24,6 +24,7 @@ import { createSlowSurvivorFault } from './slow-survivor.ts'
 import { createHaproxyStopFault } from './stop-haproxy.ts'
 import { createKeepalivedStopFault } from './stop-keepalived.ts'
 import { createReleaseSwitchFault } from './switch-release.ts'
+import { createUnrelatedStartFault } from './unrelated-start.ts'
 import { createWebPartitionFault } from './web-partition.ts'
 
 export type { Fault } from './fault.ts'
@@ -53,6 +54,7 @@ export {
   createSlowDiskFault,
   createSlowSurvivorFault,
   createStaleSurvivorNodeFault,
+  createUnrelatedStartFault,
   createWebPartitionFault
 }
 

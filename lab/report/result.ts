@@ -57,6 +57,8 @@ export interface FaultImpactRecord {
   /** The longest time that one customer action took, including retries. */
   longestPauseMs: number | null
   pauseAtMs: number | null
+  /** Describes the request that ended that pause. Results stored by release 1.2 lack it. */
+  pauseDescription?: string | undefined
   failedProbes: number
   failedRequests: number
   requests: number

@@ -404,6 +404,7 @@ export class ScenarioContext {
     return {
       longestPauseMs: pause?.ms ?? null,
       pauseAtMs: pause ? Math.round(pause.fromMs - this.startedAt) : null,
+      pauseDescription: pause?.description,
       failedProbes: failed.filter(request => request.what === 'probe').length,
       failedRequests: failed.filter(request => request.what !== 'probe').length,
       requests: requests.length

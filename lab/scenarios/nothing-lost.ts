@@ -15,7 +15,8 @@ import {
   createQuorumLossFault,
   createRollingRestartFault,
   createSlowDatabaseFault,
-  createStaleSurvivorNodeFault
+  createStaleSurvivorNodeFault,
+  createUnrelatedStartFault
 } from '../faults/index.ts'
 import { waitForGaleraClusterSize } from '../probes/galera.ts'
 import type { ScenarioContext } from '../runner/context.ts'
@@ -39,6 +40,13 @@ const findBusiestNode = async (context: ScenarioContext): Promise<LabHostName> =
 
 /** The targets are the project's own. */
 const trials: FaultTrial[] = [
+  // The control has the target of the restarts that follow it.
+  {
+    name: 'control: an unrelated web server starts',
+    fault: createUnrelatedStartFault,
+    allowedFailures: 0,
+    pauseMs: 250
+  },
   ...WEB_TIER_FAULT_TRIALS,
   {
     name: 'database balancer: kill -9',

@@ -279,7 +279,8 @@ const STEADY_STATE_TARGET_MS = 2_500
 
 /** Checks that no request fails or is slow outside of faults, including while hosts are reconfigured. */
 export function checkSteadyState(context: ScenarioContext): void {
-  const { longestGapMs, longestDatabaseGapMs, longestPauseMs, atMs, failed } = context.measureSteadyState()
+  const { longestGapMs, longestDatabaseGapMs, longestPauseMs, pauseDescription, atMs, failed } =
+    context.measureSteadyState()
   const isShort = (ms: number | null) => ms !== null && ms < STEADY_STATE_TARGET_MS
   context.check(
     'while nothing is broken no request fails',
@@ -290,6 +291,7 @@ export function checkSteadyState(context: ScenarioContext): void {
     `while nothing is broken no shopper waits ${STEADY_STATE_TARGET_MS / 1000} s`,
     [longestGapMs, longestDatabaseGapMs, longestPauseMs].every(isShort),
     `longest gap ${longestGapMs} ms, ${longestDatabaseGapMs} ms without a database, a shopper waited ${longestPauseMs} ms at most` +
+      `${pauseDescription === undefined ? '' : ` (${pauseDescription})`}` +
       `${atMs === null ? '' : `, the longest of them ${((atMs - context.startedAt) / 1000).toFixed(1)} s after the start`}`
   )
 }

@@ -235,7 +235,8 @@ function checkTrial(context: ScenarioContext, { trial, rounds, history }: TrialR
     context.checkLatency(
       `${trial.name}: no shopper waits longer than ${pauseMs} ms`,
       pauses.every(ms => ms <= pauseMs),
-      `${pauses.join(', ')} ms; in that time the machine's disk and CPU stalled for ${rounds.map(round => round.standstillMs).join(', ')} ms`
+      `${pauses.join(', ')} ms; in that time the machine's disk and CPU stalled for ${rounds.map(round => round.standstillMs).join(', ')} ms; ` +
+        `the longest was ${rounds[pauses.indexOf(Math.max(...pauses))]?.pauseDescription ?? 'not measured'}`
     )
   }
   if (servingWithinMs !== undefined) {

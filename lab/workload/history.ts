@@ -58,6 +58,9 @@ export interface RequestRecord {
   server?: string
   node?: string
   balancer?: string
+  /** The time that the web server waited for the database, and its round trips, from the Server-Timing header. */
+  databaseMs?: number
+  roundTrips?: number
   /** The name of the item written. Adding an item that is already on the list and unticked changes nothing. */
   item?: string
   /** The write's idempotency key, which all its attempts share. */

@@ -61,6 +61,8 @@ export async function sendAndRecordRequest(
     if (server) record.server = server
     if (node) record.node = node
     if (balancer) record.balancer = balancer
+    const timing = /^db;dur=([\d.]+);desc="(\d+) round trips"/.exec(getHeader(result, 'server-timing') ?? '')
+    if (timing) Object.assign(record, { databaseMs: Number(timing[1]), roundTrips: Number(timing[2]) })
     onResponse?.(result, record)
   }
   onRecord(record)

@@ -70,10 +70,16 @@ test("findLongestCustomerWait measures from an action's first attempt to its las
   const history = [
     customerRequest(0, 'add', { attempt: 1, outcome: 'unknown' }),
     customerRequest(600, 'add', { attempt: 2, outcome: 'unknown' }),
-    customerRequest(1500, 'add', { attempt: 3 }),
+    customerRequest(1500, 'add', { attempt: 3, server: 'web01', node: 'pg01', databaseMs: 3.2, roundTrips: 9 }),
     customerRequest(1700, 'read', { attempt: 1 })
   ]
-  assert.deepEqual(findLongestCustomerWait(history, 0, 2000), { fromMs: 0, ms: 1505, who: 'c01', what: 'add' })
+  assert.deepEqual(findLongestCustomerWait(history, 0, 2000), {
+    fromMs: 0,
+    ms: 1505,
+    who: 'c01',
+    what: 'add',
+    description: 'add, attempt 3: 5 ms on web01, 3 ms of them in 9 round trips to pg01'
+  })
 })
 
 test('measureSessionContinuity counts logins, repeated logins and sessions that moved between servers', () => {
