@@ -12,6 +12,7 @@ import { getRequestLanguage, getRequestMoneyLocale } from '../request/language.t
 import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
 import type { AssetManifest } from './assets.ts'
 import { consumeFlashMessage, type FlashMessage, getFlashButtons, translateFlashButton } from './flash.ts'
+import { patchNunjucks } from './nunjucks-patch.ts'
 import { getPageLanguageVariables } from './page-language.ts'
 import { createStylesheetChooser } from './stylesheet.ts'
 
@@ -93,6 +94,7 @@ export async function registerViews(
   app: FastifyInstance,
   { config, serverState, assetNames, compilesAtStart }: ViewOptions & { config: Config; serverState: ServerState }
 ): Promise<void> {
+  patchNunjucks()
   await app.register(view, {
     engine: { nunjucks },
     templates: VIEWS_FOLDER,
