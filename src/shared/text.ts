@@ -85,12 +85,22 @@ export const isolateBidi = (text: string): string =>
  * look-alike characters. Marks of other scripts stay, because they distinguish words. Idempotent.
  */
 export function foldCaseAndAccents(text: string): string {
-  // Most names are ASCII, and normalizing would cost ten times as much.
-  const folded = PRINTABLE_ASCII.test(text) ? text.toLowerCase().replace(/`/g, "'") : foldLetters(text)
+  // Most names are ASCII or Latin-1, and normalizing would cost ten times as much.
+  if (!NEEDS_MORE_THAN_LOWER_CASE.test(text)) return text.toLowerCase()
+  const folded = LATIN_1.test(text) ? text.replace(/[`À-ÿ]/g, foldCharacter).toLowerCase() : foldLetters(text)
   return folded.replace(/\s+/g, ' ').trim()
 }
 
-const PRINTABLE_ASCII = /^[ -~]*$/
+const NEEDS_MORE_THAN_LOWER_CASE = /[^ -_a-~]|^ | $| {2}/
+const LATIN_1 = /^[ -~À-ÿ]*$/
+
+const foldedCharacters = new Map<string, string>()
+
+function foldCharacter(character: string): string {
+  const folded = foldedCharacters.get(character) ?? foldLetters(character)
+  foldedCharacters.set(character, folded)
+  return folded
+}
 
 /** Characters that Unicode treats as distinct but users write interchangeably: `ß` and `ss`, `’` and `'`. */
 const LOOKALIKES: Readonly<Record<string, string>> = {

@@ -58,6 +58,19 @@ describe('name folding', () => {
     )
   })
 
+  test('folds Latin-1 text in the same way with and without a letter of another script after it', () => {
+    const unit = fc.oneof(
+      fc.constant(' '),
+      fc.integer({ min: 0x20, max: 0xff }).map(code => String.fromCharCode(code))
+    )
+    fc.assert(
+      fc.property(fc.string({ unit, maxLength: 8 }), name => {
+        assert.equal(foldCaseAndAccents(name), foldCaseAndAccents(`${name} ж`).slice(0, -1).trim())
+      }),
+      { numRuns: reduceCaseCountInQuickRun(5000) }
+    )
+  })
+
   test('is idempotent', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 300 }), name => {
