@@ -12,9 +12,10 @@ import { parseHeadingMarks } from './headings.ts'
 import { type ParsedLine, parseItemLine } from './line.ts'
 import type { LineParseOptions } from './line-options.ts'
 import { isLikelyShop } from './own-layouts.ts'
+import { parsePlainLine } from './plain-line.ts'
 import { containsPrice } from './prices.ts'
 import { normalizeRecipeAmount } from './recipe-notation.ts'
-import { isMeasureUnit, isWeightOrVolume } from './units.ts'
+import { isMeasureUnit, isWeightOrVolume, type NamedAmount } from './units.ts'
 
 export interface ItemToFormatAsText
   extends Omit<ParsedLine, 'explicit' | 'line' | 'price' | 'pricePer' | 'shelfPrice'> {
@@ -25,12 +26,16 @@ export interface ItemToFormatAsText
 
 type LineFields = Omit<ItemToFormatAsText, 'note'>
 
-/** Returns whether a parsed item equals the original, whose unit is compared in its displayed form. */
-const isSameItem = (parsed: LineFields | undefined, item: LineFields, shop: string): boolean =>
-  parsed?.name === item.name &&
-  parsed.shop === shop &&
+/** The original's unit is compared in its displayed form. */
+const hasSameNameAndAmount = (parsed: NamedAmount, item: NamedAmount): boolean =>
+  parsed.name === item.name &&
   parsed.thousandths === item.thousandths &&
-  parsed.unit === inflectUnit(item.thousandths, item.unit) &&
+  parsed.unit === inflectUnit(item.thousandths, item.unit)
+
+const isSameItem = (parsed: LineFields | undefined, item: LineFields, shop: string): boolean =>
+  parsed !== undefined &&
+  hasSameNameAndAmount(parsed, item) &&
+  parsed.shop === shop &&
   parsed.done === item.done &&
   toPriceKey(parsed) === toPriceKey(item) &&
   (parsed.shelfPrice ?? null) === (item.shelfPrice ?? null)
@@ -110,6 +115,8 @@ export function formatItemAsBulletLine(item: ItemToFormatAsText, language: Langu
   const roundTrips = (text: string) => {
     // Reject text that could parse as a heading or a numbered line, because that depends on the surrounding lines.
     if (parseHeadingMarks(prefix + text) || looksLikeNumberedLine(text)) return false
+    const plain = hasAnyPrice(item) ? undefined : parsePlainLine(text)
+    if (plain) return hasSameNameAndAmount(plain, item)
     // The line may be pasted alone, or be read in a sent list or an export, which differ only in amounts and prices.
     const modes: LineParseOptions[] = mayHaveAmount(text) ? [{}, { isOwnFormat: true }] : [{}]
     // An export without prices has neither a recipe's notation nor a size in brackets.
