@@ -38,8 +38,11 @@ function getAssetName(file) {
   return ASSET_NAMES[name] ?? name
 }
 
+const getScriptUrl = (name, hashedNames, language) =>
+  `${PUBLIC_PATH}/${hashedNames[`${name}.${language}.js`] ?? hashedNames[`${name}.js`]}`
+
 /**
- * app.ts is the only script that imports another dynamically. Shared code is duplicated in both, because a shared chunk
+ * app.ts is the only script that imports another script dynamically. Shared code is duplicated in both, because a shared chunk
  * would be a third request to wait for.
  */
 const hashedImportsPlugin = (hashedNames, language) => ({
@@ -47,11 +50,7 @@ const hashedImportsPlugin = (hashedNames, language) => ({
   setup(build) {
     build.onResolve({ filter: /./ }, ({ kind, path }) => {
       if (kind !== 'dynamic-import') return undefined
-      const name = getAssetName(path)
-      return {
-        path: `${PUBLIC_PATH}/${hashedNames[`${name}.${language}.js`] ?? hashedNames[`${name}.js`]}`,
-        external: true
-      }
+      return { path: getScriptUrl(getAssetName(path), hashedNames, language), external: true }
     })
   }
 })
@@ -189,7 +188,10 @@ export async function bundleBrowserAssets(root, toDir, { isDevelopment = false }
       manifestName: `${name}.js`,
       sourcemap,
       plugins: [hashedImportsPlugin(hashedNames, language)],
-      define: { BUNDLED_TEXTS: JSON.stringify(texts) }
+      define: {
+        BUNDLED_TEXTS: JSON.stringify(texts),
+        HINTS_URL: JSON.stringify(getScriptUrl('hints', hashedNames, language))
+      }
     })
   }
   for (const file of staticFiles.filter(other => extname(other) === '.webmanifest'))

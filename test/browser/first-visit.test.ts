@@ -110,6 +110,27 @@ describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
     }
   })
 
+  test('caches the hints without running them, and runs them offline once the field has the focus', async t => {
+    const client = await createSignedInClient(t, site.server)
+    const proxy = await startInterceptingHttpProxy(t, site.server.port)
+    const page = await openIsolatedPage(t, site, {
+      as: client,
+      baseURL: proxy.url,
+      serviceWorkers: 'allow',
+      allowsNetworkErrors: true
+    })
+    await client.addItem({ tipo: 'Leite' })
+    await page.goto('/carrinho/')
+    await eventually(async () => assert.ok(await page.evaluate(`caches.match('/sem-ligacao').then(Boolean)`)))
+    const hints = page.locator('quick-hints:defined')
+    assert.equal(await hints.count(), 0)
+    proxy.intercept(() => 'drop')
+    const devtools = await page.context().newCDPSession(page)
+    await devtools.send('Network.clearBrowserCache')
+    await locateQuickEntryField(page).focus()
+    await hints.waitFor({ state: 'attached' })
+  })
+
   test('ticking, adding and live updates work when the deferred scripts fail to load', async t => {
     const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Leite' })

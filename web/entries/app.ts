@@ -23,6 +23,9 @@ import '../shared/menus.ts'
 import { registerServiceWorker } from '../shared/register-worker.ts'
 import '../shared/local-times.ts'
 
+/** The build sets this to the URL of hints.ts. */
+declare const HINTS_URL: string
+
 function hasLegacyOutbox(): boolean {
   try {
     return Object.keys(sessionStorage).some(name => name.startsWith('carrinho-kept-'))
@@ -82,6 +85,9 @@ const preloadOverlays = (): Promise<unknown> =>
     })
   )
 
+/** Fetches the hints without running them, which would block a slow phone just as the list becomes usable. */
+const prefetchHints = (): Promise<unknown> => fetch(HINTS_URL).then(response => response.blob())
+
 const list = document.querySelector('item-list')
 if (list) {
   document.addEventListener('click', onOverlayLinkClick)
@@ -94,7 +100,7 @@ if (list) {
       updates => list.onLiveUpdate(updates),
       showConnectivityOrLoginNotice
     )
-    registerServiceWorker(() => Promise.all([loadMorph(), loadHints(), preloadOverlays()])).catch(() => {})
+    registerServiceWorker(() => Promise.allSettled([loadMorph(), prefetchHints(), preloadOverlays()])).catch(() => {})
   }
   // This script runs after `load` if its first request failed (retry-scripts.ts).
   if (document.readyState === 'complete') onLoad()

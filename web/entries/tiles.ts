@@ -1,6 +1,6 @@
 // Loaded by app.ts on a list's page. It shows the sheet of tiles on top of the list.
 
-import { TileAdditions } from '../elements/tiles/tile-additions.ts'
+import type { TileAdditions } from '../elements/tiles/tile-additions.ts'
 import { TileDialog } from '../elements/tiles/tile-dialog.ts'
 import { TileSheetSource } from '../elements/tiles/tile-sheet-source.ts'
 
@@ -12,8 +12,7 @@ function connect(link: HTMLAnchorElement) {
   const list = document.querySelector('item-list')
   if (!list) throw new Error('the page has no list')
   source ??= new TileSheetSource(list, link.pathname)
-  additions ??= new TileAdditions(list)
-  return { list, source, additions }
+  return { list, source }
 }
 
 export const preload = (link: HTMLAnchorElement): Promise<unknown> => connect(link).source.refresh()
@@ -24,8 +23,11 @@ export async function open(link: HTMLAnchorElement): Promise<boolean> {
   isOpening = true
   link.setAttribute('aria-busy', 'true')
   const copy = await parts.source.load()
+  // This module is in the same bundle. Importing it only now keeps the parser's slow start out of `preload`.
+  const { TileAdditions } = await import('../elements/tiles/tile-additions.ts')
+  additions ??= new TileAdditions(parts.list)
   link.removeAttribute('aria-busy')
   isOpening = false
-  if (copy) new TileDialog({ ...parts, copy, link }).open()
+  if (copy) new TileDialog({ ...parts, additions, copy, link }).open()
   return copy !== undefined
 }
