@@ -47,8 +47,8 @@ export function scoreGuesses(set: NameSet, language: Language, kind: NameKind): 
   }
 }
 
-export const readListNames = (set: NameSet, language: Language): string[] =>
-  readRows(set, language, 'list').map(([name = '']) => name)
+export const readNames = (set: NameSet, language: Language, kind: NameKind): string[] =>
+  readRows(set, language, kind).map(([name = '']) => name)
 
 /** The least share of a weekly list that has an icon, in per cent. */
 export const MIN_WEEKLY_ICON_COVERAGE = 60

@@ -13,7 +13,7 @@ import {
   MIN_WEEKLY_ICON_COVERAGE,
   type NameKind,
   type NameSet,
-  readListNames,
+  readNames,
   readWeeklyList,
   scoreGuesses,
   scoreIcons
@@ -65,7 +65,7 @@ function benchmarkCost(): void {
 
 function benchmarkIcons(set: NameSet, language: Language): void {
   const weekly = scoreIcons(readWeeklyList(language), language)
-  const all = scoreIcons(readListNames(set, language), language)
+  const all = scoreIcons(readNames(set, language, 'list'), language)
   if (set === 'development') console.error(all.found.sort().join('\n'))
   recordBenchResult(
     `${language}, names with an icon: weekly list; ${set} list names`,

@@ -61,6 +61,8 @@ const sqlite: SqlDialect = {
 }
 const DIALECTS = { mariadb, postgres, sqlite }
 
+const quote = (text: string): string => `'${text.replaceAll("'", "''")}'`
+
 async function insertRows(
   db: BenchDatabase,
   tableAndColumns: string,
@@ -106,23 +108,26 @@ export const getFirstItemId = (account: number): number => 500_000_000 + account
 /**
  * Inserts `items` items and a history of `changes` changes into a generated account's list. The changes after the
  * additions tick and untick the items.
+ * @param names the names to use in turn, instead of numbered ones
  */
 export async function insertItemsWithHistory(
   db: BenchDatabase,
   account: number,
   items: number,
-  changes: number
+  changes: number,
+  names?: readonly string[]
 ): Promise<void> {
   const first = getFirstItemId(account)
   const now = Date.now()
   const buildItem = (n: number) => {
     const { quantity, shop } = getQuantityAndShop(n)
     const unit = n % 3 === 0 ? 'kg' : ''
-    return { uid: null, type: `Produto número ${n}`, thousandths: quantity * 1000, unit, shop, note: '', doneAt: null }
+    const type = names?.[n % names.length] ?? `Produto número ${n}`
+    return { uid: null, type, thousandths: quantity * 1000, unit, shop, note: '', doneAt: null }
   }
   await insertRows(db, 'compras (id_compras, id_cliente, tipo, quantidade, local, unit, thousandths)', items, n => {
     const { type, thousandths, unit, shop } = buildItem(n)
-    return `${first + n}, ${account}, '${type}', ${thousandths / 1000}, '${shop}', '${unit}', ${thousandths}`
+    return `${first + n}, ${account}, ${quote(type)}, ${thousandths / 1000}, '${shop}', '${unit}', ${thousandths}`
   })
   const columns = 'list_id, version, account_id, change_key, digest, kind, item_id, detail, at'
   await insertRows(db, `changes (${columns})`, changes, n => {
@@ -133,7 +138,7 @@ export async function insertItemsWithHistory(
     const change = n < items ? { id, before: null, after: buildItem(n) } : { id, before, after }
     const detail = JSON.stringify({ items: [change] })
     const kind = n < items ? 'add' : 'tick'
-    return `${account}, ${n + 1}, ${account}, '${randomUUID()}', '-', '${kind}', ${id}, '${detail}', ${at}`
+    return `${account}, ${n + 1}, ${account}, '${randomUUID()}', '-', '${kind}', ${id}, ${quote(detail)}, ${at}`
   })
   await db.run(`update lists set version = ${changes} where id = ${account}`)
 }

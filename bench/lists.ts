@@ -4,6 +4,7 @@
  * accounts, a million items, a list of 10,000 items, a long history and 500 open streams;
  * - a list with 100,000 changes in its history, relative to a new list;
  * - a list with the maximum number of items.
+ * `npm run bench -- text` measures only that list as text, relative to its print page, on SQLite.
  * Requests are sequential, and rounds alternate between the two cases being compared. The metric is the CPU time of the
  * web server and the database: other load on the machine hardly affects it, but does affect latency.
  */
@@ -12,6 +13,7 @@ import { Agent, request } from 'node:http'
 import { UNTICKED_ROWS_PER_PAGE } from '../src/features/items/presenters/list-view.ts'
 import { MAX_ITEMS_PER_LIST } from '../src/lists/limits.ts'
 import type { TestCleanupScope } from '../test/helper/scope.ts'
+import { MEASURED_LANGUAGES, type NameKind, readNames } from './aisle-accuracy.ts'
 import { measureCpuCost, waitUntilProcessIdle } from './cpu.ts'
 import { BENCH_ENGINES, type BenchDatabase, type BenchEngine, createBenchDatabase } from './database.ts'
 import {
@@ -36,6 +38,7 @@ const SHORT_HISTORY_CHANGES = 60
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 40)
 const WARM_UP_ROUNDS = 5
 const REQUESTS_PER_ROUND = 12
+const TEXT_ROUNDS = Number(process.env.BENCH_ROUNDS ?? 7)
 
 const ENGINE_NAMES: Record<BenchEngine, string> = { sqlite: 'SQLite', mariadb: 'MariaDB', postgres: 'PostgreSQL' }
 
@@ -61,6 +64,34 @@ export async function runListBenchmarks(scope: TestCleanupScope, names: string[]
     engines.filter(name => name !== 'sqlite')
   )
   for (const engine of engines) await runWithCleanup(scope => measureEngine(scope, engine))
+}
+
+export async function benchmarkListAsText(scope: TestCleanupScope): Promise<void> {
+  const deployment = await startDeployment(scope, 'sqlite', 'bench_text')
+  const readAllNames = (kind: NameKind) =>
+    MEASURED_LANGUAGES.flatMap(language => readNames('development', language, kind))
+  const namesByLabel = {
+    'numbered names': undefined,
+    "shoppers' names": readAllNames('list'),
+    "products' full names": readAllNames('products')
+  }
+  for (const [index, [label, names]] of Object.entries(namesByLabel).entries()) {
+    const account = LONG_LIST_ACCOUNT + index
+    await insertItemsWithHistory(deployment.db, account, MAX_ITEMS_PER_LIST, 0, names)
+    const user = await logInAs(deployment, account)
+    const actions = [openPage(user, '/carrinho/imprimir'), openPage(user, '/carrinho/texto')] as const
+    const measure = (action: Action) => measureCost(action, 1)
+    await measureAlternately(2, actions, measure)
+    const [print, text] = await measureAlternately(TEXT_ROUNDS, actions, measure)
+    const ratio = median(getRatios('cpuMs', text, print))
+    const times = [text, print].map(costs => formatBenchNumber(getMedian('cpuMs', costs))).join(' and ')
+    recordBenchResult(
+      `${formatBenchNumber(MAX_ITEMS_PER_LIST)} items as text, relative to the print page: ${label}`,
+      `${formatBenchNumber(ratio)} (${times} ms)`,
+      'at most 2',
+      ratio <= 2
+    )
+  }
 }
 
 async function measureEngine(scope: TestCleanupScope, engine: BenchEngine): Promise<void> {

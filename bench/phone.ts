@@ -92,6 +92,10 @@ export async function benchmarkPhonePageLoads(url: string, db: BenchDatabase): P
       'under 1,000 ms',
       lowerQuartile('readyMs') < 1000
     )
+    if (name === 'first') {
+      const ratio = lowerQuartile('readyMs') / lowerQuartile('paintedMs')
+      recordBenchResult('the same, relative to its first paint', formatBenchNumber(ratio), 'at most 2', ratio <= 2)
+    }
     recordBenchResult(
       'the same, calculated from network and main thread time',
       `${formatBenchNumber(networkMs + thread)} ms (${formatBenchNumber(networkMs)} and ${formatBenchNumber(thread)})`,

@@ -10,6 +10,7 @@ import { runWithCleanup } from './scope.ts'
 /** The benchmarks that only run alone. Each gets the remaining arguments. */
 const STANDALONE_BENCHMARKS = new Map<string, (scope: TestCleanupScope, args: string[]) => Promise<void>>([
   ['lists', async (scope, args) => (await import('./lists.ts')).runListBenchmarks(scope, args)],
+  ['text', async scope => (await import('./lists.ts')).benchmarkListAsText(scope)],
   ['inputs', async scope => (await import('./inputs.ts')).benchmarkWorstCaseInputs(scope)],
   ['stalls', async (scope, args) => (await import('./stalls.ts')).benchmarkStalls(scope, args)],
   ['caldav', async scope => (await import('./caldav.ts')).benchmarkCalDav(scope)],
