@@ -85,7 +85,7 @@ export const definePrebuiltSqlQuery = <Query extends SelectQuery, Variant = void
     return { statement, isSelect: true, toResult: ({ rows }) => rows.map(row => toNamedRow(keys, row)) }
   })
 
-interface UnionPart {
+export interface UnionPart {
   fields: SelectedFieldsFlat
   /** Completes a SELECT of the fields. */
   query: (select: PgSelectBuilder<SelectedFieldsFlat>) => SQLWrapper

@@ -56,12 +56,12 @@ forEachEngine(
       }
       let shopCount = 0
       // A known name in a new shop creates a new item. The last round trip updates the suggestions, after the response.
-      // A name that is on the list takes one more to read its items, and a line without a shop to find its usual one.
+      // A name that is on the list takes one more to read its items.
       const itemInNewShop = () => ({ tipo: 'Leite', local: `Loja ${shopCount++}` })
       const newName = () => `Artigo n${shopCount++}`
       const addForms = {
         'the full form with a new name': [() => buildAddItemFormFields(client, { tipo: newName(), local: 'Lidl' }), 9],
-        'quick entry of a new name without a shop': [() => buildQuickEntryFormFields(client, `2 ${newName()}`), 10],
+        'quick entry of a new name without a shop': [() => buildQuickEntryFormFields(client, `2 ${newName()}`), 9],
         'the full form': [() => buildAddItemFormFields(client, itemInNewShop()), 10],
         'merging into an existing item': [() => buildAddItemFormFields(client, { tipo: 'Leite', local: 'Loja 0' }), 10],
         'quick entry': [() => buildQuickEntryFormFields(client, `2 Leite @Loja ${shopCount++}`), 10],

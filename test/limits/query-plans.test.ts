@@ -455,6 +455,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
     for (const after of [priced, null])
       await revertSideEffects(tx, { ...otherList, currency: 'EUR' }, { first: 1, last: 2 }, [{ id, before: {}, after }])
     await readNamesakes(tx, list, ['Leite', 'Pão'])
+    await readNamesakes(tx, list, ['Leite'], { accountId: id, names: ['leite', 'leites'] })
     await rows.findAll(tx, list)
     await rows.findByIds(tx, list, [item.id])
     await rows.count(tx, list)

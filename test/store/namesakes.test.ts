@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import type { ListAccess } from '../../src/lists/access.ts'
 import { type LockedList, listWriter } from '../../src/lists/changes/list-writer.ts'
 import { readNamesakes } from '../../src/lists/items/namesakes.ts'
+import { suggestionQueries } from '../../src/lists/suggestions/queries.ts'
 import { buildItem, createListHelpers } from '../helper/list-services.ts'
 import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
@@ -38,6 +39,24 @@ forEachEngine('the namesakes of an addition', engine => {
     const names = [...Array.from({ length: 17_000 }, (_, n) => `a${n}`), 'sal']
     assert.deepEqual(await read(access, names), { names: ['Sal'], corrections: { sal: 'frozen' }, itemCount: 1 })
   })
+
+  for (const otherCount of [0, 100]) {
+    test(`give a line its usual shop among ${otherCount} other lines`, async () => {
+      const { access } = await createAccountWithItems()
+      const row = { accountId: access.actorId, folded: 'limoes', name: 'Limões', shop: 'Lidl', listId: 0, listShop: '' }
+      await suggestionQueries.add(deviceA.db, [
+        { ...row, unit: '', thousandths: 1000, score: 0.5, boughtAt: Date.now() }
+      ])
+      const names = ['Limão', ...Array.from({ length: otherCount }, (_, n) => `a${n}`)]
+      const items = names.map(name => buildItem(name, { shop: '' }))
+      const result = await deviceA.itemService.add(deviceA.db, access, { items, ifListed: 'report' }, {})
+      assert.ok(result.status === 'applied')
+      assert.deepEqual(
+        result.items.map(({ completed }) => completed.shop),
+        ['Lidl', ...Array(otherCount).fill('')]
+      )
+    })
+  }
 
   test('include an item whose name starts with the number that was typed', async () => {
     const { access } = await createAccountWithItems('19 Crimes')

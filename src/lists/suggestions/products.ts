@@ -7,6 +7,18 @@ import { listNameForms } from '../names/forms.ts'
 import type { ListStore } from '../store.ts'
 import type { SuggestionRow } from './queries.ts'
 
+/** Returns the spellings under which the products of these names may be stored. */
+export const listFoldedForms = (names: readonly string[]): string[] => [
+  ...new Set(names.map(foldItemName).flatMap(listNameForms))
+]
+
+/** Keeps the rows of these names and of the other forms of their products. */
+export function filterProductForms(rows: readonly SuggestionRow[], names: readonly string[]): SuggestionRow[] {
+  const foldedNames = new Set(names.map(foldItemName))
+  const productKeys = new Set(names.map(toProductKey))
+  return rows.filter(({ folded, name }) => foldedNames.has(folded) || productKeys.has(toProductKey(name)))
+}
+
 /** Returns an account's rows for these names and for the other forms of their products. */
 export async function findProductForms(
   { suggestions }: Pick<ListStore, 'suggestions'>,
@@ -14,11 +26,7 @@ export async function findProductForms(
   accountId: number,
   names: readonly string[]
 ): Promise<SuggestionRow[]> {
-  const foldedNames = new Set(names.map(foldItemName))
-  const productKeys = new Set(names.map(toProductKey))
-  const forms = new Set([...foldedNames].flatMap(listNameForms))
-  const rows = await suggestions.findByNames(db, accountId, [...forms])
-  return rows.filter(({ folded, name }) => foldedNames.has(folded) || productKeys.has(toProductKey(name)))
+  return filterProductForms(await suggestions.findByNames(db, accountId, listFoldedForms(names)), names)
 }
 
 /** Maps the key of each product to its latest row, with the score of all its rows. */

@@ -5,7 +5,8 @@ import {
   createArrayPlaceholders,
   createRowPlaceholders,
   definePrebuiltSqlQuery,
-  definePrebuiltSqlWrite
+  definePrebuiltSqlWrite,
+  type UnionPart
 } from '../../store/prebuilt-statements.ts'
 import { rememberedItems } from '../../store/tables.ts'
 import { listUses, type NameUse, pushLatestUseSql, serializeUses } from './uses.ts'
@@ -62,12 +63,20 @@ const selectTop = async (db: Db, condition: SQL | undefined, limit: number): Pro
     .orderBy(...bestFirst)
     .limit(limit)
 
+/** The condition of a prebuilt statement that a row has its `accountId`, and one of its folded `names`. */
+const hasRememberedNameSql = (length: number): SQL | undefined =>
+  and(matchesAccount(sql.placeholder('accountId')), inArray(folded, createArrayPlaceholders('names', length)))
+
 const selectByNames = definePrebuiltSqlQuery((db, length: number) =>
-  db
-    .select(columns)
-    .from(rememberedItems)
-    .where(and(matchesAccount(sql.placeholder('accountId')), inArray(folded, createArrayPlaceholders('names', length))))
+  db.select(columns).from(rememberedItems).where(hasRememberedNameSql(length))
 )
+
+/** Builds `findByNames` as a part of a prebuilt union, which needs the values `accountId` and `names`. */
+export const buildRememberedPart = (length: number) =>
+  ({
+    fields: columns,
+    query: select => select.from(rememberedItems).where(hasRememberedNameSql(length))
+  }) satisfies UnionPart
 
 const upsertPurchases = definePrebuiltSqlWrite((db, length: number) => {
   const rows = Array.from({ length }, (_, index) => ({

@@ -2,7 +2,7 @@ import type { Db } from '../../store/db.ts'
 import { toProductKey } from '../aisles/product-key.ts'
 import type { ListRow } from '../changes/list-writer.ts'
 import type { ListStore } from '../store.ts'
-import { findProductForms, mergeProductForms } from './products.ts'
+import { filterProductForms, findProductForms, mergeProductForms } from './products.ts'
 import { findPastPurchases, rankPurchases } from './purchases.ts'
 import type { SuggestionRow } from './queries.ts'
 import { listUses } from './uses.ts'
@@ -44,15 +44,17 @@ async function findReplacementShops(
 /**
  * Returns the forms of these names that the actor has used before, each with its product's shop to fill in on this list.
  * If other users can see the list, that is a shop which the product had on it.
+ * @param rows the actor's rows for at least these names' forms, if the caller has read them
  */
 export async function findRememberedNames(
   store: ListStore,
   db: Db,
   target: ActorAndList,
-  names: readonly string[]
+  names: readonly string[],
+  rows?: readonly SuggestionRow[]
 ): Promise<RememberedName[]> {
   if (names.length === 0) return []
-  const forms = await findProductForms(store, db, target.actorId, names)
+  const forms = rows ? filterProductForms(rows, names) : await findProductForms(store, db, target.actorId, names)
   const products = mergeProductForms(forms)
   const replacements = await findReplacementShops(store, db, target, products)
   return forms.map(({ name }) => {

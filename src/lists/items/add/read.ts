@@ -9,6 +9,7 @@ import { readLastPrices } from '../../prices/last-price-queries.ts'
 import { createLastPriceFinder, listItemPrices, listPriceSources } from '../../prices/last-prices.ts'
 import { listNamesWithSize } from '../../quick-entry/recipe-sizes.ts'
 import type { ListStore } from '../../store.ts'
+import { listFoldedForms } from '../../suggestions/products.ts'
 import { findRememberedNames } from '../../suggestions/remembered-names.ts'
 import { type Namesakes, readNamesakes } from '../namesakes.ts'
 import { completeItems, listNamesToLookUp, listNumberedNames } from './complete.ts'
@@ -20,11 +21,14 @@ const mayGetLastPrice = (list: LockedList, { source }: Addition, { price }: NewI
   list.currency !== '' && (price === undefined || source === 'template')
 
 /** Reads the list's names only if an item may be merged with another, or get its price. */
-async function readListedProducts(tx: Db, list: LockedList, addition: Addition): Promise<Namesakes> {
+async function readListedProducts(tx: Db, list: LockedList, addition: Addition, actorId: number): Promise<Namesakes> {
   const { items, ifListed } = addition
   const names = items.flatMap(item => [item.name, ...listNumberedNames(item), ...listNamesWithSize(item)])
-  if (ifListed !== 'separate' || items.some(item => mayGetLastPrice(list, addition, item)))
-    return readNamesakes(tx, list, names)
+  if (ifListed !== 'separate' || items.some(item => mayGetLastPrice(list, addition, item))) {
+    // A listed item only ever makes a name unnecessary, so these are all that the addition can need.
+    const forms = listFoldedForms(listNamesToLookUp(addition, { listed: [], replaced: [] }))
+    return readNamesakes(tx, list, names, { accountId: actorId, names: forms })
+  }
   const corrections = await readAisleCorrections(tx, list.id, names)
   return { items: [], corrections, itemCount: await listWriter.count(tx, list) }
 }
@@ -36,14 +40,19 @@ export async function readListState(
   addition: Addition,
   { actorId }: AdditionContext
 ): Promise<ListState> {
-  const { items: namesakes, corrections, itemCount } = await readListedProducts(tx, list, addition)
+  const {
+    items: namesakes,
+    corrections,
+    itemCount,
+    rememberedRows
+  } = await readListedProducts(tx, list, addition, actorId)
   const aisles = [...addition.items.map(({ aisle }) => aisle), ...corrections.values()]
   const aisleNames = await readNamesToResolve(tx, list, aisles)
   const replacedById = await listWriter.findByIds(tx, list, addition.insteadOf ?? [])
   const replaced = [...replacedById.values()]
   const listed = namesakes.filter(({ id }) => !replacedById.has(id))
   const names = listNamesToLookUp(addition, { listed, replaced })
-  const remembered = await findRememberedNames(store, tx, { actorId, list }, names)
+  const remembered = await findRememberedNames(store, tx, { actorId, list }, names, rememberedRows)
 
   // Prices depend on the name and shop that an item ends up with.
   const items = list.currency === '' ? [] : completeItems(addition, { listed, replaced, remembered })
