@@ -9,14 +9,14 @@ const PRINT_TAG_ON_EXIT = `data:text/javascript,
 const HEAP_FLAGS = ['--heap-growing-percent=30', '--no-allocation-site-pretenuring']
 
 /** Returns V8's hash of its flags when the command ends. An invalid port makes `serve` end at once. */
-function readFlagsHash(nodeFlags, command) {
+function readFlagsHash(nodeFlags: string[], command: string) {
   const { stdout, stderr } = spawnSync(
     process.execPath,
     [...nodeFlags, '--import', PRINT_TAG_ON_EXIT, 'dist/cli.js', command],
     { cwd: REPO_ROOT, env: buildChildProcessEnv({ PORT: 'none' }), encoding: 'utf8' }
   )
   assert.match(stdout, /^tag \d+$/m, stderr)
-  return /^tag (\d+)$/m.exec(stdout)[1]
+  return /^tag (\d+)$/m.exec(stdout)?.[1]
 }
 
 test('carrinho serve runs with the heap flags, as if Node had been started with them', () => {

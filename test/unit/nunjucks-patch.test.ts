@@ -4,7 +4,7 @@ import nunjucks from 'nunjucks'
 import { patchNunjucks } from '../../src/http/response/nunjucks-patch.ts'
 import { NUNJUCKS_OPTIONS } from '../../src/http/response/views.ts'
 
-const TEMPLATES = {
+const TEMPLATES: Record<string, string> = {
   loopVariables: `{% for x in xs %}{{ x }} {{ loop.index }} {{ loop.index0 }} {{ loop.revindex }} {{ loop.revindex0 }}
     {{ loop.first }} {{ loop.last }} {{ loop.length }};{% endfor %}`,
   nestedLoops:
@@ -20,7 +20,7 @@ const TEMPLATES = {
 }
 
 function renderAll() {
-  const loader = { getSource: name => ({ src: TEMPLATES[name], path: name, noCache: false }) }
+  const loader = { getSource: (name: string) => ({ src: TEMPLATES[name] ?? '', path: name, noCache: false }) }
   const env = new nunjucks.Environment(loader, NUNJUCKS_OPTIONS)
   const characters = Array.from({ length: 0x3000 }, (_, code) => String.fromCharCode(code))
   const variables = { xs: ['<a>', 'b', "'c'"], map: { one: 1, two: '&' }, title: 'outer', characters }
@@ -30,11 +30,11 @@ function renderAll() {
 }
 
 test('the patched nunjucks renders what the original does', () => {
-  const listPatched = () => [nunjucks.runtime.Frame.prototype.set, nunjucks.lib.escape]
+  const listPatched = () => [Reflect.get(nunjucks.runtime, 'Frame').prototype.set, Reflect.get(nunjucks.lib, 'escape')]
   const originals = listPatched()
   const expected = renderAll()
   patchNunjucks()
   for (const [index, patched] of listPatched().entries()) assert.notEqual(patched, originals[index])
   assert.deepEqual(renderAll(), expected)
-  assert.match(expected[0], /^&lt;a&gt; 1 0 3 2\s+true false 3;/)
+  assert.match(expected[0] ?? '', /^&lt;a&gt; 1 0 3 2\s+true false 3;/)
 })
