@@ -101,16 +101,17 @@ export class SimulatedShopper {
     return this.perform({ ...details, expected: { quantity } }, () => press('.editor .primary'))
   }
 
+  /** Clears every ticked row, even one that has not moved into the basket yet. The offer for an old basket leaves those. */
   async clear(): Promise<string | undefined> {
-    const inBasket = screen
+    const button = this.page.document.querySelector<HTMLElement>('button.clear')
+    const isOldBasket = button?.matches('#old-basket *')
+    const rows = screen
       .readDisplayedItemRows(this.page)
-      .filter(({ element, isTicked }) => isTicked && element.closest('.done'))
-    const rows = inBasket.map(({ element: _, ...row }) => row)
+      .filter(({ element, isTicked }) => isTicked && (!isOldBasket || element.closest('.done')))
+      .map(({ element: _, ...row }) => row)
     const names = rows.map(({ name }) => name)
-    if (rows.length === 0) return undefined
-    return this.perform({ kind: 'clear', description: `clear ${names.join(', ')}`, names, rows }, () =>
-      this.page.document.querySelector<HTMLElement>('button.clear')?.click()
-    )
+    if (!button || rows.length === 0) return undefined
+    return this.perform({ kind: 'clear', description: `clear ${names.join(', ')}`, names, rows }, () => button.click())
   }
 
   /** Presses the toast's Undo button, if the toast can only be about the page's latest action. */
