@@ -40,14 +40,23 @@ export const mustFollowOutboxEntry = (later: OutboxEntry, earlier: OutboxEntry):
   (mayShareList(later, earlier) &&
     ([later, earlier].some(isMerge) || mentionsSameItem(later, earlier) || mentionsSameItem(earlier, later)))
 
+const serializedParts = new WeakMap<OutboxEntry, string>()
+
+/** Returns the parts of an entry that may hold references, as JSON. They are cached, as every outcome searches them. */
+function serializeReferringParts(entry: OutboxEntry): string {
+  const { action, fields, before, after, rows } = entry
+  if (!serializedParts.has(entry)) serializedParts.set(entry, JSON.stringify({ action, fields, before, after, rows }))
+  return serializedParts.get(entry) as string
+}
+
 /**
  * Replaces an entry's references to `parent`, which has its outcome or was discarded. Returns undefined if the entry
  * only undoes something that did not happen, and a rejected entry if its item cannot be identified.
  */
 export function resolveOutboxEntryReferences(entry: OutboxEntry, parent: OutboxEntry): OutboxEntry | undefined {
   const { key, outcome, rows = [] } = parent
-  const { action, fields, before, after } = entry
-  const text = JSON.stringify({ action, fields, before, after, rows: entry.rows })
+  const { fields } = entry
+  const text = serializeReferringParts(entry)
   if (!text.includes(key)) return entry
   const version = outcome?.isAccepted ? getOutboxEntryListVersion(parent) : undefined
   const allIds = (outcome?.json.ids ?? []) as (number | null)[]

@@ -35,8 +35,9 @@ export function writeKeyIndex(index: OutboxKeyIndex | undefined): void {
 
 /** Adds the pending entries to an index. Call it before their transaction can commit. */
 export function addToKeyIndex(index: OutboxKeyIndex | undefined, entries: Entries): void {
-  const pending = entries.filter(isPendingOutboxEntry).map(({ key, account }) => [key, account])
-  if (index) writeKeyIndex({ ...Object.fromEntries(pending), ...index })
+  if (!index) return
+  for (const { key, account } of entries.filter(isPendingOutboxEntry)) if (!(key in index)) index[key] = account
+  writeKeyIndex(index)
 }
 
 /**

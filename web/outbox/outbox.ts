@@ -2,6 +2,7 @@ import { isPageVisible } from '../shared/page-lifecycle.ts'
 import { withJitter } from '../shared/request.ts'
 import {
   findQuickEntryFieldError,
+  getOutboxEntryListVersion,
   isCompletedOutboxEntry,
   isPendingOutboxEntry,
   type OutboxEntry,
@@ -9,6 +10,7 @@ import {
 } from './entry.ts'
 import { withSendLock } from './send-lock.ts'
 import {
+  elapsedSince,
   findNextOutboxEntryToSend,
   INITIAL_OUTBOX_RETRY_MS,
   isStuckOutboxEntry,
@@ -25,6 +27,8 @@ import { type CsrfTokenHolder, postOutboxEntry } from './transport.ts'
 
 /** The time without a response after which the page shows that the change is waiting. */
 const SLOW_MS = 3_000
+/** How long a batch of a backlog lasts. A visible tab takes the send lock from its holder after twice this time. */
+const BATCH_MS = 1_000
 /** The maximum number of pending outbox entries for an account on one device. */
 export const MAX_PENDING_OUTBOX_ENTRIES = 1_000
 /** The limit for the combined size of all pending pictures. */
@@ -42,6 +46,13 @@ interface Listener {
   /** Undefined once it has been called. */
   onWait: (() => void) | undefined
 }
+
+/**
+ * Whether the server has stored the entry's idempotency key. Otherwise a second attempt could take effect after later
+ * entries.
+ */
+const isReplayable = (entry: OutboxEntry): boolean =>
+  entry.outcome?.isAccepted === true && getOutboxEntryListVersion(entry) !== undefined
 
 /**
  * Sends an account's offline changes in order, and retries each with the same idempotency key until the application
@@ -146,7 +157,7 @@ export class OfflineOutbox {
   }
 
   private async sendAll(): Promise<void> {
-    while (await withSendLock(() => this.sendNext()));
+    while (await withSendLock(() => this.sendBatch()));
     const isBlocked = this.isOffline || this.isSignedOut || this.isPaused || !findNextOutboxEntryToSend(this.pending)
     const unmarked = this.pending.filter(({ hasWaited }) => !hasWaited)
     if (isBlocked && unmarked.length > 0) await this.modify(unmarked, { hasWaited: true })
@@ -154,12 +165,41 @@ export class OfflineOutbox {
     if (this.isSignedOut) this.host.onSignedOut()
   }
 
-  /** Sends the next entry, and returns whether to continue. */
-  private async sendNext(): Promise<boolean> {
+  /**
+   * Sends the next entry, or several of a backlog, and returns whether to continue. Their outcomes are stored together,
+   * because each update reads and redraws the whole outbox. If the page ends before that, they are sent again as replays.
+   */
+  private async sendBatch(): Promise<boolean> {
     await this.store.update(resolveRefsToSettledOutboxEntries)
-    const entry = this.isPaused ? undefined : findNextOutboxEntryToSend(this.pending)
-    // It was enqueued during that update. `enqueue` requests another round, which resolves its references.
-    if (entry && refersToSettledOutboxEntry(entry, this.entries)) return false
+    const [entries, startedAt] = [this.entries, Date.now()]
+    const outcomes: [OutboxEntry, OutboxEntryOutcome][] = []
+    const recordOutcomes = () => Promise.all(outcomes.splice(0).map(settled => this.record(...settled)))
+    // A slow request must not hold back the outcomes before it.
+    const timer = setTimeout(recordOutcomes, BATCH_MS)
+    try {
+      for (let { pending } = this; ; ) {
+        const entry = this.isPaused ? undefined : findNextOutboxEntryToSend(pending)
+        // It was enqueued during that update. `enqueue` requests another round, which resolves its references.
+        if (entry && refersToSettledOutboxEntry(entry, entries)) return false
+        const outcome = await this.deliver(entry)
+        // Other entries may overtake one that is stuck.
+        if (!entry || !outcome) return entry !== undefined && !this.isOffline && !this.isSignedOut
+        outcomes.push([entry, outcome])
+        // After a change to the outbox, or a suspension of the page, `pending` may be outdated.
+        if (this.entries !== entries || elapsedSince(startedAt) >= BATCH_MS) return true
+        if (!entry.hasWaited || !isReplayable({ ...entry, outcome })) return true
+        pending = recordOutboxEntryOutcome(pending, entry.key, outcome, true).filter(isPendingOutboxEntry)
+        // A backlog's first and last entries are sent alone: the list pauses its refreshes, and shows a single toast.
+        if (this.sent === 0 || pending.filter(({ hasWaited }) => hasWaited).length < 2) return true
+      }
+    } finally {
+      clearTimeout(timer)
+      await recordOutcomes()
+    }
+  }
+
+  /** Posts an entry. Returns undefined if it is still pending. */
+  private async deliver(entry: OutboxEntry | undefined): Promise<OutboxEntryOutcome | undefined> {
     const delivery = entry && (await postOutboxEntry(entry, this.host))
     this.isOffline = delivery?.kind === 'unavailable'
     this.isIntercepted = delivery?.kind === 'unavailable' && delivery.isIntercepted
@@ -168,12 +208,10 @@ export class OfflineOutbox {
       const failures = { count: (entry.failures?.count ?? 0) + 1, at: Date.now(), reason: delivery.reason }
       await this.modify([entry], { failures, hasWaited: true })
       this.isOffline = !isStuckOutboxEntry({ ...entry, failures })
-      return !this.isOffline
     }
-    if (!entry || delivery?.kind !== 'settled') return false
+    if (delivery?.kind !== 'settled') return undefined
     this.retryMs = INITIAL_OUTBOX_RETRY_MS
-    await this.record(entry, delivery.outcome)
-    return true
+    return delivery.outcome
   }
 
   private async record(entry: OutboxEntry, outcome: OutboxEntryOutcome): Promise<void> {
@@ -205,8 +243,9 @@ export class OfflineOutbox {
       this.sent += 1
       if (isCompletedOutboxEntry(entry)) this.saved += 1
     }
+    const entriesByKey = new Map(this.entries.map(entry => [entry.key, entry]))
     for (const [key, { resolve }] of this.listeners) {
-      const entry = this.entries.find(candidate => candidate.key === key)
+      const entry = entriesByKey.get(key)
       if (!entry || !isPendingOutboxEntry(entry)) {
         this.listeners.delete(key)
         resolve(entry)

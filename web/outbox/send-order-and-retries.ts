@@ -18,7 +18,7 @@ const MAX_STUCK_DELAY_MS = 60_000
 const MAX_UPLOAD_DELAY_MS = 60 * 60_000
 
 /** The device's clock may have been set back. */
-const elapsedSince = (time: number): number => Math.abs(Date.now() - time)
+export const elapsedSince = (time: number): number => Math.abs(Date.now() - time)
 
 export const isTooOldToSendUnconfirmed = ({ at }: OutboxEntry): boolean => elapsedSince(at) > HOLD_AFTER_MS
 

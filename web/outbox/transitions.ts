@@ -58,16 +58,18 @@ export function recordOutboxEntryOutcome(
 /** Resolves the references to `parent`, and then those to the entries that this dropped or rejected. */
 function resolveAll(entries: readonly OutboxEntry[], parent: OutboxEntry): readonly OutboxEntry[] {
   const failed: OutboxEntry[] = []
-  const resolved = entries.flatMap(entry => {
+  const resolved: OutboxEntry[] = []
+  for (const entry of entries) {
     const result = isPendingOutboxEntry(entry) ? resolveOutboxEntryReferences(entry, parent) : entry
-    if (isPendingOutboxEntry(entry) && !(result && isPendingOutboxEntry(result))) failed.push(entry)
-    return result ?? []
-  })
+    if (result !== entry && !(result && isPendingOutboxEntry(result))) failed.push(entry)
+    if (result) resolved.push(result)
+  }
   return failed.reduce<readonly OutboxEntry[]>(resolveAll, resolved)
 }
 
-const mayHaveReferences = ({ action, fields }: OutboxEntry): boolean =>
-  /[\da-f]{8}-/.test([action, ...Object.values(fields)].join())
+const joinValues = ({ action, fields }: OutboxEntry): string => [action, ...Object.values(fields)].join()
+
+const mayHaveReferences = (entry: OutboxEntry): boolean => /[\da-f]{8}-/.test(joinValues(entry))
 
 /** Whether `resolveRefsToSettledOutboxEntries` has yet to be applied to a pending entry. */
 export const refersToSettledOutboxEntry = (entry: OutboxEntry, entries: readonly OutboxEntry[]): boolean =>
@@ -77,8 +79,9 @@ export const refersToSettledOutboxEntry = (entry: OutboxEntry, entries: readonly
 /** Resolves a new entry's references to entries that were settled while its page still showed them as unsent. */
 export function resolveRefsToSettledOutboxEntries(entries: readonly OutboxEntry[]): readonly OutboxEntry[] {
   const referring = entries.filter(entry => isPendingOutboxEntry(entry) && mayHaveReferences(entry))
+  const text = referring.map(joinValues).join()
   return entries
-    .filter(parent => !isPendingOutboxEntry(parent) && referring.some(entry => refersToOutboxEntry(entry, parent.key)))
+    .filter(parent => !isPendingOutboxEntry(parent) && text.includes(parent.key))
     .reduce(resolveAll, entries)
 }
 
