@@ -29,6 +29,8 @@ import { type CsrfTokenHolder, postOutboxEntry } from './transport.ts'
 const SLOW_MS = 3_000
 /** How long a batch of a backlog lasts. A visible tab takes the send lock from its holder after twice this time. */
 const BATCH_MS = 1_000
+/** When a batch's outcomes are stored although its last request has no response yet. */
+const MAX_OUTCOME_DELAY_MS = 1_500
 /** The maximum number of pending outbox entries for an account on one device. */
 export const MAX_PENDING_OUTBOX_ENTRIES = 1_000
 /** The limit for the combined size of all pending pictures. */
@@ -174,8 +176,7 @@ export class OfflineOutbox {
     const [entries, startedAt] = [this.entries, Date.now()]
     const outcomes: [OutboxEntry, OutboxEntryOutcome][] = []
     const recordOutcomes = () => Promise.all(outcomes.splice(0).map(settled => this.record(...settled)))
-    // A slow request must not hold back the outcomes before it.
-    const timer = setTimeout(recordOutcomes, BATCH_MS)
+    const timer = setTimeout(recordOutcomes, MAX_OUTCOME_DELAY_MS)
     try {
       for (let { pending } = this; ; ) {
         const entry = this.isPaused ? undefined : findNextOutboxEntryToSend(pending)

@@ -104,7 +104,7 @@ describe('sending a backlog', () => {
 
   test('a slow request does not hold back the outcomes before it', async t => {
     const { storedCounts } = await sendBacklog(t, createTicks(6), async n => {
-      if (n === 4) t.mock.timers.tick(1_000)
+      if (n === 4) t.mock.timers.tick(1_500)
       await drainEventLoop()
     })
     assert.deepEqual(storedCounts, [0, 1, 1, 3, 4, 5])
