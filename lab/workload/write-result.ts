@@ -57,12 +57,15 @@ interface FlashMessage {
   undo?: { version: number }
 }
 
+/** Matches the messages that an item has left the list or, for an addition, is already on it. */
+const MISSING_ITEM_KEY = /^flash\.(gone|alreadyBought|again)/
+
 function parseFlashCookie(value: string): WriteResult {
   const [text = ''] = value.split('.')
   const { kind, key, params, undo } = JSON.parse(Buffer.from(text, 'base64url').toString()) as FlashMessage
   if (kind === 'error') return { refused: key }
   if (key === 'flash.nothingCleared') return { removed: [] }
-  if (kind === 'info') return { missing: true }
+  if (MISSING_ITEM_KEY.test(key)) return { missing: true }
   return {
     ...(undo && { version: undo.version }),
     ...(key === 'flash.cleared' && params?.count !== undefined && { removedCount: params.count })

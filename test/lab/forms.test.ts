@@ -102,6 +102,13 @@ const parseFlashResponse = (flash: object) => {
   })
 }
 
+test('parseWriteResultFromResponse does not take a tick that a partner made first for a missing item', () => {
+  for (const key of ['flash.alreadyTicked', 'list.js.unticked'])
+    assert.deepEqual(parseFlashResponse({ kind: 'info', key }), {})
+  for (const key of ['flash.alreadyBought', 'flash.again', 'flash.againAmount'])
+    assert.deepEqual(parseFlashResponse({ kind: 'info', key }), { missing: true })
+})
+
 test('parseWriteResultFromResponse returns equivalent results for JSON responses and flash cookies', () => {
   assert.deepEqual(parseJsonResponse({ status: 'done', version: 3, missing: [] }), { version: 3 })
   assert.deepEqual(parseFlashResponse({ kind: 'success', key: 'list.js.ticked', undo: { version: 3 } }), { version: 3 })
