@@ -62,6 +62,27 @@ test('the pool hands out connections round robin, so that each node gets its sha
   assert.equal(await pool.acquire(getDeadlineInOneSecond()), b)
 })
 
+test('under overload, the statements of a request do not queue behind requests that arrived later', async () => {
+  const { pool } = createPoolWithFakeConnections({ maxSize: 1, queueLimit: 20 })
+  const served: string[] = []
+  const runRequest = async (name: string, statements: number) => {
+    const deadline = getDeadlineInOneSecond()
+    for (let n = 0; n < statements; n++) {
+      const connection = await pool.acquire(deadline)
+      served.push(name)
+      pool.release(connection)
+    }
+  }
+  const blocker = await pool.acquire(getDeadlineInOneSecond())
+  const requests = [runRequest('early', 3)]
+  await poolTestClock.advance(1)
+  for (const name of ['a', 'b', 'c', 'd']) requests.push(runRequest(name, 1))
+  pool.release(blocker)
+  await Promise.all(requests)
+  // A released connection is handed over before its request asks for the next.
+  assert.deepEqual(served, ['early', 'a', 'early', 'b', 'early', 'c', 'd'])
+})
+
 test('the pool never exceeds its size, and a waiting caller gets the first free connection', async () => {
   const { pool, connections } = createPoolWithFakeConnections()
   const [a] = [await pool.acquire(getDeadlineInOneSecond()), await pool.acquire(getDeadlineInOneSecond())]

@@ -55,6 +55,7 @@ const WAIT_GRANULARITY_MS = 50
 const MIN_CHECK_MS = 50
 
 interface Waiter<C extends PoolConnection> {
+  deadline: number
   resolve(slot: Slot<C>): void
   reject(error: NoConnection): void
   timer: TimerHandle
@@ -63,6 +64,7 @@ interface Waiter<C extends PoolConnection> {
 /**
  * A database connection pool for a cluster whose nodes fail. Unlike the drivers' own pools:
  * - every wait has a deadline, and the queue has a limit;
+ * - the earliest deadline is served first, so a request queues once, and not again for each of its statements;
  * - a connection is pinged before use if it was idle for a while, or if another connection has failed since;
  * - connections are used in rotation, so that each node behind a load balancer gets its share;
  * - a suspect connection is destroyed, never reused;
@@ -72,6 +74,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
   readonly #options: ConnectionPoolOptions<C>
   readonly #clock: Clock
   readonly #idle: Slot<C>[] = []
+  /** Sorted by deadline. */
   readonly #waiters: Waiter<C>[] = []
   readonly #busy = new Map<C, Slot<C>>()
   readonly #monitor: DbNodePingMonitor<C>
@@ -272,6 +275,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     }
     return new Promise((resolve, reject) => {
       const waiter: Waiter<C> = {
+        deadline,
         resolve,
         reject,
         // Rounded up, because Node keeps a timer list for each distinct duration.
@@ -283,7 +287,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
           }
         )
       }
-      this.#waiters.push(waiter)
+      this.#waiters.splice(this.#waiters.findLastIndex(other => other.deadline <= deadline) + 1, 0, waiter)
       this.#opener.openAsNeeded()
     })
   }
@@ -302,7 +306,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     return this.#total() < this.#options.maxSize
   }
 
-  /** Fails the longest-waiting caller, unless enough attempts are still in progress for all callers. */
+  /** Fails the first waiting caller, unless enough attempts are still in progress for all callers. */
   #onConnectFailed(error: unknown, pendingCount: number): void {
     this.#failureCount++
     this.#lastConnectError = error
@@ -313,7 +317,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     )
   }
 
-  /** Adds a new connection to the pool, and gives it to the longest-waiting caller if there is one. */
+  /** Adds a new connection to the pool, and gives it to the first waiting caller if there is one. */
   #onOpened(connection: C): void {
     const { events, maxAgeMs } = this.#options
     events.connectionOpened(connection.node)
@@ -340,7 +344,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     this.#monitor.start()
   }
 
-  /** Gives the connection to the longest-waiting caller, or puts it at the end of the idle queue. */
+  /** Gives the connection to the first waiting caller, or puts it at the end of the idle queue. */
   #handOver(slot: Slot<C>): void {
     const waiter = this.#nextWaiter()
     if (waiter) {
