@@ -142,6 +142,8 @@ export class SimulatedCustomer {
    */
   async shop(signal: AbortSignal): Promise<void> {
     const { lostSignal, thinkMs } = this.#options
+    // Customers who all began in the same millisecond would queue behind each other for seconds.
+    await sleep(2 * thinkMs * Math.random())
     while (!signal.aborted) {
       await this.#read('read')
       await this.#performAction()
