@@ -32,7 +32,7 @@ export function listUses({ earlierUses, ...latest }: NameUse & { earlierUses: st
       FIELDS.length
     )
     const numbers = { boughtAt: Number(boughtAt), thousandths: Number(thousandths), listId: Number(listId) }
-    uses.push({ ...numbers, name, unit, shop, listShop })
+    uses.push({ name, unit, shop, listShop, ...numbers })
   }
   return uses
 }
