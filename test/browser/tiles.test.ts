@@ -233,6 +233,25 @@ describe('the sheet of tiles', BROWSER_SUITE_OPTIONS, () => {
     await expectItemsOnServer(client, ['1 funcho', '✓ 1 leite', '1 pão'])
   })
 
+  test('waits for a slow network rather than show a cached sheet in the previous language', async t => {
+    const { page } = await openListBehindTestProxy(t, site, { serviceWorkers: 'allow' })
+    await eventually(async () =>
+      assert.ok(await page.evaluate(`caches.match('/carrinho/habituais', { ignoreVary: true }).then(Boolean)`))
+    )
+    // Holds the sheet's request until a second after the tap, which is longer than a cached copy waits.
+    await page.addInitScript(`{
+      const send = fetch
+      const released = new Promise(resolve => addEventListener('click', () => setTimeout(resolve, 1000), true))
+      window.fetch = (url, options) =>
+        String(url).endsWith('/habituais') ? released.then(() => send(url, options)) : send(url, options)
+    }`)
+    await page.locator('.foot button[value="en"]').click()
+    await page.locator('html[lang^="en"] #list:defined').waitFor()
+    await page.locator('.open-tiles').first().click()
+    await page.getByRole('dialog').waitFor()
+    assert.equal(await locateTile(page, 'eggs').count(), 1)
+  })
+
   test('is an accessible modal dialog', async t => {
     const { page } = await openAfterTrip(t, ['arroz', '6 ovos @Lidl'])
     const opener = page.locator('.open-tiles').first()

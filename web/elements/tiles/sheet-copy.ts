@@ -12,6 +12,7 @@ export interface TileSheetCopy {
   sheet: HTMLElement
   /** The list's version when the sheet was rendered. */
   version: number
+  language: string
   stylesheetUrl: string
   texts: Partial<Record<string, string>>
 }
@@ -26,7 +27,7 @@ export function parseSheetCopy(list: ItemListElement, html: string): TileSheetCo
   const listIds = [Number(sheet.dataset.list), list.listId]
   if (!listIds.includes(0) && listIds[0] !== listIds[1]) return undefined
   const texts = JSON.parse(page.getElementById('texts')?.textContent ?? '{}') as TileSheetCopy['texts']
-  return { sheet, version: Number(sheet.dataset.version), stylesheetUrl, texts }
+  return { sheet, version: Number(sheet.dataset.version), language: page.documentElement.lang, stylesheetUrl, texts }
 }
 
 export async function findCachedSheet(list: ItemListElement, path: string): Promise<TileSheetCopy | undefined> {

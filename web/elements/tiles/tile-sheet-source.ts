@@ -64,7 +64,8 @@ export class TileSheetSource {
         this.copy ?? findCachedSheet(this.list, this.path),
         Promise.race([refreshing, sleep(FRESH_COPY_WAIT_MS)])
       ])
-      if (!cached) await refreshing
+      // A copy in another language is better than none only without a connection.
+      if (cached?.language !== document.documentElement.lang) await refreshing
       this.copy ??= cached
     }
     const { copy } = this
