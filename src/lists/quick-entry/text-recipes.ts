@@ -36,26 +36,45 @@ function readServings(line: ClassifiedLine): TextRecipe['servings'] {
   return servings && { ...servings, line: line.line }
 }
 
-/** Returns whether a fact or heading belongs to the items below it, and not to those above. */
-function isAboveItsItems(lines: Lines, index: number): boolean {
-  const [line, ...below] = lines.slice(index) as [ClassifiedLine, ...ClassifiedLine[]]
-  const next = below.find(other => isTitle(other) || isItemLine(other))
-  return next !== undefined && !isTitle(next) && (!line.isAside || line.startsParagraph || !below[0]?.startsParagraph)
+/** Returns for each line whether, as a fact or heading, it belongs to the items below it, and not to those above. */
+function findLinesAboveTheirItems(lines: Lines): boolean[] {
+  const result = lines.map(() => false)
+  let isItemNext = false
+  for (let index = lines.length - 1; index >= 0; index -= 1) {
+    const line = lines[index] as ClassifiedLine
+    result[index] = isItemNext && (!line.isAside || line.startsParagraph || !lines[index + 1]?.startsParagraph)
+    if (isTitle(line) || isItemLine(line)) isItemNext = !isTitle(line)
+  }
+  return result
+}
+
+/** The lines of a part so far, and what they show. An index is -1 if there is no such line. */
+class OpenPart {
+  readonly lines: ClassifiedLine[] = []
+  lastItem = -1
+  lastParagraph = -1
+  servingsIndex = -1
+  isRecipe = false
+
+  add(line: ClassifiedLine): void {
+    const index = this.lines.push(line) - 1
+    if (isItemLine(line)) this.lastItem = index
+    if (line.startsParagraph) this.lastParagraph = index
+    if (this.servingsIndex < 0 && readServings(line)) this.servingsIndex = index
+    this.isRecipe ||= introducesIngredients(line)
+  }
 }
 
 /** Returns the index at which the recipe of `line` begins, if that is not the recipe of the lines in `part`. */
-function findNextStart(part: Lines, line: ClassifiedLine, isAbove: () => boolean): number | undefined {
-  if (isTitle(line)) return part.length
-  const lastItem = part.map(isItemLine).lastIndexOf(true)
+function findNextStart(part: OpenPart, line: ClassifiedLine, isAboveItsItems: boolean): number | undefined {
+  const { lines, lastItem, lastParagraph, servingsIndex, isRecipe } = part
+  if (isTitle(line)) return lines.length
   if (lastItem < 0) return undefined
-  const isRecipe = part.some(introducesIngredients)
-  const servingsIndex = part.findIndex(readServings)
   const isClosed = servingsIndex > lastItem && line.startsParagraph && !line.isAside && !isMethod(line)
-  if (isClosed || (isRecipe && line.heading?.kind === 'shop')) return part.length
+  if (isClosed || (isRecipe && line.heading?.kind === 'shop')) return lines.length
   const hasOtherServings = servingsIndex >= 0 && readServings(line)
   if (!hasOtherServings && (isRecipe || !introducesIngredients(line))) return undefined
-  if (isAbove()) return lastItem + 1
-  const lastParagraph = part.map(({ startsParagraph }) => startsParagraph).lastIndexOf(true)
+  if (isAboveItsItems) return lastItem + 1
   return hasOtherServings && lastParagraph > servingsIndex ? lastParagraph : undefined
 }
 
@@ -95,17 +114,21 @@ function readPart(lines: Lines): TextPart {
   }
 }
 
+/** Takes time linear in the lines, because an imported table has thousands. */
 export function splitByRecipe(lines: Lines): TextPart[] {
-  let part: ClassifiedLine[] = []
-  const parts = [part]
+  const areAboveTheirItems = findLinesAboveTheirItems(lines)
+  let part = new OpenPart()
+  const parts = [part.lines]
   for (const [index, line] of lines.entries()) {
     if (line.heading?.kind === 'label' && endsInServings(line.heading.text)) line.heading = toTitle(line.heading)
-    const start = findNextStart(part, line, () => isAboveItsItems(lines, index))
+    const start = findNextStart(part, line, areAboveTheirItems[index] === true)
     if (start !== undefined) {
-      part = part.splice(start)
-      parts.push(part)
+      const moved = part.lines.splice(start)
+      part = new OpenPart()
+      parts.push(part.lines)
+      for (const earlier of moved) part.add(earlier)
     }
-    part.push(line)
+    part.add(line)
   }
   return parts.filter(({ length }) => length > 0).map(readPart)
 }
