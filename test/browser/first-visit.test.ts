@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, test } from 'node:test'
+import { describe, type TestContext, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { startInterceptingHttpProxy } from '../helper/http-proxy.ts'
 import { createSignedInClient, eventually, setUpSuiteSite } from '../helper.ts'
@@ -44,6 +44,22 @@ const findAppliedStyles = (page: Page) =>
 
 describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
+
+  /** Opens a list with one item through a proxy, and waits until the service worker has filled its cache. */
+  async function cacheListPage(t: TestContext) {
+    const client = await createSignedInClient(t, site.server)
+    const proxy = await startInterceptingHttpProxy(t, site.server.port)
+    const page = await openIsolatedPage(t, site, {
+      as: client,
+      baseURL: proxy.url,
+      serviceWorkers: 'allow',
+      allowsNetworkErrors: true
+    })
+    await client.addItem({ tipo: 'Leite' })
+    await page.goto('/carrinho/')
+    await eventually(async () => assert.ok(await page.evaluate(`caches.match('/sem-ligacao').then(Boolean)`)))
+    return { page, proxy }
+  }
 
   test('transfers less than 45 KB, and a second visit downloads no static file', async t => {
     const client = await createSignedInClient(t, site.server)
@@ -93,16 +109,7 @@ describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('leaves a styled copy for offline use, and later visits get no embedded stylesheet', async t => {
-    const client = await createSignedInClient(t, site.server)
-    const proxy = await startInterceptingHttpProxy(t, site.server.port)
-    const page = await openIsolatedPage(t, site, {
-      as: client,
-      baseURL: proxy.url,
-      serviceWorkers: 'allow',
-      allowsNetworkErrors: true
-    })
-    await page.goto('/carrinho/')
-    await eventually(async () => assert.ok(await page.evaluate(`caches.match('/sem-ligacao').then(Boolean)`)))
+    const { page, proxy } = await cacheListPage(t)
     for (const isOffline of [true, false]) {
       proxy.intercept(() => (isOffline ? 'drop' : undefined))
       await page.goto('/carrinho/')
@@ -111,17 +118,7 @@ describe('the first visit to the list page', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('caches the hints without running them, and runs them offline once the field has the focus', async t => {
-    const client = await createSignedInClient(t, site.server)
-    const proxy = await startInterceptingHttpProxy(t, site.server.port)
-    const page = await openIsolatedPage(t, site, {
-      as: client,
-      baseURL: proxy.url,
-      serviceWorkers: 'allow',
-      allowsNetworkErrors: true
-    })
-    await client.addItem({ tipo: 'Leite' })
-    await page.goto('/carrinho/')
-    await eventually(async () => assert.ok(await page.evaluate(`caches.match('/sem-ligacao').then(Boolean)`)))
+    const { page, proxy } = await cacheListPage(t)
     const hints = page.locator('quick-hints:defined')
     assert.equal(await hints.count(), 0)
     proxy.intercept(() => 'drop')

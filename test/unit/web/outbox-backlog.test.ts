@@ -25,7 +25,7 @@ const createTicks = (count: number): OutboxEntry[] =>
   Array.from({ length: count }, (_, index) => createWaitingEntry('marcar', { done: String(index + 1) }))
 
 /**
- * Sends a backlog while the clock stands still. Request N is confirmed as version N, with the item id N.
+ * Sends a backlog with mocked timers. Request N is confirmed as version N, with the item id N.
  * @param onRequest runs during request N, and may return other members for its response
  */
 async function sendBacklog(
