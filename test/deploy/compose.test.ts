@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { createHash, X509Certificate } from 'node:crypto'
+import { once } from 'node:events'
 import { appendFile, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
+import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { before, describe, type TestContext, test } from 'node:test'
 import { gzipSync } from 'node:zlib'
@@ -35,6 +37,14 @@ import {
 import { type ComposeInstallation, createComposeInstallation, docker, skipWithoutDocker } from './installation.ts'
 
 const readItemNames = async (client: TestClient) => (await client.items()).map(({ tipo }) => tipo).sort()
+
+/** Linux checks a new IPv6 address for duplicates for up to two seconds, and meanwhile sends from another address. */
+const waitUntilAddressIsUsable = (address: string) =>
+  eventually(async () => {
+    const listener = createServer().listen(0, address)
+    await once(listener, 'listening')
+    listener.close()
+  })
 
 describe('the installation in deploy/', { skip: skipWithoutDocker() || BROWSER_SUITE_OPTIONS.skip }, () => {
   const scope = createSuiteCleanupScope()
@@ -206,10 +216,11 @@ describe('the installation in deploy/', { skip: skipWithoutDocker() || BROWSER_S
     await startSite()
     await docker('network', 'rm', defaultNetwork)
     const { GlobalIPv6Address, IPv6Gateway } = await inspectNetwork()
+    await waitUntilAddressIsUsable(IPv6Gateway)
     const { host, port } = new URL(site.url)
     const visitor = new TestClient(t, { url: `https://[${GlobalIPv6Address}]:${port}` })
     await visitor.get('/login', { host })
     await visitor.post('/login', { ...client.account }, { host, origin: site.url })
-    assert.ok((await client.get('/conta')).text.includes(IPv6Gateway))
+    assert.match((await client.get('/conta')).text, new RegExp(IPv6Gateway))
   })
 })
