@@ -205,6 +205,17 @@ export class ScenarioContext {
   }
 
   /**
+   * Waits until `master` has taken the web virtual IP from `backup`, which holds it for a moment if it starts first.
+   * That move resets the connections in flight, so customers must not start before it.
+   */
+  async waitForPreemption(master: LabHostName, backup: LabHostName): Promise<void> {
+    await this.waitFor(`${master} alone holds the virtual IP`, CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
+      const holders = await this.lab.findAddressHolders(this.lab.webVirtualAddress, [master, backup])
+      return holders.length === 1 && holders[0] === master
+    })
+  }
+
+  /**
    * Recreates hosts with other settings, one at a time. If the lab stays up after the run, their original settings are
    * restored.
    */

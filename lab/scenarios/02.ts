@@ -92,7 +92,7 @@ export const scenario: LabScenario = {
     context.explain(
       `haproxy01 (priority 101) and haproxy02 (100) share ${lab.webVirtualAddress}; only the master sends adverts`
     )
-    await waitForHolder(context, ([host]) => host === 'haproxy01')
+    await context.waitForPreemption('haproxy01', 'haproxy02')
     await context.startWorkload({ customers: 3 })
     const stopCapture = await context.capture('client', 'vrrp', 'ip proto 112')
     await context.pause(5_000)

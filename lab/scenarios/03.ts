@@ -21,6 +21,7 @@ export const scenario: LabScenario = {
     context.explain(
       `web01|02 → haproxy03 (${lab.address('haproxy03')}), TCP round robin → mariadb01|02, a Galera cluster`
     )
+    await context.waitForPreemption('haproxy01', 'haproxy02')
     const status = await lab.exec('mariadb01', ['mariadb', '-N', '-e', "show status like 'wsrep_cluster_size'"])
     context.check('wsrep_cluster_size is 2', status.trim().split(/\s+/)[1] === '2', status.trim().replace(/\s+/, ' '))
 

@@ -16,13 +16,6 @@ const SURVIVED_WITHIN_MS = 7_000
 
 const findHolder = (context: ScenarioContext) => context.waitForAddressHolder(context.lab.webVirtualAddress, APACHES)
 
-const waitForPreemption = (context: ScenarioContext) =>
-  context.waitFor(
-    'apache01 has taken the virtual IP back',
-    CLUSTER_STATE_WAIT_TIMEOUT_MS,
-    async () => (await findHolder(context)) === 'apache01'
-  )
-
 /** Returns the web servers that served each customer. */
 function groupServersByCustomer(requests: readonly RequestRecord[]): Map<string, Set<string>> {
   const servers = new Map<string, Set<string>>()
@@ -44,6 +37,7 @@ export const scenario: LabScenario = {
     context.explain(
       `apache01 (priority 51) and apache02 (50) share ${lab.webVirtualAddress}; mod_proxy_balancer reads the route at the end of the session's cookie`
     )
+    await context.waitForPreemption('apache01', 'apache02')
     await checkForgedHeadersDropped(context)
     context.predict('Sticky: each customer stays with the web server that created the session')
     await context.startWorkload()
@@ -115,13 +109,13 @@ export const scenario: LabScenario = {
         ? `${first} held it, and then nobody`
         : `from ${first} to ${newHolder}, ${takeoverMs} ms after the kill`
     )
-    await waitForPreemption(context)
+    await context.waitForPreemption('apache01', 'apache02')
 
     context.explain('Without stickysession: every request may go to either server')
     // Recreating the Apaches moves the virtual IP twice, and each move would reset the connections in flight.
     await context.stopWorkload()
     await context.reconfigure({ STICKY: '' }, APACHES)
-    await waitForPreemption(context)
+    await context.waitForPreemption('apache01', 'apache02')
     await context.startWorkload()
     const nonStickyFrom = Date.now()
     let nonSticky = new Map<string, Set<string>>()

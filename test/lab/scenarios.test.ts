@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
+import { ScenarioContext } from '../../lab/runner/context.ts'
 import { LabCluster, readEnvFile } from '../../lab/runner/lab.ts'
 import { isLabHostName, LAST_IP_OCTET_BY_HOST } from '../../lab/runner/network.ts'
 import { getLabCertTrustInstructions, getPublishedLabEndpoints } from '../../lab/runner/published-endpoints.ts'
@@ -98,3 +99,31 @@ test("the lab's databases are created with full Unicode encodings, regardless of
   const mariadb = readFileSync(resolvePath('lab/images/mariadb/entrypoint.sh'), 'utf8')
   assert.match(mariadb, /create database \S+ character set utf8mb4\b/)
 })
+
+for (const [number, master, backup] of [
+  ['02', 'haproxy01', 'haproxy02'],
+  ['03', 'haproxy01', 'haproxy02'],
+  ['07', 'apache01', 'apache02']
+]) {
+  test(`scenario ${number} does not begin until ${master} has taken the virtual IP from ${backup}`, async t => {
+    const lab = new LabCluster(number)
+    const context = new ScenarioContext(lab, '', t.signal, {})
+    const nextHolders = [[backup], [master, backup], [master]]
+    let holders = [backup]
+    t.mock.method(lab, 'findAddressHolders', async () => {
+      holders = nextHolders.shift() ?? holders
+      return holders
+    })
+    // The first command, request or workload ends the run.
+    const begin = async () => {
+      throw new Error(`began on ${holders}`)
+    }
+    t.mock.method(lab, 'exec', begin)
+    t.mock.method(lab, 'get', begin)
+    t.mock.method(context, 'startWorkload', begin)
+    t.mock.method(context, 'explain', () => {})
+
+    const scenario = LAB_SCENARIOS.find(scenario => scenario.number === number)
+    await assert.rejects(scenario.run(context), { message: `began on ${master}` })
+  })
+}
