@@ -104,12 +104,12 @@ for (const [number, master, backup] of [
   ['02', 'haproxy01', 'haproxy02'],
   ['03', 'haproxy01', 'haproxy02'],
   ['07', 'apache01', 'apache02']
-]) {
+] as const) {
   test(`scenario ${number} does not begin until ${master} has taken the virtual IP from ${backup}`, async t => {
     const lab = new LabCluster(number)
     const context = new ScenarioContext(lab, '', t.signal, {})
     const nextHolders = [[backup], [master, backup], [master]]
-    let holders = [backup]
+    let holders: string[] = [backup]
     t.mock.method(lab, 'findAddressHolders', async () => {
       holders = nextHolders.shift() ?? holders
       return holders
@@ -124,6 +124,7 @@ for (const [number, master, backup] of [
     t.mock.method(context, 'explain', () => {})
 
     const scenario = LAB_SCENARIOS.find(scenario => scenario.number === number)
+    assert.ok(scenario)
     await assert.rejects(scenario.run(context), { message: `began on ${master}` })
   })
 }
