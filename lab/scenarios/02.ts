@@ -6,7 +6,6 @@ import type { FaultImpactRecord } from '../report/result.ts'
 import { orUndefined, type ScenarioContext } from '../runner/context.ts'
 import type { LabHostName } from '../runner/network.ts'
 import type { LabScenario } from '../runner/scenario.ts'
-import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { checkFaultSurvived, checkScenarioGuarantees } from '../trials/common-checks.ts'
 
 const REPETITIONS = 5
@@ -14,18 +13,6 @@ const REPETITIONS = 5
 const BALANCERS: LabHostName[] = ['haproxy02', 'haproxy01']
 /** The latency target with the lab's settings. The report's settings cause an outage, which is only measured. */
 const SURVIVED_WITHIN_MS = 3_000
-
-async function waitForHolder(
-  context: ScenarioContext,
-  isExpected: (holders: LabHostName[]) => boolean
-): Promise<LabHostName> {
-  let holders: LabHostName[] = []
-  await context.waitFor('one balancer holds the web address', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () => {
-    holders = await context.lab.findAddressHolders(context.lab.webVirtualAddress, BALANCERS)
-    return holders.length === 1 && isExpected(holders)
-  })
-  return holders[0] as LabHostName
-}
 
 interface FailoverMeasurements {
   /** The longest gap in each round while HAProxy was stopped, in milliseconds. */
@@ -48,11 +35,10 @@ async function measureFailovers(
   const failbacks: number[] = []
   const faults: FaultImpactRecord[] = []
   for (let count = 1; count <= REPETITIONS; count += 1) {
-    const holder = await waitForHolder(context, () => true)
+    const holder = await context.waitForAddressHolder(context.lab.webVirtualAddress, BALANCERS)
     let backAt: number | undefined
     const waitForFailback = async () => {
-      const isBack = await orUndefined(waitForHolder(context, ([host]) => host === holder))
-      if (isBack) backAt = Date.now()
+      backAt = await orUndefined(context.waitForPreemption('haproxy01', 'haproxy02').then(() => Date.now()))
     }
     const fault = await context.runFault(createHaproxyStopFault(holder), {
       holdMs: options.holdMs,
@@ -123,7 +109,7 @@ export const scenario: LabScenario = {
       { WEB_HAPROXY_CONFIG: 'web.cfg', WEB_KEEPALIVED_CONFIG: 'lab.conf', WATCH: 'process' },
       BALANCERS
     )
-    await waitForHolder(context, () => true)
+    await context.waitForAddressHolder(lab.webVirtualAddress, BALANCERS)
     await context.startWorkload({ customers: 3 })
     await context.pause(2_000)
     context.predict(
