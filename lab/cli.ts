@@ -1,7 +1,8 @@
 import { relative } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createFaultByName, FAULT_NAMES } from './faults/index.ts'
-import { regenerateScenarioReport, writeLabMarkdownReport, writeLabOverviewPage } from './report/files.ts'
+import { readSavedRuns, regenerateScenarioReport, writeLabOverviewPage } from './report/files.ts'
+import { publishRuns } from './report/publish.ts'
 import { listenForInterruptSignal } from './runner/interrupt.ts'
 import { LabCluster, REPO_ROOT_DIR } from './runner/lab.ts'
 import { isLabHostName } from './runner/network.ts'
@@ -19,7 +20,7 @@ const USAGE = `npm run lab -- COMMAND
                              --enforce-latency: fail the run when a latency target is missed (for quiet machines)
   down [--data]              stop the lab; with --data, also delete its databases
   report [NN] [--to FOLDER]  regenerate the report of the last run of NN; without NN, all runs on one page, or as a
-                             Markdown page with its plots in a folder
+                             Markdown page with its plots and results in a folder, which keeps its other scenarios
   break FAULT [HOST…] [--for SECONDS] [--in NN]
                              inject a fault into the running lab, then heal it: ${FAULT_NAMES.join(', ')}
 
@@ -134,7 +135,7 @@ async function main([command = '', ...args]: string[]): Promise<number> {
         relative(
           REPO_ROOT_DIR,
           folder
-            ? writeLabMarkdownReport(folder)
+            ? publishRuns(readSavedRuns(), folder)
             : args[0]
               ? regenerateScenarioReport(getLabScenario(args[0]).number)
               : writeLabOverviewPage()

@@ -1,10 +1,9 @@
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { LAB_DIR, LabCluster } from '../runner/lab.ts'
 import type { LiveUpdateRecord, RequestRecord } from '../workload/history.ts'
 import type { FileOperationRecord } from '../workload/storage.ts'
 import { renderLabOverviewPage, renderScenarioReportHtml } from './html.ts'
-import { renderLabMarkdownReport } from './markdown.ts'
 import { type RawScenarioRunData, type ScenarioRunSummary, summarizeScenarioRun } from './result.ts'
 import { renderScenarioTimelineSvg } from './timeline.ts'
 
@@ -91,13 +90,13 @@ const readJsonLines = <T>(file: string): T[] =>
     .filter(Boolean)
     .map(text => JSON.parse(text) as T)
 
-interface SavedRun {
+export interface SavedRun {
   result: ScenarioRunSummary
   timeline: string
 }
 
 /** Reads the last run of each scenario. Throws if no scenario has been run. */
-function readRuns(): SavedRun[] {
+export function readSavedRuns(): SavedRun[] {
   const names = existsSync(getReportsDir()) ? readdirSync(getReportsDir()).sort() : []
   const runs = names
     .filter(name => existsSync(join(getReportsDir(), name, 'result.json')))
@@ -112,22 +111,7 @@ function readRuns(): SavedRun[] {
 /** Writes one HTML page with the table and plot of every run, and returns its path. */
 export function writeLabOverviewPage(): string {
   const file = join(getReportsDir(), 'index.html')
-  writeFileSync(file, renderLabOverviewPage(readRuns()))
-  return file
-}
-
-/**
- * Writes the plots and a Markdown summary of all runs to `dir` for the documentation, without the raw histories.
- * The summary is replaced as a whole, so a scenario without a saved run drops out of it. Returns its path.
- */
-export function writeLabMarkdownReport(dir: string): string {
-  const runs = readRuns()
-  mkdirSync(dir, { recursive: true })
-  for (const { result } of runs) {
-    copyFileSync(join(getReportsDir(), result.scenario, 'timeline.svg'), join(dir, `${result.scenario}.svg`))
-  }
-  const file = join(dir, 'README.md')
-  writeFileSync(file, renderLabMarkdownReport(runs.map(run => run.result)))
+  writeFileSync(file, renderLabOverviewPage(readSavedRuns()))
   return file
 }
 

@@ -1,0 +1,47 @@
+import assert from 'node:assert/strict'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { publishRuns } from '../../lab/report/publish.ts'
+import { summarizeScenarioRun } from '../../lab/report/result.ts'
+
+const createRun = (scenario: string, release: string) => ({
+  timeline: `<svg>${scenario} of ${release}</svg>`,
+  result: summarizeScenarioRun({
+    scenario,
+    title: 'A balancer dies',
+    source: 'This test',
+    startedAtMs: 0,
+    endedAtMs: 10_000,
+    history: [],
+    files: [],
+    faults: [],
+    figures: [],
+    tables: [],
+    claims: [],
+    asked: '',
+    release,
+    machine: '2 CPUs, 4 GB',
+    enforceLatency: false
+  })
+})
+
+test('publishing replaces the scenarios that were run, and keeps the others', context => {
+  const dir = mkdtempSync(join(tmpdir(), 'lab-publish-'))
+  context.after(() => rmSync(dir, { recursive: true }))
+  writeFileSync(join(dir, 'unrelated.json'), '{}')
+
+  publishRuns([createRun('04', '1.2.0'), createRun('nothing-lost-pg', '1.2.0')], dir)
+  const page = publishRuns([createRun('04', '1.3.0'), createRun('nothing-lost', '1.3.0')], dir)
+
+  const rows = [...readFileSync(page, 'utf8').matchAll(/\]\((\S+)\.svg\) \| (\S+) \|/g)].map(row => row.slice(1))
+  assert.deepEqual(rows, [
+    ['04', '1.3.0'],
+    ['nothing-lost', '1.3.0'],
+    ['nothing-lost-pg', '1.2.0']
+  ])
+  for (const [scenario, release] of rows) {
+    assert.equal(readFileSync(join(dir, `${scenario}.svg`), 'utf8'), `<svg>${scenario} of ${release}</svg>`)
+  }
+})
