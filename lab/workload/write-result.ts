@@ -58,7 +58,7 @@ interface FlashMessage {
 }
 
 /** Matches the messages that an item has left the list or, for an addition, is already on it. */
-const MISSING_ITEM_KEY = /^flash\.(gone|alreadyBought|again)/
+const MISSING_ITEM_KEY = /^flash\.(gone|notThere|alreadyBought|again)/
 
 function parseFlashCookie(value: string): WriteResult {
   const [text = ''] = value.split('.')
