@@ -3,8 +3,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { publishRuns } from '../../lab/report/publish.ts'
+import { renderLabMarkdownReport } from '../../lab/report/markdown.ts'
+import { publishRuns, readPublishedResults } from '../../lab/report/publish.ts'
 import { summarizeScenarioRun } from '../../lab/report/result.ts'
+import { REPO_ROOT } from '../helper.ts'
+
+const PUBLISHED_DIR = join(REPO_ROOT, 'docs/lab')
 
 const createRun = (scenario: string, release: string) => ({
   timeline: `<svg>${scenario} of ${release}</svg>`,
@@ -44,4 +48,9 @@ test('publishing replaces the scenarios that were run, and keeps the others', co
   for (const [scenario, release] of rows) {
     assert.equal(readFileSync(join(dir, `${scenario}.svg`), 'utf8'), `<svg>${scenario} of ${release}</svg>`)
   }
+})
+
+test('docs/lab/README.md is generated from the results beside it, with nothing added', () => {
+  const page = readFileSync(join(PUBLISHED_DIR, 'README.md'), 'utf8')
+  assert.equal(page, renderLabMarkdownReport(readPublishedResults(PUBLISHED_DIR)))
 })
