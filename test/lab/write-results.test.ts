@@ -8,11 +8,12 @@ import {
 } from '../../lab/workload/list-page.ts'
 import { RecordingBrowserSession } from '../../lab/workload/session.ts'
 import { parseWriteResultFromResponse } from '../../lab/workload/write-result.ts'
-import { createTestDatabase, startTestServerProcess } from '../helper.ts'
+import { startTestServer } from '../helper/site.ts'
+import { createTestDatabase } from '../helper.ts'
 
 /** Signs up a simulated customer on a real server, and adds one item. */
 async function setUp(t: TestContext, hasScripts: boolean) {
-  const server = await startTestServerProcess(t, (await createTestDatabase(t, 'sqlite')).env)
+  const server = await startTestServer(t, (await createTestDatabase(t, 'sqlite')).env)
   const options = { site: server.url, run: 'r1', customers: 1, perList: 1, prefix: 'c', probeEveryMs: 0, thinkMs: 0 }
   const session = new RecordingBrowserSession('c01', options, () => {})
   t.after(() => session.browser.close())
