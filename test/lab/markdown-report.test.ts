@@ -1,34 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { renderLabMarkdownReport } from '../../lab/report/markdown.ts'
-import {
-  type FaultImpactRecord,
-  type RawScenarioRunData,
-  type ScenarioReportTable,
-  summarizeScenarioRun
-} from '../../lab/report/result.ts'
+import type { FaultImpactRecord, RawScenarioRunData, ScenarioReportTable } from '../../lab/report/result.ts'
+import { createLabResult } from '../helper/lab-results.ts'
 
-function render(overrides: Partial<RawScenarioRunData>): string {
-  const result = summarizeScenarioRun({
-    scenario: '04',
-    title: 'A balancer dies',
-    source: 'This test',
-    startedAtMs: 0,
-    endedAtMs: 10_000,
-    history: [],
-    files: [],
-    faults: [],
-    figures: [],
-    tables: [],
-    claims: [],
-    asked: '',
-    release: '1.2.0',
-    machine: '2 CPUs, 4 GB',
-    enforceLatency: false,
-    ...overrides
-  })
-  return renderLabMarkdownReport([result])
-}
+const render = (overrides: Partial<RawScenarioRunData>) => renderLabMarkdownReport([createLabResult(overrides)])
 
 const createFault = (name: string, measurements: Partial<FaultImpactRecord> = {}) =>
   ({ name, longestGapMs: 100, failedProbes: 0, failedRequests: 0, ...measurements }) as FaultImpactRecord

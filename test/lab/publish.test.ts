@@ -1,39 +1,22 @@
 import assert from 'node:assert/strict'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { renderLabMarkdownReport } from '../../lab/report/markdown.ts'
 import { publishRuns, readPublishedResults } from '../../lab/report/publish.ts'
-import { summarizeScenarioRun } from '../../lab/report/result.ts'
+import { createLabResult } from '../helper/lab-results.ts'
+import { createTempFolder } from '../helper/scope.ts'
 import { REPO_ROOT } from '../helper.ts'
 
 const PUBLISHED_DIR = join(REPO_ROOT, 'docs/lab')
 
 const createRun = (scenario: string, release: string) => ({
   timeline: `<svg>${scenario} of ${release}</svg>`,
-  result: summarizeScenarioRun({
-    scenario,
-    title: 'A balancer dies',
-    source: 'This test',
-    startedAtMs: 0,
-    endedAtMs: 10_000,
-    history: [],
-    files: [],
-    faults: [],
-    figures: [],
-    tables: [],
-    claims: [],
-    asked: '',
-    release,
-    machine: '2 CPUs, 4 GB',
-    enforceLatency: false
-  })
+  result: createLabResult({ scenario, release })
 })
 
-test('publishing replaces the scenarios that were run, and keeps the others', context => {
-  const dir = mkdtempSync(join(tmpdir(), 'lab-publish-'))
-  context.after(() => rmSync(dir, { recursive: true }))
+test('publishing replaces the scenarios that were run, and keeps the others', async t => {
+  const dir = await createTempFolder(t)
   writeFileSync(join(dir, 'unrelated.json'), '{}')
 
   publishRuns([createRun('04', '1.2.0'), createRun('nothing-lost-pg', '1.2.0')], dir)
