@@ -81,6 +81,11 @@ async function openList(
   world.open(device, path)
 }
 
+/** Empties the back/forward cache, so that the observer records the end of its pages. */
+function evictCachedPages(device: SimulatedDevice): void {
+  for (const { cachedPage } of device.tabs) cachedPage?.realm.kill()
+}
+
 /** Ends all faults, lets each user send their pending changes, and checks the final state. */
 async function recover(world: SimulationWorld): Promise<void> {
   const { devices, ledger, observer } = world
@@ -108,7 +113,7 @@ async function recover(world: SimulationWorld): Promise<void> {
 
   for (const device of devices) {
     for (const realm of device.realms) realm.cancelInterruption()
-    for (const { cachedPage } of device.tabs) cachedPage?.realm.kill()
+    evictCachedPages(device)
     for (const page of device.pages) page.resume()
     device.storage.setMode('working')
     device.setNetwork('online')
@@ -124,5 +129,7 @@ async function recover(world: SimulationWorld): Promise<void> {
     }
     await sendEverything()
   }
+  // A redirect to the login during the recovery also leaves a page in the cache.
+  for (const device of devices) evictCachedPages(device)
   ledger.checkFinalStates(notDone)
 }
