@@ -7,6 +7,8 @@ export interface Amount {
   unit: string
 }
 
+export type NamedAmount = Amount & { name: string }
+
 /** An item that was written without an amount has 1 without a unit. */
 export const hasStatedAmount = ({ thousandths, unit }: Amount): boolean => thousandths !== QUANTITY_SCALE || unit !== ''
 

@@ -24,7 +24,7 @@ import {
   QUANTITY_SCALE,
   toThousandths
 } from '../amounts/quantity.ts'
-import type { ItemContent } from '../changes/diff.ts'
+import type { NamedAmount } from '../amounts/units.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
 import {
   type ItemFieldMergeRule,
@@ -38,14 +38,15 @@ import {
   DEFAULT_SHELF_UNIT,
   formatPriceNumber,
   getPricePer,
+  type ItemPrice,
   MAX_PRICE,
   parsePriceField,
   SHELF_UNITS,
   type ShelfPrice
 } from '../prices/price.ts'
 
-/** The fields of an item that a user sets directly. A new column of the table `items` becomes one. */
-export type EditableItem = Omit<ItemContent, 'uid' | 'doneAt' | 'pictures' | 'recipes'>
+/** The fields of an item that a user sets directly. Each is a column of the table `items`. */
+export type EditableItem = NamedAmount & ItemPrice & ShelfPrice & { shop: string; note: string; aisle: string }
 export type ItemFieldKey = keyof EditableItem
 export type ItemFieldValue = EditableItem[ItemFieldKey]
 
@@ -303,7 +304,10 @@ export const buildRecordFromItemFields = <T>(
 
 /** Returns exactly the editable fields of `item`, with the default for each one that it lacks. */
 export const withItemFieldDefaults = (item: Pick<EditableItem, 'name'> & Partial<EditableItem>): EditableItem =>
-  buildRecordFromItemFields((key, spec) => [key, item[key] === undefined ? spec.default : item[key]]) as EditableItem
+  buildRecordFromItemFields((key, spec) => [key, item[key] === undefined ? spec.default : item[key]]) as Pick<
+    EditableItem,
+    ItemFieldKey
+  >
 
 /** Formats a field's value as a user reads and types it. */
 export const formatItemFieldValue = (

@@ -20,6 +20,7 @@ import {
 } from '../merging/targets.ts'
 import { joinPictureHashes, parsePictureHashes } from '../pictures/hashes.ts'
 import { canApplyShelfPrice } from '../prices/conversion.ts'
+import { guessPriceBasis } from '../quick-entry/packs.ts'
 import { mergeRecipeMarks } from '../recipes/marks.ts'
 import { getItemFieldSpec, ITEM_FIELD_KEYS } from './fields.ts'
 
@@ -99,7 +100,8 @@ export function mergeRows(
   language: Language = 'en'
 ): ItemContent | undefined {
   if ((target.doneAt === null) !== (source.doneAt === null)) return undefined
-  const merged = mergeEntered({ content: target }, { content: { ...source, aisle: target.aisle } }, { language })
+  const options = { language, findPriceBasis: guessPriceBasis }
+  const merged = mergeEntered({ content: target }, { content: { ...source, aisle: target.aisle } }, options)
   return merged && !merged.isDuplicate && isValidQuantity(merged.content.thousandths) ? merged.content : undefined
 }
 

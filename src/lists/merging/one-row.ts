@@ -31,7 +31,7 @@ export interface OneRowOptions {
   language: Language
   /** Set if the user has agreed to add to a listed amount. */
   addsUp?: boolean
-  findPriceBasis?: PriceBasisFinder
+  findPriceBasis: PriceBasisFinder
 }
 
 /** A merged row's amount and note, which is undefined if the two notes do not fit together. */

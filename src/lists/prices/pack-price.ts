@@ -1,15 +1,13 @@
 /** Decides when a price is that of a whole pack. This module also runs in browsers. */
 
 import { QUANTITY_SCALE } from '../amounts/quantity.ts'
-import type { Amount } from '../amounts/units.ts'
-import { isOnePack } from '../quick-entry/packs.ts'
-import type { NamedAmount } from '../quick-entry/units.ts'
+import type { Amount, NamedAmount } from '../amounts/units.ts'
 import { type PriceBasis, toPricePer } from './basis.ts'
 import type { PriceInUnit } from './conversion.ts'
 import type { ItemPrice } from './price.ts'
 
-/** Returns the basis that the list's users chose for an item's product, if any. */
-export type PriceBasisFinder = (item: NamedAmount) => PriceBasis | undefined
+/** Returns the basis that the list's users chose for an item's product, or else a guess. */
+export type PriceBasisFinder = (item: NamedAmount) => PriceBasis
 
 /** Two are more likely two packs. */
 const MIN_COUNT = 3 * QUANTITY_SCALE
@@ -33,9 +31,8 @@ export function mayBeSamePack({ unit, pricePer }: PriceInUnit, amount: Amount): 
 export function applyPackPrice<R extends NamedAmount & ItemPrice>(
   row: R,
   origin: PriceInUnit,
-  findBasis: PriceBasisFinder | undefined
+  findBasis: PriceBasisFinder
 ): R {
   if (row.price === null || !mayBeSamePack(origin, row)) return row
-  const basis = findBasis?.(row) ?? (isOnePack(row, row.name) ? 'all' : 'each')
-  return basis === 'all' ? { ...row, pricePer: toPricePer(basis, row) } : row
+  return findBasis(row) === 'all' ? { ...row, pricePer: toPricePer('all', row) } : row
 }

@@ -7,19 +7,13 @@ import {
   QUANTITY_SCALE,
   toUnitComparisonKey
 } from '../amounts/quantity.ts'
+import type { NamedAmount } from '../amounts/units.ts'
 import { isDescription } from './descriptions.ts'
 import type { LineParseOptions } from './line-options.ts'
 import { NUMBERS_BY_WORD, toDigits } from './number-words.ts'
 import { mayBeTableware, parseRecipeMeasure } from './recipes.ts'
 import { MIN_PACK_SIZE } from './sizes.ts'
-import {
-  ALL_UNIT_WORDS,
-  isContainer,
-  isKitchenMeasure,
-  isWeightOrVolume,
-  type NamedAmount,
-  UNITS_BY_SHORTHAND
-} from './units.ts'
+import { ALL_UNIT_WORDS, isContainer, isKitchenMeasure, isWeightOrVolume, UNITS_BY_SHORTHAND } from './units.ts'
 import { AND_WORDS, getFirstWord, getLastWord, ITEM_WORDS, PREPOSITIONS, toPattern, UNIT_WORDS } from './words/index.ts'
 
 /** The notations for an amount. Each parser looks for the quantity and unit in one position; the rest is the name. */

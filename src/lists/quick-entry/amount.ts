@@ -7,7 +7,7 @@ import {
   QUANTITY_REGEX_SOURCE,
   QUANTITY_SCALE
 } from '../amounts/quantity.ts'
-import type { Amount } from '../amounts/units.ts'
+import type { Amount, NamedAmount } from '../amounts/units.ts'
 import {
   type AmountContext,
   hasEarlierCount,
@@ -21,7 +21,7 @@ import { isArticle, NUMBERS_BY_WORD, parseNumberWords, toDigits } from './number
 import { normalizeRecipeAmount } from './recipe-notation.ts'
 import { mayBeTableware, parseRecipeMeasure } from './recipes.ts'
 import { isSizeUnit, maskSizes, unmaskSizes } from './sizes.ts'
-import { ALL_UNIT_WORDS, isContainer, type NamedAmount } from './units.ts'
+import { ALL_UNIT_WORDS, isContainer } from './units.ts'
 import { AND_WORDS, getFirstWord, ITEM_WORDS, PREPOSITIONS, toPattern, UNIT_WORDS } from './words/index.ts'
 
 /** Splits a text into an amount and a name, by trying each notation in turn. */

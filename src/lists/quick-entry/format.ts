@@ -1,6 +1,7 @@
 import { type Language, toParserLanguage } from '../../i18n/languages.ts'
 import { stripInvisible } from '../../shared/text.ts'
 import { formatRoundTripQuantity, inflectUnit, QUANTITY_SCALE } from '../amounts/quantity.ts'
+import type { NamedAmount } from '../amounts/units.ts'
 import { FALLBACK_CURRENCY } from '../prices/currency.ts'
 import { DEFAULT_SHELF_UNIT, formatPriceNumber, getPricePer, hasAnyPrice } from '../prices/price.ts'
 import { pickShopSpelling, splitShopNames, toShopsComparisonKey } from '../shops/shop-names.ts'
@@ -15,7 +16,7 @@ import { isLikelyShop } from './own-layouts.ts'
 import { parsePlainLine } from './plain-line.ts'
 import { containsPrice } from './prices.ts'
 import { normalizeRecipeAmount } from './recipe-notation.ts'
-import { isMeasureUnit, isWeightOrVolume, type NamedAmount } from './units.ts'
+import { isMeasureUnit, isWeightOrVolume } from './units.ts'
 
 export interface ItemToFormatAsText
   extends Omit<ParsedLine, 'explicit' | 'line' | 'price' | 'pricePer' | 'shelfPrice'> {

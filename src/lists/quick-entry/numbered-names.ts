@@ -2,9 +2,9 @@
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { QUANTITY_SCALE } from '../amounts/quantity.ts'
+import type { NamedAmount } from '../amounts/units.ts'
 import { parseAmountOnlyText, trimSeparators } from './amount.ts'
 import { maskSizes } from './sizes.ts'
-import type { NamedAmount } from './units.ts'
 
 const ENDS_WITH_NUMBER = /^\D+ \d+$/
 

@@ -2,8 +2,10 @@
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { QUANTITY_SCALE } from '../amounts/quantity.ts'
+import type { NamedAmount } from '../amounts/units.ts'
+import type { PriceBasis } from '../prices/basis.ts'
 import { MIN_PACK_SIZE } from './sizes.ts'
-import { ALL_UNIT_WORDS, isContainer, type NamedAmount, toUnitKey } from './units.ts'
+import { ALL_UNIT_WORDS, isContainer, toUnitKey } from './units.ts'
 import { ITEM_WORDS, PREPOSITIONS, PRICE_WORDS, toPattern } from './words/index.ts'
 
 const PACK_WORDS = new Set([...ITEM_WORDS.packs, ...PRICE_WORDS.packs])
@@ -52,3 +54,5 @@ export function isOnePack({ name, thousandths, unit }: NamedAmount, text: string
   if (words.some(word => Number(word) === count)) return false
   return PACK_OF_ANY_SIZE.test(marked) || (count >= MIN_PACK_SIZE && PACK_NOTATION.test(marked))
 }
+
+export const guessPriceBasis = (item: NamedAmount): PriceBasis => (isOnePack(item, item.name) ? 'all' : 'each')

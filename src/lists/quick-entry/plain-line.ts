@@ -1,12 +1,13 @@
 /** Parses the most common line with an amount, `2 kg laranjas`, for a fraction of the cost of `parseItemLine`. */
 
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
+import type { NamedAmount } from '../amounts/units.ts'
 import { parseNameAndAmount } from './amount.ts'
 import { splitOffPreparation } from './notes.ts'
 import { containsPrice } from './prices.ts'
 import { normalizeRecipeAmount } from './recipe-notation.ts'
 import { maskSizes } from './sizes.ts'
-import { type NamedAmount, UNITS_BY_SHORTHAND } from './units.ts'
+import { UNITS_BY_SHORTHAND } from './units.ts'
 
 const LETTER = '[A-Za-zÀ-ÖØ-öø-ÿ]'
 const CHARACTER = '[A-Za-zÀ-ÖØ-öø-ÿ\\d%&]'

@@ -2,13 +2,13 @@
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { parseThousandthsWithUnitHint, QUANTITY_SCALE } from '../amounts/quantity.ts'
-import { type Amount, areUnitsRelated, convertQuantity, toCanonicalUnit } from '../amounts/units.ts'
+import { type Amount, areUnitsRelated, convertQuantity, type NamedAmount, toCanonicalUnit } from '../amounts/units.ts'
 import { convertPrice } from '../prices/conversion.ts'
 import { CENTS_PER_UNIT, getDefaultPricePer, getPricePer, MAX_PRICE, SHELF_UNITS } from '../prices/price.ts'
 import { isOnePack } from './packs.ts'
 import { DOZEN_WORD, findPricePer, type WrittenBasis } from './price-basis.ts'
 import type { WrittenPrice } from './prices.ts'
-import { isMeasureUnit, type NamedAmount, toUnitKey, UNITS_BY_SHORTHAND } from './units.ts'
+import { isMeasureUnit, toUnitKey, UNITS_BY_SHORTHAND } from './units.ts'
 
 export interface PriceFields {
   /** The price in cents, if the line has one. */

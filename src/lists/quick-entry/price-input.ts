@@ -6,7 +6,7 @@ import type { PricedItem } from '../prices/conversion.ts'
 import { COMMON_CODES, resolveCurrency } from '../prices/currency.ts'
 import { hasAnyPrice, parsePriceField } from '../prices/price.ts'
 import { findCurrency } from './money.ts'
-import { isOnePack } from './packs.ts'
+import { guessPriceBasis } from './packs.ts'
 
 const MAX_INPUT_LENGTH = 100
 const MARKED_NUMBER = /^(\D*?)([.,]?\d(?:.*\d)?[.,]?)(\D*)$/
@@ -36,5 +36,5 @@ export function parsePriceInput(
  */
 export function isFirstPriceForAll(item: PricedItem & { name: string }, chosen: PriceBasis | undefined): boolean {
   if (hasAnyPrice(item) || item.pricePer !== null || !hasBasisChoice(item)) return false
-  return chosen ? chosen === 'all' : isOnePack(item, item.name)
+  return (chosen ?? guessPriceBasis(item)) === 'all'
 }

@@ -2,9 +2,9 @@
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../amounts/quantity.ts'
-import type { Amount } from '../amounts/units.ts'
+import type { Amount, NamedAmount } from '../amounts/units.ts'
 import { isDescriptor } from './descriptions.ts'
-import { findRecipeUnitKind, type NamedAmount, toShortUnit } from './units.ts'
+import { findRecipeUnitKind, toShortUnit } from './units.ts'
 import { AND_WORDS, createLatinRegex, PREPOSITIONS, UNIT_WORDS } from './words/index.ts'
 
 /** Matches the folded words that make any unit before them a product: `2 dentes de leão`. */

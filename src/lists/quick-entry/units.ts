@@ -2,10 +2,8 @@
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { findStandardUnit, toUnitComparisonKey, UNIT_FORMS, UNITS_BY_ALIAS } from '../amounts/quantity.ts'
-import { type Amount, findDimension } from '../amounts/units.ts'
+import { findDimension, type NamedAmount } from '../amounts/units.ts'
 import { toMeanings, UNIT_WORDS, type WordSet } from './words/index.ts'
-
-export type NamedAmount = Amount & { name: string }
 
 export const UNITS_BY_SHORTHAND = toMeanings(UNIT_WORDS.shorthand)
 

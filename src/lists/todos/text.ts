@@ -17,14 +17,13 @@ import {
   parseThousandthsWithUnitHint,
   QUANTITY_SCALE
 } from '../amounts/quantity.ts'
-import type { Amount } from '../amounts/units.ts'
+import type { Amount, NamedAmount } from '../amounts/units.ts'
 import type { NewItem } from '../items/add/types.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
 import { resolveCurrency } from '../prices/currency.ts'
 import { parseItemLine } from '../quick-entry/line.ts'
 import type { KnownShopNameMap } from '../quick-entry/line-options.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../quick-entry/text-lines.ts'
-import type { NamedAmount } from '../quick-entry/units.ts'
 
 export interface SummaryOptions {
   language: Language

@@ -5,6 +5,7 @@ import type { ItemContent } from '../../../src/lists/changes/diff.ts'
 import { withItemFieldDefaults } from '../../../src/lists/items/fields.ts'
 import { mergeAdditions } from '../../../src/lists/items/merge.ts'
 import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
+import { guessPriceBasis } from '../../../src/lists/quick-entry/packs.ts'
 
 const item = (name: string, overrides: Partial<ItemContent> = {}): ItemContent => ({
   uid: null,
@@ -26,7 +27,7 @@ function merge(existing: ItemContent[], added: ItemContent[]): ItemContent[] {
       mergeAdditions(
         listed,
         added.map(content => ({ content })),
-        { language: 'en', keepsOneRow: false }
+        { language: 'en', keepsOneRow: false, findPriceBasis: guessPriceBasis }
       ).map(({ row }) => row)
     )
   ]

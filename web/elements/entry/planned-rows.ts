@@ -10,6 +10,7 @@ import { toDistinctFormKey } from '../../../src/lists/names/distinct-forms.ts'
 import { NO_PRICE, NO_SHELF_PRICE, normalizePrice } from '../../../src/lists/prices/conversion.ts'
 import type { PriceBasisFinder } from '../../../src/lists/prices/pack-price.ts'
 import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
+import { guessPriceBasis } from '../../../src/lists/quick-entry/packs.ts'
 import type { IngredientFields } from '../../../src/lists/recipes/adding.ts'
 import type { ExpectedResult } from '../../outbox/entry.ts'
 import { getPageLanguage, t } from '../../shared/texts.ts'
@@ -35,8 +36,9 @@ export function readListedRows(offPage: PreviewResponse['listed'] = []): ListedR
   return Array.from(new Map(rows.map(row => [row.id, row])).values()).sort((a, b) => getPosition(b) - getPosition(a))
 }
 
-const findPriceBasis: PriceBasisFinder = ({ name, unit }) =>
-  knownToAccount.priceBases.find(choice => choice.name === name && areUnitsRelated(choice.unit, unit))?.basis
+const findPriceBasis: PriceBasisFinder = item =>
+  knownToAccount.priceBases.find(({ name, unit }) => name === item.name && areUnitsRelated(unit, item.unit))?.basis ??
+  guessPriceBasis(item)
 
 function describe({ row, isDuplicate, otherShop }: MergeTarget<MergeableItem, ListedRow>, line: MergeLine): string {
   if (otherShop) return t('list.js.alsoListed', { shop: otherShop })

@@ -1,6 +1,7 @@
 // The form that adds one item from separate fields.
 
 import type { Language } from '../../../i18n/index.ts'
+import type { NamedAmount } from '../../../lists/amounts/units.ts'
 import { buildRecordFromItemFields, toItemFormValue, withItemFieldDefaults } from '../../../lists/items/fields.ts'
 import { parseItemForm } from '../../../lists/items/schema.ts'
 import type { NewItem } from '../../../lists/items/service.ts'
@@ -10,7 +11,6 @@ import { PRICE_CHOICE_FIELD } from '../../../lists/prices/form-fields.ts'
 import { hasAnyPrice } from '../../../lists/prices/price.ts'
 import type { ParsedLine } from '../../../lists/quick-entry/line.ts'
 import { toPriceFields } from '../../../lists/quick-entry/price-fields.ts'
-import type { NamedAmount } from '../../../lists/quick-entry/units.ts'
 import type { FormValidationResult, RawFormValues } from '../../../shared/form-schema.ts'
 import { AUTOMATIC_PRICE_CHOICE, readPriceChoice, toPriceChoiceValues } from './price-choice.ts'
 import type { ItemFormValues } from './price-input.ts'

@@ -11,6 +11,7 @@ import { type ItemTarget, mergeAdditions } from '../../../lists/items/merge.ts'
 import { quickEntryForm } from '../../../lists/items/schema.ts'
 import { type ItemService, type NewItem, toNewItem } from '../../../lists/items/service.ts'
 import { MAX_SERVINGS } from '../../../lists/limits.ts'
+import { guessPriceBasis } from '../../../lists/quick-entry/packs.ts'
 import { describeSum, toIngredientFields } from '../../../lists/recipes/adding.ts'
 import { readIngredients } from '../../../lists/recipes/ingredients.ts'
 import type { OpenedRecipe } from '../../../lists/recipes/recipe.ts'
@@ -76,7 +77,7 @@ export async function renderRecipePreview(
 
   const describe = (part: readonly Ingredient[]) => {
     const lines = part.map(({ item, isChecked }) => ({ ...item, content: toContent(item), addsUp: isChecked }))
-    const targets = mergeAdditions(view.items, lines, { language, keepsOneRow: true })
+    const targets = mergeAdditions(view.items, lines, { language, keepsOneRow: true, findPriceBasis: guessPriceBasis })
     return lines.map((line, index): [Ingredient | undefined, string] => {
       const target = targets[index] as ItemTarget
       const sum = describeSum(line, target, targets, language)

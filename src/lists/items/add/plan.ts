@@ -12,6 +12,7 @@ import { type PriceBasis, toPricePer } from '../../prices/basis.ts'
 import { toPriceBasisKey } from '../../prices/basis-choices.ts'
 import { chooseListCurrency } from '../../prices/list-currency.ts'
 import type { PriceBasisFinder } from '../../prices/pack-price.ts'
+import { guessPriceBasis } from '../../quick-entry/packs.ts'
 import { isPriceForEachDoubtful } from '../../quick-entry/price-doubts.ts'
 import { assertCapacity } from '../capacity.ts'
 import { type ItemTarget, type MergedRow, mergeAdditions } from '../merge.ts'
@@ -54,7 +55,7 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   const currency = chooseListCurrency(state.currency, addition.items, context.assumedCurrency)
   const items = completeItems(addition, state).map(item => applyChoices(item, addition, state))
   const lines = items.map(item => ({ ...item, content: toContent(item, context.at) }))
-  const findPriceBasis: PriceBasisFinder = item => state.priceBases.get(toPriceBasisKey(item))
+  const findPriceBasis: PriceBasisFinder = item => state.priceBases.get(toPriceBasisKey(item)) ?? guessPriceBasis(item)
   const oneRow = { language: context.language ?? 'en', addsUp: ifListed === 'addUp', findPriceBasis }
   const targets: ItemTarget[] =
     ifListed === 'separate'
@@ -75,7 +76,8 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   }
   const multiplied = items.flatMap((item, index) => {
     const { content } = (targets[index] as ItemTarget).row
-    const isAssumed = item.isBasisAssumed && item.price === content.price && !findPriceBasis(item)
+    const isAssumed =
+      item.isBasisAssumed && item.price === content.price && !state.priceBases.has(toPriceBasisKey(item))
     return isAssumed && !isPriceForEachDoubtful(item) && isPriceForEachDoubtful({ ...item, ...content }) ? index : []
   })
   return {
