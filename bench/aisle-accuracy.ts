@@ -1,8 +1,8 @@
 /** Scores the aisle guesses and the icons on the labelled names in bench/aisle-names/. docs/aisles.md describes the two sets. */
 import { readdirSync, readFileSync } from 'node:fs'
 import type { Language } from '../src/i18n/index.ts'
-import { guessAisle } from '../src/lists/aisles/guess.ts'
-import { findProductIcon } from '../src/lists/aisles/icons.ts'
+import { guessAisle } from '../src/model/aisles/guess.ts'
+import { findProductIcon } from '../src/model/aisles/icons.ts'
 
 /** The languages that have test names. */
 export const MEASURED_LANGUAGES: readonly Language[] = readdirSync(new URL('aisle-names/weekly', import.meta.url)).map(

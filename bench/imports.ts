@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { writeXlsx } from 'hucre/xlsx'
-import { MAX_IMPORT_BYTES, MAX_ITEMS_PER_LIST } from '../src/lists/limits.ts'
+import { MAX_IMPORT_BYTES, MAX_ITEMS_PER_LIST } from '../src/model/limits.ts'
 import { getProcessTreeCpuMs } from './cpu.ts'
 import { measureLongestHealthCheck } from './health-checks.ts'
 import { type BenchServerProcess, startBenchServer } from './processes.ts'

@@ -9,16 +9,16 @@ function readMemoryMb(): number {
 }
 
 const memoryBefore = readMemoryMb()
-const { readLexiconFiles } = await import('../src/lists/aisles/lexicon-files.ts')
-const { getLexicon, listProductNames } = await import('../src/lists/aisles/lexicon.ts')
-const { completeProductName } = await import('../src/lists/aisles/completions.ts')
+const { readLexiconFiles } = await import('../src/model/aisles/lexicon-files.ts')
+const { getLexicon, listProductNames } = await import('../src/model/aisles/lexicon.ts')
+const { completeProductName } = await import('../src/model/aisles/completions.ts')
 // The import has already read the files, but its time is mostly that of compiling TypeScript.
 const startMs = await measureOwnCpuMs(() => PARSER_LANGUAGES.map(readLexiconFiles))
 const indexMs = (await measureOwnCpuMs(() => PARSER_LANGUAGES.map(getLexicon))) / PARSER_LANGUAGES.length
 for (const language of PARSER_LANGUAGES) completeProductName('ba', language, 1, [])
 const megabytes = readMemoryMb() - memoryBefore
 
-const { findProductIcon } = await import('../src/lists/aisles/icons.ts')
+const { findProductIcon } = await import('../src/model/aisles/icons.ts')
 const names = listProductNames('pt', 'pantry')
 /** Each round has new strings, as rows from the database do, so that no hash is cached. */
 async function measureIconUs(rounds: number): Promise<number> {

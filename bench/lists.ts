@@ -11,7 +11,7 @@
 import { randomUUID } from 'node:crypto'
 import { Agent, request } from 'node:http'
 import { UNTICKED_ROWS_PER_PAGE } from '../src/features/items/presenters/list-view.ts'
-import { MAX_ITEMS_PER_LIST } from '../src/lists/limits.ts'
+import { MAX_ITEMS_PER_LIST } from '../src/model/limits.ts'
 import type { TestCleanupScope } from '../test/helper/scope.ts'
 import { MEASURED_LANGUAGES, type NameKind, readNames } from './aisle-accuracy.ts'
 import { measureCpuCost, waitUntilProcessIdle } from './cpu.ts'

@@ -3,7 +3,7 @@
  * of 10,000 items. Words select the inputs by their labels.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { MAX_ITEMS_PER_LIST } from '../src/lists/limits.ts'
+import { MAX_ITEMS_PER_LIST } from '../src/model/limits.ts'
 import { type MockRecipeSite, startMockRecipeSite } from '../test/helper/recipe-site.ts'
 import type { TestCleanupScope } from '../test/helper/scope.ts'
 import { buildBlankNumbersWorkbook, buildSparseWorkbook, repeatText } from '../test/helper/workbooks.ts'

@@ -2,16 +2,16 @@
 // an upgrade, so what this module produces for existing data must never change; test/http/stored-formats.test.ts pins
 // it. In all of them an item's `name` is called `type`. The "later" fields are those added after release 1.0.
 
-import { computeSha256Digest } from '../shared/crypto.ts'
-import { getBuiltInAisle, isOwnAisle } from './aisles/item-aisle.ts'
-import type { ChangeDetail, ItemChange, ItemContent } from './changes/diff.ts'
-import type { ListData } from './import-export/types.ts'
+import { getBuiltInAisle, isOwnAisle } from '../model/aisles/item-aisle.ts'
 import {
   getItemFieldSpec,
   type ItemFieldKey,
   POST_V1_ITEM_FIELD_KEYS,
   type SubmittedItemFields
-} from './items/fields.ts'
+} from '../model/items/fields.ts'
+import { computeSha256Digest } from '../shared/crypto.ts'
+import type { ChangeDetail, ItemChange, ItemContent } from './changes/diff.ts'
+import type { ListData } from './import-export/types.ts'
 
 const renameKey = (object: object, from: string, to: string): object =>
   from in object

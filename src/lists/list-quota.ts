@@ -1,7 +1,7 @@
+import { MAX_JOINED_LISTS, MAX_LISTS_WITH_DELETED, MAX_OWNED_LISTS } from '../model/limits.ts'
 import type { Db } from '../store/db.ts'
 import { Rollback } from '../store/errors.ts'
 import { UNDO_WINDOW_MS } from './history/undo.ts'
-import { MAX_JOINED_LISTS, MAX_LISTS_WITH_DELETED, MAX_OWNED_LISTS } from './limits.ts'
 import { listQueries } from './queries.ts'
 
 export type ListLimitExceeded = { status: 'tooManyLists' | 'tooManyDeleted' }

@@ -1,9 +1,9 @@
 // What a list's users chose for a product, such as its aisle. Choices change only under the list's lock.
 
 import { and, desc, eq, inArray, lte, type SQLWrapper, sql } from 'drizzle-orm'
+import { MAX_PRODUCT_CHOICES_PER_LIST } from '../model/limits.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../store/db.ts'
 import type { ListMemoryTable } from '../store/tables.ts'
-import { MAX_PRODUCT_CHOICES_PER_LIST } from './limits.ts'
 
 /** The effect of a change on the choice for one product; null means none. Stored with the change. */
 export interface ChoiceChange<V> {

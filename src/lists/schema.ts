@@ -1,7 +1,7 @@
 import Type from 'typebox'
+import { MAX_LIST_NAME_LENGTH } from '../model/limits.ts'
 import { defineForm, textField } from '../shared/form-schema.ts'
 import { parseNumericId } from './ids.ts'
-import { MAX_LIST_NAME_LENGTH } from './limits.ts'
 
 /** The form for naming a list. `template` identifies which of its two buttons was pressed. */
 export const listNameForm = defineForm(

@@ -1,3 +1,4 @@
+import { MAX_LISTS_WITH_DELETED } from '../model/limits.ts'
 import type { DbSession } from '../store/db-session.ts'
 import { Rollback } from '../store/errors.ts'
 import type { ListChangeKind } from '../store/tables.ts'
@@ -14,7 +15,6 @@ import { type ChangeApplied, type ChangeRejected, toChangeResult } from './chang
 import { UNDO_WINDOW_MS } from './history/service.ts'
 import { type ListInfo, toListInfo } from './items/service.ts'
 import { dropConflictingUids } from './items/uids.ts'
-import { MAX_LISTS_WITH_DELETED } from './limits.ts'
 import { assertCanOwnMoreLists, type ListLimitExceeded } from './list-quota.ts'
 import type { ListRowWithItemCounts } from './queries.ts'
 import type { ListStore } from './store.ts'

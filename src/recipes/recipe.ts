@@ -1,4 +1,4 @@
-import type { Recipe } from '../lists/recipes/recipe.ts'
+import type { Recipe } from '../model/recipes/recipe.ts'
 
 /** The size limit of a page, after decompression. */
 export const MAX_PAGE_MB = 5

@@ -60,7 +60,7 @@ export const items = table('compras', {
   doneAt: number('done_at'),
   /** The hashes of the item's pictures, separated by spaces; null if it has none. */
   pictures: text('pictures'),
-  /** Empty unless the item is an ingredient. See src/lists/recipes/marks.ts. */
+  /** Empty unless the item is an ingredient. See src/model/recipes/marks.ts. */
   recipes: text('recipes').notNull(),
   /** The legacy integer quantity: the real quantity, rounded up. */
   quantity: number('quantidade').notNull(),

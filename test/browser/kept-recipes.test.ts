@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { MAX_RECIPES_PER_LIST } from '../../src/lists/limits.ts'
+import { MAX_RECIPES_PER_LIST } from '../../src/model/limits.ts'
 import { startInterceptingHttpProxy } from '../helper/http-proxy.ts'
 import { setUpSuiteRecipeSite } from '../helper/recipe-site.ts'
 import { cook, describeRows, getRecipes, keepRecipe, LASAGNE, PANCAKES } from '../helper/recipes.ts'

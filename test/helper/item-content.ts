@@ -1,5 +1,5 @@
 import type { ItemContent } from '../../src/lists/changes/diff.ts'
-import { withItemFieldDefaults } from '../../src/lists/items/fields.ts'
+import { withItemFieldDefaults } from '../../src/model/items/fields.ts'
 
 /** Builds an item's content, with defaults for the fields that are not given. */
 export const buildTestItemContent = (overrides: Partial<ItemContent> = {}): ItemContent => ({

@@ -1,6 +1,6 @@
 import { loginForm, signupForm, toValidNameAndEmail } from '../../src/accounts/schema.ts'
 import { parsePastedText } from '../../src/lists/import-export/parsers/pasted-text.ts'
-import { itemFieldsForm } from '../../src/lists/items/schema.ts'
+import { itemFieldsForm } from '../../src/model/items/schema.ts'
 import type { AnyFormDefinition, RawFormValues } from '../../src/shared/form-schema.ts'
 
 const VALUE_BYTES = 60_000

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
-import { AISLES } from '../../src/lists/aisles/aisle.ts'
+import { AISLES } from '../../src/model/aisles/aisle.ts'
 import { FIVE_PRODUCTS, getAisleIds, readAisleHeadings, setAisleOrder, tickInOrder } from '../helper/aisles.ts'
 import {
   createSharedTestList,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { AISLES } from '../../src/lists/aisles/aisle.ts'
-import { MAX_PRODUCT_CHOICES_PER_LIST } from '../../src/lists/limits.ts'
+import { AISLES } from '../../src/model/aisles/aisle.ts'
+import { MAX_PRODUCT_CHOICES_PER_LIST } from '../../src/model/limits.ts'
 import {
   assertProblemResponse,
   createSharedTestList,

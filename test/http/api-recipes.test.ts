@@ -3,7 +3,7 @@ import type { ServerResponse } from 'node:http'
 import { request as sendHttpRequest } from 'node:http'
 import { describe, test } from 'node:test'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
-import { MAX_INGREDIENTS } from '../../src/lists/limits.ts'
+import { MAX_INGREDIENTS } from '../../src/model/limits.ts'
 import { MAX_PAGE_MB } from '../../src/recipes/recipe.ts'
 import { MAX_READS, MAX_READS_PER_ACCOUNT } from '../../src/recipes/service.ts'
 import {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
 import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
-import { MAX_RECIPES_PER_LIST } from '../../src/lists/limits.ts'
+import { MAX_RECIPES_PER_LIST } from '../../src/model/limits.ts'
 import { testResponseCoverage } from '../helper/openapi.ts'
 import {
   cook,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { MAX_VALID_LINKS_PER_LIST } from '../../src/lists/limits.ts'
+import { MAX_VALID_LINKS_PER_LIST } from '../../src/model/limits.ts'
 import {
   createListViaForm,
   fetchListsOverviewJson,

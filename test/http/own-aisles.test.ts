@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { test } from 'node:test'
-import { AISLES } from '../../src/lists/aisles/aisle.ts'
+import { AISLES } from '../../src/model/aisles/aisle.ts'
 import {
   addAisle,
   assertAisle,

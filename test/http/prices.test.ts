@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { MAX_LAST_PRICES_PER_LIST } from '../../src/lists/limits.ts'
+import { MAX_LAST_PRICES_PER_LIST } from '../../src/model/limits.ts'
 import {
   assertProblemResponse,
   createSharedTestList,

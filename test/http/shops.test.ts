@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { MAX_SHOPS_WITH_SORT_ORDER } from '../../src/lists/limits.ts'
-import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../src/lists/shops/item-order-from-trips.ts'
+import { MAX_SHOPS_WITH_SORT_ORDER } from '../../src/model/limits.ts'
+import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../src/model/shops/item-order-from-trips.ts'
 import {
   buildQuickEntryFormFields,
   createSignedInClient,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { before, type TestContext, test } from 'node:test'
 import { createOwnerListAccess } from '../../src/lists/access.ts'
 import { createItemService } from '../../src/lists/items/service.ts'
-import { MAX_NOTE_LENGTH } from '../../src/lists/limits.ts'
+import { MAX_NOTE_LENGTH } from '../../src/model/limits.ts'
 import { assertAppliedAndGetVersion } from '../helper/list-services.ts'
 import {
   assertProblemResponse,

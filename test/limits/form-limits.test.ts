@@ -16,10 +16,10 @@ import { connectAppForm, newApiTokenForm } from '../../src/accounts/tokens/schem
 import { importForm } from '../../src/features/import-export/import-form.ts'
 import { searchForm } from '../../src/http/request/search-form.ts'
 import { listViewTemplatePaths, VIEWS_FOLDER } from '../../src/http/response/views.ts'
-import { itemFieldsForm, quickEntryForm } from '../../src/lists/items/schema.ts'
-import { aisleNameForm, aisleShopForm } from '../../src/lists/layout/schema.ts'
 import { recipeForm } from '../../src/lists/recipes/schema.ts'
 import { listNameForm } from '../../src/lists/schema.ts'
+import { itemFieldsForm, quickEntryForm } from '../../src/model/items/schema.ts'
+import { aisleNameForm, aisleShopForm } from '../../src/model/layout/schema.ts'
 import type { AnyFormDefinition, FormFieldDescriptor } from '../../src/shared/form-schema.ts'
 import { fetchListPageItems } from '../helper/row-forms.ts'
 import {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ListAccess } from '../../src/lists/access.ts'
-import { MAX_ITEMS_AFTER_UNDO, MAX_ITEMS_PER_LIST } from '../../src/lists/limits.ts'
+import { MAX_ITEMS_AFTER_UNDO, MAX_ITEMS_PER_LIST } from '../../src/model/limits.ts'
 import { assertAppliedAndGetVersion, buildItem, createListHelpers } from '../helper/list-services.ts'
 import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 

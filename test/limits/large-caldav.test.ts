@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { type IncomingMessage, request } from 'node:http'
 import { finished } from 'node:stream/promises'
 import { before, test } from 'node:test'
-import { MAX_ITEMS_PER_LIST } from '../../src/lists/limits.ts'
+import { MAX_ITEMS_PER_LIST } from '../../src/model/limits.ts'
 import {
   assertDavError,
   buildDavXml,

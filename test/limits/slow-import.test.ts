@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
-import { MAX_ITEMS_PER_LIST } from '../../src/lists/limits.ts'
+import { MAX_ITEMS_PER_LIST } from '../../src/model/limits.ts'
 import { IDLE_TRANSACTION_TIMEOUT_SECONDS } from '../../src/store/drivers/base-connection.ts'
 import {
   createTestDatabase,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { MAX_ITEMS_AFTER_UNDO } from '../../src/lists/limits.ts'
+import { MAX_ITEMS_AFTER_UNDO } from '../../src/model/limits.ts'
 import {
   assertProblemResponse,
   createTestUser,

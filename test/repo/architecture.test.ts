@@ -65,6 +65,7 @@ const LAYERS = {
   store: /^src\/store\//,
   outbound: /^src\/outbound\//,
   files: /^src\/files\//,
+  model: /^src\/model\//,
   shared: /^(src\/(config|i18n|shared)|locales)\//
 }
 
@@ -176,7 +177,7 @@ const isIsomorphic = (path: string) =>
   /^src\/lists\/(quick-entry|amounts|names|merging)\//.test(path) ||
   [
     'src/shared/text.ts',
-    'src/lists/shops/walk.ts',
+    'src/model/shops/walk.ts',
     'src/shared/field-error.ts',
     'src/shared/memoize.ts',
     'src/shared/normalize-email.ts',
@@ -184,28 +185,28 @@ const isIsomorphic = (path: string) =>
     'src/i18n/times.ts',
     'src/accounts/email-typos.ts',
     'src/i18n/languages.ts',
-    'src/lists/limits.ts',
-    'src/lists/recipes/adding.ts',
+    'src/model/limits.ts',
+    'src/model/recipes/adding.ts',
     'src/lists/recipes/ingredients.ts',
-    'src/lists/recipes/marks.ts',
-    'src/lists/recipes/recipe.ts',
+    'src/model/recipes/marks.ts',
+    'src/model/recipes/recipe.ts',
     'src/lists/recipes/scaling.ts',
-    'src/lists/aisles/aisle.ts',
-    'src/lists/aisles/item-aisle.ts',
-    'src/lists/layout/names.ts',
-    'src/lists/aisles/headings.ts',
-    'src/lists/prices/basis.ts',
-    'src/lists/prices/currency.ts',
-    'src/lists/prices/entered-price.ts',
-    'src/lists/prices/form-fields.ts',
-    'src/lists/prices/labels.ts',
-    'src/lists/prices/pack-price.ts',
-    'src/lists/prices/price.ts',
-    'src/lists/prices/sum.ts',
-    'src/lists/prices/conversion.ts',
-    'src/lists/shops/shop-choices.ts',
-    'src/lists/shops/shop-names.ts',
-    'src/lists/shops/shop-view.ts'
+    'src/model/aisles/aisle.ts',
+    'src/model/aisles/item-aisle.ts',
+    'src/model/layout/names.ts',
+    'src/model/aisles/headings.ts',
+    'src/model/prices/basis.ts',
+    'src/model/prices/currency.ts',
+    'src/model/prices/entered-price.ts',
+    'src/model/prices/form-fields.ts',
+    'src/model/prices/labels.ts',
+    'src/model/prices/pack-price.ts',
+    'src/model/prices/price.ts',
+    'src/model/prices/sum.ts',
+    'src/model/prices/conversion.ts',
+    'src/model/shops/shop-choices.ts',
+    'src/model/shops/shop-names.ts',
+    'src/model/shops/shop-view.ts'
   ].includes(path)
 
 describe('the browser’s layers', () => {

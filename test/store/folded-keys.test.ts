@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { foldItemName } from '../../src/lists/names/fold.ts'
 import { createShopService } from '../../src/lists/shops/service.ts'
+import { foldItemName } from '../../src/model/names/fold.ts'
 import { foldCaseAndAccents } from '../../src/shared/text.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
 import { forEachEngine, setUpSuiteSite } from '../helper.ts'

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { isSuccess } from '../../src/lists/changes/results.ts'
 import { createImportService } from '../../src/lists/import-export/service.ts'
 import type { ImportExportItem, ListData } from '../../src/lists/import-export/types.ts'
-import { MAX_OWNED_LISTS } from '../../src/lists/limits.ts'
+import { MAX_OWNED_LISTS } from '../../src/model/limits.ts'
 import { createListHelpers } from '../helper/list-services.ts'
 import { forEachEngine, needsManyRows, setUpSuiteSite } from '../helper.ts'
 

@@ -5,10 +5,10 @@ import { after, test } from 'node:test'
 import { openFileStore } from '../../src/files/files.ts'
 import { createOwnerListAccess } from '../../src/lists/access.ts'
 import { isSuccess } from '../../src/lists/changes/results.ts'
-import { parsePictureHashes } from '../../src/lists/pictures/hashes.ts'
 import { createPictureService } from '../../src/lists/pictures/service.ts'
 import { sweepUnusedPictures } from '../../src/lists/pictures/sweep.ts'
 import { createSharingService } from '../../src/lists/sharing/service.ts'
+import { parsePictureHashes } from '../../src/model/items/picture-hashes.ts'
 import { assertAppliedAndGetVersion, createListHelpers } from '../helper/list-services.ts'
 import {
   createTempPictureFolder,

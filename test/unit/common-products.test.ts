@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { AISLES } from '../../src/lists/aisles/aisle.ts'
-import { guessAisle } from '../../src/lists/aisles/guess.ts'
-import { toProductKey } from '../../src/lists/aisles/product-key.ts'
 import {
   COMMON_PRODUCT_LANGUAGES,
   estimateCommonness,
   listCommonProducts
 } from '../../src/lists/suggestions/common-products.ts'
+import { AISLES } from '../../src/model/aisles/aisle.ts'
+import { guessAisle } from '../../src/model/aisles/guess.ts'
+import { toProductKey } from '../../src/model/aisles/product-key.ts'
 
 for (const language of COMMON_PRODUCT_LANGUAGES) {
   test(`each aisle has 6 to 12 common products in ${language}, which are guessed to be in it`, () => {

@@ -5,9 +5,9 @@ import { getNativeLanguageName } from '../../src/i18n/formats.ts'
 import { mergeMessages } from '../../src/i18n/messages.ts'
 import { findClosestLanguage, negotiateLanguage, negotiateMoneyLocale } from '../../src/i18n/negotiation.ts'
 import { createTranslator } from '../../src/i18n/translator.ts'
-import { formatQuantity } from '../../src/lists/amounts/quantity.ts'
-import { formatMoney } from '../../src/lists/prices/currency.ts'
-import { formatPriceNumber } from '../../src/lists/prices/price.ts'
+import { formatQuantity } from '../../src/model/amounts/quantity.ts'
+import { formatMoney } from '../../src/model/prices/currency.ts'
+import { formatPriceNumber } from '../../src/model/prices/price.ts'
 
 describe('choosing a language', () => {
   test('takes the most wanted one that exists, and a region’s own file', () => {

@@ -5,7 +5,7 @@ import { loginForm, signupForm, validatePasswordChangeForm } from '../../src/acc
 import { ApiProblem } from '../../src/http/api/problem.ts'
 import { registerSchemaValidation } from '../../src/http/api/validation.ts'
 import { parseNumericId } from '../../src/lists/ids.ts'
-import { parseItemForm } from '../../src/lists/items/schema.ts'
+import { parseItemForm } from '../../src/model/items/schema.ts'
 import type { FormValidationResult, RawFormValues } from '../../src/shared/form-schema.ts'
 import { toEmailLookupKey } from '../../src/shared/normalize-email.ts'
 import { fc } from '../helper/fast-check.ts'

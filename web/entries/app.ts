@@ -2,7 +2,7 @@
 // responds.
 
 import '../shared/bundled-texts.ts'
-import type { KeptRecipe } from '../../src/lists/recipes/recipe.ts'
+import type { KeptRecipe } from '../../src/model/recipes/recipe.ts'
 import '../elements/messages/toast-region.ts'
 import '../elements/list/unseen-changes.ts'
 import '../elements/list/items-left.ts'

@@ -1,7 +1,7 @@
 // An entry can refer to an earlier one that has no response yet: `KEY` stands for the version of its change, and `KEY_0` for
 // the id of the first item that it adds.
 
-import { stemItemName } from '../../src/lists/names/stems.ts'
+import { stemItemName } from '../../src/model/names/stems.ts'
 import { foldCaseAndAccents } from '../../src/shared/text.ts'
 import { type AddedItemResult, getOutboxEntryItemIds, getOutboxEntryListVersion, type OutboxEntry } from './entry.ts'
 import { getRowStatesToUndoEntry } from './optimistic-row-states.ts'

@@ -100,12 +100,12 @@ export interface ItemRowTargetState {
   note?: string
   shop?: string
   aisle?: string
-  /** As in `ItemPrice` and `ShelfPrice` (src/lists/prices/price.ts). */
+  /** As in `ItemPrice` and `ShelfPrice` (src/model/prices/price.ts). */
   price?: number | null
   pricePer?: number | null
   shelfPrice?: number | null
   shelfUnit?: string
-  /** See src/lists/recipes/marks.ts. */
+  /** See src/model/recipes/marks.ts. */
   recipes?: string | undefined
   isTicked?: boolean
   /** False also creates the row if the list lacks it. */

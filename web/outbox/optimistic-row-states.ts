@@ -1,6 +1,6 @@
 // The effects of outbox entries on the rows of a list. A page shows the server's list with these effects applied.
 
-import { parseQuantityToThousandths, QUANTITY_SCALE } from '../../src/lists/amounts/quantity.ts'
+import { parseQuantityToThousandths, QUANTITY_SCALE } from '../../src/model/amounts/quantity.ts'
 import {
   type AddedItemResult,
   createTemporaryItemId,

@@ -1,6 +1,6 @@
 import { and, asc, count, eq, getTableColumns, gt, lte, type SQL, sql } from 'drizzle-orm'
-import { getRowQuantityInThousandths } from '../../lists/amounts/quantity.ts'
 import { renameItemNameToType } from '../../lists/frozen-formats.ts'
+import { getRowQuantityInThousandths } from '../../model/amounts/quantity.ts'
 import { byteLengthSql, type DbRowBatch, selectSizeLimitedBatch } from '../../store/batches.ts'
 import type { Db } from '../../store/db.ts'
 import { items, type OwnedTable } from '../../store/tables.ts'

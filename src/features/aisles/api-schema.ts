@@ -1,8 +1,8 @@
 import Type from 'typebox'
 import { aisleIdSchema } from '../../http/api/resources/item.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
-import { AISLES } from '../../lists/aisles/aisle.ts'
-import { MAX_AISLE_NAME_LENGTH, MAX_OWN_AISLES } from '../../lists/limits.ts'
+import { AISLES } from '../../model/aisles/aisle.ts'
+import { MAX_AISLE_NAME_LENGTH, MAX_OWN_AISLES } from '../../model/limits.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 
 const EXAMPLE_AISLE = { id: 'own-1a2b3c4d', name: 'Farmácia' }

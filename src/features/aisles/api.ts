@@ -7,12 +7,12 @@ import { toListIdAndVersionJson } from '../../http/api/resources/item.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
-import { formatAisle } from '../../lists/aisles/labels.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { ItemService } from '../../lists/items/service.ts'
-import { aisleNameForm, parseOrderShop } from '../../lists/layout/schema.ts'
 import type { LayoutResult, LayoutService } from '../../lists/layout/service.ts'
 import { listAislesInWalkingOrder } from '../../lists/shops/sections.ts'
+import { formatAisle } from '../../model/aisles/labels.ts'
+import { aisleNameForm, parseOrderShop } from '../../model/layout/schema.ts'
 import {
   type aisleNameBodySchema,
   aisleOpenApiSchemas,

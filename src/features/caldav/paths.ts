@@ -1,4 +1,4 @@
-import { MAX_TODO_ID_LENGTH } from '../../lists/limits.ts'
+import { MAX_TODO_ID_LENGTH } from '../../model/limits.ts'
 import { hasControlCharacters } from '../../shared/text.ts'
 
 /** The caller's principal, and also the collection of their lists. */

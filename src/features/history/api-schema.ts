@@ -1,6 +1,6 @@
 import Type from 'typebox'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
-import { buildRecordFromItemFields } from '../../lists/items/fields.ts'
+import { buildRecordFromItemFields } from '../../model/items/fields.ts'
 
 const MAX_PAGE_SIZE = 100
 

@@ -7,14 +7,14 @@ import { getPublicItemId, toItemJson, toListIdAndVersionJson } from '../../http/
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { GUEST_ACTOR_ID } from '../../lists/access.ts'
-import { getAisleId } from '../../lists/aisles/item-aisle.ts'
 import type { ItemContent } from '../../lists/changes/diff.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { ChangeWithUndoFlag, HistoryService } from '../../lists/history/service.ts'
 import { parseListVersion } from '../../lists/ids.ts'
-import { itemFieldsToApiJson } from '../../lists/items/fields.ts'
 import type { ItemService } from '../../lists/items/service.ts'
-import { parsePictureHashes } from '../../lists/pictures/hashes.ts'
+import { getAisleId } from '../../model/aisles/item-aisle.ts'
+import { itemFieldsToApiJson } from '../../model/items/fields.ts'
+import { parsePictureHashes } from '../../model/items/picture-hashes.ts'
 import {
   changesSinceQuerySchema,
   historyOpenApiSchemas,

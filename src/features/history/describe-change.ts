@@ -1,7 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { I18nMessageParams, Language, MessageKey, TranslateFunction } from '../../i18n/index.ts'
-import type { AisleNames } from '../../lists/aisles/item-aisle.ts'
-import { formatItemQuantityLabel, formatQuantityWithUnit, QUANTITY_SCALE } from '../../lists/amounts/quantity.ts'
 import {
   type ChangeDetail,
   type ItemChange,
@@ -12,14 +10,16 @@ import {
 } from '../../lists/changes/diff.ts'
 import type { ChangeWithUndoFlag } from '../../lists/history/service.ts'
 import { isLayoutOnly } from '../../lists/history/undo-layout.ts'
+import type { AisleNames } from '../../model/aisles/item-aisle.ts'
+import { formatItemQuantityLabel, formatQuantityWithUnit, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import {
   formatItemFieldValue,
   getItemFieldSpec,
   ITEM_FIELD_KEYS,
   type ItemFieldValue
-} from '../../lists/items/fields.ts'
-import { invertLayoutChange } from '../../lists/layout/layout.ts'
-import { formatRecipeTitles } from '../../lists/recipes/marks.ts'
+} from '../../model/items/fields.ts'
+import { invertLayoutChange } from '../../model/layout/layout.ts'
+import { formatRecipeTitles } from '../../model/recipes/marks.ts'
 import { isolateBidi } from '../../shared/text.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
 import { describeLayoutChange } from './describe-layout.ts'

@@ -1,7 +1,7 @@
 import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
-import { isAisle } from '../../lists/aisles/aisle.ts'
-import { formatAisle } from '../../lists/aisles/labels.ts'
-import type { LayoutChange } from '../../lists/layout/layout.ts'
+import { isAisle } from '../../model/aisles/aisle.ts'
+import { formatAisle } from '../../model/aisles/labels.ts'
+import type { LayoutChange } from '../../model/layout/layout.ts'
 
 /** Describes a change of a list's aisles as translated sentences without a subject. */
 export function describeLayoutChange({ names, orders }: LayoutChange, language: Language): string {

@@ -3,7 +3,7 @@ import { aisleIdSchema, itemFieldSchemas, OPENAPI_EXAMPLE_ITEM } from '../../htt
 import { remarkSchema } from '../../http/api/resources/remark.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { EXPORT_FORMATS } from '../../lists/import-export/writers/write.ts'
-import { MAX_IMPORT_MB, MAX_IMPORTED_EXPORT_MB, MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH } from '../../lists/limits.ts'
+import { MAX_IMPORT_MB, MAX_IMPORTED_EXPORT_MB, MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH } from '../../model/limits.ts'
 
 const remarkProperties = {
   unread: Type.Array(remarkSchema, {

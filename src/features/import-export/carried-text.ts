@@ -4,7 +4,7 @@ import type { FastifyReply } from 'fastify'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import type { UploadLimiter } from '../../http/request/uploads.ts'
-import { MAX_IMPORT_BYTES, MAX_IMPORTED_EXPORT_BYTES } from '../../lists/limits.ts'
+import { MAX_IMPORT_BYTES, MAX_IMPORTED_EXPORT_BYTES } from '../../model/limits.ts'
 import { serverBusyError } from '../../shared/errors.ts'
 import { rawValue } from '../../shared/form-schema.ts'
 

@@ -1,6 +1,6 @@
 import Type from 'typebox'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
-import { MAX_LIST_NAME_LENGTH } from '../../lists/limits.ts'
+import { MAX_LIST_NAME_LENGTH } from '../../model/limits.ts'
 
 const IS_TEMPLATE_DESCRIPTION = 'Whether it is kept to fill other lists with.'
 const HAS_AISLES_DESCRIPTION = 'Whether pages group its items by aisle.'

@@ -29,9 +29,9 @@ import { formatPictureEtag, sendJpeg, sendPictureNotModified } from '../../http/
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import type { Item, ItemService } from '../../lists/items/service.ts'
-import { MAX_PICTURES_PER_ACCOUNT, MAX_PICTURES_PER_ITEM, MAX_UPLOAD_MB } from '../../lists/limits.ts'
 import type { PictureService } from '../../lists/pictures/service.ts'
 import { toPictureStorageError } from '../../lists/pictures/storage-errors.ts'
+import { MAX_PICTURES_PER_ACCOUNT, MAX_PICTURES_PER_ITEM, MAX_UPLOAD_MB } from '../../model/limits.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 
 const PICTURES_PATH = `${API_SINGLE_ITEM_ROUTE}/pictures`

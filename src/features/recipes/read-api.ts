@@ -6,7 +6,7 @@ import { ApiProblem } from '../../http/api/problem.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { createDisconnectSignal } from '../../http/request/disconnect-signal.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
-import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS } from '../../lists/limits.ts'
+import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS } from '../../model/limits.ts'
 import { MAX_INGREDIENTS_KB, MAX_PAGE_MB } from '../../recipes/recipe.ts'
 import type { RecipeService } from '../../recipes/service.ts'
 

@@ -4,9 +4,9 @@ import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { getSearchText, searchForm } from '../../http/request/search-form.ts'
 import { sendPage } from '../../http/response/respond.ts'
-import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../lists/amounts/quantity.ts'
 import { listBasePath } from '../../lists/ids.ts'
 import type { SearchService } from '../../lists/search/service.ts'
+import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import type { RawFormValues } from '../../shared/form-schema.ts'
 
 /** Registers the search for items across all of an account's lists. */

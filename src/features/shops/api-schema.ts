@@ -1,6 +1,6 @@
 import Type from 'typebox'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
-import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../lists/shops/item-order-from-trips.ts'
+import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../model/shops/item-order-from-trips.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 
 const itemIds = (description: string) => Type.Array(Type.String(), { description })

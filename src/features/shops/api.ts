@@ -14,8 +14,8 @@ import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { ItemService } from '../../lists/items/service.ts'
-import { groupItemsByShop } from '../../lists/shops/groups.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
+import { groupItemsByShop } from '../../model/shops/groups.ts'
 import {
   type setItemOrderBodySchema,
   type setShopOrderBodySchema,

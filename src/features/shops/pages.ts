@@ -12,7 +12,7 @@ import {
   shopReorderForm
 } from '../../lists/shops/schema.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
-import { ANY_SHOP_ROW_KEY } from '../../lists/shops/sort-order-format.ts'
+import { ANY_SHOP_ROW_KEY } from '../../model/shops/sort-order-format.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
 import type { RawFormValues } from '../../shared/form-schema.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'

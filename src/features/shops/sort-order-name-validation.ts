@@ -1,6 +1,6 @@
 import { createInvalidFieldsProblem, type InvalidApiField } from '../../http/api/problem.ts'
 import { MAX_REQUEST_BODY_BYTES } from '../../http/request/body-parser.ts'
-import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../lists/shops/item-order-from-trips.ts'
+import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../model/shops/item-order-from-trips.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import {
   foldCaseAndAccents,

@@ -6,10 +6,10 @@ import { ApiProblem } from '../../http/api/problem.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { checkListAccess, parseListId } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
-import { completeProductName } from '../../lists/aisles/completions.ts'
-import { QUANTITY_SCALE } from '../../lists/amounts/quantity.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
 import { DEFAULT_SUGGESTION_COUNT, type SuggestionService } from '../../lists/suggestions/service.ts'
+import { completeProductName } from '../../model/aisles/completions.ts'
+import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 
 const MAX_SUGGESTIONS = 50

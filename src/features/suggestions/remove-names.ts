@@ -1,7 +1,7 @@
-import { toProductKey } from '../../lists/aisles/product-key.ts'
-import { foldItemName } from '../../lists/names/fold.ts'
 import type { ShopService } from '../../lists/shops/service.ts'
 import type { SuggestionService } from '../../lists/suggestions/service.ts'
+import { toProductKey } from '../../model/aisles/product-key.ts'
+import { foldItemName } from '../../model/names/fold.ts'
 import type { DbSession } from '../../store/db-session.ts'
 
 export interface SuggestionRemovalDeps {

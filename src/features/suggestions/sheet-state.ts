@@ -1,8 +1,8 @@
 // Without scripts, the state of a sheet of tiles travels in its URL and its forms.
 
 import { getSearchText } from '../../http/request/search-form.ts'
-import { toProductKey } from '../../lists/aisles/product-key.ts'
 import { parseListVersion } from '../../lists/ids.ts'
+import { toProductKey } from '../../model/aisles/product-key.ts'
 import { badRequestError } from '../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'

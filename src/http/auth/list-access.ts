@@ -3,9 +3,9 @@ import { hasRole, isFirstListId, type ListAccess, type ListId, type ListRole } f
 import { isIdempotencyKeyUsed } from '../../lists/changes/change-log.ts'
 import { listBasePath, parseNumericId } from '../../lists/ids.ts'
 import type { ListInfo } from '../../lists/items/service.ts'
-import { formatListName } from '../../lists/list-name.ts'
 import { memberQueries } from '../../lists/sharing/queries.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
+import { formatListName } from '../../model/list-name.ts'
 import {
   guestLinkExpiredOrRevokedError,
   guestLinkReadOnlyError,

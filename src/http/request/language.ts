@@ -7,7 +7,7 @@ import {
   type TranslateFunction
 } from '../../i18n/index.ts'
 import { negotiateMoneyLocale } from '../../i18n/negotiation.ts'
-import { getLocaleCurrency } from '../../lists/prices/locale-currency.ts'
+import { getLocaleCurrency } from '../../model/prices/locale-currency.ts'
 import { cookieValues, trustedCookieValues } from './cookies.ts'
 
 export const LANGUAGE_COOKIE_NAME = 'carrinho_lang'

@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify'
-import { loadLexicons } from '../../lists/aisles/lexicon-files.ts'
+import { loadLexicons } from '../../model/aisles/lexicon-files.ts'
 import { getRequestLanguage } from './language.ts'
 
 /** Reads the lexicon of a request's language, and that of its API token, before the handler guesses an aisle. */

@@ -1,6 +1,6 @@
 import { MAX_TOKENS_PER_ACCOUNT } from '../../accounts/tokens/service.ts'
 import type { I18nMessageParams, MessageKey } from '../../i18n/index.ts'
-import { MAX_QUANTITY } from '../../lists/amounts/quantity.ts'
+import { MAX_QUANTITY } from '../../model/amounts/quantity.ts'
 import {
   MAX_INGREDIENT_LENGTH,
   MAX_INGREDIENTS,
@@ -17,8 +17,8 @@ import {
   MAX_SHOPS_WITH_AISLE_ORDER,
   MAX_SHOPS_WITH_SORT_ORDER,
   MAX_VALID_LINKS_PER_LIST
-} from '../../lists/limits.ts'
-import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../lists/shops/item-order-from-trips.ts'
+} from '../../model/limits.ts'
+import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../model/shops/item-order-from-trips.ts'
 import { MAX_SUBSCRIPTIONS_PER_ACCOUNT } from '../../push/subscriptions/service.ts'
 import { ApiProblem, type ApiProblemCode } from '../api/problem.ts'
 

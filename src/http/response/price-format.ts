@@ -1,7 +1,7 @@
 import type { FastifyRequest } from 'fastify'
 import type { ListInfo } from '../../lists/items/service.ts'
-import { FALLBACK_CURRENCY } from '../../lists/prices/currency.ts'
-import type { PriceFormat } from '../../lists/prices/labels.ts'
+import { FALLBACK_CURRENCY } from '../../model/prices/currency.ts'
+import type { PriceFormat } from '../../model/prices/labels.ts'
 import { getRequestLanguage, getRequestMoneyLocale, getRequestTranslator } from '../request/language.ts'
 
 /** Returns how the request's list shows prices to the user. */

@@ -1,13 +1,13 @@
 // Decides an item's aisle: the one that was sent with it, or else the list's correction for its name, or else a guess.
 
 import type { Language } from '../../i18n/index.ts'
+import { guessAisle, guessItemAisle } from '../../model/aisles/guess.ts'
+import { isOwnAisleId, withAisleId } from '../../model/aisles/item-aisle.ts'
+import { listLexiconLanguages } from '../../model/aisles/lexicon-files.ts'
+import { MAX_ITEMS_PER_LIST } from '../../model/limits.ts'
 import { memoize } from '../../shared/memoize.ts'
 import type { Db } from '../../store/db.ts'
-import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 import { findCorrectedAisle, readAisleCorrections } from './corrections.ts'
-import { guessAisle, guessItemAisle } from './guess.ts'
-import { isOwnAisleId, withAisleId } from './item-aisle.ts'
-import { listLexiconLanguages } from './lexicon-files.ts'
 
 /** An item whose aisle is empty if it has none yet. */
 interface NamedItem {

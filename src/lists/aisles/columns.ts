@@ -1,6 +1,6 @@
 // How items and corrections store an aisle. Releases before 1.3 read and write only the column `aisle`.
 
-import { getBuiltInAisle, isOwnAisle } from './item-aisle.ts'
+import { getBuiltInAisle, isOwnAisle } from '../../model/aisles/item-aisle.ts'
 
 type AisleColumns = Record<'aisle' | 'ownAisle', string>
 

@@ -1,11 +1,11 @@
 // The aisles that a list's users chose for products.
 
 import { type SQL, sql } from 'drizzle-orm'
+import { listStoredProductKeys } from '../../model/aisles/product-key.ts'
 import type { Db } from '../../store/db.ts'
 import { aisleCorrections } from '../../store/tables.ts'
 import { type ChoiceChange, createChoiceQueries } from '../product-choices.ts'
 import { toAisleColumns } from './columns.ts'
-import { listStoredProductKeys } from './product-key.ts'
 
 export type AisleCorrectionChange = ChoiceChange<string>
 export type AisleCorrections = ReadonlyMap<string, string>

@@ -1,10 +1,10 @@
+import type { LayoutChange } from '../../model/layout/layout.ts'
+import type { KeptRecipe } from '../../model/recipes/recipe.ts'
 import type { items, ListRole } from '../../store/tables.ts'
 import type { AisleCorrectionChange } from '../aisles/corrections.ts'
 import type { ItemRef } from '../ids.ts'
-import type { LayoutChange } from '../layout/layout.ts'
-import type { KeptRecipe } from '../recipes/recipe.ts'
 
-/** An item's fields, without its id, list and version. ../aisles/item-aisle.ts describes its `aisle`. */
+/** An item's fields, without its id, list and version. ../../model/aisles/item-aisle.ts describes its `aisle`. */
 export type ItemContent = Omit<
   typeof items.$inferSelect,
   'id' | 'accountId' | 'listId' | 'version' | 'quantity' | 'thousandths' | 'ownAisle'

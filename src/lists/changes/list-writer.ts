@@ -1,4 +1,5 @@
 import { and, asc, count, eq, getTableColumns, inArray, type Placeholder, type SQL, sql } from 'drizzle-orm'
+import { getRowQuantityInThousandths, toLegacyQuantity } from '../../model/amounts/quantity.ts'
 import { groupBy } from '../../shared/group-by.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
@@ -20,7 +21,6 @@ import {
 } from '../access.ts'
 import { withGuessedAisle } from '../aisles/assign.ts'
 import { fromAisleColumns, toAisleColumns } from '../aisles/columns.ts'
-import { getRowQuantityInThousandths, toLegacyQuantity } from '../amounts/quantity.ts'
 import { type ItemRef, isItemId, isItemUid } from '../ids.ts'
 import { dropConflictingUids } from '../items/uids.ts'
 import { type ItemChange, type ItemContent, isEffectiveChange, type ListSettings } from './diff.ts'

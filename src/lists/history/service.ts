@@ -1,6 +1,6 @@
+import { toLegacyQuantity } from '../../model/amounts/quantity.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
-import { toLegacyQuantity } from '../amounts/quantity.ts'
 import { diffItemContent, isEffectiveChange, revertChanges } from '../changes/diff.ts'
 import { type Item, indexItemContentsById } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'

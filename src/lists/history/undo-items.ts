@@ -1,10 +1,10 @@
+import { MAX_ITEMS_AFTER_UNDO } from '../../model/limits.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import { type ItemChange, type ItemContent, isUnchangedSince } from '../changes/diff.ts'
 import { type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { dropConflictingUids } from '../items/uids.ts'
 import { resolveItemAisles } from '../layout/queries.ts'
-import { MAX_ITEMS_AFTER_UNDO } from '../limits.ts'
 import { collectPictureHashes, copyPicturesToAccount } from '../pictures/quota.ts'
 
 /** Applies an undo to the items of locked lists. Each function returns the detail entries that record it. */

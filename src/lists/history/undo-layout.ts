@@ -1,11 +1,11 @@
 // Takes back what a change did to its list's aisles.
 
+import { getAisleId, isOwnAisleId } from '../../model/aisles/item-aisle.ts'
+import { isLayoutUnchangedSince, type LayoutChange, revertLayoutChange } from '../../model/layout/layout.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
-import { getAisleId, isOwnAisleId } from '../aisles/item-aisle.ts'
 import { type ChangeDetail, type ItemChange, invertItemChanges } from '../changes/diff.ts'
 import { type LockedList, listWriter } from '../changes/list-writer.ts'
-import { isLayoutUnchangedSince, type LayoutChange, revertLayoutChange } from '../layout/layout.ts'
 import { updateLayout } from '../layout/queries.ts'
 
 /** Returns whether a change only added, renamed, ordered or deleted aisles, and moved the items of those. */

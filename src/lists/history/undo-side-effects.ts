@@ -1,6 +1,7 @@
 // Takes back what undone changes did to a list's last prices, price bases and currency.
 
 import { and, asc, between, desc, eq, isNotNull, isNull, or } from 'drizzle-orm'
+import { hasAnyPrice } from '../../model/prices/price.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import { changes } from '../../store/tables.ts'
@@ -10,7 +11,6 @@ import type { LastPriceChange, SideEffects } from '../changes/side-effects.ts'
 import { priceBasisQueries } from '../prices/basis-choices.ts'
 import { hasLastPrices, revertLastPrices } from '../prices/last-price-queries.ts'
 import { writeListCurrency } from '../prices/list-currency.ts'
-import { hasAnyPrice } from '../prices/price.ts'
 
 /** A range of versions that includes both ends. */
 interface UndoneVersions {

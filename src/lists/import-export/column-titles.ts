@@ -1,5 +1,5 @@
 import type { ParserLanguage } from '../../i18n/languages.ts'
-import type { ItemFieldKey } from '../items/fields.ts'
+import type { ItemFieldKey } from '../../model/items/fields.ts'
 
 export type CsvColumn = ItemFieldKey | 'currency' | 'done' | 'list' | 'template' | 'number'
 

@@ -1,5 +1,5 @@
-import type { AisleLayout } from '../layout/layout.ts'
-import { listAisleIds } from '../layout/names.ts'
+import type { AisleLayout } from '../../model/layout/layout.ts'
+import { listAisleIds } from '../../model/layout/names.ts'
 import type { ListData } from './types.ts'
 
 /** Returns no member for an empty layout, so that such a list's file and digest are those of release 1.2. */

@@ -1,16 +1,16 @@
 // Gives a list the aisles and orders of an imported file.
 
+import { isAisle } from '../../model/aisles/aisle.ts'
+import { getAisleId, withAisleId } from '../../model/aisles/item-aisle.ts'
+import type { AisleLayout } from '../../model/layout/layout.ts'
+import { findAisleIdByName, listAisleIds, listOwnAisleIds } from '../../model/layout/names.ts'
+import { MAX_OWN_AISLES } from '../../model/limits.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
-import { isAisle } from '../aisles/aisle.ts'
-import { getAisleId, withAisleId } from '../aisles/item-aisle.ts'
 import type { LockedList } from '../changes/list-writer.ts'
-import type { AisleLayout } from '../layout/layout.ts'
-import { findAisleIdByName, listAisleIds, listOwnAisleIds } from '../layout/names.ts'
 import { updateLayout } from '../layout/queries.ts'
 import { generateOwnAisleId } from '../layout/service.ts'
-import { MAX_OWN_AISLES } from '../limits.ts'
 import type { ListData } from './types.ts'
 
 /** Adds the names and orders that a layout lacks, and returns the file's list with the ids that its aisles have there. */

@@ -1,7 +1,7 @@
 import type { Language } from '../../i18n/index.ts'
+import type { SubmittedItemFields } from '../../model/items/fields.ts'
+import type { AisleOrder } from '../../model/layout/layout.ts'
 import type { FieldError } from '../../shared/field-error.ts'
-import type { SubmittedItemFields } from '../items/fields.ts'
-import type { AisleOrder } from '../layout/layout.ts'
 import type { PlaceNames } from '../quick-entry/headings.ts'
 import type { LineRemark } from '../quick-entry/remarks.ts'
 

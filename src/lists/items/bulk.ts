@@ -1,3 +1,4 @@
+import { ALL_SHOPS } from '../../model/layout/layout.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import { GUEST_ACTOR_ID, type ListAccess } from '../access.ts'
@@ -26,7 +27,6 @@ import {
 } from '../changes/results.ts'
 import { type EarlierTick, findEarlierTicks } from '../history/earlier-ticks.ts'
 import type { ItemRef } from '../ids.ts'
-import { ALL_SHOPS } from '../layout/layout.ts'
 import { learnAisleOrder } from '../layout/learning.ts'
 import { storeLastPrices } from '../prices/last-price-queries.ts'
 import type { ListStore } from '../store.ts'

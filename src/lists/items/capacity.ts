@@ -1,5 +1,5 @@
+import { MAX_ITEMS_PER_LIST } from '../../model/limits.ts'
 import { Rollback } from '../../store/errors.ts'
-import { MAX_ITEMS_PER_LIST } from '../limits.ts'
 
 /** @throws `Rollback` with status `full` if a list of `itemCount` items cannot hold `addedCount` more */
 export function assertCapacity(itemCount: number, addedCount: number): void {

@@ -1,12 +1,12 @@
 // What an edit does to an item's aisle, and to the one that the list remembers for its product.
 
 import type { Language } from '../../i18n/index.ts'
+import { isAisle } from '../../model/aisles/aisle.ts'
+import { getAisleId, getBuiltInAisle, resolveAisle, withAisleId } from '../../model/aisles/item-aisle.ts'
+import { toProductKey } from '../../model/aisles/product-key.ts'
 import type { Db } from '../../store/db.ts'
-import { isAisle } from '../aisles/aisle.ts'
 import { findAisleAfterRename } from '../aisles/assign.ts'
 import { type AisleCorrectionChange, aisleCorrectionQueries } from '../aisles/corrections.ts'
-import { getAisleId, getBuiltInAisle, resolveAisle, withAisleId } from '../aisles/item-aisle.ts'
-import { toProductKey } from '../aisles/product-key.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import type { LockedList } from '../changes/list-writer.ts'
 import { readNamesToResolve } from '../layout/queries.ts'

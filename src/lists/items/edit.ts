@@ -1,8 +1,11 @@
+import { isValidQuantity, toUnitComparisonKey } from '../../model/amounts/quantity.ts'
+import { convertQuantity } from '../../model/amounts/units.ts'
+import type { EditableItem, ItemFieldKey, ItemFieldValue } from '../../model/items/fields.ts'
+import { findPriceBasis, hasBasisChoice, type PriceBasis } from '../../model/prices/basis.ts'
+import { updatePriceAfterEdit } from '../../model/prices/conversion.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
-import { isValidQuantity, toUnitComparisonKey } from '../amounts/quantity.ts'
-import { convertQuantity } from '../amounts/units.ts'
 import {
   type ChangeDraft,
   type ChangeRequest,
@@ -23,14 +26,11 @@ import {
 } from '../changes/results.ts'
 import { toItemEditDigestInput } from '../frozen-formats.ts'
 import type { ItemRef } from '../ids.ts'
-import { findPriceBasis, hasBasisChoice, type PriceBasis } from '../prices/basis.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
-import { updatePriceAfterEdit } from '../prices/conversion.ts'
 import { chooseListCurrency, type OtherCurrencyRejection, writeListCurrency } from '../prices/list-currency.ts'
 import type { ChoiceChange } from '../product-choices.ts'
 import type { ListStore } from '../store.ts'
 import { toStoredAisleEdit, updateAisle } from './edit-aisle.ts'
-import type { EditableItem, ItemFieldKey, ItemFieldValue } from './fields.ts'
 import { findMergeableIds } from './merge-rows.ts'
 import type { ItemWithSharedFlag } from './queries.ts'
 

@@ -1,16 +1,16 @@
 // Merges stored rows of one product, as an edit, a move or an import may leave them. Only the user decides to do so.
 
 import type { Language } from '../../i18n/index.ts'
+import { toProductKey } from '../../model/aisles/product-key.ts'
+import { createMergeCandidates } from '../../model/merging/candidates.ts'
 import { groupBy } from '../../shared/group-by.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
-import { toProductKey } from '../aisles/product-key.ts'
 import { createChangeRequest } from '../changes/change-log.ts'
 import { diffItemContent, type ItemChange } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
-import { createMergeCandidates } from '../merging/candidates.ts'
 import type { ListStore } from '../store.ts'
 import { copyExtrasOnMerge } from '../todos/extras.ts'
 import {

@@ -1,28 +1,34 @@
 // Merges whole items: by the rule for what users enter, or by the sum that programs, imports and templates get.
 
 import type { Language } from '../../i18n/languages.ts'
-import { hasMoreCodePointsThan } from '../../shared/text.ts'
-import { toProductKey } from '../aisles/product-key.ts'
-import { isValidQuantity } from '../amounts/quantity.ts'
-import { appendRestatedAmount, removeRestatedAmount, restateAmount } from '../amounts/restated-amount.ts'
-import { type Amount, addAmounts, areUnitsRelated, hasStatedAmount, toCanonicalUnit } from '../amounts/units.ts'
-import type { ItemContent } from '../changes/diff.ts'
-import { type Item, toItemContent } from '../changes/list-writer.ts'
-import { MAX_NOTE_LENGTH, MAX_PICTURES_PER_ITEM } from '../limits.ts'
-import { mergePrices, replaceAmount } from '../merging/field-rules.ts'
-import { mergeIntoOneRow, type OneRowOptions } from '../merging/one-row.ts'
+import { toProductKey } from '../../model/aisles/product-key.ts'
+import { isValidQuantity } from '../../model/amounts/quantity.ts'
+import { appendRestatedAmount, removeRestatedAmount, restateAmount } from '../../model/amounts/restated-amount.ts'
+import {
+  type Amount,
+  addAmounts,
+  areUnitsRelated,
+  hasStatedAmount,
+  toCanonicalUnit
+} from '../../model/amounts/units.ts'
+import { getItemFieldSpec, ITEM_FIELD_KEYS } from '../../model/items/fields.ts'
+import { joinPictureHashes, parsePictureHashes } from '../../model/items/picture-hashes.ts'
+import { MAX_NOTE_LENGTH, MAX_PICTURES_PER_ITEM } from '../../model/limits.ts'
+import { mergePrices, replaceAmount } from '../../model/merging/field-rules.ts'
+import { mergeIntoOneRow, type OneRowOptions } from '../../model/merging/one-row.ts'
 import {
   findMergeTargets,
   type MergeLine,
   type MergeResult,
   type MergeRow,
   type MergeTarget
-} from '../merging/targets.ts'
-import { joinPictureHashes, parsePictureHashes } from '../pictures/hashes.ts'
-import { canApplyShelfPrice } from '../prices/conversion.ts'
+} from '../../model/merging/targets.ts'
+import { canApplyShelfPrice } from '../../model/prices/conversion.ts'
+import { mergeRecipeMarks } from '../../model/recipes/marks.ts'
+import { hasMoreCodePointsThan } from '../../shared/text.ts'
+import type { ItemContent } from '../changes/diff.ts'
+import { type Item, toItemContent } from '../changes/list-writer.ts'
 import { guessPriceBasis } from '../quick-entry/packs.ts'
-import { mergeRecipeMarks } from '../recipes/marks.ts'
-import { getItemFieldSpec, ITEM_FIELD_KEYS } from './fields.ts'
 
 export type MergedRow = MergeRow<ItemContent, Item>
 export type ItemTarget = MergeTarget<ItemContent, Item>

@@ -2,11 +2,11 @@
 // so all other items are read by name alone. SQL cannot compute product keys, and older releases would not store them.
 
 import { and, eq, inArray, sql } from 'drizzle-orm'
+import { listStoredProductKeys, toProductKey } from '../../model/aisles/product-key.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { createArrayPlaceholders, definePrebuiltSqlUnion, type UnionPart } from '../../store/prebuilt-statements.ts'
 import { aisleCorrections, items } from '../../store/tables.ts'
 import { type AisleCorrections, aisleCorrectionQueries, correctedAisleSql } from '../aisles/corrections.ts'
-import { listStoredProductKeys, toProductKey } from '../aisles/product-key.ts'
 import { type Item, isOnLockedListSql, type LockedList, listWriter } from '../changes/list-writer.ts'
 import { buildRememberedPart, type SuggestionRow } from '../suggestions/queries.ts'
 

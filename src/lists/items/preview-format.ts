@@ -1,6 +1,6 @@
 // What the list page's preview and the server send each other.
 
-import type { PriceBasis } from '../prices/basis.ts'
+import type { PriceBasis } from '../../model/prices/basis.ts'
 import type { QuickEntryParseResult } from '../quick-entry/entries.ts'
 
 /** What the server knows about a text and the page does not. */

@@ -1,4 +1,7 @@
 import { and, desc, eq, getTableColumns, gt, gte, inArray, lt, ne, type SQL, sql } from 'drizzle-orm'
+import { withResolvedAisle } from '../../model/aisles/item-aisle.ts'
+import { type AisleLayout, parseLayout } from '../../model/layout/layout.ts'
+import type { StoredShopOrder } from '../../model/shops/sort-order-format.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { definePrebuiltSqlQuery, definePrebuiltSqlUnion } from '../../store/prebuilt-statements.ts'
 import { accounts, aisleLayouts, changes, items, lists, shopOrders } from '../../store/tables.ts'
@@ -11,7 +14,6 @@ import {
   type ListRef,
   matchesListSql
 } from '../access.ts'
-import { withResolvedAisle } from '../aisles/item-aisle.ts'
 import {
   ITEM_SELECT_COLUMNS,
   type Item,
@@ -20,10 +22,8 @@ import {
   rowToItem
 } from '../changes/list-writer.ts'
 import { selectLastListId } from '../last-used/queries.ts'
-import { type AisleLayout, parseLayout } from '../layout/layout.ts'
 import { resolveItemAisles } from '../layout/queries.ts'
 import { selectLatestInvitationExpiry } from '../sharing/direct-queries.ts'
-import type { StoredShopOrder } from '../shops/sort-order-format.ts'
 
 /** What the list page needs to know about the account that views it. */
 export interface ViewerState {

@@ -2,18 +2,22 @@
 // them, so open pages get the order with that change, and no aisle moves during the next trip.
 
 import { and, eq, gt, gte, inArray, or } from 'drizzle-orm'
+import { type AisleNames, getAisleId, resolveAisle } from '../../model/aisles/item-aisle.ts'
+import { listShopsWithOrder, parseLayout, serializeLayout } from '../../model/layout/layout.ts'
+import { listAisleIds } from '../../model/layout/names.ts'
+import { findAisleOrder } from '../../model/layout/order.ts'
+import { MAX_SHOPS_WITH_AISLE_ORDER } from '../../model/limits.ts'
+import {
+  groupTicksIntoTrips,
+  learnItemOrderFromTrips,
+  type ShoppingTrip
+} from '../../model/shops/item-order-from-trips.ts'
+import { ANY_SHOP_ROW_KEY, ORDER_OF_SHOPS_ROW_KEY } from '../../model/shops/sort-order-format.ts'
 import { groupBy } from '../../shared/group-by.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { aisleLayouts, changes, members, shopOrders } from '../../store/tables.ts'
-import { type AisleNames, getAisleId, resolveAisle } from '../aisles/item-aisle.ts'
 import type { Item, LockedList } from '../changes/list-writer.ts'
-import { MAX_SHOPS_WITH_AISLE_ORDER } from '../limits.ts'
-import { groupTicksIntoTrips, learnItemOrderFromTrips, type ShoppingTrip } from '../shops/item-order-from-trips.ts'
-import { ANY_SHOP_ROW_KEY, ORDER_OF_SHOPS_ROW_KEY } from '../shops/sort-order-format.ts'
-import { listShopsWithOrder, parseLayout, serializeLayout } from './layout.ts'
-import { listAisleIds } from './names.ts'
-import { findAisleOrder } from './order.ts'
 import { writeLayoutRow } from './queries.ts'
 
 /** How many trips a list keeps, through all its shops. */

@@ -1,7 +1,7 @@
+import { getAisleId, getBuiltInAisle, isOwnAisle, withAisleId } from '../../model/aisles/item-aisle.ts'
+import { findAisleIdByName } from '../../model/layout/names.ts'
 import type { Db } from '../../store/db.ts'
 import type { ListRef } from '../access.ts'
-import { getAisleId, getBuiltInAisle, isOwnAisle, withAisleId } from '../aisles/item-aisle.ts'
-import { findAisleIdByName } from './names.ts'
 import { readLayout } from './queries.ts'
 
 /** Gives items in one list's own aisles the aisle of that name on another list, or else their built-in one. */

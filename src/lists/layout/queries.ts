@@ -1,12 +1,7 @@
 // Reads and writes `aisle_layouts`. A layout changes only under its list's lock.
 
 import { eq } from 'drizzle-orm'
-import type { Db } from '../../store/db.ts'
-import { Rollback } from '../../store/errors.ts'
-import { aisleLayouts, lists } from '../../store/tables.ts'
-import { type ListRef, matchesListSql } from '../access.ts'
-import { type AisleNames, isOwnAisle, withResolvedAisle } from '../aisles/item-aisle.ts'
-import { MAX_OWN_AISLES, MAX_SHOPS_WITH_AISLE_ORDER } from '../limits.ts'
+import { type AisleNames, isOwnAisle, withResolvedAisle } from '../../model/aisles/item-aisle.ts'
 import {
   type AisleLayout,
   diffLayouts,
@@ -14,8 +9,13 @@ import {
   listShopsWithOrder,
   parseLayout,
   serializeLayout
-} from './layout.ts'
-import { findAisleIdByName, listOwnAisleIds } from './names.ts'
+} from '../../model/layout/layout.ts'
+import { findAisleIdByName, listOwnAisleIds } from '../../model/layout/names.ts'
+import { MAX_OWN_AISLES, MAX_SHOPS_WITH_AISLE_ORDER } from '../../model/limits.ts'
+import type { Db } from '../../store/db.ts'
+import { Rollback } from '../../store/errors.ts'
+import { aisleLayouts, lists } from '../../store/tables.ts'
+import { type ListRef, matchesListSql } from '../access.ts'
 
 export type LayoutRejection = { status: 'tooManyAisles' | 'tooManyAisleOrders' | 'aisleNameTaken' }
 

@@ -1,10 +1,10 @@
 import { and, asc, eq, exists, gt, gte, inArray, isNull, like, lt, or, type SQL } from 'drizzle-orm'
+import { UNUSED_PICTURE_RETENTION_MS } from '../../model/items/picture-hashes.ts'
+import { MAX_PICTURES_PER_ITEM } from '../../model/limits.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { lockAccountRow } from '../../store/lock-account.ts'
 import { changes, fileFolders, items, lists, pictures, siteIdentity } from '../../store/tables.ts'
 import { itemListIdSql, type ListRef, matchesListSql } from '../access.ts'
-import { MAX_PICTURES_PER_ITEM } from '../limits.ts'
-import { UNUSED_PICTURE_RETENTION_MS } from './hashes.ts'
 
 type PictureRow = typeof pictures.$inferSelect
 type FolderRow = typeof fileFolders.$inferSelect

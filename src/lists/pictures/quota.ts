@@ -1,8 +1,8 @@
+import { parsePictureHashes } from '../../model/items/picture-hashes.ts'
+import { MAX_PICTURES_PER_ACCOUNT } from '../../model/limits.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { Item } from '../changes/list-writer.ts'
-import { MAX_PICTURES_PER_ACCOUNT } from '../limits.ts'
-import { parsePictureHashes } from './hashes.ts'
 import { type NewPictureRow, pictureQueries } from './queries.ts'
 
 /**

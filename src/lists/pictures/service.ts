@@ -1,6 +1,8 @@
 import type { FileStore } from '../../files/files.ts'
 import { hashFileContent } from '../../files/folder.ts'
 import type { PictureRejectionReason } from '../../files/worker-messages.ts'
+import { isPictureHash, joinPictureHashes, parsePictureHashes } from '../../model/items/picture-hashes.ts'
+import { MAX_PICTURES_PER_ITEM } from '../../model/limits.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
@@ -22,9 +24,7 @@ import {
 } from '../changes/results.ts'
 import type { ItemRef } from '../ids.ts'
 import { createItemChangeRunner, type ItemNotFound, type StaleItemRejection } from '../items/edit.ts'
-import { MAX_PICTURES_PER_ITEM } from '../limits.ts'
 import type { ListStore } from '../store.ts'
-import { isPictureHash, joinPictureHashes, parsePictureHashes } from './hashes.ts'
 import { pairPictureFolder } from './pairing.ts'
 import { addPicturesToAccount, type PictureQuotaExceeded } from './quota.ts'
 

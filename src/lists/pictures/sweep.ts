@@ -1,8 +1,8 @@
 import { randomBytes, randomInt } from 'node:crypto'
 import type { FileStore } from '../../files/files.ts'
+import { UNUSED_PICTURE_RETENTION_MS } from '../../model/items/picture-hashes.ts'
 import { DAY_MS } from '../../shared/time.ts'
 import type { ListStore } from '../store.ts'
-import { UNUSED_PICTURE_RETENTION_MS } from './hashes.ts'
 import { pairPictureFolder } from './pairing.ts'
 
 /** How long a file is kept after a sweep first finds no row for it. The database may be an older backup on trial. */

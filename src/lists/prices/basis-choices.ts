@@ -1,11 +1,11 @@
 // Whether a list's users chose that a product's typed price is for each or for all.
 
+import { toProductKey } from '../../model/aisles/product-key.ts'
+import { toUnitGroupKey } from '../../model/amounts/units.ts'
+import { toStoredKey } from '../../model/names/stems.ts'
+import type { PriceBasis } from '../../model/prices/basis.ts'
 import { priceBases } from '../../store/tables.ts'
-import { toProductKey } from '../aisles/product-key.ts'
-import { toUnitGroupKey } from '../amounts/units.ts'
-import { toStoredKey } from '../names/stems.ts'
 import { createChoiceQueries } from '../product-choices.ts'
-import type { PriceBasis } from './basis.ts'
 
 export const priceBasisQueries = createChoiceQueries<PriceBasis>(priceBases, {
   value: priceBases.basis,

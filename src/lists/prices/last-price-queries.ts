@@ -1,20 +1,20 @@
 // The prices that items had when they left a list (table `last_prices`). They change only under the list's lock.
 
 import { and, eq, getTableColumns, inArray, sql } from 'drizzle-orm'
+import { listStoredProductKeys, toProductKey } from '../../model/aisles/product-key.ts'
+import { toUnitComparisonKey } from '../../model/amounts/quantity.ts'
+import { areUnitsRelated, listRelatedUnits, toCanonicalUnit } from '../../model/amounts/units.ts'
+import { MAX_LAST_PRICES_PER_LIST } from '../../model/limits.ts'
+import { createLastPriceFinder, listItemPrices, type ProductAtShop } from '../../model/prices/last-prices.ts'
+import { hasAnyPrice, SHELF_UNITS } from '../../model/prices/price.ts'
+import { toShopsComparisonKey } from '../../model/shops/shop-names.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { createArrayPlaceholders, definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import { lastPrices } from '../../store/tables.ts'
-import { listStoredProductKeys, toProductKey } from '../aisles/product-key.ts'
-import { toUnitComparisonKey } from '../amounts/quantity.ts'
-import { areUnitsRelated, listRelatedUnits, toCanonicalUnit } from '../amounts/units.ts'
 import type { Item, LockedList } from '../changes/list-writer.ts'
 import type { LastPriceChange, LastPriceRow } from '../changes/side-effects.ts'
-import { MAX_LAST_PRICES_PER_LIST } from '../limits.ts'
 import { deleteOldestBeyondLimit } from '../product-choices.ts'
-import { toShopsComparisonKey } from '../shops/shop-names.ts'
-import { createLastPriceFinder, listItemPrices, type ProductAtShop } from './last-prices.ts'
-import { hasAnyPrice, SHELF_UNITS } from './price.ts'
 
 const INSERT_BATCH_SIZE = 500
 /** Each item has several keys. For more items than this, reading all of a list's rows is quicker. */

@@ -1,8 +1,8 @@
+import { FALLBACK_CURRENCY, resolveCurrency } from '../../model/prices/currency.ts'
+import { hasAnyPrice } from '../../model/prices/price.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import { type LockedList, listWriter } from '../changes/list-writer.ts'
-import { FALLBACK_CURRENCY, resolveCurrency } from './currency.ts'
-import { hasAnyPrice } from './price.ts'
 
 /** The rejection of a price that names another currency than the list's, which is `currency`. */
 export interface OtherCurrencyRejection {

@@ -1,4 +1,3 @@
-import { foldCaseAndAccents } from '../../shared/text.ts'
 import {
   findStandardUnit,
   inflectUnit,
@@ -6,8 +5,9 @@ import {
   QUANTITY_REGEX_SOURCE,
   QUANTITY_SCALE,
   toUnitComparisonKey
-} from '../amounts/quantity.ts'
-import type { NamedAmount } from '../amounts/units.ts'
+} from '../../model/amounts/quantity.ts'
+import type { NamedAmount } from '../../model/amounts/units.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
 import { isDescription } from './descriptions.ts'
 import type { LineParseOptions } from './line-options.ts'
 import { NUMBERS_BY_WORD, toDigits } from './number-words.ts'

@@ -1,4 +1,3 @@
-import { foldCaseAndAccents, hasVisibleCharacters } from '../../shared/text.ts'
 import {
   findStandardUnit,
   MAX_QUANTITY,
@@ -6,8 +5,9 @@ import {
   parseUnitField,
   QUANTITY_REGEX_SOURCE,
   QUANTITY_SCALE
-} from '../amounts/quantity.ts'
-import type { Amount, NamedAmount } from '../amounts/units.ts'
+} from '../../model/amounts/quantity.ts'
+import type { Amount, NamedAmount } from '../../model/amounts/units.ts'
+import { foldCaseAndAccents, hasVisibleCharacters } from '../../shared/text.ts'
 import {
   type AmountContext,
   hasEarlierCount,

@@ -3,6 +3,7 @@
  * including the oldest.
  */
 
+import { MAX_NOTE_LENGTH } from '../../model/limits.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import {
   foldCaseAndAccents,
@@ -11,7 +12,6 @@ import {
   hasVisibleCharacters,
   truncate
 } from '../../shared/text.ts'
-import { MAX_NOTE_LENGTH } from '../limits.ts'
 import { hasExportMarks, parseLineMarks } from './export-marks.ts'
 import { findNewShopDoubts, type TrackedHeading } from './heading-tracker.ts'
 import { createKnownShopCheck, isExplicit, labelToNote } from './headings.ts'

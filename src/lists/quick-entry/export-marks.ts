@@ -1,7 +1,7 @@
 /** Parses the escapes and item marks of our Markdown exports, which may be imported or pasted. */
 
-import { AISLES } from '../aisles/aisle.ts'
-import { parseQuantityToThousandths } from '../amounts/quantity.ts'
+import { AISLES } from '../../model/aisles/aisle.ts'
+import { parseQuantityToThousandths } from '../../model/amounts/quantity.ts'
 import { EXPORT_WORDS, EXPORTED_AISLE_NAMES } from './export-words.ts'
 import type { ParsedLine } from './line.ts'
 import type { TextLine } from './text-lines.ts'

@@ -2,8 +2,8 @@
 // not among the translations. This module also runs in browsers.
 
 import { type Language, type ParserLanguage, toParserLanguage } from '../../i18n/languages.ts'
-import type { Aisle } from '../aisles/aisle.ts'
-import { getBuiltInAisle } from '../aisles/item-aisle.ts'
+import type { Aisle } from '../../model/aisles/aisle.ts'
+import { getBuiltInAisle } from '../../model/aisles/item-aisle.ts'
 
 export const EXPORTED_AISLE_NAMES: Readonly<Record<ParserLanguage, Record<Aisle, string>>> = {
   pt: {

@@ -1,4 +1,4 @@
-import { isAisleNumber } from '../aisles/headings.ts'
+import { isAisleNumber } from '../../model/aisles/headings.ts'
 import { createKnownShopCheck, type Heading, isExplicit, labelToNote } from './headings.ts'
 import type { LineRemark } from './remarks.ts'
 

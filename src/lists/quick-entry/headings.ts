@@ -1,15 +1,15 @@
 /** Decides what one heading names, in a text or a table. */
 
-import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import {
   createNamedAisleFinder,
   findAisleByHeading,
   findAislesByHeading,
   isAisleNumber,
   pickOnlyAisle
-} from '../aisles/headings.ts'
-import type { AisleNames } from '../aisles/item-aisle.ts'
-import { joinShopNames } from '../shops/shop-names.ts'
+} from '../../model/aisles/headings.ts'
+import type { AisleNames } from '../../model/aisles/item-aisle.ts'
+import { joinShopNames } from '../../model/shops/shop-names.ts'
+import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
 import type { HeadingKind } from './remarks.ts'
 import { OUTLINE_WORDS, toPattern } from './words/index.ts'

@@ -1,8 +1,8 @@
 /** Reads an item's text, without its shop and price, as a name, an amount and a note. */
 
+import type { Amount } from '../../model/amounts/units.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import type { Amount } from '../amounts/units.ts'
 import { looksLikePrice, mayHaveAmount, parseNameAndAmount } from './amount.ts'
 import { type AmountContext, MAX_TRAILING_COUNT } from './amount-notations.ts'
 import { isEveryWordDescriptor } from './descriptions.ts'

@@ -1,3 +1,5 @@
+import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { joinShopNames, splitShopNames } from '../../model/shops/shop-names.ts'
 import { createFieldErrorResult, type FieldError, type FieldValidationResult } from '../../shared/field-error.ts'
 import {
   foldCaseAndAccents,
@@ -7,8 +9,6 @@ import {
   MAX_TEXT_FIELD_LENGTH,
   stripInvisible
 } from '../../shared/text.ts'
-import { QUANTITY_SCALE } from '../amounts/quantity.ts'
-import { joinShopNames, splitShopNames } from '../shops/shop-names.ts'
 import {
   ONLY_CHECK_MARKS_REGEX,
   ONLY_LIST_MARKERS_REGEX,

@@ -1,8 +1,14 @@
 /** Finds amounts of money in a text. A number is one only with a currency's sign, code or name. */
 
+import {
+  COMMON_CODES,
+  CURRENCY_SIGNS,
+  isIsoCode,
+  resolveCurrency,
+  WORDLIKE_SIGNS
+} from '../../model/prices/currency.ts'
+import { centsToDecimal, isWrittenWithoutDecimals } from '../../model/prices/price.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { COMMON_CODES, CURRENCY_SIGNS, isIsoCode, resolveCurrency, WORDLIKE_SIGNS } from '../prices/currency.ts'
-import { centsToDecimal, isWrittenWithoutDecimals } from '../prices/price.ts'
 import { PRICE_WORDS, toMeanings, toPattern } from './words/index.ts'
 
 interface WrittenMoney {

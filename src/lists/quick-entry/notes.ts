@@ -1,7 +1,7 @@
 /** Finds the end of an item's text that is its note. */
 
+import { MAX_NOTE_LENGTH } from '../../model/limits.ts'
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import { MAX_NOTE_LENGTH } from '../limits.ts'
 import { areOnlyDescriptorWords, isEveryWordDescriptor, isPreparation, stripPunctuation } from './descriptions.ts'
 import { isKitchenMeasure, isMeasureUnit } from './units.ts'
 import { AND_WORDS, getLastWord, ITEM_WORDS, PREPOSITIONS, toPattern } from './words/index.ts'

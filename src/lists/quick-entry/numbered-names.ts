@@ -1,8 +1,8 @@
 /** Recognises names that contain a number, which the parser would otherwise read as a quantity. */
 
+import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import type { NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { QUANTITY_SCALE } from '../amounts/quantity.ts'
-import type { NamedAmount } from '../amounts/units.ts'
 import { parseAmountOnlyText, trimSeparators } from './amount.ts'
 import { maskSizes } from './sizes.ts'
 

@@ -1,6 +1,6 @@
 /** Recognises the texts that we write by their layout, as they have no marker. In them, `# Padaria` is no aisle. */
 
-import { createNamedAisleFinder } from '../aisles/headings.ts'
+import { createNamedAisleFinder } from '../../model/aisles/headings.ts'
 import {
   classifyHeading,
   createKnownShopCheck,

@@ -1,9 +1,9 @@
 /** Recognises a count that is the content of one pack, which has one price: `12 eggs`, `cerveja pack x6`. */
 
+import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import type { NamedAmount } from '../../model/amounts/units.ts'
+import type { PriceBasis } from '../../model/prices/basis.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { QUANTITY_SCALE } from '../amounts/quantity.ts'
-import type { NamedAmount } from '../amounts/units.ts'
-import type { PriceBasis } from '../prices/basis.ts'
 import { MIN_PACK_SIZE } from './sizes.ts'
 import { ALL_UNIT_WORDS, isContainer, toUnitKey } from './units.ts'
 import { ITEM_WORDS, PREPOSITIONS, PRICE_WORDS, toPattern } from './words/index.ts'

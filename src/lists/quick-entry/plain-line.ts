@@ -1,7 +1,7 @@
 /** Parses the most common line with an amount, `2 kg laranjas`, for a fraction of the cost of `parseItemLine`. */
 
+import type { NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import type { NamedAmount } from '../amounts/units.ts'
 import { parseNameAndAmount } from './amount.ts'
 import { splitOffPreparation } from './notes.ts'
 import { containsPrice } from './prices.ts'

@@ -1,15 +1,15 @@
 /** Works out which quantity a price buys. */
 
-import { foldCaseAndAccents } from '../../shared/text.ts'
 import {
   findStandardUnit,
   isValidQuantity,
   parseThousandthsWithUnitHint,
   QUANTITY_REGEX_SOURCE,
   QUANTITY_SCALE
-} from '../amounts/quantity.ts'
-import type { Amount } from '../amounts/units.ts'
-import { convertQuantity } from '../amounts/units.ts'
+} from '../../model/amounts/quantity.ts'
+import type { Amount } from '../../model/amounts/units.ts'
+import { convertQuantity } from '../../model/amounts/units.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
 import { isKnownUnit, isWeightOrVolume, toUnitKey } from './units.ts'
 import { createLatinRegex, PRICE_WORDS, toPattern } from './words/index.ts'
 

@@ -1,8 +1,8 @@
 /** Finds the prices that may be for a whole pack, but were multiplied by its count. This module also runs in browsers. */
 
-import { QUANTITY_SCALE } from '../amounts/quantity.ts'
-import type { Amount } from '../amounts/units.ts'
-import { getPricePer, type PricedAmount } from '../prices/price.ts'
+import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import type { Amount } from '../../model/amounts/units.ts'
+import { getPricePer, type PricedAmount } from '../../model/prices/price.ts'
 import type { ParsedLine } from './line.ts'
 import type { LineRemark } from './remarks.ts'
 import { MIN_PACK_SIZE } from './sizes.ts'

@@ -1,10 +1,16 @@
 /** Converts a written price to the fields of an item. */
 
+import { parseThousandthsWithUnitHint, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import {
+  type Amount,
+  areUnitsRelated,
+  convertQuantity,
+  type NamedAmount,
+  toCanonicalUnit
+} from '../../model/amounts/units.ts'
+import { convertPrice } from '../../model/prices/conversion.ts'
+import { CENTS_PER_UNIT, getDefaultPricePer, getPricePer, MAX_PRICE, SHELF_UNITS } from '../../model/prices/price.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { parseThousandthsWithUnitHint, QUANTITY_SCALE } from '../amounts/quantity.ts'
-import { type Amount, areUnitsRelated, convertQuantity, type NamedAmount, toCanonicalUnit } from '../amounts/units.ts'
-import { convertPrice } from '../prices/conversion.ts'
-import { CENTS_PER_UNIT, getDefaultPricePer, getPricePer, MAX_PRICE, SHELF_UNITS } from '../prices/price.ts'
 import { isOnePack } from './packs.ts'
 import { DOZEN_WORD, findPricePer, type WrittenBasis } from './price-basis.ts'
 import type { WrittenPrice } from './prices.ts'

@@ -1,10 +1,10 @@
 /** Reads the price input of an editor. */
 
+import { hasBasisChoice, type PriceBasis } from '../../model/prices/basis.ts'
+import type { PricedItem } from '../../model/prices/conversion.ts'
+import { COMMON_CODES, resolveCurrency } from '../../model/prices/currency.ts'
+import { hasAnyPrice, parsePriceField } from '../../model/prices/price.ts'
 import { stripInvisible } from '../../shared/text.ts'
-import { hasBasisChoice, type PriceBasis } from '../prices/basis.ts'
-import type { PricedItem } from '../prices/conversion.ts'
-import { COMMON_CODES, resolveCurrency } from '../prices/currency.ts'
-import { hasAnyPrice, parsePriceField } from '../prices/price.ts'
 import { findCurrency } from './money.ts'
 import { guessPriceBasis } from './packs.ts'
 

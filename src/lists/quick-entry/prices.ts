@@ -1,9 +1,9 @@
 /** Finds the price in a line. */
 
+import { resolveCurrency } from '../../model/prices/currency.ts'
+import { parsePriceNumber } from '../../model/prices/price.ts'
 import type { FieldValidationResult } from '../../shared/field-error.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { resolveCurrency } from '../prices/currency.ts'
-import { parsePriceNumber } from '../prices/price.ts'
 import type { LineParseOptions } from './line-options.ts'
 import { CURRENCIES_BY_NAME, findMoney } from './money.ts'
 import { parsePriceBasis, type WrittenBasis } from './price-basis.ts'

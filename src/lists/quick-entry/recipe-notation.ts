@@ -1,7 +1,7 @@
 /** Rewrites the many ways in which recipes state an amount to the plain `number unit name (remark)`. */
 
-import { parseQuantityToThousandths, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../amounts/quantity.ts'
-import { convertQuantity } from '../amounts/units.ts'
+import { parseQuantityToThousandths, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { convertQuantity } from '../../model/amounts/units.ts'
 import { findRecipeUnitKind, isKnownUnit, isWeightOrVolume, toUnitKey } from './units.ts'
 import { createLatinRegex } from './words/index.ts'
 

@@ -1,8 +1,8 @@
 /** Recognises the measures of recipes. */
 
+import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import type { Amount, NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../amounts/quantity.ts'
-import type { Amount, NamedAmount } from '../amounts/units.ts'
 import { isDescriptor } from './descriptions.ts'
 import { findRecipeUnitKind, toShortUnit } from './units.ts'
 import { AND_WORDS, createLatinRegex, PREPOSITIONS, UNIT_WORDS } from './words/index.ts'

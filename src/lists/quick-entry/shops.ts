@@ -1,6 +1,6 @@
+import { QUANTITY_REGEX_SOURCE } from '../../model/amounts/quantity.ts'
+import { splitShopNames } from '../../model/shops/shop-names.ts'
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import { QUANTITY_REGEX_SOURCE } from '../amounts/quantity.ts'
-import { splitShopNames } from '../shops/shop-names.ts'
 import { parseAmountOnlyText, parseNameAndAmount, startsWithAmount } from './amount.ts'
 import { LEADING_CHECKBOX_REGEX } from './bullets-and-checkboxes.ts'
 import type { KnownShopNameMap } from './line-options.ts'

@@ -1,7 +1,7 @@
 /** Finds the numbers that describe a product instead of counting it: `12 pack cola`, `sacos do lixo 30L`, `5 spice`. */
 
+import { areUnitsRelated } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { areUnitsRelated } from '../amounts/units.ts'
 import { toDigits } from './number-words.ts'
 import { isWeightOrVolume, toUnitKey } from './units.ts'
 import { ITEM_WORDS, toPattern } from './words/index.ts'

@@ -1,8 +1,8 @@
 /** The words that the parser reads as units. */
 
+import { findStandardUnit, toUnitComparisonKey, UNIT_FORMS, UNITS_BY_ALIAS } from '../../model/amounts/quantity.ts'
+import { findDimension, type NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { findStandardUnit, toUnitComparisonKey, UNIT_FORMS, UNITS_BY_ALIAS } from '../amounts/quantity.ts'
-import { findDimension, type NamedAmount } from '../amounts/units.ts'
 import { toMeanings, UNIT_WORDS, type WordSet } from './words/index.ts'
 
 export const UNITS_BY_SHORTHAND = toMeanings(UNIT_WORDS.shorthand)

@@ -3,7 +3,7 @@
  * the layout must repeat, or the name must be one that nobody would buy.
  */
 
-import { isAisleNumber } from '../aisles/headings.ts'
+import { isAisleNumber } from '../../model/aisles/headings.ts'
 import { parseAmountOnlyText } from './amount.ts'
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from './bullets-and-checkboxes.ts'
 import { classifyHeading, isOnlyAisle, type KnownPlaces, namesAisle, toUnmarkedHeading } from './headings.ts'

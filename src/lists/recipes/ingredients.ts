@@ -2,8 +2,9 @@
 // runs in browsers.
 
 import type { Language } from '../../i18n/languages.ts'
+import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import type { Recipe } from '../../model/recipes/recipe.ts'
 import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import { QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { readRecipeMeasures } from '../quick-entry/bracketed-measures.ts'
 import { ONLY_LIST_MARKERS_REGEX } from '../quick-entry/bullets-and-checkboxes.ts'
 import { formatItemAsQuickEntry } from '../quick-entry/format.ts'
@@ -18,7 +19,6 @@ import { moveSizeToNote } from '../quick-entry/recipe-sizes.ts'
 import { decodeTextLines } from '../quick-entry/text-lines.ts'
 import type { TextReading } from '../quick-entry/text-reader.ts'
 import { isInRecipe, type TextRecipe } from '../quick-entry/text-recipes.ts'
-import type { Recipe } from './recipe.ts'
 
 export type IngredientReading = Pick<TextReading, 'entries' | 'texts' | 'doubts' | 'asides'>
 

@@ -1,15 +1,21 @@
 // Changes the recipes of a locked list.
 
 import { randomBytes } from 'node:crypto'
+import { MAX_RECIPES_PER_LIST } from '../../model/limits.ts'
+import { renameRecipeInMark } from '../../model/recipes/marks.ts'
+import {
+  findUncheckedIndexes,
+  type KeptRecipe,
+  type Recipe,
+  type RecipeUse,
+  toLinkKey
+} from '../../model/recipes/recipe.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ChangeDetail, ItemChange, RecipeChange } from '../changes/diff.ts'
 import { type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
-import { MAX_RECIPES_PER_LIST } from '../limits.ts'
-import { renameRecipeInMark } from './marks.ts'
 import { type RecipeSummary, recipeQueries } from './queries.ts'
-import { findUncheckedIndexes, type KeptRecipe, type Recipe, type RecipeUse, toLinkKey } from './recipe.ts'
 
 export type RecipeRejection = { status: 'recipesFull' }
 

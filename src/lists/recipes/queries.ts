@@ -1,11 +1,11 @@
 // Reads and writes `recipes`. A recipe changes only under its list's lock.
 
 import { and, asc, desc, eq, getTableColumns, type SQL } from 'drizzle-orm'
+import type { KeptRecipe, RecipeChoices } from '../../model/recipes/recipe.ts'
 import type { Db } from '../../store/db.ts'
 import { lists, recipes } from '../../store/tables.ts'
 import { type ListRef, matchesListSql } from '../access.ts'
 import type { LockedList } from '../changes/list-writer.ts'
-import type { KeptRecipe, RecipeChoices } from './recipe.ts'
 
 export type RecipeSummary = Pick<KeptRecipe, 'id' | 'title' | 'url'>
 

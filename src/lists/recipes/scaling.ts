@@ -1,11 +1,11 @@
 /** Multiplies the amounts of an ingredient. This module also runs in browsers. */
 
 import type { Language } from '../../i18n/languages.ts'
+import { appendFurtherAmounts, readFurtherAmounts, removeFurtherAmounts } from '../../model/amounts/further-amounts.ts'
+import { formatRoundTripQuantity, inflectUnit, MAX_QUANTITY, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { appendRestatedAmount, removeRestatedAmount, restateAmount } from '../../model/amounts/restated-amount.ts'
+import type { Amount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { appendFurtherAmounts, readFurtherAmounts, removeFurtherAmounts } from '../amounts/further-amounts.ts'
-import { formatRoundTripQuantity, inflectUnit, MAX_QUANTITY, QUANTITY_SCALE } from '../amounts/quantity.ts'
-import { appendRestatedAmount, removeRestatedAmount, restateAmount } from '../amounts/restated-amount.ts'
-import type { Amount } from '../amounts/units.ts'
 import { parseMeasure } from '../quick-entry/bracketed-measures.ts'
 import type { ParsedLine } from '../quick-entry/line.ts'
 import { NUMBER, RANGE_WORD } from '../quick-entry/recipe-notation.ts'

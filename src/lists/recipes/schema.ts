@@ -1,4 +1,12 @@
 import Type from 'typebox'
+import {
+  MAX_INGREDIENT_LENGTH,
+  MAX_INGREDIENTS,
+  MAX_KEPT_RECIPE_BYTES,
+  MAX_RECIPE_LINK_LENGTH,
+  MAX_SERVINGS
+} from '../../model/limits.ts'
+import { measureIngredients, parseWebUrl, type Recipe } from '../../model/recipes/recipe.ts'
 import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
 import {
   customIntegerField,
@@ -9,15 +17,7 @@ import {
   textField
 } from '../../shared/form-schema.ts'
 import { hasControlCharacters, hasMoreCodePointsThan, hasVisibleCharacters, stripInvisible } from '../../shared/text.ts'
-import {
-  MAX_INGREDIENT_LENGTH,
-  MAX_INGREDIENTS,
-  MAX_KEPT_RECIPE_BYTES,
-  MAX_RECIPE_LINK_LENGTH,
-  MAX_SERVINGS
-} from '../limits.ts'
 import { LINE_BREAK } from '../quick-entry/text-lines.ts'
-import { measureIngredients, parseWebUrl, type Recipe } from './recipe.ts'
 
 export const isRecipeId = (value: unknown): value is string => typeof value === 'string' && /^[\da-f]{16}$/.test(value)
 

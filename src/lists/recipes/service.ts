@@ -1,3 +1,4 @@
+import { type KeptRecipe, type Recipe, toLinkKey } from '../../model/recipes/recipe.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
@@ -17,7 +18,6 @@ import {
   withValidChoices
 } from './keeping.ts'
 import { recipeQueries } from './queries.ts'
-import { type KeptRecipe, type Recipe, toLinkKey } from './recipe.ts'
 import { isRecipeId } from './schema.ts'
 
 const MAX_SUGGESTED_RECIPES = 2

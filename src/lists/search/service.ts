@@ -1,6 +1,6 @@
+import { getRowQuantityInThousandths } from '../../model/amounts/quantity.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { getRowQuantityInThousandths } from '../amounts/quantity.ts'
 import type { ListStore } from '../store.ts'
 import type { SearchItemRow, SearchListRow } from './queries.ts'
 

@@ -1,9 +1,9 @@
+import { MAX_MEMBERS_PER_LIST } from '../../model/limits.ts'
 import type { Db } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { members as membersTable } from '../../store/tables.ts'
 import type { ChangeDraft } from '../changes/change-log.ts'
 import { buildMemberChangeDetail } from '../changes/diff.ts'
-import { MAX_MEMBERS_PER_LIST } from '../limits.ts'
 import { assertCanJoinList, type JoinedListLimitExceeded } from '../list-quota.ts'
 import type { ListStore } from '../store.ts'
 

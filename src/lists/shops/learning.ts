@@ -1,11 +1,19 @@
+import { toProductKey } from '../../model/aisles/product-key.ts'
+import { MAX_SHOPS_WITH_SORT_ORDER } from '../../model/limits.ts'
+import {
+  groupTicksIntoTrips,
+  learnItemOrderFromTrips,
+  type ShoppingTrip
+} from '../../model/shops/item-order-from-trips.ts'
+import { splitShopNames } from '../../model/shops/shop-names.ts'
+import {
+  ANY_SHOP_ROW_KEY,
+  ORDER_OF_SHOPS_ROW_KEY,
+  serializeShopSortOrder
+} from '../../model/shops/sort-order-format.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { toProductKey } from '../aisles/product-key.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
-import { MAX_SHOPS_WITH_SORT_ORDER } from '../limits.ts'
 import type { ListStore } from '../store.ts'
-import { groupTicksIntoTrips, learnItemOrderFromTrips, type ShoppingTrip } from './item-order-from-trips.ts'
-import { splitShopNames } from './shop-names.ts'
-import { ANY_SHOP_ROW_KEY, ORDER_OF_SHOPS_ROW_KEY, serializeShopSortOrder } from './sort-order-format.ts'
 import {
   createShopSortOrderUpdater,
   dedupeProductNames,

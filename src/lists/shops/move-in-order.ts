@@ -1,4 +1,4 @@
-import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from './item-order-from-trips.ts'
+import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../model/shops/item-order-from-trips.ts'
 import type { ReorderTarget } from './schema.ts'
 
 /**

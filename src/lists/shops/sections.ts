@@ -1,11 +1,11 @@
-import { sortItemsByAisle } from '../aisles/groups.ts'
+import { sortItemsByAisle } from '../../model/aisles/groups.ts'
+import type { AisleLayout } from '../../model/layout/layout.ts'
+import { listAisleIds } from '../../model/layout/names.ts'
+import { findAisleOrder } from '../../model/layout/order.ts'
+import { findShopGroup, groupItemsByShop } from '../../model/shops/groups.ts'
+import type { ShopAndItemOrdering } from '../../model/shops/sort-order-format.ts'
+import { listAisles, mergeIntoOneWalk } from '../../model/shops/walk.ts'
 import type { Item } from '../changes/list-writer.ts'
-import type { AisleLayout } from '../layout/layout.ts'
-import { listAisleIds } from '../layout/names.ts'
-import { findAisleOrder } from '../layout/order.ts'
-import { findShopGroup, groupItemsByShop } from './groups.ts'
-import type { ShopAndItemOrdering } from './sort-order-format.ts'
-import { listAisles, mergeIntoOneWalk } from './walk.ts'
 
 /** The items to buy in one shop, in the order of the walk through it. */
 interface ShopSection {

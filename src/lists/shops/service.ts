@@ -1,6 +1,14 @@
+import { toProductKey } from '../../model/aisles/product-key.ts'
+import { findShopGroup, groupItemsByShop } from '../../model/shops/groups.ts'
+import { splitShopNames } from '../../model/shops/shop-names.ts'
+import {
+  ANY_SHOP_ROW_KEY,
+  buildShopAndItemOrdering,
+  ORDER_OF_SHOPS_ROW_KEY,
+  serializeShopSortOrder
+} from '../../model/shops/sort-order-format.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { toProductKey } from '../aisles/product-key.ts'
 import {
   createChangeRequest,
   failsVersionPrecondition,
@@ -8,18 +16,10 @@ import {
   toPreconditionDigestInput
 } from '../changes/change-log.ts'
 import type { ListStore } from '../store.ts'
-import { findShopGroup, groupItemsByShop } from './groups.ts'
 import { canStoreShopSortOrder, createShopOrderLearner } from './learning.ts'
 import { moveInOrder } from './move-in-order.ts'
 import type { ShopSortOrderRow } from './queries.ts'
 import type { ReorderTarget } from './schema.ts'
-import { splitShopNames } from './shop-names.ts'
-import {
-  ANY_SHOP_ROW_KEY,
-  buildShopAndItemOrdering,
-  ORDER_OF_SHOPS_ROW_KEY,
-  serializeShopSortOrder
-} from './sort-order-format.ts'
 import {
   createShopSortOrderUpdater,
   dedupeProductNames,

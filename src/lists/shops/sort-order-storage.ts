@@ -1,10 +1,14 @@
+import { toProductKey } from '../../model/aisles/product-key.ts'
+import type { ShoppingTrip } from '../../model/shops/item-order-from-trips.ts'
+import {
+  type AppliedReorderRequest,
+  parseShopSortOrder,
+  serializeShopSortOrder
+} from '../../model/shops/sort-order-format.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { toProductKey } from '../aisles/product-key.ts'
 import type { ListStore } from '../store.ts'
-import type { ShoppingTrip } from './item-order-from-trips.ts'
 import type { ShopSortOrderRow } from './queries.ts'
-import { type AppliedReorderRequest, parseShopSortOrder, serializeShopSortOrder } from './sort-order-format.ts'
 
 /** The maximum number of read-modify-write attempts when a row is updated concurrently. */
 const MAX_WRITE_ATTEMPTS = 20

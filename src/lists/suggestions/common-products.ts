@@ -8,13 +8,13 @@ import {
   listFallbackLanguages,
   PARSER_LANGUAGES
 } from '../../i18n/languages.ts'
+import { AISLES, type Aisle } from '../../model/aisles/aisle.ts'
+import { getGrammar } from '../../model/aisles/grammar.ts'
+import { guessAisle } from '../../model/aisles/guess.ts'
+import { listProductNames } from '../../model/aisles/lexicon.ts'
+import { listLexiconLanguages, toSectionLines } from '../../model/aisles/lexicon-files.ts'
+import { stemItemName } from '../../model/names/stems.ts'
 import { readPackageText, resolveFromPackageRoot } from '../../shared/release.ts'
-import { AISLES, type Aisle } from '../aisles/aisle.ts'
-import { getGrammar } from '../aisles/grammar.ts'
-import { guessAisle } from '../aisles/guess.ts'
-import { listProductNames } from '../aisles/lexicon.ts'
-import { listLexiconLanguages, toSectionLines } from '../aisles/lexicon-files.ts'
-import { stemItemName } from '../names/stems.ts'
 
 type Section = Aisle | 'staples'
 

@@ -1,10 +1,10 @@
+import { listStoredProductKeys, toProductKey } from '../../model/aisles/product-key.ts'
+import { omitIngredients } from '../../model/recipes/marks.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
-import { listStoredProductKeys, toProductKey } from '../aisles/product-key.ts'
 import { type ListRow, listWriter } from '../changes/list-writer.ts'
 import { MAX_DATABASE_ID } from '../ids.ts'
-import { omitIngredients } from '../recipes/marks.ts'
 import type { ListStore } from '../store.ts'
 import {
   findPastPurchases,

@@ -1,9 +1,9 @@
 // `remembered` has a row for each form of a name, so that each can be completed. This module reads them as one product.
 
+import { toProductKey } from '../../model/aisles/product-key.ts'
+import { foldItemName } from '../../model/names/fold.ts'
+import { listNameForms } from '../../model/names/forms.ts'
 import type { Db } from '../../store/db.ts'
-import { toProductKey } from '../aisles/product-key.ts'
-import { foldItemName } from '../names/fold.ts'
-import { listNameForms } from '../names/forms.ts'
 import type { ListStore } from '../store.ts'
 import type { SuggestionRow } from './queries.ts'
 

@@ -1,12 +1,12 @@
 // Reads what was bought on a list from its history, which every member can see anyway.
 
 import { hash } from 'node:crypto'
+import { toProductKey } from '../../model/aisles/product-key.ts'
+import { toUnitComparisonKey } from '../../model/amounts/quantity.ts'
+import { toShopsComparisonKey } from '../../model/shops/shop-names.ts'
 import { DAY_MS } from '../../shared/time.ts'
 import type { Db } from '../../store/db-session.ts'
-import { toProductKey } from '../aisles/product-key.ts'
-import { toUnitComparisonKey } from '../amounts/quantity.ts'
 import type { ItemContent } from '../changes/diff.ts'
-import { toShopsComparisonKey } from '../shops/shop-names.ts'
 import type { ListStore } from '../store.ts'
 import { getPurchaseRecencyScore } from './queries.ts'
 

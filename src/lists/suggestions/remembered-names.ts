@@ -1,5 +1,5 @@
+import { toProductKey } from '../../model/aisles/product-key.ts'
 import type { Db } from '../../store/db.ts'
-import { toProductKey } from '../aisles/product-key.ts'
 import type { ListRow } from '../changes/list-writer.ts'
 import type { ListStore } from '../store.ts'
 import { filterProductForms, findProductForms, mergeProductForms } from './products.ts'

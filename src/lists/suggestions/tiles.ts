@@ -1,10 +1,10 @@
 // Decides which products the sheet of tiles shows, and in which order. It is a pure function.
 
 import type { Language } from '../../i18n/index.ts'
-import { AISLES, type Aisle, isAisle } from '../aisles/aisle.ts'
-import { getAisleId, getBuiltInAisle, isOwnAisleId } from '../aisles/item-aisle.ts'
-import { toProductKey } from '../aisles/product-key.ts'
-import { QUANTITY_SCALE } from '../amounts/quantity.ts'
+import { AISLES, type Aisle, isAisle } from '../../model/aisles/aisle.ts'
+import { getAisleId, getBuiltInAisle, isOwnAisleId } from '../../model/aisles/item-aisle.ts'
+import { toProductKey } from '../../model/aisles/product-key.ts'
+import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import { estimateCommonness, listCommonProducts } from './common-products.ts'
 import type { ItemSuggestion, PurchasedItem } from './service.ts'
 

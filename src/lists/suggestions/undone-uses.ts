@@ -1,7 +1,7 @@
+import { foldItemName } from '../../model/names/fold.ts'
 import type { Db } from '../../store/db.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
-import { foldItemName } from '../names/fold.ts'
 import type { ListStore } from '../store.ts'
 import type { NameUse } from './uses.ts'
 

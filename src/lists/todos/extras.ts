@@ -1,7 +1,7 @@
 // Stores and combines the properties that an account's apps gave to an item.
 
+import { MAX_TODO_EXTRAS_BYTES } from '../../model/limits.ts'
 import type { Db } from '../../store/db.ts'
-import { MAX_TODO_EXTRAS_BYTES } from '../limits.ts'
 import { todoQueries } from './queries.ts'
 import type { TodoExtras } from './todo.ts'
 

@@ -3,24 +3,24 @@
 
 import type { Language } from '../../i18n/index.ts'
 import {
-  CONTROL_CHARS_REGEX_CLASS,
-  hasVisibleCharacters,
-  MAX_TEXT_FIELD_LENGTH,
-  stripInvisible,
-  truncate
-} from '../../shared/text.ts'
-import {
   formatItemQuantityLabel,
   formatQuantity,
   inflectUnit,
   isValidQuantity,
   parseThousandthsWithUnitHint,
   QUANTITY_SCALE
-} from '../amounts/quantity.ts'
-import type { Amount, NamedAmount } from '../amounts/units.ts'
+} from '../../model/amounts/quantity.ts'
+import type { Amount, NamedAmount } from '../../model/amounts/units.ts'
+import { MAX_NOTE_LENGTH } from '../../model/limits.ts'
+import { resolveCurrency } from '../../model/prices/currency.ts'
+import {
+  CONTROL_CHARS_REGEX_CLASS,
+  hasVisibleCharacters,
+  MAX_TEXT_FIELD_LENGTH,
+  stripInvisible,
+  truncate
+} from '../../shared/text.ts'
 import type { NewItem } from '../items/add/types.ts'
-import { MAX_NOTE_LENGTH } from '../limits.ts'
-import { resolveCurrency } from '../prices/currency.ts'
 import { parseItemLine } from '../quick-entry/line.ts'
 import type { KnownShopNameMap } from '../quick-entry/line-options.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../quick-entry/text-lines.ts'

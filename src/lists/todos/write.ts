@@ -1,6 +1,8 @@
 // Writes a to-do to a locked list, as an ordinary addition, edit or tick.
 
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
+import { MAX_TODO_EXTRAS_BYTES } from '../../model/limits.ts'
+import { toPricePer } from '../../model/prices/basis.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ChangeDraft } from '../changes/change-log.ts'
@@ -10,8 +12,6 @@ import type { NothingToDoResult } from '../changes/results.ts'
 import { addToLockedList } from '../items/add/service.ts'
 import type { NewItem } from '../items/add/types.ts'
 import { editLockedItem, type ItemEdits } from '../items/edit.ts'
-import { MAX_TODO_EXTRAS_BYTES } from '../limits.ts'
-import { toPricePer } from '../prices/basis.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
 import type { ListStore } from '../store.ts'
 import { serializeExtras } from './extras.ts'

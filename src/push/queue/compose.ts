@@ -2,7 +2,7 @@ import { formatList, getTranslatorForLanguage, type Language } from '../../i18n/
 import { fromStoredLanguage } from '../../i18n/stored-language.ts'
 import { formatAuthorName } from '../../lists/history/authors.ts'
 import { listBasePath } from '../../lists/ids.ts'
-import { formatListName } from '../../lists/list-name.ts'
+import { formatListName } from '../../model/list-name.ts'
 import { isolateBidi, truncate } from '../../shared/text.ts'
 import type { Db } from '../../store/db.ts'
 import type { PushPayload } from '../payload.ts'

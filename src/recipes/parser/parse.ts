@@ -1,4 +1,4 @@
-import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS } from '../../lists/limits.ts'
+import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS } from '../../model/limits.ts'
 import { hasMoreCodePointsThan } from '../../shared/text.ts'
 import { type FetchedPage, MAX_INGREDIENTS_KB, type ParseRecipeResult } from '../recipe.ts'
 import { decodePage } from './decode.ts'

@@ -8,7 +8,7 @@ import {
   ITEM_FIELD_KEYS,
   type ItemFieldKey,
   POST_V1_ITEM_FIELD_KEYS
-} from '../../../src/lists/items/fields.ts'
+} from '../../../src/model/items/fields.ts'
 import {
   assertProblemResponse,
   createListViaApi,

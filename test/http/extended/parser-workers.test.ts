@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { existsSync, readFileSync } from 'node:fs'
 import { request as sendHttpRequest } from 'node:http'
 import { type TestContext, test } from 'node:test'
-import { MAX_IMPORT_BYTES, MAX_IMPORTED_EXPORT_BYTES } from '../../../src/lists/limits.ts'
+import { MAX_IMPORT_BYTES, MAX_IMPORTED_EXPORT_BYTES } from '../../../src/model/limits.ts'
 import { startMockRecipeSite } from '../../helper/recipe-site.ts'
 import {
   buildBlankNumbersWorkbook,

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { getMessages } from '../../../src/i18n/translator.ts'
-import { ITEM_FIELD_KEYS } from '../../../src/lists/items/fields.ts'
+import { ITEM_FIELD_KEYS } from '../../../src/model/items/fields.ts'
 import {
   type ButtonClient,
   type ButtonList,

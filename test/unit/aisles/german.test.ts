@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import type { Aisle } from '../../../src/lists/aisles/aisle.ts'
-import { guessAisle } from '../../../src/lists/aisles/guess.ts'
-import { findProductIcon } from '../../../src/lists/aisles/icons.ts'
+import type { Aisle } from '../../../src/model/aisles/aisle.ts'
+import { guessAisle } from '../../../src/model/aisles/guess.ts'
+import { findProductIcon } from '../../../src/model/aisles/icons.ts'
 
 const RULES: Record<string, Record<string, Aisle>> = {
   'the last part of a compound decides': { Birnensaft: 'drinks', Saftbirnen: 'produce', Regenbogenforelle: 'fish' },

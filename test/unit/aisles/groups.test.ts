@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { AISLES } from '../../../src/lists/aisles/aisle.ts'
-import { showsAisles, sortItemsByAisle, splitByAisle } from '../../../src/lists/aisles/groups.ts'
+import { AISLES } from '../../../src/model/aisles/aisle.ts'
+import { showsAisles, sortItemsByAisle, splitByAisle } from '../../../src/model/aisles/groups.ts'
 
 const toItems = (aisles: string) => aisles.split(' ').map((aisle, index) => ({ aisle, index }))
 const arrange = (aisles: string, placedCount: number) =>

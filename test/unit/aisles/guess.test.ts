@@ -3,8 +3,8 @@ import { describe, test } from 'node:test'
 import { ACCURACY_TARGETS, MEASURED_LANGUAGES, scoreGuesses } from '../../../bench/aisle-accuracy.ts'
 import type { Language } from '../../../src/i18n/index.ts'
 import { PARSER_LANGUAGES } from '../../../src/i18n/languages.ts'
-import type { Aisle } from '../../../src/lists/aisles/aisle.ts'
-import { guessAisle } from '../../../src/lists/aisles/guess.ts'
+import type { Aisle } from '../../../src/model/aisles/aisle.ts'
+import { guessAisle } from '../../../src/model/aisles/guess.ts'
 
 type Examples = Partial<Record<Language, Record<string, Aisle>>>
 

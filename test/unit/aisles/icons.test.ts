@@ -8,11 +8,11 @@ import {
 } from '../../../bench/aisle-accuracy.ts'
 import type { Language } from '../../../src/i18n/index.ts'
 import { PARSER_LANGUAGES } from '../../../src/i18n/languages.ts'
-import { AISLES } from '../../../src/lists/aisles/aisle.ts'
-import { guessAisle } from '../../../src/lists/aisles/guess.ts'
-import { findProductIcon } from '../../../src/lists/aisles/icons.ts'
-import { listProductNames } from '../../../src/lists/aisles/lexicon.ts'
-import { LEXICON_LANGUAGES, readLexiconFiles, toSectionLines } from '../../../src/lists/aisles/lexicon-files.ts'
+import { AISLES } from '../../../src/model/aisles/aisle.ts'
+import { guessAisle } from '../../../src/model/aisles/guess.ts'
+import { findProductIcon } from '../../../src/model/aisles/icons.ts'
+import { listProductNames } from '../../../src/model/aisles/lexicon.ts'
+import { LEXICON_LANGUAGES, readLexiconFiles, toSectionLines } from '../../../src/model/aisles/lexicon-files.ts'
 
 const findIcon = (name: string, writer: Language, viewer = writer): string | undefined =>
   findProductIcon({ name, aisle: guessAisle(name, writer) }, viewer)

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
 import { MAX_QUEUED_PER_ACCOUNT, readImportQueued } from '../../../src/lists/import-export/parsers/queue.ts'
-import { MAX_IMPORTED_EXPORT_BYTES } from '../../../src/lists/limits.ts'
+import { MAX_IMPORTED_EXPORT_BYTES } from '../../../src/model/limits.ts'
 import { buildSparseWorkbook } from '../../helper/workbooks.ts'
 import { needsOwnProcess } from '../../helper.ts'
 

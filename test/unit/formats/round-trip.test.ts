@@ -1,9 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Language, SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
-import { AISLES } from '../../../src/lists/aisles/aisle.ts'
 import { withGuessedAisle } from '../../../src/lists/aisles/assign.ts'
-import { inflectUnit, MAX_QUANTITY, parseUnitField, QUANTITY_SCALE } from '../../../src/lists/amounts/quantity.ts'
 import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
 import type { ImportExportItem, ListData } from '../../../src/lists/import-export/types.ts'
 import {
@@ -11,8 +9,10 @@ import {
   type ExportFormat,
   iterateExportChunks
 } from '../../../src/lists/import-export/writers/write.ts'
-import { withItemFieldDefaults } from '../../../src/lists/items/fields.ts'
-import { CENTS_PER_UNIT, getDefaultPricePer, MAX_PRICE } from '../../../src/lists/prices/price.ts'
+import { AISLES } from '../../../src/model/aisles/aisle.ts'
+import { inflectUnit, MAX_QUANTITY, parseUnitField, QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
+import { withItemFieldDefaults } from '../../../src/model/items/fields.ts'
+import { CENTS_PER_UNIT, getDefaultPricePer, MAX_PRICE } from '../../../src/model/prices/price.ts'
 import { joinWithoutBlocking } from '../../../src/shared/join-without-blocking.ts'
 import { hasControlCharacters, hasVisibleCharacters, stripInvisible } from '../../../src/shared/text.ts'
 import { serializeListsForExport } from '../../helper/export-text.ts'

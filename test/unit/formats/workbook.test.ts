@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { type CellValue, writeXlsx, writeXlsxStream } from 'hucre/xlsx'
 import { decodeImportFileToText } from '../../../src/lists/import-export/parsers/decode.ts'
-import { MAX_ITEMS_PER_LIST } from '../../../src/lists/limits.ts'
+import { MAX_ITEMS_PER_LIST } from '../../../src/model/limits.ts'
 import { REPO_ROOT } from '../../helper.ts'
 import { formatImportedItemsForTest, formatImportRemarksForTest, parseImportFileOrFail } from './parse-helpers.ts'
 

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { type Amount, addAmounts, convertQuantity, hasStatedAmount } from '../../../src/lists/amounts/units.ts'
 import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
 import { toContent } from '../../../src/lists/items/add/complete.ts'
 import { planAddition } from '../../../src/lists/items/add/plan.ts'
 import type { Addition, NewItem } from '../../../src/lists/items/add/types.ts'
 import { mergeRows } from '../../../src/lists/items/merge.ts'
 import { toNewItem } from '../../../src/lists/items/service.ts'
-import { updatePriceAfterEdit } from '../../../src/lists/prices/conversion.ts'
-import { computeRowTotal } from '../../../src/lists/prices/price.ts'
 import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
+import { type Amount, addAmounts, convertQuantity, hasStatedAmount } from '../../../src/model/amounts/units.ts'
+import { updatePriceAfterEdit } from '../../../src/model/prices/conversion.ts'
+import { computeRowTotal } from '../../../src/model/prices/price.ts'
 import { fc } from '../../helper/fast-check.ts'
 
 const RUNS = { numRuns: 500 }

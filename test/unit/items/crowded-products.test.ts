@@ -3,7 +3,7 @@ import { describe, test } from 'node:test'
 import { toContent } from '../../../src/lists/items/add/complete.ts'
 import { planAddition } from '../../../src/lists/items/add/plan.ts'
 import type { Addition, NewItem } from '../../../src/lists/items/add/types.ts'
-import { groupTicksIntoTrips } from '../../../src/lists/shops/item-order-from-trips.ts'
+import { groupTicksIntoTrips } from '../../../src/model/shops/item-order-from-trips.ts'
 
 type Fields = Partial<NewItem>
 

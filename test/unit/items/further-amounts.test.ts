@@ -4,7 +4,7 @@ import {
   appendFurtherAmounts,
   readFurtherAmounts,
   removeFurtherAmounts
-} from '../../../src/lists/amounts/further-amounts.ts'
+} from '../../../src/model/amounts/further-amounts.ts'
 
 test('further amounts have a fixed format, which is read in any language', () => {
   const amounts = [

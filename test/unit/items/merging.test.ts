@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { formatQuantityWithUnit, inflectUnit, toUnitComparisonKey } from '../../../src/lists/amounts/quantity.ts'
 import type { ItemContent } from '../../../src/lists/changes/diff.ts'
-import { withItemFieldDefaults } from '../../../src/lists/items/fields.ts'
 import { mergeAdditions } from '../../../src/lists/items/merge.ts'
 import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 import { guessPriceBasis } from '../../../src/lists/quick-entry/packs.ts'
+import { formatQuantityWithUnit, inflectUnit, toUnitComparisonKey } from '../../../src/model/amounts/quantity.ts'
+import { withItemFieldDefaults } from '../../../src/model/items/fields.ts'
 
 const item = (name: string, overrides: Partial<ItemContent> = {}): ItemContent => ({
   uid: null,

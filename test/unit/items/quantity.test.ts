@@ -10,7 +10,7 @@ import {
   parseUnitField,
   QUANTITY_SCALE,
   toLegacyQuantity
-} from '../../../src/lists/amounts/quantity.ts'
+} from '../../../src/model/amounts/quantity.ts'
 import { fc } from '../../helper/fast-check.ts'
 import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'
 

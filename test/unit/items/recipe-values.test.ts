@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { formatItemQuantityLabel } from '../../../src/lists/amounts/quantity.ts'
 import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 import { readIngredients, toRecipe } from '../../../src/lists/recipes/ingredients.ts'
-import { createRecipeMark, listRecipeTitles, mergeRecipeMarks } from '../../../src/lists/recipes/marks.ts'
 import { listScalingDoubts, scaleIngredient } from '../../../src/lists/recipes/scaling.ts'
+import { formatItemQuantityLabel } from '../../../src/model/amounts/quantity.ts'
+import { createRecipeMark, listRecipeTitles, mergeRecipeMarks } from '../../../src/model/recipes/marks.ts'
 
 /** Returns the title, servings and ingredients of each recipe in a text. */
 function findRecipes(text: string): string[] {

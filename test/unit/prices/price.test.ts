@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { convertPrice } from '../../../src/lists/prices/conversion.ts'
-import { formatMoney, resolveCurrency } from '../../../src/lists/prices/currency.ts'
-import { getLocaleCurrency } from '../../../src/lists/prices/locale-currency.ts'
-import { centsToJson, computeRowTotal, formatPriceNumber, parsePriceField } from '../../../src/lists/prices/price.ts'
+import { convertPrice } from '../../../src/model/prices/conversion.ts'
+import { formatMoney, resolveCurrency } from '../../../src/model/prices/currency.ts'
+import { getLocaleCurrency } from '../../../src/model/prices/locale-currency.ts'
+import { centsToJson, computeRowTotal, formatPriceNumber, parsePriceField } from '../../../src/model/prices/price.ts'
 import { fc } from '../../helper/fast-check.ts'
 
 const RUNS = { numRuns: 2000 }

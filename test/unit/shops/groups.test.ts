@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { findShopGroup, groupItemsByShop } from '../../../src/lists/shops/groups.ts'
-import { EMPTY_SHOP_ORDERING, type ShopAndItemOrdering } from '../../../src/lists/shops/sort-order-format.ts'
+import { findShopGroup, groupItemsByShop } from '../../../src/model/shops/groups.ts'
+import { EMPTY_SHOP_ORDERING, type ShopAndItemOrdering } from '../../../src/model/shops/sort-order-format.ts'
 
 const items = [
   { id: 5, name: 'Sal', shop: '' },

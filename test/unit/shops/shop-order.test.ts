@@ -5,7 +5,7 @@ import {
   learnItemOrderFromTrips,
   MAX_ITEM_NAMES_PER_SHOP_ORDER,
   type ShoppingTrip
-} from '../../../src/lists/shops/item-order-from-trips.ts'
+} from '../../../src/model/shops/item-order-from-trips.ts'
 import { fc } from '../../helper/fast-check.ts'
 import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { mergeIntoOneWalk } from '../../../src/lists/shops/walk.ts'
+import { mergeIntoOneWalk } from '../../../src/model/shops/walk.ts'
 
 /** Each item is named by its aisle, with a star if it is the shop's own. */
 const merge = (ofShop: string, ofAnyShop: string) => {

@@ -1,17 +1,17 @@
 // The editors and the aisle picker, which open in a row's panel.
 
-import { SEEN_AISLE_ID_FIELD, toUnchangedAisleInput } from '../../../src/lists/aisles/item-aisle.ts'
+import { SEEN_AISLE_ID_FIELD, toUnchangedAisleInput } from '../../../src/model/aisles/item-aisle.ts'
 import {
   formatQuantity,
   MAX_QUANTITY,
   MAX_UNIT_LENGTH,
   parseQuantityField,
   parseUnitField
-} from '../../../src/lists/amounts/quantity.ts'
-import { MAX_NOTE_LENGTH } from '../../../src/lists/limits.ts'
-import type { EnteredPrice } from '../../../src/lists/prices/entered-price.ts'
-import { buildPriceEditFields } from '../../../src/lists/prices/form-fields.ts'
-import { hasAnyPrice } from '../../../src/lists/prices/price.ts'
+} from '../../../src/model/amounts/quantity.ts'
+import { MAX_NOTE_LENGTH } from '../../../src/model/limits.ts'
+import type { EnteredPrice } from '../../../src/model/prices/entered-price.ts'
+import { buildPriceEditFields } from '../../../src/model/prices/form-fields.ts'
+import { hasAnyPrice } from '../../../src/model/prices/price.ts'
 import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../../src/shared/text.ts'
 import { type ItemRowTargetState, isTemporaryItemId } from '../../outbox/entry.ts'
 import { createElement, createNonSubmitButton, setElementTextIfChanged } from '../../shared/dom.ts'

@@ -1,4 +1,4 @@
-import { getQuantityStep } from '../../../src/lists/amounts/quantity.ts'
+import { getQuantityStep } from '../../../src/model/amounts/quantity.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../../shared/dom.ts'
 import { isImeComposing } from '../../shared/ime-composition.ts'
 import { t } from '../../shared/texts.ts'

@@ -1,9 +1,11 @@
 // The part of the row editor with the price, the switch for what it buys, and the total.
 
-import type { Amount } from '../../../src/lists/amounts/units.ts'
-import { hasBasisChoice, type PriceBasis } from '../../../src/lists/prices/basis.ts'
-import { type PricedItem, updatePriceAfterEdit } from '../../../src/lists/prices/conversion.ts'
-import { formatMoney, resolveCurrency } from '../../../src/lists/prices/currency.ts'
+import { formatItemAsQuickEntry } from '../../../src/lists/quick-entry/format.ts'
+import { isFirstPriceForAll, parsePriceInput } from '../../../src/lists/quick-entry/price-input.ts'
+import type { Amount } from '../../../src/model/amounts/units.ts'
+import { hasBasisChoice, type PriceBasis } from '../../../src/model/prices/basis.ts'
+import { type PricedItem, updatePriceAfterEdit } from '../../../src/model/prices/conversion.ts'
+import { formatMoney, resolveCurrency } from '../../../src/model/prices/currency.ts'
 import {
   applyEnteredPrice,
   type EnteredPrice,
@@ -13,11 +15,9 @@ import {
   listPriceChoices,
   type PriceChoice,
   toEnteredPrice
-} from '../../../src/lists/prices/entered-price.ts'
-import { formatPriceInput, PRICE_CHOICE_FIELD } from '../../../src/lists/prices/form-fields.ts'
-import { computeRowTotal, MAX_PRICE } from '../../../src/lists/prices/price.ts'
-import { formatItemAsQuickEntry } from '../../../src/lists/quick-entry/format.ts'
-import { isFirstPriceForAll, parsePriceInput } from '../../../src/lists/quick-entry/price-input.ts'
+} from '../../../src/model/prices/entered-price.ts'
+import { formatPriceInput, PRICE_CHOICE_FIELD } from '../../../src/model/prices/form-fields.ts'
+import { computeRowTotal, MAX_PRICE } from '../../../src/model/prices/price.ts'
 import { createElement, querySelectorOrThrow, setElementTextIfChanged } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
 import { fetchPriceBases } from '../entry/preview-request.ts'

@@ -1,7 +1,7 @@
 // The part of the row editor that chooses an item's shops.
 
-import { combineShopChoices, listShopChoices } from '../../../src/lists/shops/shop-choices.ts'
-import { splitShopNames } from '../../../src/lists/shops/shop-names.ts'
+import { combineShopChoices, listShopChoices } from '../../../src/model/shops/shop-choices.ts'
+import { splitShopNames } from '../../../src/model/shops/shop-names.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import { createElement, createNonSubmitButton } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'

@@ -1,4 +1,4 @@
-import type { KeptRecipe } from '../../../src/lists/recipes/recipe.ts'
+import type { KeptRecipe } from '../../../src/model/recipes/recipe.ts'
 import { findCachedSheet } from '../tiles/sheet-copy.ts'
 
 /** Returns the list's recipes without a connection, from the cached sheet of tiles. */

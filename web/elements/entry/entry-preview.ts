@@ -4,7 +4,7 @@ import { isPriceForEachDoubtful } from '../../../src/lists/quick-entry/price-dou
 import type { LineRemark } from '../../../src/lists/quick-entry/remarks.ts'
 import { mayBeTable } from '../../../src/lists/quick-entry/table-hint.ts'
 import { LINE_BREAK } from '../../../src/lists/quick-entry/text-lines.ts'
-import type { OpenedRecipe } from '../../../src/lists/recipes/recipe.ts'
+import type { OpenedRecipe } from '../../../src/model/recipes/recipe.ts'
 import type { FieldError } from '../../../src/shared/field-error.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import { createElement, parseHtmlPage, querySelectorOrThrow, setElementTextIfChanged } from '../../shared/dom.ts'

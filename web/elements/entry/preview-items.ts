@@ -1,9 +1,9 @@
 // Completes the items of a preview with what the list and the account know about them.
 
 import type { PreviewResponse } from '../../../src/lists/items/preview-format.ts'
-import { toDistinctFormKey } from '../../../src/lists/names/distinct-forms.ts'
 import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
-import { describeSum, type IngredientFields } from '../../../src/lists/recipes/adding.ts'
+import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
+import { describeSum, type IngredientFields } from '../../../src/model/recipes/adding.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import { getPageLanguage, t } from '../../shared/texts.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'

@@ -1,20 +1,20 @@
 // The recipes of a preview: those in its text, and those that were opened from a link, a tile or a suggestion. The text
 // stays as it was written, and servings always apply to the original amounts.
 
-import { MAX_KEPT_RECIPE_BYTES } from '../../../src/lists/limits.ts'
 import type { QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
 import { stripMarkup } from '../../../src/lists/quick-entry/markup.ts'
 import { isInRecipe, type TextRecipe } from '../../../src/lists/quick-entry/text-recipes.ts'
-import { toIngredientFields } from '../../../src/lists/recipes/adding.ts'
 import { readAsIngredient, readIngredients, toRecipe } from '../../../src/lists/recipes/ingredients.ts'
+import { listScalingDoubts, scaleIngredient } from '../../../src/lists/recipes/scaling.ts'
+import { MAX_KEPT_RECIPE_BYTES } from '../../../src/model/limits.ts'
+import { toIngredientFields } from '../../../src/model/recipes/adding.ts'
 import {
   type ConfirmedRecipe,
   findUncheckedIndexes,
   measureIngredients,
   type OpenedRecipe,
   type Recipe
-} from '../../../src/lists/recipes/recipe.ts'
-import { listScalingDoubts, scaleIngredient } from '../../../src/lists/recipes/scaling.ts'
+} from '../../../src/model/recipes/recipe.ts'
 import { getPageLanguage } from '../../shared/texts.ts'
 import type { PreviewEntry } from './preview-items.ts'
 

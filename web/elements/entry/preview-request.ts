@@ -1,11 +1,11 @@
 // What the preview sends to the server.
 
-import { getBuiltInAisle, isOwnAisle } from '../../../src/lists/aisles/item-aisle.ts'
-import { hasStatedAmount } from '../../../src/lists/amounts/units.ts'
 import type { ChosenItem, PreviewResponse } from '../../../src/lists/items/preview-format.ts'
-import type { PriceBasis } from '../../../src/lists/prices/basis.ts'
 import { formatListAsText } from '../../../src/lists/quick-entry/format.ts'
 import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
+import { getBuiltInAisle, isOwnAisle } from '../../../src/model/aisles/item-aisle.ts'
+import { hasStatedAmount } from '../../../src/model/amounts/units.ts'
+import type { PriceBasis } from '../../../src/model/prices/basis.ts'
 import { fetchAccountJson } from '../../shared/account-request.ts'
 import { getPageLanguage } from '../../shared/texts.ts'
 import { getCurrencyOfLines } from './price-preview.ts'

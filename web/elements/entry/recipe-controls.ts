@@ -1,7 +1,7 @@
 // Renders what a preview has for a recipe, besides its ingredients. Each control has the recipe's key in `data-key`.
 
-import { MAX_SERVINGS } from '../../../src/lists/limits.ts'
-import { parseWebUrl } from '../../../src/lists/recipes/recipe.ts'
+import { MAX_SERVINGS } from '../../../src/model/limits.ts'
+import { parseWebUrl } from '../../../src/model/recipes/recipe.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../../src/shared/text.ts'
 import { createElement } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'

@@ -1,4 +1,4 @@
-import { type OpenedRecipe, toLinkKey } from '../../../src/lists/recipes/recipe.ts'
+import { type OpenedRecipe, toLinkKey } from '../../../src/model/recipes/recipe.ts'
 import { dropSharedTitle, findRecipeLink } from '../../../src/shared/share-target.ts'
 import { fetchAccountJson } from '../../shared/account-request.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow, updateAttribute } from '../../shared/dom.ts'

@@ -1,7 +1,7 @@
 // Reads and changes the rows that views/partials/rows.njk renders.
 
-import { formatItemQuantityLabel } from '../../../src/lists/amounts/quantity.ts'
-import { formatRecipeTitles } from '../../../src/lists/recipes/marks.ts'
+import { formatItemQuantityLabel } from '../../../src/model/amounts/quantity.ts'
+import { formatRecipeTitles } from '../../../src/model/recipes/marks.ts'
 import type { ItemRowTargetState } from '../../outbox/entry.ts'
 import { parseQuantityLabel } from '../../outbox/optimistic-row-states.ts'
 import { createElement, updateAttribute } from '../../shared/dom.ts'

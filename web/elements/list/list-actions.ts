@@ -1,4 +1,4 @@
-import { MAX_QUANTITY, QUANTITY_SCALE } from '../../../src/lists/amounts/quantity.ts'
+import { MAX_QUANTITY, QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
 import {
   type AddedItemResult,
   createOutboxEntry,

@@ -1,6 +1,6 @@
-import { isAisle } from '../../../src/lists/aisles/aisle.ts'
-import type { AisleNames } from '../../../src/lists/aisles/item-aisle.ts'
-import { listAisleIds } from '../../../src/lists/layout/names.ts'
+import { isAisle } from '../../../src/model/aisles/aisle.ts'
+import type { AisleNames } from '../../../src/model/aisles/item-aisle.ts'
+import { listAisleIds } from '../../../src/model/layout/names.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import { t } from '../../shared/texts.ts'
 

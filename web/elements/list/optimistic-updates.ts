@@ -1,6 +1,6 @@
 // Optimistic updates: applies outbox entries to a list's HTML until the server's page includes them.
 
-import { isAisle } from '../../../src/lists/aisles/aisle.ts'
+import { isAisle } from '../../../src/model/aisles/aisle.ts'
 import {
   getOutboxEntryItemIds,
   getOutboxEntryListVersion,

@@ -1,7 +1,7 @@
 // Reads and shows the prices of a list's rows.
 
-import { formatItemPriceLabel, type PriceFormat } from '../../../src/lists/prices/labels.ts'
-import { type PriceSum, parsePriceSum, sumPrices } from '../../../src/lists/prices/sum.ts'
+import { formatItemPriceLabel, type PriceFormat } from '../../../src/model/prices/labels.ts'
+import { type PriceSum, parsePriceSum, sumPrices } from '../../../src/model/prices/sum.ts'
 import { createElement, setElementTextIfChanged } from '../../shared/dom.ts'
 import { getPageLanguage, getPageMoneyLocale, t } from '../../shared/texts.ts'
 import { type DisplayedItem, ITEM_ROW_CSS_CLASSES, readDisplayedItem } from './item-rows.ts'

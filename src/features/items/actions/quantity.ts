@@ -1,6 +1,6 @@
 import { getRequestLanguage } from '../../../http/request/language.ts'
-import { formatQuantityWithUnit, parseUnitField } from '../../../lists/amounts/quantity.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
+import { formatQuantityWithUnit, parseUnitField } from '../../../model/amounts/quantity.ts'
 import { readButtonPress } from '../forms/button-press.ts'
 import { getRowButtonIdempotencyKey, parseQuantityStep, type QuantityStep } from '../forms/row-forms.ts'
 import { describeNewTotal } from '../presenters/edit-response.ts'

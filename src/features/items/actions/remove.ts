@@ -1,7 +1,7 @@
 import { logSecurityEvent } from '../../../http/logging/security-log.ts'
 import { isSuccess, type SuccessStatus } from '../../../lists/changes/results.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
-import { parseOrderShop } from '../../../lists/layout/schema.ts'
+import { parseOrderShop } from '../../../model/layout/schema.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
 import { getRowButtonIdempotencyKey, isSubmittedFromListPage, parseItemIdVersionPairs } from '../forms/row-forms.ts'
 import { type ActionResult, defineListAction } from './handler.ts'

@@ -2,10 +2,10 @@
 
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
-import { findPriceBasis, hasBasisChoice, isPriceBasis, type PriceBasis } from '../../../lists/prices/basis.ts'
-import { formatMoney } from '../../../lists/prices/currency.ts'
-import { formatPriceWithBasis, type PriceFormat } from '../../../lists/prices/labels.ts'
-import type { PricedAmount } from '../../../lists/prices/price.ts'
+import { findPriceBasis, hasBasisChoice, isPriceBasis, type PriceBasis } from '../../../model/prices/basis.ts'
+import { formatMoney } from '../../../model/prices/currency.ts'
+import { formatPriceWithBasis, type PriceFormat } from '../../../model/prices/labels.ts'
+import type { PricedAmount } from '../../../model/prices/price.ts'
 
 export const BASIS_BUTTON_TARGET = { path: 'preco', field: 'base' }
 

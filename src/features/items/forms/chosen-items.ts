@@ -1,10 +1,10 @@
-import { isValidQuantity } from '../../../lists/amounts/quantity.ts'
-import { parseItemForm } from '../../../lists/items/schema.ts'
 import type { NewItem } from '../../../lists/items/service.ts'
-import { isPriceBasis } from '../../../lists/prices/basis.ts'
-import { isCurrencyCode } from '../../../lists/prices/locale-currency.ts'
-import { hasAnyPrice, MAX_PRICE, SHELF_UNITS } from '../../../lists/prices/price.ts'
 import { MAX_QUICK_ENTRY_LINES } from '../../../lists/quick-entry/entries.ts'
+import { isValidQuantity } from '../../../model/amounts/quantity.ts'
+import { parseItemForm } from '../../../model/items/schema.ts'
+import { isPriceBasis } from '../../../model/prices/basis.ts'
+import { isCurrencyCode } from '../../../model/prices/locale-currency.ts'
+import { hasAnyPrice, MAX_PRICE, SHELF_UNITS } from '../../../model/prices/price.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 
 const isInteger = (value: unknown): value is number => Number.isInteger(value)

@@ -4,16 +4,16 @@ import type { FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import { formIdempotencyKey } from '../../../http/response/form-actions.ts'
-import { isAisleId, SEEN_AISLE_ID_FIELD } from '../../../lists/aisles/item-aisle.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
-import { ITEM_FIELD_KEYS, type ItemFieldKey } from '../../../lists/items/fields.ts'
-import { itemFieldsForm, parseItemForm } from '../../../lists/items/schema.ts'
+import { isAisleId, SEEN_AISLE_ID_FIELD } from '../../../model/aisles/item-aisle.ts'
+import { ITEM_FIELD_KEYS, type ItemFieldKey } from '../../../model/items/fields.ts'
+import { itemFieldsForm, parseItemForm } from '../../../model/items/schema.ts'
 import {
   getShopChoiceInputs,
   resolveShopChoices,
   SEEN_SHOPS_FIELD,
   SHOP_CHOICE_FIELD
-} from '../../../lists/items/shop-fields.ts'
+} from '../../../model/items/shop-fields.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { PRICE_KEYS, resolvePriceChoice } from './price-choice.ts'
 

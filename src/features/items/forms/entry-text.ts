@@ -9,9 +9,9 @@ import { dropSettledPriceDoubts, isPriceForEachDoubtful } from '../../../lists/q
 import { mayBeTable } from '../../../lists/quick-entry/table-hint.ts'
 import { LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../lists/quick-entry/text-lines.ts'
 import { isInRecipe } from '../../../lists/quick-entry/text-recipes.ts'
-import { toIngredientFields } from '../../../lists/recipes/adding.ts'
 import { loadKnownShops, mayNameKnownShop } from '../../../lists/shops/known-shops.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
+import { toIngredientFields } from '../../../model/recipes/adding.ts'
 import type { FieldError } from '../../../shared/field-error.ts'
 
 export interface EntryTextDeps {

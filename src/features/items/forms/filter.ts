@@ -1,5 +1,5 @@
 import { parseNumericId } from '../../../lists/ids.ts'
-import { itemFieldsForm, quickEntryForm } from '../../../lists/items/schema.ts'
+import { itemFieldsForm, quickEntryForm } from '../../../model/items/schema.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { isTextTooLongToClean, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'

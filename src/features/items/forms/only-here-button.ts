@@ -2,7 +2,7 @@
 
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import type { AddedItem } from '../../../lists/items/service.ts'
-import { splitShopNames } from '../../../lists/shops/shop-names.ts'
+import { splitShopNames } from '../../../model/shops/shop-names.ts'
 import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import { formatLabelButtonValue, parseLabelButtonValue } from './label-button.ts'
 

@@ -1,11 +1,11 @@
 // Pages submit one price and a choice of what it buys. Scripts and pages of release 1.1 submit the item's own fields.
 
 import type { Language } from '../../../i18n/index.ts'
-import { getItemFieldSpec } from '../../../lists/items/fields.ts'
-import { itemFieldsForm, readItemInputs } from '../../../lists/items/schema.ts'
-import type { PricedItem } from '../../../lists/prices/conversion.ts'
-import { fitPriceChoice, isPriceChoice, toEnteredPrice } from '../../../lists/prices/entered-price.ts'
-import { buildPriceEditFields, formatPriceInput, PRICE_CHOICE_FIELD } from '../../../lists/prices/form-fields.ts'
+import { getItemFieldSpec } from '../../../model/items/fields.ts'
+import { itemFieldsForm, readItemInputs } from '../../../model/items/schema.ts'
+import type { PricedItem } from '../../../model/prices/conversion.ts'
+import { fitPriceChoice, isPriceChoice, toEnteredPrice } from '../../../model/prices/entered-price.ts'
+import { buildPriceEditFields, formatPriceInput, PRICE_CHOICE_FIELD } from '../../../model/prices/form-fields.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 
 /** The choice that leaves a new item's basis to the rules for typed text. */

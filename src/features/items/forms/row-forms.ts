@@ -1,6 +1,6 @@
 import { formIdempotencyKey } from '../../../http/response/form-actions.ts'
-import { parseUnitField } from '../../../lists/amounts/quantity.ts'
 import { MAX_ITEM_IDS_PER_FORM, parseNumericId, parseNumericIds } from '../../../lists/ids.ts'
+import { parseUnitField } from '../../../model/amounts/quantity.ts'
 import {
   type AnyFormDefinition,
   type FormStateAcrossLogin,

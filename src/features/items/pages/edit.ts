@@ -7,9 +7,10 @@ import { sendConfirmation } from '../../../http/response/confirmation.ts'
 import { rejectAction, rejectForm } from '../../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRejection } from '../../../http/response/respond.ts'
 import { hasRole } from '../../../lists/access.ts'
-import { getAisleId, toUnchangedAisleInput } from '../../../lists/aisles/item-aisle.ts'
-import { formatQuantityWithUnit, getQuantityStep } from '../../../lists/amounts/quantity.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
+import type { Item, ItemService, ItemWithSharedFlag } from '../../../lists/items/service.ts'
+import { getAisleId, toUnchangedAisleInput } from '../../../model/aisles/item-aisle.ts'
+import { formatQuantityWithUnit, getQuantityStep } from '../../../model/amounts/quantity.ts'
 import {
   buildRecordFromItemFields,
   formatItemFieldValue,
@@ -17,12 +18,11 @@ import {
   type ItemFieldKey,
   type ItemFieldValue,
   toItemFormValue
-} from '../../../lists/items/fields.ts'
-import { itemFieldsForm, readItemInputs } from '../../../lists/items/schema.ts'
-import type { Item, ItemService, ItemWithSharedFlag } from '../../../lists/items/service.ts'
-import { resolveShopChoices } from '../../../lists/items/shop-fields.ts'
-import { parsePictureHashes } from '../../../lists/pictures/hashes.ts'
-import { hasBasisChoice } from '../../../lists/prices/basis.ts'
+} from '../../../model/items/fields.ts'
+import { parsePictureHashes } from '../../../model/items/picture-hashes.ts'
+import { itemFieldsForm, readItemInputs } from '../../../model/items/schema.ts'
+import { resolveShopChoices } from '../../../model/items/shop-fields.ts'
+import { hasBasisChoice } from '../../../model/prices/basis.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type FieldErrors, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'

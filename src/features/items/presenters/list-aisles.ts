@@ -1,7 +1,7 @@
-import { ALL_SHOPS } from '../../../lists/layout/layout.ts'
-import { findAisleOrder } from '../../../lists/layout/order.ts'
 import { findOrderedAisleIds, type OrderedItems } from '../../../lists/shops/sections.ts'
-import { listAisles } from '../../../lists/shops/walk.ts'
+import { ALL_SHOPS } from '../../../model/layout/layout.ts'
+import { findAisleOrder } from '../../../model/layout/order.ts'
+import { listAisles } from '../../../model/shops/walk.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import type { ListPageView } from './list-view.ts'
 

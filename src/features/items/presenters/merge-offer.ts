@@ -1,8 +1,8 @@
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import { buildMergeButton } from '../../../http/response/merge-button.ts'
-import { toProductKey } from '../../../lists/aisles/product-key.ts'
 import { planMergesAmong } from '../../../lists/items/merge-rows.ts'
 import type { Item } from '../../../lists/items/service.ts'
+import { toProductKey } from '../../../model/aisles/product-key.ts'
 import { joinFirstFew } from './add-message.ts'
 import type { ListPageView } from './list-view.ts'
 

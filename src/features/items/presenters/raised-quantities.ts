@@ -7,17 +7,17 @@ import { runWithHistoryReadLimit } from '../../../http/request/history-concurren
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import type { FlashActionButton, FlashButtonLabel } from '../../../http/response/flash.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
+import type { HistoryService } from '../../../lists/history/service.ts'
+import { parseListVersion } from '../../../lists/ids.ts'
+import type { Item } from '../../../lists/items/service.ts'
 import {
   formatAmounts,
   listAmounts,
   listIncreases,
   type RowAmounts,
   removeFurtherAmounts
-} from '../../../lists/amounts/further-amounts.ts'
-import type { HistoryService } from '../../../lists/history/service.ts'
-import { parseListVersion } from '../../../lists/ids.ts'
-import type { Item } from '../../../lists/items/service.ts'
-import { MAX_NOTE_LENGTH } from '../../../lists/limits.ts'
+} from '../../../model/amounts/further-amounts.ts'
+import { MAX_NOTE_LENGTH } from '../../../model/limits.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
 import { buildAddItemsButton } from './follow-up-actions.ts'
 

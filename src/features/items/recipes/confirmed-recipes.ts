@@ -1,11 +1,11 @@
 // Reads the recipes that a preview sends back. Users cannot correct these fields, so invalid ones are a bad request.
 
-import { hasStatedAmount } from '../../../lists/amounts/units.ts'
 import type { NewItem } from '../../../lists/items/service.ts'
-import { MAX_PREVIEWED_RECIPE_BYTES } from '../../../lists/limits.ts'
-import { toIngredientFields } from '../../../lists/recipes/adding.ts'
-import type { OpenedRecipe, Recipe, RecipeUse } from '../../../lists/recipes/recipe.ts'
 import { isRecipeId, parseIngredients, parseServings, recipeForm } from '../../../lists/recipes/schema.ts'
+import { hasStatedAmount } from '../../../model/amounts/units.ts'
+import { MAX_PREVIEWED_RECIPE_BYTES } from '../../../model/limits.ts'
+import { toIngredientFields } from '../../../model/recipes/adding.ts'
+import type { OpenedRecipe, Recipe, RecipeUse } from '../../../model/recipes/recipe.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 import type { FieldValidationResult } from '../../../shared/field-error.ts'
 import type { RawFormValues } from '../../../shared/form-schema.ts'

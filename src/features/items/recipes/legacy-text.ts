@@ -1,7 +1,6 @@
 // The pages of release 1.2 hold a recipe as text in the add field. This module writes and scales that text for them.
 
 import { type Language, toParserLanguage } from '../../../i18n/languages.ts'
-import { hasAnyPrice } from '../../../lists/prices/price.ts'
 import { restatesAmount } from '../../../lists/quick-entry/bracketed-measures.ts'
 import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
 import { formatItemAsQuickEntry, formatListAsText } from '../../../lists/quick-entry/format.ts'
@@ -12,8 +11,9 @@ import { INLINE_BREAK, LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../
 import { readLine } from '../../../lists/quick-entry/text-reader.ts'
 import { isInRecipe } from '../../../lists/quick-entry/text-recipes.ts'
 import { findSectionHeading, readIngredients } from '../../../lists/recipes/ingredients.ts'
-import type { Recipe } from '../../../lists/recipes/recipe.ts'
 import { formatAmount, scaleAmount, scaleFruitCount, scaleMeasures } from '../../../lists/recipes/scaling.ts'
+import { hasAnyPrice } from '../../../model/prices/price.ts'
+import type { Recipe } from '../../../model/recipes/recipe.ts'
 import { stripInvisible } from '../../../shared/text.ts'
 
 /** The text is parsed again, so these are the parser's words and no translations. */

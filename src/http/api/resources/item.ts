@@ -1,11 +1,12 @@
 import type { FastifyRequest } from 'fastify'
 import Type, { type Static, type TOptional } from 'typebox'
 import type { ListId } from '../../../lists/access.ts'
-import { AISLES } from '../../../lists/aisles/aisle.ts'
 import { withGuessedAisle } from '../../../lists/aisles/assign.ts'
-import { getAisleId, OWN_AISLE_ID_PATTERN, withAisleId } from '../../../lists/aisles/item-aisle.ts'
-import { MAX_QUANTITY } from '../../../lists/amounts/quantity.ts'
 import { type ItemRef, isItemId, parseNumericId } from '../../../lists/ids.ts'
+import type { ChangeApplied, Item, ItemEdits, ItemService, NewItem } from '../../../lists/items/service.ts'
+import { AISLES } from '../../../model/aisles/aisle.ts'
+import { getAisleId, OWN_AISLE_ID_PATTERN, withAisleId } from '../../../model/aisles/item-aisle.ts'
+import { MAX_QUANTITY } from '../../../model/amounts/quantity.ts'
 import {
   buildRecordFromItemFields,
   type EditableItem,
@@ -17,10 +18,9 @@ import {
   type ShelfPriceField,
   type SubmittedItemFields,
   V1_ITEM_FIELD_KEYS
-} from '../../../lists/items/fields.ts'
-import { itemFieldsForm } from '../../../lists/items/schema.ts'
-import type { ChangeApplied, Item, ItemEdits, ItemService, NewItem } from '../../../lists/items/service.ts'
-import { centsToJson, computeRowTotal } from '../../../lists/prices/price.ts'
+} from '../../../model/items/fields.ts'
+import { itemFieldsForm } from '../../../model/items/schema.ts'
+import { centsToJson, computeRowTotal } from '../../../model/prices/price.ts'
 import { logSecurityEvent } from '../../logging/security-log.ts'
 import { ApiProblem, createInvalidFieldsProblem } from '../problem.ts'
 import { picturesFieldSchema, toPictureJsonArray } from './picture.ts'

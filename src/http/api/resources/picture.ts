@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox'
 import type { ListId } from '../../../lists/access.ts'
-import { MAX_PICTURES_PER_ITEM } from '../../../lists/limits.ts'
-import { parsePictureHashes } from '../../../lists/pictures/hashes.ts'
+import { parsePictureHashes } from '../../../model/items/picture-hashes.ts'
+import { MAX_PICTURES_PER_ITEM } from '../../../model/limits.ts'
 import { API_PREFIX } from '../plugin.ts'
 import { createSchemaRef } from '../response-schemas.ts'
 

@@ -1,6 +1,6 @@
+import { MAX_UNIT_LENGTH, parseUnitField, QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
+import { hasAnyPrice } from '../../../model/prices/price.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
-import { MAX_UNIT_LENGTH, parseUnitField, QUANTITY_SCALE } from '../../amounts/quantity.ts'
-import { hasAnyPrice } from '../../prices/price.ts'
 import { parseAmountOnlyText, parseMeasureOnlyText } from '../../quick-entry/amount.ts'
 import { type ParsedQuickEntryItem, parseItemLine } from '../../quick-entry/line.ts'
 import type { LineParseOptions } from '../../quick-entry/line-options.ts'

@@ -1,5 +1,5 @@
 import type { MessageKey } from '../../../i18n/index.ts'
-import { MAX_IMPORT_BYTES } from '../../limits.ts'
+import { MAX_IMPORT_BYTES } from '../../../model/limits.ts'
 import type { DecodedFile, ParseFailure } from '../types.ts'
 import { rejectFile } from './collector.ts'
 import { checkImportSize } from './own-exports.ts'

@@ -1,5 +1,5 @@
-import { QUANTITY_SCALE } from '../../amounts/quantity.ts'
-import { centsToDecimal, getDefaultPricePer } from '../../prices/price.ts'
+import { QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
+import { centsToDecimal, getDefaultPricePer } from '../../../model/prices/price.ts'
 import { joinItemNotes } from '../../quick-entry/text-reader.ts'
 import { type ImportCollector, MAX_FILE_LISTS } from './collector.ts'
 import { filterJsonObjects, isJsonObject, type JsonObject, jsonValueToText } from './json-members.ts'

@@ -1,6 +1,6 @@
+import { MAX_IMPORT_LINES } from '../../../model/limits.ts'
+import { FALLBACK_CURRENCY, resolveCurrency } from '../../../model/prices/currency.ts'
 import { hasVisibleCharacters } from '../../../shared/text.ts'
-import { MAX_IMPORT_LINES } from '../../limits.ts'
-import { FALLBACK_CURRENCY, resolveCurrency } from '../../prices/currency.ts'
 import { createKnownPlaces, namesAisle } from '../../quick-entry/headings.ts'
 import { toFileLayout } from '../file-layout.ts'
 import type { FileLayout, ImportParseOptions, ListData } from '../types.ts'

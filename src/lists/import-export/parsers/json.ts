@@ -1,4 +1,4 @@
-import { MAX_IMPORT_BYTES } from '../../limits.ts'
+import { MAX_IMPORT_BYTES } from '../../../model/limits.ts'
 import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
 import { createImportCollector, rejectFile } from './collector.ts'
 import { convertKnownFormat, isProductCatalogue } from './json-known-formats.ts'

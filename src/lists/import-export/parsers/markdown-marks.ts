@@ -1,6 +1,6 @@
 import { type Language, PARSER_LANGUAGES, toParserLanguage } from '../../../i18n/languages.ts'
-import { formatQuantity } from '../../amounts/quantity.ts'
-import { isCurrencyCode } from '../../prices/locale-currency.ts'
+import { formatQuantity } from '../../../model/amounts/quantity.ts'
+import { isCurrencyCode } from '../../../model/prices/locale-currency.ts'
 import type { ItemMarks } from '../../quick-entry/export-marks.ts'
 import { EXPORT_WORDS, formatExportedAisle } from '../../quick-entry/export-words.ts'
 import type { ListData } from '../types.ts'

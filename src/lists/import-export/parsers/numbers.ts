@@ -1,4 +1,4 @@
-import { hasAmbiguousDecimalSeparator, isValidQuantity, QUANTITY_SCALE } from '../../amounts/quantity.ts'
+import { hasAmbiguousDecimalSeparator, isValidQuantity, QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
 import type { DecimalSeparator, ImportParseOptions } from '../types.ts'
 
 /** Parses numbers in the notations that spreadsheets use in different locales. */

@@ -4,7 +4,7 @@ import {
   MAX_ITEMS_PER_LIST,
   MAX_JOINED_LISTS,
   MAX_OWNED_LISTS
-} from '../../limits.ts'
+} from '../../../model/limits.ts'
 import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
 import { rejectFile, TOO_MANY_ITEMS_FAILURE } from './collector.ts'
 import { parseJsonImport } from './json.ts'

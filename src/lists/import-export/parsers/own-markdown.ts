@@ -1,5 +1,5 @@
 import { isParserLanguage } from '../../../i18n/languages.ts'
-import { findImpliedAisle } from '../../aisles/guess.ts'
+import { findImpliedAisle } from '../../../model/aisles/guess.ts'
 import { hasExportMarks, splitOffItemMarks, unescapeMarkdownHeading } from '../../quick-entry/export-marks.ts'
 import { createKnownShopCheck, parseHeadingMarks } from '../../quick-entry/headings.ts'
 import { parseItemLine } from '../../quick-entry/line.ts'

@@ -1,7 +1,7 @@
 /** Parses a table's cell or a JSON value that holds only a price. */
 
-import { resolveCurrency } from '../../prices/currency.ts'
-import { parsePriceNumber } from '../../prices/price.ts'
+import { resolveCurrency } from '../../../model/prices/currency.ts'
+import { parsePriceNumber } from '../../../model/prices/price.ts'
 import { findCurrency, findMoney } from '../../quick-entry/money.ts'
 import { parsePriceBasis, type WrittenBasis } from '../../quick-entry/price-basis.ts'
 import type { WrittenPrice } from '../../quick-entry/prices.ts'

@@ -1,7 +1,7 @@
+import { MAX_IMPORT_BYTES, MAX_IMPORTED_EXPORT_BYTES } from '../../../model/limits.ts'
 import { AppError } from '../../../shared/errors.ts'
 import { createOnePerKeyQueue } from '../../../shared/fair-queue.ts'
 import { runInWorkerProcess, type WorkerLimits } from '../../../shared/worker-process.ts'
-import { MAX_IMPORT_BYTES, MAX_IMPORTED_EXPORT_BYTES } from '../../limits.ts'
 import { rejectFile } from './collector.ts'
 import { ZIP_SIGNATURE } from './decode.ts'
 import { checkImportSize } from './own-exports.ts'

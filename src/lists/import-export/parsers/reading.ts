@@ -1,4 +1,4 @@
-import { MAX_IMPORT_BYTES } from '../../limits.ts'
+import { MAX_IMPORT_BYTES } from '../../../model/limits.ts'
 import type { DecodedFile, ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
 import { decodeImportFileToText } from './decode.ts'
 import { parseImportText } from './parse.ts'

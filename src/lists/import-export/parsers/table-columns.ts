@@ -1,6 +1,6 @@
+import { findAisleByHeading } from '../../../model/aisles/headings.ts'
+import { POST_V1_ITEM_FIELD_KEYS } from '../../../model/items/fields.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { findAisleByHeading } from '../../aisles/headings.ts'
-import { POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { looksLikePrice, parseAmountOnlyText } from '../../quick-entry/amount.ts'
 import { classifyPlace, type KnownPlaces } from '../../quick-entry/headings.ts'
 import { isCapitalised } from '../../quick-entry/line-roles.ts'

@@ -1,6 +1,6 @@
+import { findAisleByHeading } from '../../../model/aisles/headings.ts'
+import { V1_ITEM_FIELD_KEYS } from '../../../model/items/fields.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { findAisleByHeading } from '../../aisles/headings.ts'
-import { V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import {
   classifyPlace,
   isListTitle,

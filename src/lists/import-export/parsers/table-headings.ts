@@ -1,7 +1,7 @@
 import { PARSER_LANGUAGES } from '../../../i18n/languages.ts'
-import type { Aisle } from '../../aisles/aisle.ts'
-import { guessAisle } from '../../aisles/guess.ts'
-import { findAisleByHeading } from '../../aisles/headings.ts'
+import type { Aisle } from '../../../model/aisles/aisle.ts'
+import { guessAisle } from '../../../model/aisles/guess.ts'
+import { findAisleByHeading } from '../../../model/aisles/headings.ts'
 import {
   classifyHeading,
   createKnownPlaces,

@@ -1,7 +1,8 @@
 /** Converts a table's rows into items. */
 
+import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../../model/items/fields.ts'
+import { joinShopNames } from '../../../model/shops/shop-names.ts'
 import type { FieldError } from '../../../shared/field-error.ts'
-import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { areLinesNumbered } from '../../quick-entry/bullets-and-checkboxes.ts'
 import { AISLES_BY_NAME } from '../../quick-entry/export-marks.ts'
 import type { KnownPlaces } from '../../quick-entry/headings.ts'
@@ -9,7 +10,6 @@ import { stripMarkersAndNumbering, validateItemNameAndShop } from '../../quick-e
 import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from '../../quick-entry/price-doubts.ts'
 import type { LineRemark } from '../../quick-entry/remarks.ts'
 import { joinItemNotes } from '../../quick-entry/text-reader.ts'
-import { joinShopNames } from '../../shops/shop-names.ts'
 import type { ImportParseOptions } from '../types.ts'
 import { parseItemCells, splitQuantityCell } from './amount-cells.ts'
 import { createBoughtColumnParser, parseBoughtCell } from './bought-column.ts'

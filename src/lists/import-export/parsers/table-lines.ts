@@ -3,9 +3,9 @@
  * name is a plain line, and any other row comes with its item.
  */
 
+import { MAX_ITEMS_PER_LIST } from '../../../model/limits.ts'
 import { createFieldErrorResult, type FieldError } from '../../../shared/field-error.ts'
 import { stripInvisible } from '../../../shared/text.ts'
-import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
 import { MAX_QUICK_ENTRY_LINES } from '../../quick-entry/entries.ts'
 import {
   classifyHeading,

@@ -1,6 +1,6 @@
+import { findStandardUnit } from '../../../model/amounts/quantity.ts'
+import { POST_V1_ITEM_FIELD_KEYS } from '../../../model/items/fields.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { findStandardUnit } from '../../amounts/quantity.ts'
-import { POST_V1_ITEM_FIELD_KEYS } from '../../items/fields.ts'
 import { CURRENCIES_BY_NAME } from '../../quick-entry/money.ts'
 import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
 import { COLUMN_TITLES } from '../column-titles.ts'

@@ -1,4 +1,4 @@
-import type { ItemFieldKey } from '../../items/fields.ts'
+import type { ItemFieldKey } from '../../../model/items/fields.ts'
 import type { ColumnRole } from '../types.ts'
 
 /** The meaning of a column in an imported table. The cells of `other` go into the note, with the column's title. */

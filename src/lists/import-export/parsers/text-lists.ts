@@ -1,7 +1,7 @@
 /** Collects the lists of an imported text or table. */
 
+import { MAX_ITEMS_PER_LIST } from '../../../model/limits.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
-import { MAX_ITEMS_PER_LIST } from '../../limits.ts'
 import { parseLineMarks } from '../../quick-entry/export-marks.ts'
 import { findNewShopDoubts } from '../../quick-entry/heading-tracker.ts'
 import { isNameHeader } from '../../quick-entry/headings.ts'

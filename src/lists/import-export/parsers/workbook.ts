@@ -1,4 +1,5 @@
 import Papa from 'papaparse'
+import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, MAX_IMPORT_MB, MAX_ITEMS_PER_LIST } from '../../../model/limits.ts'
 import { openXmlArchive } from '../../../shared/xlsx/archive.ts'
 import {
   type NumberFormat,
@@ -8,7 +9,6 @@ import {
   type XlsxWorkbook
 } from '../../../shared/xlsx/reader.ts'
 import { selectVisibleCells } from '../../../shared/xlsx/visible-cells.ts'
-import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES, MAX_IMPORT_MB, MAX_ITEMS_PER_LIST } from '../../limits.ts'
 import type { DecodedFile, ParseFailure, SheetNote } from '../types.ts'
 import { rejectFile, TOO_MANY_ITEMS_FAILURE, toExcerpt } from './collector.ts'
 import { NOTHING_VISIBLE_FAILURE } from './sheet-notes.ts'

@@ -8,8 +8,8 @@ import {
   isShelfPriceField,
   POST_V1_ITEM_FIELD_KEYS,
   V1_ITEM_FIELD_KEYS
-} from '../../items/fields.ts'
-import { hasAnyPrice } from '../../prices/price.ts'
+} from '../../../model/items/fields.ts'
+import { hasAnyPrice } from '../../../model/prices/price.ts'
 import { formatExportedAisle } from '../../quick-entry/export-words.ts'
 import { COLUMN_TITLES, type CsvColumn } from '../column-titles.ts'
 import type { ImportExportItem, ListData } from '../types.ts'

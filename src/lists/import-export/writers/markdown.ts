@@ -1,8 +1,8 @@
 import { isParserLanguage, type Language } from '../../../i18n/languages.ts'
-import { findImpliedAisle, guessAisle } from '../../aisles/guess.ts'
-import { getBuiltInAisle } from '../../aisles/item-aisle.ts'
-import { FALLBACK_CURRENCY } from '../../prices/currency.ts'
-import { hasAnyPrice } from '../../prices/price.ts'
+import { findImpliedAisle, guessAisle } from '../../../model/aisles/guess.ts'
+import { getBuiltInAisle } from '../../../model/aisles/item-aisle.ts'
+import { FALLBACK_CURRENCY } from '../../../model/prices/currency.ts'
+import { hasAnyPrice } from '../../../model/prices/price.ts'
 import { formatItemAsBulletLine } from '../../quick-entry/format.ts'
 import {
   escapeMarkdownHeading,

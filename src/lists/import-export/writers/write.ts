@@ -1,6 +1,6 @@
 import type { Language } from '../../../i18n/index.ts'
-import { getAisleId, getBuiltInAisle, isOwnAisle } from '../../aisles/item-aisle.ts'
-import { itemFieldsToApiJson, withItemFieldDefaults } from '../../items/fields.ts'
+import { getAisleId, getBuiltInAisle, isOwnAisle } from '../../../model/aisles/item-aisle.ts'
+import { itemFieldsToApiJson, withItemFieldDefaults } from '../../../model/items/fields.ts'
 import type { ImportExportItem, ListData } from '../types.ts'
 import { iterateCsvChunks } from './csv.ts'
 import { iterateMarkdownChunks } from './markdown.ts'

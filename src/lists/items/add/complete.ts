@@ -1,13 +1,13 @@
 // Completes requested items with defaults, known names and usual shops.
 
+import { toProductKey } from '../../../model/aisles/product-key.ts'
+import { withItemFieldDefaults } from '../../../model/items/fields.ts'
+import { normalizePrice } from '../../../model/prices/conversion.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { toProductKey } from '../../aisles/product-key.ts'
 import type { ItemContent } from '../../changes/diff.ts'
-import { normalizePrice } from '../../prices/conversion.ts'
 import { findKnownNameWithNumber, findParsesWithNumberInName } from '../../quick-entry/numbered-names.ts'
 import { listNamesWithSize } from '../../quick-entry/recipe-sizes.ts'
-import { withItemFieldDefaults } from '../fields.ts'
 import type { Addition, ListState, NewItem } from './types.ts'
 
 type KnownItems = Pick<ListState, 'listed' | 'replaced'>

@@ -4,17 +4,17 @@
 //  3. its text has the recorded digest, although another release or other known shops parse it differently, or
 //  4. no text digest was recorded, and the recorded items consist of the text's words.
 
+import { QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
+import type { SubmittedItemFields } from '../../../model/items/fields.ts'
 import { computeSha256Digest } from '../../../shared/crypto.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import type { Db, DbSession } from '../../../store/db-session.ts'
 import { isFirstListId, type ListAccess } from '../../access.ts'
-import { QUANTITY_SCALE } from '../../amounts/quantity.ts'
 import { type ChangeDraft, type ChangeRequest, createChangeRequest } from '../../changes/change-log.ts'
 import type { LockedList } from '../../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type RecordedChange, toChangeResult } from '../../changes/results.ts'
 import { computeLegacyAddDigest, toAddItemsDigestInput } from '../../frozen-formats.ts'
 import type { ListStore } from '../../store.ts'
-import type { SubmittedItemFields } from '../fields.ts'
 import { type AddItemsResult, listRowChanges, toAddItemsResult, toItemOutcomes } from './result.ts'
 import type { Addition, AdditionReport } from './types.ts'
 

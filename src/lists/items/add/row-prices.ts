@@ -1,20 +1,20 @@
 // The part of an addition's plan that completes each row's price from what the list knows.
 
-import { groupBy } from '../../../shared/group-by.ts'
-import { toProductKey } from '../../aisles/product-key.ts'
-import { areUnitsRelated } from '../../amounts/units.ts'
-import type { ItemContent } from '../../changes/diff.ts'
-import { mergePrices } from '../../merging/field-rules.ts'
-import { type PriceInUnit, toPriceInUnit } from '../../prices/conversion.ts'
+import { toProductKey } from '../../../model/aisles/product-key.ts'
+import { areUnitsRelated } from '../../../model/amounts/units.ts'
+import { mergePrices } from '../../../model/merging/field-rules.ts'
+import { type PriceInUnit, toPriceInUnit } from '../../../model/prices/conversion.ts'
 import {
   applyLastPrice,
   createLastPriceFinder,
   type LastPrice,
   listItemPrices,
   listPriceSources
-} from '../../prices/last-prices.ts'
-import { applyPackPrice, hasCount, mayBeSamePack, type PriceBasisFinder } from '../../prices/pack-price.ts'
-import { hasAnyPrice } from '../../prices/price.ts'
+} from '../../../model/prices/last-prices.ts'
+import { applyPackPrice, hasCount, mayBeSamePack, type PriceBasisFinder } from '../../../model/prices/pack-price.ts'
+import { hasAnyPrice } from '../../../model/prices/price.ts'
+import { groupBy } from '../../../shared/group-by.ts'
+import type { ItemContent } from '../../changes/diff.ts'
 import type { MergedRow } from '../merge.ts'
 import { toContent } from './complete.ts'
 import { type Addition, keepsOneRow, type ListState, type NewItem } from './types.ts'

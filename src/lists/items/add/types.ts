@@ -1,14 +1,14 @@
 import type { Language } from '../../../i18n/index.ts'
+import type { AisleNames } from '../../../model/aisles/item-aisle.ts'
+import type { SubmittedItemFields } from '../../../model/items/fields.ts'
+import type { MergeLine } from '../../../model/merging/targets.ts'
+import type { PriceBasis } from '../../../model/prices/basis.ts'
+import type { LastPrice } from '../../../model/prices/last-prices.ts'
+import type { RecipeUse } from '../../../model/recipes/recipe.ts'
 import type { AisleCorrections } from '../../aisles/corrections.ts'
-import type { AisleNames } from '../../aisles/item-aisle.ts'
 import type { ItemContent } from '../../changes/diff.ts'
 import type { Item } from '../../changes/list-writer.ts'
-import type { MergeLine } from '../../merging/targets.ts'
-import type { PriceBasis } from '../../prices/basis.ts'
-import type { LastPrice } from '../../prices/last-prices.ts'
-import type { RecipeUse } from '../../recipes/recipe.ts'
 import type { RememberedName } from '../../suggestions/remembered-names.ts'
-import type { SubmittedItemFields } from '../fields.ts'
 
 /** An item to add, as the client sent it. With a `price` of null, it does not get its last price. */
 export type NewItem = SubmittedItemFields &

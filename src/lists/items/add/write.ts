@@ -1,7 +1,7 @@
 // The last step of an addition: writes its plan to the locked list.
 
+import { areUnitsRelated } from '../../../model/amounts/units.ts'
 import type { Db } from '../../../store/db.ts'
-import { areUnitsRelated } from '../../amounts/units.ts'
 import type { ChangeDraft } from '../../changes/change-log.ts'
 import { type AlreadyListedItem, diffItemContent, type ItemChange } from '../../changes/diff.ts'
 import { type LockedList, listWriter } from '../../changes/list-writer.ts'

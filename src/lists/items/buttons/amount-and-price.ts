@@ -1,15 +1,15 @@
 // The buttons that set an item's amount, or what its price buys.
 
+import { toUnitComparisonKey } from '../../../model/amounts/quantity.ts'
+import type { Amount } from '../../../model/amounts/units.ts'
+import { type PriceBasis, toPricePer } from '../../../model/prices/basis.ts'
 import type { Db, DbSession } from '../../../store/db-session.ts'
 import type { ListAccess } from '../../access.ts'
-import { toUnitComparisonKey } from '../../amounts/quantity.ts'
-import type { Amount } from '../../amounts/units.ts'
 import { createChangeRequest } from '../../changes/change-log.ts'
 import { diffItemContent, type ItemChange } from '../../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeOutcome, type ChangeRejected, toChangeResult } from '../../changes/results.ts'
 import type { HistoryChange } from '../../history/queries.ts'
-import { type PriceBasis, toPricePer } from '../../prices/basis.ts'
 import type { ListStore } from '../../store.ts'
 import { createItemChangeRunner, createSingleItemOperations, type ItemNotFound, rememberPriceBasis } from '../edit.ts'
 import {

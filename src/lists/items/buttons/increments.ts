@@ -1,12 +1,12 @@
 // The buttons that add to listed items: one more, adding up, and keeping the rest of a ticked item. They name each item
 // by the name and shop that it had when they were offered.
 
+import { areUnitsRelated } from '../../../model/amounts/units.ts'
+import { createRestMark } from '../../../model/recipes/marks.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import type { Db } from '../../../store/db.ts'
-import { areUnitsRelated } from '../../amounts/units.ts'
 import { type Item, type LockedList, listWriter } from '../../changes/list-writer.ts'
 import type { HistoryChange } from '../../history/queries.ts'
-import { createRestMark } from '../../recipes/marks.ts'
 import type { NewItem } from '../add/types.ts'
 import { readNamesakes } from '../namesakes.ts'
 import {

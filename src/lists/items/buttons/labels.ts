@@ -1,5 +1,6 @@
 // A label is an unknown heading of typed text, which became a line in the notes of the items below it.
 
+import { joinShopNames } from '../../../model/shops/shop-names.ts'
 import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import type { DbSession } from '../../../store/db-session.ts'
 import { Rollback } from '../../../store/errors.ts'
@@ -13,7 +14,6 @@ import {
   type NothingToDoResult,
   toChangeResult
 } from '../../changes/results.ts'
-import { joinShopNames } from '../../shops/shop-names.ts'
 import type { ListStore } from '../../store.ts'
 import { type ButtonPress, type OutdatedButton, outdatedError, readEarlierValues, toOfferedItem } from './offer.ts'
 

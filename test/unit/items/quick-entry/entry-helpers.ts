@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../../src/lists/amounts/quantity.ts'
 import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
 import type { ParsedLine } from '../../../../src/lists/quick-entry/line.ts'
+import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../../src/model/amounts/quantity.ts'
 
 /** Parses quick-entry text, and fails the test if it is rejected. */
 export const parseQuickEntryOrFail = (text: string, shops: string[] = []): ParsedLine[] => {

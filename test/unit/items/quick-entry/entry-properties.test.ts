@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
+import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
+import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
+import { formatItemAsQuickEntry, formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
+import { containsPrice } from '../../../../src/lists/quick-entry/prices.ts'
 import {
   formatQuantityWithUnit,
   formatRoundTripQuantity,
@@ -8,12 +12,8 @@ import {
   MAX_QUANTITY,
   MAX_UNIT_LENGTH,
   QUANTITY_SCALE
-} from '../../../../src/lists/amounts/quantity.ts'
-import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
-import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
-import { formatItemAsQuickEntry, formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
-import { containsPrice } from '../../../../src/lists/quick-entry/prices.ts'
-import { joinShopNames } from '../../../../src/lists/shops/shop-names.ts'
+} from '../../../../src/model/amounts/quantity.ts'
+import { joinShopNames } from '../../../../src/model/shops/shop-names.ts'
 import {
   countCodePoints,
   hasVisibleCharacters,

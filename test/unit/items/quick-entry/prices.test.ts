@@ -1,19 +1,19 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
-import { inflectUnit, MAX_QUANTITY, QUANTITY_SCALE } from '../../../../src/lists/amounts/quantity.ts'
 import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
-import { canApplyShelfPrice } from '../../../../src/lists/prices/conversion.ts'
-import { resolveCurrency } from '../../../../src/lists/prices/currency.ts'
+import type { QuickEntryParseOptions } from '../../../../src/lists/quick-entry/entries.ts'
+import { formatItemAsBulletLine, formatItemAsQuickEntry } from '../../../../src/lists/quick-entry/format.ts'
+import { inflectUnit, MAX_QUANTITY, QUANTITY_SCALE } from '../../../../src/model/amounts/quantity.ts'
+import { canApplyShelfPrice } from '../../../../src/model/prices/conversion.ts'
+import { resolveCurrency } from '../../../../src/model/prices/currency.ts'
 import {
   CENTS_PER_UNIT,
   computeRowTotal,
   getPricePer,
   MAX_PRICE,
   SHELF_UNITS
-} from '../../../../src/lists/prices/price.ts'
-import type { QuickEntryParseOptions } from '../../../../src/lists/quick-entry/entries.ts'
-import { formatItemAsBulletLine, formatItemAsQuickEntry } from '../../../../src/lists/quick-entry/format.ts'
+} from '../../../../src/model/prices/price.ts'
 import { fc } from '../../../helper/fast-check.ts'
 import { reduceCaseCountInQuickRun } from '../../../helper/quick-run.ts'
 import { formatParsedLineForTest, getQuickEntryErrorsOrFail, parseQuickEntryOrFail } from './entry-helpers.ts'

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
+import { formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
 import {
   MAX_UNIT_LENGTH,
   parseQuantityField,
   parseUnitField,
   toUnitComparisonKey,
   UNIT_FORMS
-} from '../../../../src/lists/amounts/quantity.ts'
-import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
-import { formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
+} from '../../../../src/model/amounts/quantity.ts'
 import {
   assertEachQuickEntryParsesTo,
   assertQuickEntryParsesTo,

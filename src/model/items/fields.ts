@@ -164,7 +164,7 @@ export const ITEM_FIELDS = {
     shortLabel: 'file.column.note'
   },
   aisle: {
-    // Stands for "not chosen". The item then gets the list's correction or a guess: see ../aisles/assign.ts.
+    // Stands for "not chosen". The item then gets the list's correction or a guess: see ../../lists/aisles/assign.ts.
     default: '',
     form: optionalTextField({ field: 'aisle', label: 'label.aisle' }),
     parse: (raw: unknown = ''): FieldValidationResult<string> =>
