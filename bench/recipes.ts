@@ -5,9 +5,9 @@
 
 import { readFileSync } from 'node:fs'
 import { PARSER_LANGUAGES } from '../src/i18n/languages.ts'
-import { parseQuickEntryText } from '../src/lists/quick-entry/entries.ts'
-import type { ParsedLine } from '../src/lists/quick-entry/line.ts'
 import { QUANTITY_SCALE, toUnitComparisonKey } from '../src/model/amounts/quantity.ts'
+import { parseQuickEntryText } from '../src/text/entries.ts'
+import type { ParsedLine } from '../src/text/items/line.ts'
 import { recordBenchResult } from './results.ts'
 
 const MIN_RIGHT_PERCENT = 85

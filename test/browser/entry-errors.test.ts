@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../src/lists/quick-entry/text-lines.ts'
+import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../src/text/markup/text-lines.ts'
 import { eventually, setUpSuiteSite } from '../helper.ts'
 import { expectFocus, readDescription } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'

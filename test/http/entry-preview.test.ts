@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { describe, test } from 'node:test'
-import type { ChosenItem, PreviewResponse } from '../../src/lists/items/preview-format.ts'
+import type { ChosenItem, PreviewResponse } from '../../src/text/preview-format.ts'
 import { createSharedTestList, createTestList, setUpSuiteSite, type TestList } from '../helper.ts'
 
 async function postForm(list: TestList, path: string, fields: Record<string, string>) {

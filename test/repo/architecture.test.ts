@@ -65,6 +65,7 @@ const LAYERS = {
   store: /^src\/store\//,
   outbound: /^src\/outbound\//,
   files: /^src\/files\//,
+  text: /^src\/text\//,
   model: /^src\/model\//,
   shared: /^(src\/(config|i18n|shared)|locales)\//
 }
@@ -187,10 +188,10 @@ const isIsomorphic = (path: string) =>
     'src/i18n/languages.ts',
     'src/model/limits.ts',
     'src/model/recipes/adding.ts',
-    'src/lists/recipes/ingredients.ts',
+    'src/text/recipes/ingredients.ts',
     'src/model/recipes/marks.ts',
     'src/model/recipes/recipe.ts',
-    'src/lists/recipes/scaling.ts',
+    'src/text/recipes/scaling.ts',
     'src/model/aisles/aisle.ts',
     'src/model/aisles/item-aisle.ts',
     'src/model/layout/names.ts',

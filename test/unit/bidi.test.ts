@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { parseApiItemFields } from '../../src/http/api/resources/item.ts'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { parseQuickEntryText } from '../../src/lists/quick-entry/entries.ts'
 import { listNameForm } from '../../src/lists/schema.ts'
 import { parseUnitField } from '../../src/model/amounts/quantity.ts'
 import { parseItemForm } from '../../src/model/items/schema.ts'
 import { splitShopNames } from '../../src/model/shops/shop-names.ts'
 import { isolateBidi, stripInvisible } from '../../src/shared/text.ts'
+import { parseQuickEntryText } from '../../src/text/entries.ts'
 import { fc } from '../helper/fast-check.ts'
 
 const BIDI_CONTROLS = [...'\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069']

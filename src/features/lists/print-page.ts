@@ -5,7 +5,6 @@ import { getPriceFormat } from '../../http/response/price-format.ts'
 import { sendPage } from '../../http/response/respond.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
 import type { Item, ItemService } from '../../lists/items/service.ts'
-import { iterateListText } from '../../lists/quick-entry/format.ts'
 import { arrangeOpenItems } from '../../lists/shops/sections.ts'
 import { showsAisles, splitByAisle } from '../../model/aisles/groups.ts'
 import { formatAisle } from '../../model/aisles/labels.ts'
@@ -15,6 +14,7 @@ import { appendUnpricedCount, formatItemPriceLabel, type PriceFormat } from '../
 import { sumPrices } from '../../model/prices/sum.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { joinWithoutBlocking } from '../../shared/join-without-blocking.ts'
+import { iterateListText } from '../../text/exports/format.ts'
 
 /** Formats what the items will cost. Returns an empty string if none has a price. */
 function formatTotal(items: readonly Item[], format: PriceFormat): string {

@@ -16,8 +16,6 @@ import {
   type TypedRequest,
   toNewItem
 } from '../../lists/items/service.ts'
-import { MAX_QUICK_ENTRY_LINES, parseQuickEntryText } from '../../lists/quick-entry/entries.ts'
-import type { ParsedLine } from '../../lists/quick-entry/line.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
 import { toPurchaseId } from '../../lists/suggestions/purchases.ts'
 import { parseEpochMs } from '../../lists/suggestions/schema.ts'
@@ -25,6 +23,8 @@ import { MAX_SHOWN_REGULARS } from '../../lists/suggestions/tiles.ts'
 import { toProductKey } from '../../model/aisles/product-key.ts'
 import { badRequestError, nothingToUndoError } from '../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
+import { MAX_QUICK_ENTRY_LINES, parseQuickEntryText } from '../../text/entries.ts'
+import type { ParsedLine } from '../../text/items/line.ts'
 import { removeSuggestedNames, type SuggestionRemovalDeps } from './remove-names.ts'
 import { renderTileSheet, type TileSheetDeps } from './sheet-html.ts'
 import {

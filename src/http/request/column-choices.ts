@@ -1,7 +1,7 @@
 import type { ColumnSummary } from '../../lists/import-export/parsers/table-summary.ts'
 import { COLUMN_ROLES, type ColumnRole } from '../../lists/import-export/types.ts'
-import type { LineRemark } from '../../lists/quick-entry/remarks.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
+import type { LineRemark } from '../../text/remarks.ts'
 
 /**
  * The user's choices of what a table's columns hold. Each choice is a submit button with the value `column:ID:ROLE`, so

@@ -2,8 +2,8 @@ import type { Language } from '../../i18n/index.ts'
 import type { SubmittedItemFields } from '../../model/items/fields.ts'
 import type { AisleOrder } from '../../model/layout/layout.ts'
 import type { FieldError } from '../../shared/field-error.ts'
-import type { PlaceNames } from '../quick-entry/headings.ts'
-import type { LineRemark } from '../quick-entry/remarks.ts'
+import type { PlaceNames } from '../../text/outline/headings.ts'
+import type { LineRemark } from '../../text/remarks.ts'
 
 /** Format-independent types for importing and exporting lists. */
 

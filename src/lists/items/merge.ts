@@ -26,9 +26,9 @@ import {
 import { canApplyShelfPrice } from '../../model/prices/conversion.ts'
 import { mergeRecipeMarks } from '../../model/recipes/marks.ts'
 import { hasMoreCodePointsThan } from '../../shared/text.ts'
+import { guessPriceBasis } from '../../text/prices/packs.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { type Item, toItemContent } from '../changes/list-writer.ts'
-import { guessPriceBasis } from '../quick-entry/packs.ts'
 
 export type MergedRow = MergeRow<ItemContent, Item>
 export type ItemTarget = MergeTarget<ItemContent, Item>

@@ -17,7 +17,7 @@ import {
   textField
 } from '../../shared/form-schema.ts'
 import { hasControlCharacters, hasMoreCodePointsThan, hasVisibleCharacters, stripInvisible } from '../../shared/text.ts'
-import { LINE_BREAK } from '../quick-entry/text-lines.ts'
+import { LINE_BREAK } from '../../text/markup/text-lines.ts'
 
 export const isRecipeId = (value: unknown): value is string => typeof value === 'string' && /^[\da-f]{16}$/.test(value)
 

@@ -1,9 +1,9 @@
 // The shops that the parser recognises in a typed text.
 
 import type { DbSession } from '../../store/db-session.ts'
+import { POSSIBLE_SHOP_MENTION_REGEX } from '../../text/items/shops.ts'
 import type { ListAccess } from '../access.ts'
 import type { ItemService } from '../items/service.ts'
-import { POSSIBLE_SHOP_MENTION_REGEX } from '../quick-entry/shops.ts'
 import type { ShopService } from './service.ts'
 
 export interface KnownShopDeps {

@@ -20,10 +20,10 @@ import {
   stripInvisible,
   truncate
 } from '../../shared/text.ts'
+import { parseItemLine } from '../../text/items/line.ts'
+import type { KnownShopNameMap } from '../../text/items/line-options.ts'
+import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../text/markup/text-lines.ts'
 import type { NewItem } from '../items/add/types.ts'
-import { parseItemLine } from '../quick-entry/line.ts'
-import type { KnownShopNameMap } from '../quick-entry/line-options.ts'
-import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../quick-entry/text-lines.ts'
 
 export interface SummaryOptions {
   language: Language

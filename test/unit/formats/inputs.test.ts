@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
 import { decodeImportFileToText } from '../../../src/lists/import-export/parsers/decode.ts'
 import type { ImportExportItem } from '../../../src/lists/import-export/types.ts'
-import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
+import { parseQuickEntryText } from '../../../src/text/entries.ts'
 import { parseImportFileOrFail } from './parse-helpers.ts'
 
 // Each file in inputs/ stands for a kind of input that release 1.0 misread. `*.typed.txt` is typed, and the others are

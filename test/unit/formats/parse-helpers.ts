@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
 import type { ImportParseOptions, ParsedFile } from '../../../src/lists/import-export/types.ts'
-import type { LineRemark } from '../../../src/lists/quick-entry/remarks.ts'
+import type { LineRemark } from '../../../src/text/remarks.ts'
 
 export function parseImportFileOrFail(text: string, options?: ImportParseOptions): ParsedFile {
   const file = parseImportText(text, options)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
+import { parseQuickEntryText } from '../../../src/text/entries.ts'
 import { assertPastes, describeImport } from './describe-file.ts'
 
 test('a recipe gives only its ingredients, pasted or imported', () => {

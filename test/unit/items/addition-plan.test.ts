@@ -6,10 +6,10 @@ import { planAddition } from '../../../src/lists/items/add/plan.ts'
 import type { Addition, NewItem } from '../../../src/lists/items/add/types.ts'
 import { mergeRows } from '../../../src/lists/items/merge.ts'
 import { toNewItem } from '../../../src/lists/items/service.ts'
-import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
 import { type Amount, addAmounts, convertQuantity, hasStatedAmount } from '../../../src/model/amounts/units.ts'
 import { updatePriceAfterEdit } from '../../../src/model/prices/conversion.ts'
 import { computeRowTotal } from '../../../src/model/prices/price.ts'
+import { parseQuickEntryText } from '../../../src/text/entries.ts'
 import { fc } from '../../helper/fast-check.ts'
 
 const RUNS = { numRuns: 500 }

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
-import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
-import { formatListAsText, type ItemToFormatAsText } from '../../../src/lists/quick-entry/format.ts'
 import { inflectUnit, MAX_QUANTITY, parseUnitField, QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
 import { pickShopSpelling, toShopsComparisonKey } from '../../../src/model/shops/shop-names.ts'
 import { hasControlCharacters, hasVisibleCharacters, stripInvisible } from '../../../src/shared/text.ts'
+import { parseQuickEntryText } from '../../../src/text/entries.ts'
+import { formatListAsText, type ItemToFormatAsText } from '../../../src/text/exports/format.ts'
 import { fc } from '../../helper/fast-check.ts'
 import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'
 

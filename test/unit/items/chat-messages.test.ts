@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
+import { parseQuickEntryText } from '../../../src/text/entries.ts'
 
 function parse(text: string): { items: string[]; left: string[] } {
   const result = parseQuickEntryText(text)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
+import { parseQuickEntryText } from '../../../src/text/entries.ts'
 
 /** Parses the text and formats each entry as `2000 kg batatas`, with `x` before a ticked one. */
 const parse = (text: string): string[] => {

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ItemContent } from '../../../src/lists/changes/diff.ts'
 import { mergeAdditions } from '../../../src/lists/items/merge.ts'
-import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
-import { guessPriceBasis } from '../../../src/lists/quick-entry/packs.ts'
 import { formatQuantityWithUnit, inflectUnit, toUnitComparisonKey } from '../../../src/model/amounts/quantity.ts'
 import { withItemFieldDefaults } from '../../../src/model/items/fields.ts'
+import { parseQuickEntryText } from '../../../src/text/entries.ts'
+import { guessPriceBasis } from '../../../src/text/prices/packs.ts'
 
 const item = (name: string, overrides: Partial<ItemContent> = {}): ItemContent => ({
   uid: null,

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { parseQuickEntryText } from '../../../src/lists/quick-entry/entries.ts'
-import { readIngredients, toRecipe } from '../../../src/lists/recipes/ingredients.ts'
-import { listScalingDoubts, scaleIngredient } from '../../../src/lists/recipes/scaling.ts'
 import { formatItemQuantityLabel } from '../../../src/model/amounts/quantity.ts'
 import { createRecipeMark, listRecipeTitles, mergeRecipeMarks } from '../../../src/model/recipes/marks.ts'
+import { parseQuickEntryText } from '../../../src/text/entries.ts'
+import { readIngredients, toRecipe } from '../../../src/text/recipes/ingredients.ts'
+import { listScalingDoubts, scaleIngredient } from '../../../src/text/recipes/scaling.ts'
 
 /** Returns the title, servings and ingredients of each recipe in a text. */
 function findRecipes(text: string): string[] {

@@ -1,7 +1,5 @@
 // The part of the row editor with the price, the switch for what it buys, and the total.
 
-import { formatItemAsQuickEntry } from '../../../src/lists/quick-entry/format.ts'
-import { isFirstPriceForAll, parsePriceInput } from '../../../src/lists/quick-entry/price-input.ts'
 import type { Amount } from '../../../src/model/amounts/units.ts'
 import { hasBasisChoice, type PriceBasis } from '../../../src/model/prices/basis.ts'
 import { type PricedItem, updatePriceAfterEdit } from '../../../src/model/prices/conversion.ts'
@@ -18,6 +16,8 @@ import {
 } from '../../../src/model/prices/entered-price.ts'
 import { formatPriceInput, PRICE_CHOICE_FIELD } from '../../../src/model/prices/form-fields.ts'
 import { computeRowTotal, MAX_PRICE } from '../../../src/model/prices/price.ts'
+import { formatItemAsQuickEntry } from '../../../src/text/exports/format.ts'
+import { isFirstPriceForAll, parsePriceInput } from '../../../src/text/prices/input.ts'
 import { createElement, querySelectorOrThrow, setElementTextIfChanged } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
 import { fetchPriceBases } from '../entry/preview-request.ts'

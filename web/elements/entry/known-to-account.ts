@@ -1,4 +1,4 @@
-import type { PreviewResponse } from '../../../src/lists/items/preview-format.ts'
+import type { PreviewResponse } from '../../../src/text/preview-format.ts'
 
 /** What the server's responses have told this page. */
 export const knownToAccount = {

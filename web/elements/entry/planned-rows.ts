@@ -1,8 +1,5 @@
 // Predicts what the server does with entered items, by the rule that it uses itself (src/model/merging/).
 
-import type { PreviewResponse } from '../../../src/lists/items/preview-format.ts'
-import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
-import { guessPriceBasis } from '../../../src/lists/quick-entry/packs.ts'
 import { QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
 import { areUnitsRelated, hasStatedAmount } from '../../../src/model/amounts/units.ts'
 import type { MergeableItem } from '../../../src/model/merging/field-rules.ts'
@@ -12,6 +9,9 @@ import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
 import { NO_PRICE, NO_SHELF_PRICE, normalizePrice } from '../../../src/model/prices/conversion.ts'
 import type { PriceBasisFinder } from '../../../src/model/prices/pack-price.ts'
 import type { IngredientFields } from '../../../src/model/recipes/adding.ts'
+import type { ParsedLine } from '../../../src/text/items/line.ts'
+import type { PreviewResponse } from '../../../src/text/preview-format.ts'
+import { guessPriceBasis } from '../../../src/text/prices/packs.ts'
 import type { ExpectedResult } from '../../outbox/entry.ts'
 import { getPageLanguage, t } from '../../shared/texts.ts'
 import { readDisplayedItem } from '../list/item-rows.ts'

@@ -1,12 +1,12 @@
 // Applies the user's choices on doubtful headings and prices to a text's reading. The text itself stays, because its
 // layout decides how every line is read.
 
-import type { QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
-import { validateItemNameAndShop } from '../../../src/lists/quick-entry/line.ts'
-import { isPriceForEachDoubtful } from '../../../src/lists/quick-entry/price-doubts.ts'
-import type { LineRemark, OutlineLine } from '../../../src/lists/quick-entry/remarks.ts'
-import { joinItemNotes, type TextEntry } from '../../../src/lists/quick-entry/text-reader.ts'
 import type { PriceBasis } from '../../../src/model/prices/basis.ts'
+import type { QuickEntryParseResult } from '../../../src/text/entries.ts'
+import { validateItemNameAndShop } from '../../../src/text/items/line.ts'
+import { isPriceForEachDoubtful } from '../../../src/text/prices/doubts.ts'
+import { joinItemNotes, type TextEntry } from '../../../src/text/reader.ts'
+import type { LineRemark, OutlineLine } from '../../../src/text/remarks.ts'
 
 type Reading = QuickEntryParseResult & { ok: true }
 export type ChoiceOption = 'shop' | 'label' | 'aside' | PriceBasis

@@ -1,10 +1,10 @@
 // Completes the items of a preview with what the list and the account know about them.
 
-import type { PreviewResponse } from '../../../src/lists/items/preview-format.ts'
-import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
 import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
 import { describeSum, type IngredientFields } from '../../../src/model/recipes/adding.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
+import type { ParsedLine } from '../../../src/text/items/line.ts'
+import type { PreviewResponse } from '../../../src/text/preview-format.ts'
 import { getPageLanguage, t } from '../../shared/texts.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'
 import { type PlannedItem, planItems, readListedRows } from './planned-rows.ts'

@@ -1,11 +1,6 @@
 // The recipes of a preview: those in its text, and those that were opened from a link, a tile or a suggestion. The text
 // stays as it was written, and servings always apply to the original amounts.
 
-import type { QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
-import { stripMarkup } from '../../../src/lists/quick-entry/markup.ts'
-import { isInRecipe, type TextRecipe } from '../../../src/lists/quick-entry/text-recipes.ts'
-import { readAsIngredient, readIngredients, toRecipe } from '../../../src/lists/recipes/ingredients.ts'
-import { listScalingDoubts, scaleIngredient } from '../../../src/lists/recipes/scaling.ts'
 import { MAX_KEPT_RECIPE_BYTES } from '../../../src/model/limits.ts'
 import { toIngredientFields } from '../../../src/model/recipes/adding.ts'
 import {
@@ -15,6 +10,11 @@ import {
   type OpenedRecipe,
   type Recipe
 } from '../../../src/model/recipes/recipe.ts'
+import type { QuickEntryParseResult } from '../../../src/text/entries.ts'
+import { stripMarkup } from '../../../src/text/markup/markup.ts'
+import { readAsIngredient, readIngredients, toRecipe } from '../../../src/text/recipes/ingredients.ts'
+import { listScalingDoubts, scaleIngredient } from '../../../src/text/recipes/scaling.ts'
+import { isInRecipe, type TextRecipe } from '../../../src/text/recipes/splitting.ts'
 import { getPageLanguage } from '../../shared/texts.ts'
 import type { PreviewEntry } from './preview-items.ts'
 

@@ -1,11 +1,11 @@
 // What the preview sends to the server.
 
-import type { ChosenItem, PreviewResponse } from '../../../src/lists/items/preview-format.ts'
-import { formatListAsText } from '../../../src/lists/quick-entry/format.ts'
-import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
 import { getBuiltInAisle, isOwnAisle } from '../../../src/model/aisles/item-aisle.ts'
 import { hasStatedAmount } from '../../../src/model/amounts/units.ts'
 import type { PriceBasis } from '../../../src/model/prices/basis.ts'
+import { formatListAsText } from '../../../src/text/exports/format.ts'
+import type { ParsedLine } from '../../../src/text/items/line.ts'
+import type { ChosenItem, PreviewResponse } from '../../../src/text/preview-format.ts'
 import { fetchAccountJson } from '../../shared/account-request.ts'
 import { getPageLanguage } from '../../shared/texts.ts'
 import { getCurrencyOfLines } from './price-preview.ts'

@@ -1,9 +1,9 @@
 // Renders the lines of a preview.
 
-import type { QuickEntryLineError, QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
-import type { LineRemark, OutlineLine } from '../../../src/lists/quick-entry/remarks.ts'
 import { formatItemQuantityLabel } from '../../../src/model/amounts/quantity.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../src/model/prices/labels.ts'
+import type { QuickEntryLineError, QuickEntryParseResult } from '../../../src/text/entries.ts'
+import type { LineRemark, OutlineLine } from '../../../src/text/remarks.ts'
 import { createElement } from '../../shared/dom.ts'
 import { type MessageKey, t } from '../../shared/texts.ts'
 import { createPriceFormat } from '../list/price-rows.ts'

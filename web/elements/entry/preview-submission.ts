@@ -1,6 +1,6 @@
 // What Add sends for a preview that the user has changed, or that has a recipe.
 
-import { findNoteError, MAX_QUICK_ENTRY_LINES } from '../../../src/lists/quick-entry/entries.ts'
+import { findNoteError, MAX_QUICK_ENTRY_LINES } from '../../../src/text/entries.ts'
 import type { EnteredNameAndAmount } from '../../outbox/entry.ts'
 import { t } from '../../shared/texts.ts'
 import { toOptimisticRows } from './entry-reading.ts'

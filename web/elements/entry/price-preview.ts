@@ -1,10 +1,10 @@
 // The prices of the text in the quick-entry field, as the server will read them (src/lists/prices/list-currency.ts).
 
-import type { QuickEntryParseResult } from '../../../src/lists/quick-entry/entries.ts'
-import type { ParsedLine } from '../../../src/lists/quick-entry/line.ts'
 import { formatMoney, resolveCurrency } from '../../../src/model/prices/currency.ts'
 import { appendUnpricedCount, formatItemPriceLabel } from '../../../src/model/prices/labels.ts'
 import { sumPrices } from '../../../src/model/prices/sum.ts'
+import type { QuickEntryParseResult } from '../../../src/text/entries.ts'
+import type { ParsedLine } from '../../../src/text/items/line.ts'
 import { querySelectorOrThrow } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
 import { createPriceFormat, readExpectedCurrency } from '../list/price-rows.ts'

@@ -1,7 +1,7 @@
 // Knows which products are on the list, and which of them tiles have added. It outlasts the sheet.
 
-import { formatItemAsQuickEntry } from '../../../src/lists/quick-entry/format.ts'
 import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
+import { formatItemAsQuickEntry } from '../../../src/text/exports/format.ts'
 import {
   type AddedItemResult,
   createOutboxEntry,

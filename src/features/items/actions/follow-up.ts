@@ -1,7 +1,7 @@
 import { parseNumericIds } from '../../../lists/ids.ts'
 import { toNewItem } from '../../../lists/items/service.ts'
-import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
+import { parseQuickEntryText } from '../../../text/entries.ts'
 import { readButtonPress } from '../forms/button-press.ts'
 import { parseViewedShop } from '../forms/filter.ts'
 import { buildAdditionConfirmation } from '../presenters/add-response.ts'

@@ -1,11 +1,11 @@
 import type { NewItem } from '../../../lists/items/service.ts'
-import { MAX_QUICK_ENTRY_LINES } from '../../../lists/quick-entry/entries.ts'
 import { isValidQuantity } from '../../../model/amounts/quantity.ts'
 import { parseItemForm } from '../../../model/items/schema.ts'
 import { isPriceBasis } from '../../../model/prices/basis.ts'
 import { isCurrencyCode } from '../../../model/prices/locale-currency.ts'
 import { hasAnyPrice, MAX_PRICE, SHELF_UNITS } from '../../../model/prices/price.ts'
 import { badRequestError } from '../../../shared/errors.ts'
+import { MAX_QUICK_ENTRY_LINES } from '../../../text/entries.ts'
 
 const isInteger = (value: unknown): value is number => Number.isInteger(value)
 const isQuantity = (value: unknown): value is number => isInteger(value) && isValidQuantity(value)

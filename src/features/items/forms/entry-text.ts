@@ -3,16 +3,16 @@ import { getRequestCurrency, getRequestLanguage } from '../../../http/request/la
 import type { TranslateFunction } from '../../../i18n/index.ts'
 import { parsePastedText } from '../../../lists/import-export/parsers/pasted-text.ts'
 import { type ItemService, type NewItem, toNewItem } from '../../../lists/items/service.ts'
-import type { QuickEntryLineError, QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
-import { findMoney } from '../../../lists/quick-entry/money.ts'
-import { dropSettledPriceDoubts, isPriceForEachDoubtful } from '../../../lists/quick-entry/price-doubts.ts'
-import { mayBeTable } from '../../../lists/quick-entry/table-hint.ts'
-import { LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../lists/quick-entry/text-lines.ts'
-import { isInRecipe } from '../../../lists/quick-entry/text-recipes.ts'
 import { loadKnownShops, mayNameKnownShop } from '../../../lists/shops/known-shops.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
 import { toIngredientFields } from '../../../model/recipes/adding.ts'
 import type { FieldError } from '../../../shared/field-error.ts'
+import type { QuickEntryLineError, QuickEntryParseResult } from '../../../text/entries.ts'
+import { mayBeTable } from '../../../text/markup/table-hint.ts'
+import { LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../text/markup/text-lines.ts'
+import { dropSettledPriceDoubts, isPriceForEachDoubtful } from '../../../text/prices/doubts.ts'
+import { findMoney } from '../../../text/prices/money.ts'
+import { isInRecipe } from '../../../text/recipes/splitting.ts'
 
 export interface EntryTextDeps {
   itemService: ItemService

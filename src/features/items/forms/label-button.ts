@@ -3,7 +3,7 @@
 
 import { parseNumericIds } from '../../../lists/ids.ts'
 import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
-import { MAX_QUICK_ENTRY_LINES } from '../../../lists/quick-entry/entries.ts'
+import { MAX_QUICK_ENTRY_LINES } from '../../../text/entries.ts'
 
 export const LABEL_BUTTON_TARGET = { path: 'tornar-loja', field: 'titulos' }
 

@@ -2,8 +2,6 @@
 
 import type { Language } from '../../../i18n/index.ts'
 import type { NewItem } from '../../../lists/items/service.ts'
-import type { ParsedLine } from '../../../lists/quick-entry/line.ts'
-import { toPriceFields } from '../../../lists/quick-entry/price-fields.ts'
 import type { NamedAmount } from '../../../model/amounts/units.ts'
 import { buildRecordFromItemFields, toItemFormValue, withItemFieldDefaults } from '../../../model/items/fields.ts'
 import { parseItemForm } from '../../../model/items/schema.ts'
@@ -12,6 +10,8 @@ import { applyEnteredPrice, isPriceChoice } from '../../../model/prices/entered-
 import { PRICE_CHOICE_FIELD } from '../../../model/prices/form-fields.ts'
 import { hasAnyPrice } from '../../../model/prices/price.ts'
 import type { FormValidationResult, RawFormValues } from '../../../shared/form-schema.ts'
+import type { ParsedLine } from '../../../text/items/line.ts'
+import { toPriceFields } from '../../../text/prices/fields.ts'
 import { AUTOMATIC_PRICE_CHOICE, readPriceChoice, toPriceChoiceValues } from './price-choice.ts'
 import type { ItemFormValues } from './price-input.ts'
 

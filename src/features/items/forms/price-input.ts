@@ -2,12 +2,12 @@ import type { FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getRequestCurrency } from '../../../http/request/language.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
-import { parsePriceInput } from '../../../lists/quick-entry/price-input.ts'
 import { resolveShopChoices } from '../../../model/items/shop-fields.ts'
 import { resolveCurrency } from '../../../model/prices/currency.ts'
 import { formatPriceInput } from '../../../model/prices/form-fields.ts'
 import { parsePriceField, parsePriceNumber } from '../../../model/prices/price.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
+import { parsePriceInput } from '../../../text/prices/input.ts'
 
 export interface ItemFormValues {
   fields: RawFormValues

@@ -1,16 +1,16 @@
 import { isLayoutDoubt } from '../../../http/request/column-choices.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
 import { type AddedItem, type DuplicateItem, listRowChanges, type RowChange } from '../../../lists/items/service.ts'
-import type { QuickEntryParseResult } from '../../../lists/quick-entry/entries.ts'
-import { isRecipeFact } from '../../../lists/quick-entry/recipe-outline.ts'
-import type { LineRemark } from '../../../lists/quick-entry/remarks.ts'
-import { isInRecipe } from '../../../lists/quick-entry/text-recipes.ts'
 import { formatAmounts, listAmounts } from '../../../model/amounts/further-amounts.ts'
 import { formatQuantityWithUnit } from '../../../model/amounts/quantity.ts'
 import { areUnitsRelated, convertQuantity, hasStatedAmount } from '../../../model/amounts/units.ts'
 import { formatRecipeTitles } from '../../../model/recipes/marks.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { isolateBidi, truncate } from '../../../shared/text.ts'
+import type { QuickEntryParseResult } from '../../../text/entries.ts'
+import { isRecipeFact } from '../../../text/recipes/outline.ts'
+import { isInRecipe } from '../../../text/recipes/splitting.ts'
+import type { LineRemark } from '../../../text/remarks.ts'
 
 /**
  * The maximum number of items that a flash message names. Long names are also shortened, because the message has to fit

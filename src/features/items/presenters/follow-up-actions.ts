@@ -2,11 +2,11 @@ import type { FlashActionButton, FlashButtonLabel } from '../../../http/response
 import type { Language } from '../../../i18n/index.ts'
 import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
-import { formatListAsText, type ItemToFormatAsText } from '../../../lists/quick-entry/format.ts'
 import { formatItemQuantityLabel, formatQuantityWithUnit, isValidQuantity } from '../../../model/amounts/quantity.ts'
 import { appendRestatedAmount, readRestatedAmount } from '../../../model/amounts/restated-amount.ts'
 import { type Amount, addAmounts, areUnitsRelated } from '../../../model/amounts/units.ts'
 import type { ItemPrice } from '../../../model/prices/price.ts'
+import { formatListAsText, type ItemToFormatAsText } from '../../../text/exports/format.ts'
 import { formatLabelButtonValue, LABEL_BUTTON_TARGET } from '../forms/label-button.ts'
 import { isAmountlessIngredient } from './add-message.ts'
 

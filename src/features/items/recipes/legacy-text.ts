@@ -1,20 +1,20 @@
 // The pages of release 1.2 hold a recipe as text in the add field. This module writes and scales that text for them.
 
 import { type Language, toParserLanguage } from '../../../i18n/languages.ts'
-import { restatesAmount } from '../../../lists/quick-entry/bracketed-measures.ts'
-import { parseQuickEntryText } from '../../../lists/quick-entry/entries.ts'
-import { formatItemAsQuickEntry, formatListAsText } from '../../../lists/quick-entry/format.ts'
-import { classifyHeading } from '../../../lists/quick-entry/headings.ts'
-import { type ParsedQuickEntryItem, parseItemLine, stripMarkersAndNumbering } from '../../../lists/quick-entry/line.ts'
-import { stripMarkup } from '../../../lists/quick-entry/markup.ts'
-import { INLINE_BREAK, LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../lists/quick-entry/text-lines.ts'
-import { readLine } from '../../../lists/quick-entry/text-reader.ts'
-import { isInRecipe } from '../../../lists/quick-entry/text-recipes.ts'
-import { findSectionHeading, readIngredients } from '../../../lists/recipes/ingredients.ts'
-import { formatAmount, scaleAmount, scaleFruitCount, scaleMeasures } from '../../../lists/recipes/scaling.ts'
 import { hasAnyPrice } from '../../../model/prices/price.ts'
 import type { Recipe } from '../../../model/recipes/recipe.ts'
 import { stripInvisible } from '../../../shared/text.ts'
+import { parseQuickEntryText } from '../../../text/entries.ts'
+import { formatItemAsQuickEntry, formatListAsText } from '../../../text/exports/format.ts'
+import { type ParsedQuickEntryItem, parseItemLine, stripMarkersAndNumbering } from '../../../text/items/line.ts'
+import { stripMarkup } from '../../../text/markup/markup.ts'
+import { INLINE_BREAK, LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../text/markup/text-lines.ts'
+import { classifyHeading } from '../../../text/outline/headings.ts'
+import { readLine } from '../../../text/reader.ts'
+import { restatesAmount } from '../../../text/recipes/bracketed-measures.ts'
+import { findSectionHeading, readIngredients } from '../../../text/recipes/ingredients.ts'
+import { formatAmount, scaleAmount, scaleFruitCount, scaleMeasures } from '../../../text/recipes/scaling.ts'
+import { isInRecipe } from '../../../text/recipes/splitting.ts'
 
 /** The text is parsed again, so these are the parser's words and no translations. */
 const HEADINGS = {

@@ -2,8 +2,6 @@ import type { FastifyReply } from 'fastify'
 import type { Config } from '../../../config/config.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { createDisconnectSignal } from '../../../http/request/disconnect-signal.ts'
-import { stripBulletsAndCheckboxes } from '../../../lists/quick-entry/bullets-and-checkboxes.ts'
-import { findMoney } from '../../../lists/quick-entry/money.ts'
 import type { KeptRecipeService } from '../../../lists/recipes/service.ts'
 import { MAX_PREVIEWED_RECIPE_BYTES, MAX_RECIPE_LINK_LENGTH, MAX_SERVINGS } from '../../../model/limits.ts'
 import { measureIngredients, type OpenedRecipe } from '../../../model/recipes/recipe.ts'
@@ -11,6 +9,8 @@ import type { RecipeService } from '../../../recipes/service.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
 import { dropSharedTitle, findRecipeLink } from '../../../shared/share-target.ts'
 import { hasVisibleCharacters } from '../../../shared/text.ts'
+import { stripBulletsAndCheckboxes } from '../../../text/markup/bullets-and-checkboxes.ts'
+import { findMoney } from '../../../text/prices/money.ts'
 
 export interface RecipeLinkDeps {
   recipeService: RecipeService

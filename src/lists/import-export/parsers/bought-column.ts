@@ -1,6 +1,6 @@
 import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { stripBulletsAndCheckboxes } from '../../quick-entry/bullets-and-checkboxes.ts'
-import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
+import { stripBulletsAndCheckboxes } from '../../../text/markup/bullets-and-checkboxes.ts'
+import { FIELD_WORDS } from '../../../text/words/index.ts'
 
 /** Programs write `needs_action` and `notStarted`. */
 const toKey = (text: string): string => foldCaseAndAccents(text).replace(/[_ ]/g, '')

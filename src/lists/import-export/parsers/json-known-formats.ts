@@ -1,6 +1,6 @@
 import { QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
 import { centsToDecimal, getDefaultPricePer } from '../../../model/prices/price.ts'
-import { joinItemNotes } from '../../quick-entry/text-reader.ts'
+import { joinItemNotes } from '../../../text/reader.ts'
 import { type ImportCollector, MAX_FILE_LISTS } from './collector.ts'
 import { filterJsonObjects, isJsonObject, type JsonObject, jsonValueToText } from './json-members.ts'
 

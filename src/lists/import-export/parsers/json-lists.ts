@@ -1,7 +1,7 @@
 import { MAX_IMPORT_LINES } from '../../../model/limits.ts'
 import { FALLBACK_CURRENCY, resolveCurrency } from '../../../model/prices/currency.ts'
 import { hasVisibleCharacters } from '../../../shared/text.ts'
-import { createKnownPlaces, namesAisle } from '../../quick-entry/headings.ts'
+import { createKnownPlaces, namesAisle } from '../../../text/outline/headings.ts'
 import { toFileLayout } from '../file-layout.ts'
 import type { FileLayout, ImportParseOptions, ListData } from '../types.ts'
 import type { ImportCollector } from './collector.ts'

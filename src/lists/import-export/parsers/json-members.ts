@@ -2,8 +2,8 @@ import { CURRENCY_SIGNS } from '../../../model/prices/currency.ts'
 import { isCurrencyCode } from '../../../model/prices/locale-currency.ts'
 import { memoize } from '../../../shared/memoize.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { CURRENCIES_BY_NAME } from '../../quick-entry/money.ts'
-import { FIELD_WORDS as words } from '../../quick-entry/words/index.ts'
+import { CURRENCIES_BY_NAME } from '../../../text/prices/money.ts'
+import { FIELD_WORDS as words } from '../../../text/words/index.ts'
 import { MAX_IMPORT_VALUE_LENGTH } from './collector.ts'
 
 /** Recognises the members of imported JSON objects by their names, in the three languages and any spelling style. */

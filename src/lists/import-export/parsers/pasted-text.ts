@@ -1,8 +1,4 @@
-import {
-  parseQuickEntryText,
-  type QuickEntryParseOptions,
-  type QuickEntryParseResult
-} from '../../quick-entry/entries.ts'
+import { parseQuickEntryText, type QuickEntryParseOptions, type QuickEntryParseResult } from '../../../text/entries.ts'
 import type { ImportParseOptions } from '../types.ts'
 import { normalizeLineEndings } from './line-endings.ts'
 import { detectImportTable } from './table-detection.ts'

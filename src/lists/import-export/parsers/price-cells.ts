@@ -2,9 +2,9 @@
 
 import { resolveCurrency } from '../../../model/prices/currency.ts'
 import { parsePriceNumber } from '../../../model/prices/price.ts'
-import { findCurrency, findMoney } from '../../quick-entry/money.ts'
-import { parsePriceBasis, type WrittenBasis } from '../../quick-entry/price-basis.ts'
-import type { WrittenPrice } from '../../quick-entry/prices.ts'
+import { parsePriceBasis, type WrittenBasis } from '../../../text/prices/basis.ts'
+import { findCurrency, findMoney } from '../../../text/prices/money.ts'
+import type { WrittenPrice } from '../../../text/prices/prices.ts'
 import type { DecimalSeparator } from '../types.ts'
 
 export const MAX_PRICE_CELL_LENGTH = 60

@@ -2,7 +2,7 @@
 
 import type { FieldError } from '../../../shared/field-error.ts'
 import { toColumnName } from '../../../shared/xlsx/references.ts'
-import type { LineRemark } from '../../quick-entry/remarks.ts'
+import type { LineRemark } from '../../../text/remarks.ts'
 import { type ParsedFile, SHEET_NOTE_KINDS, type SheetNote } from '../types.ts'
 import { rejectFile, toExcerpt } from './collector.ts'
 import { MAX_CELLS } from './table-cells.ts'

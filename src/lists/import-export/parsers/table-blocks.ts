@@ -1,4 +1,4 @@
-import { classifyPlace, type KnownPlaces, stripHeadingMarks } from '../../quick-entry/headings.ts'
+import { classifyPlace, type KnownPlaces, stripHeadingMarks } from '../../../text/outline/headings.ts'
 import type { ColumnRole } from '../types.ts'
 import { areAmounts, areProducts, assignColumnKinds, findPlaceKind } from './table-columns.ts'
 import type { TableHeader } from './table-headers.ts'

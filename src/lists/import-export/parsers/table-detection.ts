@@ -1,5 +1,5 @@
-import { stripMarkdownEmphasis } from '../../quick-entry/bullets-and-checkboxes.ts'
-import { findRowDelimiter, isMarkdownLine, mayBeTable, SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
+import { stripMarkdownEmphasis } from '../../../text/markup/bullets-and-checkboxes.ts'
+import { findRowDelimiter, isMarkdownLine, mayBeTable, SAMPLE_ROWS } from '../../../text/markup/table-hint.ts'
 import { isMarkdownRule, iterateCsvRows, MAX_CELLS, splitMarkdownRow, trimCell } from './table-cells.ts'
 import {
   areProducts,

@@ -1,17 +1,17 @@
 import { findAisleByHeading } from '../../../model/aisles/headings.ts'
 import { V1_ITEM_FIELD_KEYS } from '../../../model/items/fields.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { SAMPLE_ROWS } from '../../../text/markup/table-hint.ts'
 import {
   classifyPlace,
   isListTitle,
   isOnlyPlace,
   type KnownPlaces,
   stripHeadingMarks
-} from '../../quick-entry/headings.ts'
-import { isCapitalised } from '../../quick-entry/line-roles.ts'
-import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
-import { isTotalLabel } from '../../quick-entry/totals.ts'
-import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
+} from '../../../text/outline/headings.ts'
+import { isCapitalised } from '../../../text/outline/line-roles.ts'
+import { isTotalLabel } from '../../../text/outline/totals.ts'
+import { FIELD_WORDS } from '../../../text/words/index.ts'
 import { COLUMN_TITLES } from '../column-titles.ts'
 import { isBoughtCell } from './bought-column.ts'
 import { MAX_CELLS } from './table-cells.ts'

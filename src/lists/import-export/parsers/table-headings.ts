@@ -11,9 +11,9 @@ import {
   type PlaceNames,
   parseHeadingMarks,
   toUnmarkedHeading
-} from '../../quick-entry/headings.ts'
-import { type ClassifiedLine, isPlainLine } from '../../quick-entry/line-roles.ts'
-import { FIELD_WORDS } from '../../quick-entry/words/index.ts'
+} from '../../../text/outline/headings.ts'
+import { type ClassifiedLine, isPlainLine } from '../../../text/outline/line-roles.ts'
+import { FIELD_WORDS } from '../../../text/words/index.ts'
 
 /** Recognises a table's headings with what only the server has: the products' aisles, and the names of large chains. */
 

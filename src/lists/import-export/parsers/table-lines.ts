@@ -6,7 +6,8 @@
 import { MAX_ITEMS_PER_LIST } from '../../../model/limits.ts'
 import { createFieldErrorResult, type FieldError } from '../../../shared/field-error.ts'
 import { stripInvisible } from '../../../shared/text.ts'
-import { MAX_QUICK_ENTRY_LINES } from '../../quick-entry/entries.ts'
+import { MAX_QUICK_ENTRY_LINES } from '../../../text/entries.ts'
+import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../text/markup/text-lines.ts'
 import {
   classifyHeading,
   classifyPlace,
@@ -14,12 +15,11 @@ import {
   parseHeadingMarks,
   toTitle,
   toUnmarkedHeading
-} from '../../quick-entry/headings.ts'
-import { isCapitalised, isListEntry } from '../../quick-entry/line-roles.ts'
-import type { LineRemark, OutlineLine } from '../../quick-entry/remarks.ts'
-import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../quick-entry/text-lines.ts'
-import { readText, type TextReading } from '../../quick-entry/text-reader.ts'
-import { isTotalLine } from '../../quick-entry/totals.ts'
+} from '../../../text/outline/headings.ts'
+import { isCapitalised, isListEntry } from '../../../text/outline/line-roles.ts'
+import { isTotalLine } from '../../../text/outline/totals.ts'
+import { readText, type TextReading } from '../../../text/reader.ts'
+import type { LineRemark, OutlineLine } from '../../../text/remarks.ts'
 import type { DecimalSeparator, ImportParseOptions } from '../types.ts'
 import { parseBoughtCell } from './bought-column.ts'
 import type { FileLine } from './collector.ts'

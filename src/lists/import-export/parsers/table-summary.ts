@@ -1,5 +1,5 @@
-import { stripMarkup } from '../../quick-entry/markup.ts'
-import { SAMPLE_ROWS } from '../../quick-entry/table-hint.ts'
+import { stripMarkup } from '../../../text/markup/markup.ts'
+import { SAMPLE_ROWS } from '../../../text/markup/table-hint.ts'
 import { COLUMN_ROLES, type ColumnRole, type ImportParseOptions } from '../types.ts'
 import { normalizeLineEndings } from './line-endings.ts'
 import { splitTextIntoWorksheets } from './sheets.ts'

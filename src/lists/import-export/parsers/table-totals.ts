@@ -1,6 +1,6 @@
-import { isOnlyPlace, type KnownPlaces } from '../../quick-entry/headings.ts'
-import { isTotalLabel, splitTotalLabel } from '../../quick-entry/totals.ts'
-import { OUTLINE_WORDS } from '../../quick-entry/words/index.ts'
+import { isOnlyPlace, type KnownPlaces } from '../../../text/outline/headings.ts'
+import { isTotalLabel, splitTotalLabel } from '../../../text/outline/totals.ts'
+import { OUTLINE_WORDS } from '../../../text/words/index.ts'
 import { isProduct } from './table-headings.ts'
 import type { TableRow } from './table-types.ts'
 

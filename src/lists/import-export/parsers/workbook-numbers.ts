@@ -2,7 +2,7 @@
 
 import { format, getFormatFromId, isDateFormat, isValidFormat, TOKEN_GROUP, TOKEN_LOCALE, tokenize } from 'numfmt'
 import type { NumberFormat } from '../../../shared/xlsx/reader.ts'
-import { findCurrency } from '../../quick-entry/money.ts'
+import { findCurrency } from '../../../text/prices/money.ts'
 
 /** Excel's own limit. */
 const MAX_FORMAT_LENGTH = 255

@@ -10,7 +10,7 @@ import {
   V1_ITEM_FIELD_KEYS
 } from '../../../model/items/fields.ts'
 import { hasAnyPrice } from '../../../model/prices/price.ts'
-import { formatExportedAisle } from '../../quick-entry/export-words.ts'
+import { formatExportedAisle } from '../../../text/exports/words.ts'
 import { COLUMN_TITLES, type CsvColumn } from '../column-titles.ts'
 import type { ImportExportItem, ListData } from '../types.ts'
 

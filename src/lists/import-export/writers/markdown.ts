@@ -3,7 +3,7 @@ import { findImpliedAisle, guessAisle } from '../../../model/aisles/guess.ts'
 import { getBuiltInAisle } from '../../../model/aisles/item-aisle.ts'
 import { FALLBACK_CURRENCY } from '../../../model/prices/currency.ts'
 import { hasAnyPrice } from '../../../model/prices/price.ts'
-import { formatItemAsBulletLine } from '../../quick-entry/format.ts'
+import { formatItemAsBulletLine } from '../../../text/exports/format.ts'
 import {
   escapeMarkdownHeading,
   escapeMarkup,

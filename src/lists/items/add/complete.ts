@@ -5,9 +5,9 @@ import { withItemFieldDefaults } from '../../../model/items/fields.ts'
 import { normalizePrice } from '../../../model/prices/conversion.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
+import { findKnownNameWithNumber, findParsesWithNumberInName } from '../../../text/amounts/numbered-names.ts'
+import { listNamesWithSize } from '../../../text/recipes/sizes.ts'
 import type { ItemContent } from '../../changes/diff.ts'
-import { findKnownNameWithNumber, findParsesWithNumberInName } from '../../quick-entry/numbered-names.ts'
-import { listNamesWithSize } from '../../quick-entry/recipe-sizes.ts'
 import type { Addition, ListState, NewItem } from './types.ts'
 
 type KnownItems = Pick<ListState, 'listed' | 'replaced'>

@@ -2,12 +2,12 @@
 
 import { createLastPriceFinder, listItemPrices, listPriceSources } from '../../../model/prices/last-prices.ts'
 import type { Db } from '../../../store/db.ts'
+import { listNamesWithSize } from '../../../text/recipes/sizes.ts'
 import { readAisleCorrections } from '../../aisles/corrections.ts'
 import { type LockedList, listWriter } from '../../changes/list-writer.ts'
 import { readNamesToResolve } from '../../layout/queries.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../../prices/basis-choices.ts'
 import { readLastPrices } from '../../prices/last-price-queries.ts'
-import { listNamesWithSize } from '../../quick-entry/recipe-sizes.ts'
 import type { ListStore } from '../../store.ts'
 import { listFoldedForms } from '../../suggestions/products.ts'
 import { findRememberedNames } from '../../suggestions/remembered-names.ts'

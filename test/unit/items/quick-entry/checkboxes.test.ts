@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
+import { parseQuickEntryText } from '../../../../src/text/entries.ts'
 import { assertQuickEntryParsesTo, getQuickEntryErrorsOrFail, parseQuickEntryOrFail } from './entry-helpers.ts'
 
 test('strips checkboxes in any notation and keeps their ticked state', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
-import type { ParsedLine } from '../../../../src/lists/quick-entry/line.ts'
 import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../../src/model/amounts/quantity.ts'
+import type { ParsedLine } from '../../../../src/text/items/line.ts'
 
 /** Parses quick-entry text, and fails the test if it is rejected. */
 export const parseQuickEntryOrFail = (text: string, shops: string[] = []): ParsedLine[] => {

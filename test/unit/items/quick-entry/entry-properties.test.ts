@@ -2,9 +2,6 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
 import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
-import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
-import { formatItemAsQuickEntry, formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
-import { containsPrice } from '../../../../src/lists/quick-entry/prices.ts'
 import {
   formatQuantityWithUnit,
   formatRoundTripQuantity,
@@ -20,6 +17,9 @@ import {
   MAX_TEXT_FIELD_LENGTH,
   stripInvisible
 } from '../../../../src/shared/text.ts'
+import { parseQuickEntryText } from '../../../../src/text/entries.ts'
+import { formatItemAsQuickEntry, formatListAsText } from '../../../../src/text/exports/format.ts'
+import { containsPrice } from '../../../../src/text/prices/prices.ts'
 import { fc } from '../../../helper/fast-check.ts'
 import { reduceCaseCountInQuickRun } from '../../../helper/quick-run.ts'
 import { assertQuickEntryParsesTo, parseQuickEntryOrFail } from './entry-helpers.ts'

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
-import { formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
-import { POSSIBLE_SHOP_MENTION_REGEX } from '../../../../src/lists/quick-entry/shops.ts'
+import { parseQuickEntryText } from '../../../../src/text/entries.ts'
+import { formatListAsText } from '../../../../src/text/exports/format.ts'
+import { POSSIBLE_SHOP_MENTION_REGEX } from '../../../../src/text/items/shops.ts'
 import { assertParsesWithKnownShops, getQuickEntryErrorsOrFail, parseQuickEntryOrFail } from './entry-helpers.ts'
 
 test('a shop on the line overrides the heading', () => {

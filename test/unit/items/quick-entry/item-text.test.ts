@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { formatItemAsBulletLine } from '../../../../src/lists/quick-entry/format.ts'
-import { type ParsedLine, parseItemLine } from '../../../../src/lists/quick-entry/line.ts'
-import type { LineParseOptions } from '../../../../src/lists/quick-entry/line-options.ts'
+import { formatItemAsBulletLine } from '../../../../src/text/exports/format.ts'
+import { type ParsedLine, parseItemLine } from '../../../../src/text/items/line.ts'
+import type { LineParseOptions } from '../../../../src/text/items/line-options.ts'
 import { assertQuickEntryParsesTo, formatParsedLineForTest, parseQuickEntryOrFail } from './entry-helpers.ts'
 
 const formatWithNote = (item: ParsedLine) => formatParsedLineForTest(item) + (item.note && ` > ${item.note}`)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
+import { parseQuickEntryText } from '../../../../src/text/entries.ts'
 import { assertQuickEntryParsesTo, formatParsedLineForTest } from './entry-helpers.ts'
 
 const getAlternatives = (text: string): string[] => {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { MAX_QUICK_ENTRY_LINES } from '../../../../src/lists/quick-entry/entries.ts'
-import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../../src/lists/quick-entry/text-lines.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../../../src/shared/text.ts'
+import { MAX_QUICK_ENTRY_LINES } from '../../../../src/text/entries.ts'
+import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../../src/text/markup/text-lines.ts'
 import {
   assertParsesWithKnownShops,
   assertQuickEntryParsesTo,

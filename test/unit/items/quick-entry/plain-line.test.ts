@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
-import { parseItemLine } from '../../../../src/lists/quick-entry/line.ts'
-import type { LineParseOptions } from '../../../../src/lists/quick-entry/line-options.ts'
-import { parsePlainLine } from '../../../../src/lists/quick-entry/plain-line.ts'
-import { ALL_UNIT_WORDS } from '../../../../src/lists/quick-entry/units.ts'
-import { ITEM_WORDS, PRICE_WORDS, UNIT_WORDS } from '../../../../src/lists/quick-entry/words/index.ts'
+import { ALL_UNIT_WORDS } from '../../../../src/text/amounts/units.ts'
+import { parsePlainLine } from '../../../../src/text/exports/plain-line.ts'
+import { parseItemLine } from '../../../../src/text/items/line.ts'
+import type { LineParseOptions } from '../../../../src/text/items/line-options.ts'
+import { ITEM_WORDS, PRICE_WORDS, UNIT_WORDS } from '../../../../src/text/words/index.ts'
 import { fc } from '../../../helper/fast-check.ts'
 import { reduceCaseCountInQuickRun } from '../../../helper/quick-run.ts'
 
-const PARSER_FOLDER = new URL('../../../../src/lists/quick-entry/', import.meta.url)
+const PARSER_FOLDER = new URL('../../../../src/text/', import.meta.url)
 const MODES: LineParseOptions[] = [{}, { isOwnFormat: true }, { isOwnFormat: true, readsPrices: false }]
 
-const source = readdirSync(PARSER_FOLDER)
+const source = readdirSync(PARSER_FOLDER, { recursive: true, encoding: 'utf8' })
   .filter(name => name.endsWith('.ts'))
   .map(name => readFileSync(new URL(name, PARSER_FOLDER), 'utf8'))
   .join('\n')

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { formatItemAsQuickEntry, formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
 import { computeRowTotal } from '../../../../src/model/prices/price.ts'
+import { formatItemAsQuickEntry, formatListAsText } from '../../../../src/text/exports/format.ts'
 import { parseQuickEntryOrFail } from './entry-helpers.ts'
 
 const parsePriced = (text: string) => parseQuickEntryOrFail(text).find(({ price }) => price) ?? assert.fail(text)

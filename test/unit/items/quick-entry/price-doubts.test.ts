@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
-import { formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
-import type { LineRemark } from '../../../../src/lists/quick-entry/remarks.ts'
 import { computeRowTotal } from '../../../../src/model/prices/price.ts'
+import { formatListAsText } from '../../../../src/text/exports/format.ts'
+import type { LineRemark } from '../../../../src/text/remarks.ts'
 import { formatImportedItemsForTest, parseImportFileOrFail } from '../../formats/parse-helpers.ts'
 import { assertEachQuickEntryParsesTo, parseQuickEntryOrFail } from './entry-helpers.ts'
 

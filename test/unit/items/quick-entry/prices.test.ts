@@ -2,8 +2,6 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
 import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
-import type { QuickEntryParseOptions } from '../../../../src/lists/quick-entry/entries.ts'
-import { formatItemAsBulletLine, formatItemAsQuickEntry } from '../../../../src/lists/quick-entry/format.ts'
 import { inflectUnit, MAX_QUANTITY, QUANTITY_SCALE } from '../../../../src/model/amounts/quantity.ts'
 import { canApplyShelfPrice } from '../../../../src/model/prices/conversion.ts'
 import { resolveCurrency } from '../../../../src/model/prices/currency.ts'
@@ -14,6 +12,8 @@ import {
   MAX_PRICE,
   SHELF_UNITS
 } from '../../../../src/model/prices/price.ts'
+import type { QuickEntryParseOptions } from '../../../../src/text/entries.ts'
+import { formatItemAsBulletLine, formatItemAsQuickEntry } from '../../../../src/text/exports/format.ts'
 import { fc } from '../../../helper/fast-check.ts'
 import { reduceCaseCountInQuickRun } from '../../../helper/quick-run.ts'
 import { formatParsedLineForTest, getQuickEntryErrorsOrFail, parseQuickEntryOrFail } from './entry-helpers.ts'

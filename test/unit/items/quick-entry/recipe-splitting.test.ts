@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { splitByRecipe } from '../../../../src/lists/quick-entry/text-recipes.ts'
+import { splitByRecipe } from '../../../../src/text/recipes/splitting.ts'
 
 /** Splits a text that starts with an item, and returns how often its lines were examined. */
 function countReads(length: number, isAsideAt: (index: number) => boolean): number {

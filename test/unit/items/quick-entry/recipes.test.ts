@@ -1,7 +1,5 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
-import { formatListAsText } from '../../../../src/lists/quick-entry/format.ts'
 import {
   MAX_UNIT_LENGTH,
   parseQuantityField,
@@ -9,6 +7,8 @@ import {
   toUnitComparisonKey,
   UNIT_FORMS
 } from '../../../../src/model/amounts/quantity.ts'
+import { parseQuickEntryText } from '../../../../src/text/entries.ts'
+import { formatListAsText } from '../../../../src/text/exports/format.ts'
 import {
   assertEachQuickEntryParsesTo,
   assertQuickEntryParsesTo,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseQuickEntryText } from '../../../../src/lists/quick-entry/entries.ts'
 import { splitShopNames } from '../../../../src/model/shops/shop-names.ts'
+import { parseQuickEntryText } from '../../../../src/text/entries.ts'
 import { assertEachQuickEntryParsesTo, formatParsedLineForTest } from './entry-helpers.ts'
 
 test('parses an @shop before or after the item', () => {

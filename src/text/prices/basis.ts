@@ -1,0 +1,66 @@
+/** Works out which quantity a price buys. */
+
+import {
+  findStandardUnit,
+  isValidQuantity,
+  parseThousandthsWithUnitHint,
+  QUANTITY_REGEX_SOURCE,
+  QUANTITY_SCALE
+} from '../../model/amounts/quantity.ts'
+import type { Amount } from '../../model/amounts/units.ts'
+import { convertQuantity } from '../../model/amounts/units.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
+import { isKnownUnit, isWeightOrVolume, toUnitKey } from '../amounts/units.ts'
+import { createLatinRegex, PRICE_WORDS, toPattern } from '../words/index.ts'
+
+/**
+ * What a line says that its price buys. A missing unit is the item's own. `mayBeSize` is set for the bare letter in
+ * `t-shirt 10€ L`.
+ */
+export type WrittenBasis = 'each' | 'total' | { number: string; unit: string | undefined; mayBeSize?: true }
+
+const END = '(?=$|[ ,;)\\]])'
+const UNIT = String.raw`((?:fl |c\. )?\p{L}+)\.?`
+const AMOUNT = createLatinRegex(
+  String.raw`^(?:( ?/ ?| ${toPattern(PRICE_WORDS.per)} )| ${toPattern(PRICE_WORDS.article)} | (?=\p{L}+(?:$|[,;)]| @)))` +
+    `(?:(${QUANTITY_REGEX_SOURCE})(?: ?${UNIT})?|${UNIT})${END}`
+)
+const EACH = new RegExp(`^(?: ?/ ?| )${toPattern(PRICE_WORDS.each)}${END}`, 'i')
+const TOTAL = new RegExp(`^ (?:${toPattern(PRICE_WORDS.total)}|total(?=$|[,;)]| @))${END}`, 'i')
+export const DOZEN_WORD = new RegExp(String.raw`\b${toPattern(PRICE_WORDS.dozen)}\b`)
+
+/** Parses what follows a price: `/kg`, `/100 g`, `per lb`, `o quilo`, `cada`, `in total`. */
+export function parsePriceBasis(text: string): { basis?: WrittenBasis; rest: string } {
+  const [amount = '', per, number = '1', counted, unit = counted] = AMOUNT.exec(text) ?? []
+  const hasUnit =
+    unit !== undefined &&
+    (isKnownUnit(unit) || PRICE_WORDS.piece.has(unit) || DOZEN_WORD.test(foldCaseAndAccents(unit)))
+  const [each] = EACH.exec(text) ?? []
+  const [total] = TOTAL.exec(text) ?? []
+  if (total) return { basis: 'total', rest: text.slice(total.length) }
+  // `cada 100 g` is an amount, and `cada` before a name is not.
+  if (each && !hasUnit) return { basis: 'each', rest: text.slice(each.length) }
+  const mayBeSize = /^ [LG]$/.test(amount)
+  if (hasUnit || per)
+    return { basis: { number, unit, ...(mayBeSize && { mayBeSize }) }, rest: text.slice(amount.length) }
+  // A slash before anything else is a basis that fits no item.
+  return /^ ?\//.test(text) ? { basis: { number: '', unit }, rest: text } : { rest: text }
+}
+
+/**
+ * Returns the quantity that a price buys, in thousandths of the item's unit. Returns undefined if the basis does not fit
+ * the unit, as in `3 maçãs 1,99 €/kg`.
+ */
+export function findPricePer(basis: WrittenBasis, { thousandths, unit }: Amount): number | undefined {
+  if (basis === 'total') return thousandths
+  const word = basis === 'each' ? '' : foldCaseAndAccents(basis.unit ?? unit)
+  const basisUnit = PRICE_WORDS.piece.has(word) ? '' : (findStandardUnit(word) ?? word)
+  const count = basis === 'each' ? QUANTITY_SCALE : parseThousandthsWithUnitHint(basis.number, basisUnit)
+  if (count === undefined) return undefined
+  // `2 l leite 0,89€ cada` are two litres, but the size of a piece in `500 g` or `1,5 l` is unknown.
+  const isCounted = !isWeightOrVolume(unit) || (/^(?:kg|l)$/.test(unit) && thousandths % QUANTITY_SCALE === 0)
+  const converted =
+    unit === '' && DOZEN_WORD.test(word) ? count * 12 : convertQuantity(count, toUnitKey(basisUnit), toUnitKey(unit))
+  const pricePer = basisUnit === '' && isCounted ? count : converted
+  return pricePer !== undefined && isValidQuantity(pricePer) ? pricePer : undefined
+}

@@ -1,0 +1,106 @@
+/** Finds the price in a line. */
+
+import { resolveCurrency } from '../../model/prices/currency.ts'
+import { parsePriceNumber } from '../../model/prices/price.ts'
+import type { FieldValidationResult } from '../../shared/field-error.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
+import type { LineParseOptions } from '../items/line-options.ts'
+import { getLastWord, PREPOSITIONS, PRICE_WORDS, toPattern } from '../words/index.ts'
+import { parsePriceBasis, type WrittenBasis } from './basis.ts'
+import { CURRENCIES_BY_NAME, findMoney } from './money.ts'
+
+export interface WrittenPrice {
+  cents: number
+  /** A sign or an upper-case ISO 4217 code; empty if the text names no currency. */
+  currency: string
+  /** What the price buys, if the line says so. */
+  basis: WrittenBasis | undefined
+  /** Set after a word that multiplies a count: `12 eggs at 25p`. */
+  isMultiplied?: boolean
+  /** The second price in `1,50 € · 1,99 €/kg`. */
+  byMeasure?: WrittenPrice
+}
+
+type PriceResult = FieldValidationResult<{ price: WrittenPrice; rest: string } | undefined>
+
+/** Matches leading shops, and a quoted name's placeholder with its amount, whose unit may be `euros`. */
+const PREFIX_WITHOUT_PRICE = /^(?:@[^:]*: ?)?(?:\p{Co} \([\d.,]+ \p{L}[^()$]*\))?/u
+/** Matches the punctuation and the word that lead to a price: `leite - 1€`, `3 iogurtes a 0,35€`, `3 for $5`. */
+const LEAD_IN = new RegExp(`(?:(?:^| )(${toPattern([...PRICE_WORDS.at, ...PRICE_WORDS.for])}))?[ ,;:=@|~→–—-]*$`)
+/** Matches what a row's label has between its total and its price: `4,00 € · 3 por 2,00 €`. */
+const LABEL_SEPARATOR = new RegExp(String.raw`^ · (?:([\d.,]+) ${toPattern(PRICE_WORDS.for)} )?$`)
+/** Matches the price by weight or volume at the end of a row's label. */
+const LABEL_END = / · ([^·@/]+\/(?:kg|lb|l))(?=$| @)/
+
+const CURRENCIES_OF_RELEASE_1_1 =
+  `€ £ $ US$ CA$ AU$ NZ$ MX$ R$ ¥ ₹ ₩ ₪ ₺ ₴ ₦ ₱ ₡ ₲ zł Kč EUR USD GBP BRL CHF CAD AUD NZD
+  MXN ARS CLP COP UYU AOA MZN CVE JPY CNY INR SEK NOK DKK PLN CZK HUF ZAR`.split(/\s+/)
+
+/** Returns whether release 1.1 read money as a price. It exported `cucumber 89p` and `voucher A$50` as unquoted names. */
+function isPriceInExports(money: string): boolean {
+  const [mark = ''] = /[^\d .,'’−-]+/.exec(money) ?? []
+  const isName = CURRENCIES_BY_NAME.has(foldCaseAndAccents(mark))
+  return isName || CURRENCIES_OF_RELEASE_1_1.includes(mark) || /^[\d .,]*[.,]\d\d ?[A-Z]{3}$/.test(money)
+}
+
+/** Joins the texts before and after a price, without the brackets and punctuation that belonged to it. */
+function joinAroundPrice(before: string, after: string): string {
+  if (/[([]$/.test(before))
+    return /^[)\]]/.test(after) ? before.slice(0, -1).trimEnd() + after.slice(1) : before + after.replace(/^[,; ]+/, '')
+  return before === '' ? after.replace(/^[ ,;:=|–—-]*(?:(?:de|of) )?/, '') : before + after.replace(/^[.!]$/, '')
+}
+
+function extractOnePrice(
+  text: string,
+  { knownShops, expectedCurrency = '', readsPrices = true, isOwnFormat }: LineParseOptions
+): PriceResult {
+  const amounts = readsPrices
+    ? findMoney(text, expectedCurrency, false, isOwnFormat ? isPriceInExports : undefined)
+    : []
+  if (amounts.length === 0) return { value: undefined }
+  const skippedLength = PREFIX_WITHOUT_PRICE.exec(text)?.[0].length ?? 0
+  const prices = []
+  for (const { start, end, number, currency } of amounts) {
+    const isShop = knownShops?.has(foldCaseAndAccents(text.slice(text.lastIndexOf('@', start) + 1, end)))
+    if (start < skippedLength || isShop) continue
+    const { value: cents, error } = parsePriceNumber(number, resolveCurrency(currency, expectedCurrency))
+    if (error) return { error }
+    prices.push({ start, end, cents, currency })
+  }
+  // Beside a price with a sign, `arnica 30c` is a name.
+  const signed = prices.filter(({ start, end }) => !/^\d+[pc]$/.test(text.slice(start, end)))
+  const [found, second, third] = signed.length > 0 ? signed : prices
+  const label = second && LABEL_SEPARATOR.exec(text.slice(found?.end, second.start))
+  if (!found || third || (second && !label)) return { value: undefined }
+  const { 0: leadIn, 1: leadWord = '', index } = LEAD_IN.exec(text.slice(0, found.start)) as RegExpExecArray
+  let before = text.slice(0, index)
+  const lastWord = getLastWord(before)
+  if (leadWord === 'a' && lastWord.startsWith('vitamin')) before += ' a'
+  else if (PREPOSITIONS.has(lastWord) || PRICE_WORDS.limit.has(lastWord)) return { value: undefined }
+  const { cents, currency, end } = second ?? found
+  const after = (label?.[1] ? `/${label[1]}` : '') + text.slice(end)
+  const { basis = PRICE_WORDS.for.has(leadWord) ? 'total' : undefined, rest } = parsePriceBasis(after)
+  const isMultiplied = PRICE_WORDS.at.has(leadWord) || leadIn.includes('@')
+  return { value: { price: { cents, currency, basis, isMultiplied }, rest: joinAroundPrice(before, rest).trim() } }
+}
+
+/**
+ * Takes the price out of a line. Returns undefined if the line has none, or if it is uncertain: the line has several,
+ * or the amount describes the item, as in `vale de 5€`.
+ */
+export function extractPrice(text: string, options: LineParseOptions = {}): PriceResult {
+  const [, labelEnd] = LABEL_END.exec(text) ?? []
+  // The space lets a code that is also a word count as a currency, which it does not at the start of a line.
+  const second = labelEnd ? extractOnePrice(` ${labelEnd}`, options).value : undefined
+  const first = second?.rest === '' && extractOnePrice(text.replace(LABEL_END, ''), options).value
+  if (!first || first.price.currency !== second.price.currency) return extractOnePrice(text, options)
+  const price = { ...first.price, basis: first.price.basis ?? 'total', byMeasure: second.price }
+  return { value: { price, rest: first.rest } }
+}
+
+/** Returns a text without its price, if it has a valid one. */
+export const stripPrice = (text: string, expectedCurrency = ''): string =>
+  extractPrice(text, { expectedCurrency }).value?.rest ?? text
+
+/** Returns whether a text contains an amount of money, valid or not. */
+export const containsPrice = (text: string, currency = ''): boolean => findMoney(text, currency).length > 0

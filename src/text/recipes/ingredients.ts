@@ -1,0 +1,93 @@
+// Reads a recipe's ingredients as items, and turns the items of a pasted recipe into its ingredients. This module also
+// runs in browsers.
+
+import type { Language } from '../../i18n/languages.ts'
+import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import type { Recipe } from '../../model/recipes/recipe.ts'
+import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
+import { formatItemAsQuickEntry } from '../exports/format.ts'
+import { type ParsedLine, type ParsedQuickEntryItem, parseItemLine, stripMarkersAndNumbering } from '../items/line.ts'
+import { ONLY_LIST_MARKERS_REGEX } from '../markup/bullets-and-checkboxes.ts'
+import { decodeTextLines } from '../markup/text-lines.ts'
+import { parseHeadingMarks } from '../outline/headings.ts'
+import type { TextReading } from '../reader.ts'
+import { readRecipeMeasures } from './bracketed-measures.ts'
+import { moveSizeToNote } from './sizes.ts'
+import { isInRecipe, type TextRecipe } from './splitting.ts'
+
+export type IngredientReading = Pick<TextReading, 'entries' | 'texts' | 'doubts' | 'asides'>
+
+/** Returns the heading that a line is, such as `For the sauce:`. A last line or one with an amount is an ingredient. */
+export function findSectionHeading(
+  ingredients: readonly string[],
+  index: number
+): ReturnType<typeof parseHeadingMarks> {
+  const line = ingredients[index] ?? ''
+  return index === ingredients.length - 1 || /^[\d¼-¾⅐-⅞]/.test(line) ? undefined : parseHeadingMarks(line)
+}
+
+/** A line that cannot be read is an item as it stands, so that it does not keep the others from being added. */
+function toLiteralItem(line: string): ParsedQuickEntryItem {
+  const characters = Array.from(line)
+  const note = characters.slice(MAX_TEXT_FIELD_LENGTH).join('').trim()
+  return {
+    name: characters.slice(0, MAX_TEXT_FIELD_LENGTH).join('').trim(),
+    thousandths: QUANTITY_SCALE,
+    unit: '',
+    shop: '',
+    done: false,
+    explicit: { quantity: false, unit: false, shop: false },
+    text: '',
+    ...(note && { note, doubt: { key: 'doubt.js.longName' } })
+  }
+}
+
+/** Takes the sizes and measures out of an item's name. A quoted name has no `written` text, and stays. */
+export function readAsIngredient<E extends ParsedLine>(entry: E, written: string, language: Language): E {
+  const isMeasured = written !== '' && entry.explicit.quantity && entry.price === undefined
+  return isMeasured ? readRecipeMeasures(moveSizeToNote(entry), written, language) : entry
+}
+
+/** Reads one item from each line. `firstLine` is the number that the first ingredient gets. */
+export function readIngredients(ingredients: readonly string[], language: Language, firstLine = 0): IngredientReading {
+  const reading: IngredientReading = { entries: [], texts: [], doubts: [], asides: [] }
+  for (const [index, written] of ingredients.entries()) {
+    const line = firstLine + index
+    const heading = findSectionHeading(ingredients, index)
+    if (heading) reading.asides.push({ line, text: heading.text, kind: 'section' })
+    if (heading || !hasVisibleCharacters(written) || ONLY_LIST_MARKERS_REGEX.test(written)) continue
+    const { text, doubt, ...item } = parseItemLine(written.replace(/:$/, '')).value ?? toLiteralItem(written)
+    const entry = { note: '', ...item, done: false, line }
+    reading.entries.push(readAsIngredient(entry, text, language))
+    reading.texts.push(text)
+    if (doubt) reading.doubts.push({ line, text: written, why: doubt })
+  }
+  return reading
+}
+
+/** Returns a line that is read as this item: what the user wrote, unless that needs its neighbours or has several. */
+function toIngredient(entry: ParsedLine, written: string[], language: Language): string {
+  const plain = formatItemAsQuickEntry({ ...entry, done: false }, language)
+  const readsBack = (line: string) => {
+    const [item] = readIngredients([line], language).entries
+    return item?.name === entry.name && item.thousandths === entry.thousandths && item.unit === entry.unit
+  }
+  return written.map(line => line.replace(/\s+/g, ' ')).find(readsBack) ?? plain
+}
+
+/** Returns a pasted recipe as a value, with one ingredient for each of its entries. */
+export function toRecipe(
+  text: string,
+  { entries, texts }: Pick<TextReading, 'entries' | 'texts'>,
+  range: TextRecipe,
+  language: Language
+): Recipe {
+  const { lines } = decodeTextLines(text)
+  const ingredients = entries.flatMap((entry, index) => {
+    if (!isInRecipe(entry, range)) return []
+    const content = lines.find(({ line }) => line === entry.line)?.content ?? ''
+    const written = [stripMarkersAndNumbering(content, /^\d+[.)] /.test(content)).text, texts[index] ?? '']
+    return toIngredient(entry, written, language)
+  })
+  return { title: range.title, url: range.url, servings: range.servings?.count ?? null, ingredients }
+}

@@ -1,0 +1,131 @@
+/** Finds the lines of a recipe that are no ingredients: its title, introduction, facts, headings and method. */
+
+import { foldCaseAndAccents } from '../../shared/text.ts'
+import { parseAmountOnlyText } from '../amounts/amount.ts'
+import { stripMarkdownEmphasis } from '../markup/bullets-and-checkboxes.ts'
+import { type KnownPlaces, toHeadingWords, toTitle, toUnmarkedHeading } from '../outline/headings.ts'
+import {
+  type ClassifiedLine,
+  isCapitalised,
+  isItemLine,
+  isListEntry,
+  isPlainLine,
+  markAsAside
+} from '../outline/line-roles.ts'
+import { OUTLINE_WORDS, toPattern } from '../words/index.ts'
+import { findServings } from './servings.ts'
+
+const { factLabels, factLeads, factUnits, forThe, ingredients, method, recipeParts, servingParts, step } = OUTLINE_WORDS
+const LEAD = `(?:${toPattern(factLeads)} )?`
+const LABELLED_FACT = new RegExp(`^${toPattern(factLabels)}(?: ?(:)| ${LEAD}(\\w+))`)
+const COUNTED_FACT = new RegExp(
+  `^${LEAD}(\\d+|\\w+ )(?: ?(?:-|to|a) ?\\d+)? ?${toPattern(factUnits)}(?:\\W*$| [|·•\\d])`
+)
+const INGREDIENTS = new RegExp(
+  `^${toPattern(ingredients)}(?: ${LEAD}(?:\\w+ )?${toPattern([...factUnits, ...factLeads])})?$`
+)
+const UNMARKED_SECTION = new RegExp(`^(?:${toPattern(forThe)} ${toPattern(recipeParts)}|${toPattern(servingParts)})$`)
+const SECTION_IN_RECIPE = new RegExp(`^${toPattern(forThe)}(?: \\w+){1,3}$|^(?:\\w+ )?${toPattern(ingredients)}\\b`)
+const NUMBERED_STEP = new RegExp(`^(?:\\d+[.)º]|${toPattern(step)} \\d)`, 'i')
+
+/** Returns whether a line is a fact such as `Serves 4`, `Para 4 pessoas` or `Dificultad: fácil`. */
+export function isRecipeFact(content: string): boolean {
+  const text = foldCaseAndAccents(content.replace(/^[^\p{L}\d"]+|[*_]/gu, ''))
+  const [, colon, number = COUNTED_FACT.exec(text)?.[1]] = LABELLED_FACT.exec(text) ?? []
+  return Boolean(colon || (number && (/^\d/.test(number) || parseAmountOnlyText(number.trim()))))
+}
+
+const hasAmount = (text: string): boolean => /^\W*[\d¼-¾](?:\S*[^\s.)])? \p{Ll}/u.test(text)
+const isSentence = (text: string): boolean => (/[.!?]$/.test(text) || text.split(' ').length > 7) && !hasAmount(text)
+const isStep = (text = ''): boolean => NUMBERED_STEP.test(text) || isSentence(text)
+
+type Lines = readonly ClassifiedLine[]
+
+/** Returns the words of a line that is a recipe's heading, or could be one without marks. */
+function getSectionWords(line: ClassifiedLine): string {
+  const isBare = isPlainLine(line) && !isListEntry(line) && !/^\d|["@]|:./.test(stripMarkdownEmphasis(line.content))
+  return isBare || line.heading?.kind === 'section' ? toHeadingWords(line.content) : ''
+}
+
+/** How many lines above a recipe's ingredients are searched for its title. */
+const MAX_INTRODUCTION_LINES = 20
+
+/** Marks a recipe's title, and what stands between it and `start`. Other short lines may be the items of a list. */
+function classifyIntroduction(lines: Lines, start: number, places: KnownPlaces): void {
+  const above = lines.slice(Math.max(0, start - MAX_INTRODUCTION_LINES), start)
+  const isIngredient = (line: ClassifiedLine) =>
+    line.item || isListEntry(line) || hasAmount(line.content) || line.content.includes('@')
+  const doubtful: ClassifiedLine[] = []
+  const hasFacts = above.some(({ isAside }) => isAside)
+  for (let line = above.pop(); line; line = above.pop()) {
+    const { content, heading, startsParagraph } = line
+    if (line.isAside) continue
+    if (heading && heading.kind !== 'section' && heading.mark !== 'atSign' && !places.isShop(heading.text))
+      line.heading = toTitle(heading)
+    if (heading || (isIngredient(line) && !(hasFacts && above.length === 0 && lines[start]?.heading))) return
+    const followsFact = !startsParagraph && above[above.length - 1]?.isAside
+    if (above.length > 0 && (followsFact || isSentence(content) || /^(?:by|por) /i.test(content))) markAsAside(line)
+    else doubtful.push(Object.assign(line, { mayBeHeading: true }))
+    if (line.isAside || !startsParagraph) continue
+    const isWrittenAlike = isCapitalised(content) || !isCapitalised(lines[start]?.content ?? '')
+    if (doubtful.length === 1 && (hasFacts || isWrittenAlike))
+      line.heading = toTitle(toUnmarkedHeading(stripMarkdownEmphasis(content)))
+    return
+  }
+}
+
+/** Marks the steps below a method's heading. They end at a heading or paragraph that has none. */
+function classifySteps(lines: Lines, start: number): void {
+  for (let index = start; index < lines.length; index += 1) {
+    const line = lines[index] as ClassifiedLine
+    const next = lines[index + 1]?.content ?? ''
+    const startsOther = line.heading ? line.heading.kind !== 'section' : line.startsParagraph && index > start
+    const isOther = (startsOther && !isStep(next)) || hasAmount(line.content) || hasAmount(next)
+    if (line.item || (isOther && !isStep(line.content)) || INGREDIENTS.test(getSectionWords(line))) return
+    markAsAside(line)
+  }
+}
+
+export function classifyRecipeLines(lines: Lines, places: KnownPlaces): void {
+  let isRecipe = false
+  /** `Massa` above an amount may be a part of the recipe, or an ingredient. */
+  const possibleParts: ClassifiedLine[] = []
+  const markSection = (line: ClassifiedLine) => {
+    line.heading ??= { ...toUnmarkedHeading(stripMarkdownEmphasis(line.content)), kind: 'section' }
+  }
+  for (const [index, line] of lines.entries()) {
+    const { content } = line
+    const [previous, next, words] = [lines[index - 1], lines[index + 1]?.content ?? '', getSectionWords(line)]
+    if (line.item || line.isAside || line.heading?.aisle) continue
+    if (method.has(words) && !/\d/.test(content) && !isRecipeFact(next) && (isRecipe || isStep(next))) {
+      markSection(line)
+      classifySteps(lines, index + 1)
+    } else if (
+      isRecipeFact(content) ||
+      (factLabels.has(words) && /^\d/.test(next)) ||
+      (previous?.isAside && /^[\d-]+$/.test(content))
+    ) {
+      markAsAside(line)
+      const mayFollowTitle = !isRecipe || (previous?.startsParagraph && findServings(content))
+      if (mayFollowTitle && next) classifyIntroduction(lines, index + 1, places)
+      isRecipe = true
+    } else if (
+      INGREDIENTS.test(hasAmount(next) ? words.replace(/ d[aeo]l? .*/, '') : words) ||
+      (line.heading?.kind === 'section' && previous?.heading)
+    ) {
+      markSection(line)
+      classifyIntroduction(lines, index, places)
+      isRecipe = true
+    } else if (UNMARKED_SECTION.test(words) || (isRecipe && SECTION_IN_RECIPE.test(words))) markSection(line)
+    else if (isRecipe && NUMBERED_STEP.test(content) && /^\S+ \p{Lu}.* .*\.$/u.test(content)) markAsAside(line)
+    else if (isRecipe && recipeParts.has(words) && isCapitalised(content) && hasAmount(next)) possibleParts.push(line)
+    // `Pancakes (serves 4)`
+    else if (index === 0 && words && isRecipeFact(/[(–—] ?(\p{L}.+)/u.exec(content)?.[1] ?? ''))
+      line.heading = toTitle(toUnmarkedHeading(content))
+  }
+  const isDivided = possibleParts.length > 1 && possibleParts[0] === lines.find(isItemLine)
+  for (const line of possibleParts) {
+    if (line.startsParagraph || isDivided) markSection(line)
+    else line.mayBeHeading = true
+  }
+}

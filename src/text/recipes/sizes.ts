@@ -1,0 +1,91 @@
+/** Moves the size of a recipe's ingredient to its note, so that `1 large onion` is the product `onion`. */
+
+import { foldCaseAndAccents } from '../../shared/text.ts'
+import { findRecipeUnitKind, isKitchenMeasure, isSpoonOrCup } from '../amounts/units.ts'
+import type { ParsedLine } from '../items/line.ts'
+import { splitOffPreparation } from '../items/notes.ts'
+import { toHeadingWords } from '../outline/headings.ts'
+import type { ClassifiedLine } from '../outline/line-roles.ts'
+import { ITEM_WORDS, OUTLINE_WORDS, toPattern, type WordSet } from '../words/index.ts'
+import { isRecipeFact } from './outline.ts'
+
+type Entry = ParsedLine & { label?: string }
+
+const ENGLISH_SIZE = '(?:(?:very|extra|x)[ -])?(?:small|medium|large|big|jumbo|med|lg)(?:[ -]sized?)?'
+const SIZE_BEFORE = `${ENGLISH_SIZE}(?:(?:-|[ -](?:to|or)[ -])${ENGLISH_SIZE})?`
+const SIZE_AFTER =
+  '(?:(?:de )?(?:tama(?:nh|ñ)o|talla) |muito |muy |bi?e[mn] |extra[ -]?)?(?:grandes?|(?:peque[nñ]|médi|median|medi(?!o ))[oa]s?|x?l|m)'
+/** Matches the words before a size, the size, and the rest. Only an English size comes first: `media crema` has none. */
+const SIZED_NAME = new RegExp(`^([^\\d(]*? )??\\(?((?!^)${SIZE_AFTER}|${SIZE_BEFORE})(?:\\)|,|(?= |$))(.*)`, 'i')
+const SIZE_IN_NOTE = new RegExp(`^(?:${SIZE_AFTER}|${SIZE_BEFORE})(?=$|[,\n])`, 'i')
+const INGREDIENTS = new RegExp(toPattern(OUTLINE_WORDS.ingredients))
+const RECIPE_PART = new RegExp(`\\b${toPattern([...OUTLINE_WORDS.method, ...OUTLINE_WORDS.recipeParts])}$`)
+
+const hasWord = (text: string, words: WordSet): boolean =>
+  foldCaseAndAccents(text)
+    .split(/[, ]/)
+    .some(word => words.has(word))
+
+/** Returns an ingredient with its size in the note. Before the name of a measured one, `medium` is a variety. */
+export function moveSizeToNote<E extends Entry>(entry: E): E {
+  const [, before = '', size, after = ''] = SIZED_NAME.exec(entry.name) ?? []
+  const rest = (before.replace(/,? $/, '') + after.replace(/^ (?:e|y|and) /, ' ')).trim()
+  const isVariety = entry.unit !== '' && /\bmedium |m[eé]di[oa]$/i.test(entry.name)
+  const isOtherSize =
+    hasWord(before, ITEM_WORDS.notBeforeSize) ||
+    ITEM_WORDS.notAfterSize.has(foldCaseAndAccents(after).trim().split(' ')[0] ?? '')
+  // The size must not be a part of a longer remark: `eggs (large if possible)`.
+  if (!size || isVariety || isOtherSize || !/^\p{L}[^()]*(?:$|\()/u.test(rest)) return entry
+  // In `cebola grande picada`, the size hid the preparation.
+  const { name = rest, note = '' } = splitOffPreparation(rest, entry.unit) ?? {}
+  return { ...entry, name, note: [size, note, entry.note].filter(Boolean).join(entry.label ? '\n' : ', ') }
+}
+
+/** Returns the names that an ingredient may have had with its size. If `large eggs` are listed, it means those. */
+export function listNamesWithSize({ name, note }: { name: string; note: string }): string[] {
+  const [size] = SIZE_IN_NOTE.exec(note) ?? []
+  return size ? [`${size} ${name}`, `${name} ${size}`] : []
+}
+
+const hasRecipeMeasure = ({ unit }: Entry): boolean =>
+  isSpoonOrCup(unit) || (isKitchenMeasure(unit) && findRecipeUnitKind(unit) === 'measure')
+
+const hasPreparation = ({ note, label, explicit }: Entry): boolean =>
+  /^(?:to taste|q\. ?b|a gosto|al gusto)/.test(note) ||
+  (explicit.quantity && hasWord(note.replace(label ?? '', '').trim(), ITEM_WORDS.preparations))
+
+/** Returns whether items are a recipe's although nothing introduces them. One spoon in a shopping list is not enough. */
+export function looksLikeRecipe(entries: readonly Entry[]): boolean {
+  const signs = entries.filter(entry => hasRecipeMeasure(entry) || hasPreparation(entry))
+  return signs.length > 1 && signs.some(hasRecipeMeasure) && 3 * signs.length >= entries.length
+}
+
+export const introducesIngredients = ({ heading, isAside, content }: ClassifiedLine): boolean =>
+  isAside ? isRecipeFact(content) : heading?.kind === 'section' && INGREDIENTS.test(toHeadingWords(content))
+
+/**
+ * Returns the entries with their sizes in the notes, as far as they are a recipe's.
+ * @param mayBeOwn set for a text in the layout of our lists, whose measures and notes are no sign of a recipe
+ */
+export function moveRecipeSizesToNotes(
+  { entries, texts }: { entries: Entry[]; texts: string[] },
+  lines: readonly ClassifiedLine[],
+  mayBeOwn: boolean
+): Entry[] {
+  const annotated = new Set(lines.flatMap(({ line, notes, item }) => (item || notes.length > 0 ? line : [])))
+  const isIngredient = (entry: Entry) =>
+    (!mayBeOwn && hasRecipeMeasure(entry)) || (!annotated.has(entry.line) && hasPreparation(entry))
+  const start = lines.find(introducesIngredients)?.line ?? 0
+  const hasSections = lines.some(
+    ({ heading }) => heading?.kind === 'section' && RECIPE_PART.test(toHeadingWords(heading.text))
+  )
+  if (!start && !hasSections && !(entries.length > 1 && entries.some(isIngredient))) return entries
+  // What stands above a recipe is no part of it, but its servings may also come last.
+  const firstLine = entries.some(({ line }) => line >= start) ? start : 0
+  // A quoted name has no text.
+  return entries.map((entry, index) =>
+    entry.line >= firstLine && entry.explicit.quantity && texts[index] && entry.price === undefined
+      ? moveSizeToNote(entry)
+      : entry
+  )
+}
