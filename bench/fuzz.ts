@@ -5,9 +5,9 @@
 
 import assert from 'node:assert/strict'
 import { writeXlsx } from 'hucre/xlsx'
-import { decodeImportFileToText } from '../src/lists/import-export/parsers/decode.ts'
-import { parseImportText } from '../src/lists/import-export/parsers/parse.ts'
-import { parsePastedText } from '../src/lists/import-export/parsers/pasted-text.ts'
+import { decodeImportFileToText } from '../src/formats/parsers/decode.ts'
+import { parseImportText } from '../src/formats/parsers/parse.ts'
+import { parsePastedText } from '../src/formats/parsers/pasted-text.ts'
 import { fc } from '../test/helper/fast-check.ts'
 import {
   arbitraryDamagedWorkbook,

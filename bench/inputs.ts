@@ -1,6 +1,6 @@
 /** `npm run bench -- inputs`: the CPU time of worst-case input, relative to ordinary work in the same run. */
 import { hash } from 'node:crypto'
-import { parseImportText } from '../src/lists/import-export/parsers/parse.ts'
+import { parseImportText } from '../src/formats/parsers/parse.ts'
 import { WORST_CASE_FIELD_PARSER_CALLS } from '../test/helper/long-field-values.ts'
 import { forEachWorstCaseInput } from '../test/helper/longest-inputs.ts'
 import type { TestCleanupScope } from '../test/helper/scope.ts'

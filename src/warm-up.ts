@@ -2,9 +2,9 @@
 
 import type { Config } from './config/config.ts'
 import { getServerHeartbeatTimeoutMs } from './config/heartbeat-intervals.ts'
+import { parsePastedText } from './formats/parsers/pasted-text.ts'
 import { getTranslatorForLanguage } from './i18n/index.ts'
 import { getDefaultMoneyLocale, PARSER_LANGUAGES } from './i18n/languages.ts'
-import { parsePastedText } from './lists/import-export/parsers/pasted-text.ts'
 import { estimateCommonness } from './lists/suggestions/common-products.ts'
 import { completeProductName } from './model/aisles/completions.ts'
 import { guessAisle } from './model/aisles/guess.ts'

@@ -2,6 +2,7 @@
 // an upgrade, so what this module produces for existing data must never change; test/http/stored-formats.test.ts pins
 // it. In all of them an item's `name` is called `type`. The "later" fields are those added after release 1.0.
 
+import type { ListData } from '../formats/types.ts'
 import { getBuiltInAisle, isOwnAisle } from '../model/aisles/item-aisle.ts'
 import {
   getItemFieldSpec,
@@ -11,7 +12,6 @@ import {
 } from '../model/items/fields.ts'
 import { computeSha256Digest } from '../shared/crypto.ts'
 import type { ChangeDetail, ItemChange, ItemContent } from './changes/diff.ts'
-import type { ListData } from './import-export/types.ts'
 
 const renameKey = (object: object, from: string, to: string): object =>
   from in object

@@ -1,4 +1,4 @@
-import { iterateExportChunks } from '../../src/lists/import-export/writers/write.ts'
+import { iterateExportChunks } from '../../src/formats/writers/write.ts'
 
 export const serializeListsForExport = (...file: Parameters<typeof iterateExportChunks>): string =>
   [...iterateExportChunks(...file)].join('')

@@ -1,5 +1,5 @@
 import { loginForm, signupForm, toValidNameAndEmail } from '../../src/accounts/schema.ts'
-import { parsePastedText } from '../../src/lists/import-export/parsers/pasted-text.ts'
+import { parsePastedText } from '../../src/formats/parsers/pasted-text.ts'
 import { itemFieldsForm } from '../../src/model/items/schema.ts'
 import type { AnyFormDefinition, RawFormValues } from '../../src/shared/form-schema.ts'
 

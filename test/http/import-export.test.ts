@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import type { ParsedFile } from '../../src/lists/import-export/types.ts'
+import type { ParsedFile } from '../../src/formats/types.ts'
 import {
   buildMultipartForm,
   createSignedInClient,

@@ -65,6 +65,7 @@ const LAYERS = {
   store: /^src\/store\//,
   outbound: /^src\/outbound\//,
   files: /^src\/files\//,
+  formats: /^src\/formats\//,
   text: /^src\/text\//,
   model: /^src\/model\//,
   shared: /^(src\/(config|i18n|shared)|locales)\//

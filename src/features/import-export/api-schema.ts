@@ -1,8 +1,8 @@
 import Type from 'typebox'
+import { EXPORT_FORMATS } from '../../formats/writers/write.ts'
 import { aisleIdSchema, itemFieldSchemas, OPENAPI_EXAMPLE_ITEM } from '../../http/api/resources/item.ts'
 import { remarkSchema } from '../../http/api/resources/remark.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
-import { EXPORT_FORMATS } from '../../lists/import-export/writers/write.ts'
 import { MAX_IMPORT_MB, MAX_IMPORTED_EXPORT_MB, MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH } from '../../model/limits.ts'
 
 const remarkProperties = {

@@ -1,7 +1,7 @@
 /** The preview's form carries a workbook's notes beside its text, so that each further preview shows them too. */
 
-import { MAX_SHEETS, startsWithWorksheet } from '../../lists/import-export/parsers/sheets.ts'
-import { SHEET_NOTE_KINDS, type SheetNote } from '../../lists/import-export/types.ts'
+import { MAX_SHEETS, startsWithWorksheet } from '../../formats/parsers/workbooks/sheets.ts'
+import { SHEET_NOTE_KINDS, type SheetNote } from '../../formats/types.ts'
 
 export const SHEET_NOTES_FIELD = 'sheets'
 /** Enough for a workbook in which every line is hidden. */

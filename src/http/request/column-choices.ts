@@ -1,5 +1,5 @@
-import type { ColumnSummary } from '../../lists/import-export/parsers/table-summary.ts'
-import { COLUMN_ROLES, type ColumnRole } from '../../lists/import-export/types.ts'
+import type { ColumnSummary } from '../../formats/parsers/tables/summary.ts'
+import { COLUMN_ROLES, type ColumnRole } from '../../formats/types.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import type { LineRemark } from '../../text/remarks.ts'
 

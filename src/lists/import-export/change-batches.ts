@@ -1,4 +1,4 @@
-import type { ImportExportItem } from './types.ts'
+import type { ImportExportItem } from '../../formats/types.ts'
 
 /** The size of the items that one change adds. MariaDB's packets and `changes.detail` are limited to 16 MB. */
 const MAX_CHANGE_BYTES = 12 * 1024 * 1024

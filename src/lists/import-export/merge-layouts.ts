@@ -1,5 +1,6 @@
 // Gives a list the aisles and orders of an imported file.
 
+import type { ListData } from '../../formats/types.ts'
 import { isAisle } from '../../model/aisles/aisle.ts'
 import { getAisleId, withAisleId } from '../../model/aisles/item-aisle.ts'
 import type { AisleLayout } from '../../model/layout/layout.ts'
@@ -11,7 +12,6 @@ import { Rollback } from '../../store/errors.ts'
 import type { LockedList } from '../changes/list-writer.ts'
 import { updateLayout } from '../layout/queries.ts'
 import { generateOwnAisleId } from '../layout/service.ts'
-import type { ListData } from './types.ts'
 
 /** Adds the names and orders that a layout lacks, and returns the file's list with the ids that its aisles have there. */
 function mergeLayout({ names, orders }: AisleLayout, list: ListData): ListData {

@@ -1,4 +1,5 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
+import type { ImportExportItem, ListData } from '../../formats/types.ts'
 import type { Language } from '../../i18n/index.ts'
 import { withItemFieldDefaults } from '../../model/items/fields.ts'
 import { normalizePrice } from '../../model/prices/conversion.ts'
@@ -23,7 +24,6 @@ import type { ListStore } from '../store.ts'
 import { splitIntoChanges } from './change-batches.ts'
 import { importLayouts } from './merge-layouts.ts'
 import { createImportReplayOperations, formatAdditionPart, type ImportRequest } from './replay.ts'
-import type { ImportExportItem, ListData } from './types.ts'
 
 export type ImportService = ReturnType<typeof createImportService>
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { decodeImportFileToText } from '../../../src/lists/import-export/parsers/decode.ts'
+import { decodeImportFileToText } from '../../../src/formats/parsers/decode.ts'
 import { MAX_IMPORT_BYTES } from '../../../src/model/limits.ts'
 
 const text = 'Artigo;Preço\r\nPão;1 €\r\nAçúcar “fino”;2 €'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
-import { parsePastedText } from '../../../src/lists/import-export/parsers/pasted-text.ts'
-import type { ImportExportItem, ImportParseOptions } from '../../../src/lists/import-export/types.ts'
+import { parseImportText } from '../../../src/formats/parsers/parse.ts'
+import { parsePastedText } from '../../../src/formats/parsers/pasted-text.ts'
+import type { ImportExportItem, ImportParseOptions } from '../../../src/formats/types.ts'
 
 export const describeItem = ({
   name,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import { decodeImportFileToText } from '../../../src/lists/import-export/parsers/decode.ts'
+import { decodeImportFileToText } from '../../../src/formats/parsers/decode.ts'
 import { REPO_ROOT } from '../../helper.ts'
 import { formatImportedItemsForTest, formatImportRemarksForTest, parseImportFileOrFail } from './parse-helpers.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
+import { parseImportText } from '../../../src/formats/parsers/parse.ts'
 import { fc } from '../../helper/fast-check.ts'
 import { arbitraryImportText, assertParsesToValidResult } from '../../helper/parser-fuzz.ts'
 import { reduceCaseCountInQuickRun } from '../../helper/quick-run.ts'

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
-import { decodeImportFileToText } from '../../../src/lists/import-export/parsers/decode.ts'
-import type { ImportExportItem } from '../../../src/lists/import-export/types.ts'
+import { decodeImportFileToText } from '../../../src/formats/parsers/decode.ts'
+import type { ImportExportItem } from '../../../src/formats/types.ts'
 import { parseQuickEntryText } from '../../../src/text/entries.ts'
 import { parseImportFileOrFail } from './parse-helpers.ts'
 

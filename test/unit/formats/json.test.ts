@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
+import { parseImportText } from '../../../src/formats/parsers/parse.ts'
 import { formatImportedItemsForTest, formatImportRemarksForTest, parseImportFileOrFail } from './parse-helpers.ts'
 
 const readJson = (json: unknown) => parseImportFileOrFail(JSON.stringify(json, null, 2))

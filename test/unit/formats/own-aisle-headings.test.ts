@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
-import { parsePastedText } from '../../../src/lists/import-export/parsers/pasted-text.ts'
-import { iterateExportChunks } from '../../../src/lists/import-export/writers/write.ts'
+import { parseImportText } from '../../../src/formats/parsers/parse.ts'
+import { parsePastedText } from '../../../src/formats/parsers/pasted-text.ts'
+import { iterateExportChunks } from '../../../src/formats/writers/write.ts'
 
 const OWN_NAMES = [
   'Timber',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
-import type { ImportParseOptions, ParsedFile } from '../../../src/lists/import-export/types.ts'
+import { parseImportText } from '../../../src/formats/parsers/parse.ts'
+import type { ImportParseOptions, ParsedFile } from '../../../src/formats/types.ts'
 import type { LineRemark } from '../../../src/text/remarks.ts'
 
 export function parseImportFileOrFail(text: string, options?: ImportParseOptions): ParsedFile {

@@ -1,6 +1,6 @@
 // The lists whose exports are stored in `exports/`.
 
-import type { ImportExportItem, ListData } from '../../../src/lists/import-export/types.ts'
+import type { ImportExportItem, ListData } from '../../../src/formats/types.ts'
 
 const item = (name: string, quantity = 1, fields: Partial<ImportExportItem> = {}): ImportExportItem => ({
   name,

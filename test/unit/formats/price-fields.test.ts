@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseChosenItems } from '../../../src/features/items/forms/chosen-items.ts'
+import { EXPORT_FORMATS, toListExportJson } from '../../../src/formats/writers/write.ts'
 import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
 import { toFrozenImportFormat } from '../../../src/lists/frozen-formats.ts'
 import { toItemsForExistingList } from '../../../src/lists/import-export/service.ts'
-import { EXPORT_FORMATS, toListExportJson } from '../../../src/lists/import-export/writers/write.ts'
 import { serializeListsForExport } from '../../helper/export-text.ts'
 import { parseImportFileOrFail } from './parse-helpers.ts'
 

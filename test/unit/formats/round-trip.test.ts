@@ -1,14 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { parseImportText } from '../../../src/formats/parsers/parse.ts'
+import type { ImportExportItem, ListData } from '../../../src/formats/types.ts'
+import { EXPORT_FORMATS, type ExportFormat, iterateExportChunks } from '../../../src/formats/writers/write.ts'
 import { type Language, SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
 import { withGuessedAisle } from '../../../src/lists/aisles/assign.ts'
-import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
-import type { ImportExportItem, ListData } from '../../../src/lists/import-export/types.ts'
-import {
-  EXPORT_FORMATS,
-  type ExportFormat,
-  iterateExportChunks
-} from '../../../src/lists/import-export/writers/write.ts'
 import { AISLES } from '../../../src/model/aisles/aisle.ts'
 import { inflectUnit, MAX_QUANTITY, parseUnitField, QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
 import { withItemFieldDefaults } from '../../../src/model/items/fields.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { COLUMN_TITLES } from '../../../src/lists/import-export/column-titles.ts'
+import { COLUMN_TITLES } from '../../../src/formats/column-titles.ts'
 import { formatImportedItemsForTest, formatImportRemarksForTest, parseImportFileOrFail } from './parse-helpers.ts'
 
 const rows = (...lines: string[]) => lines.join('\r\n')

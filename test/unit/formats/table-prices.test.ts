@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import type { ImportExportItem, ImportParseOptions, ListData } from '../../../src/formats/types.ts'
 import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
-import type { ImportExportItem, ImportParseOptions, ListData } from '../../../src/lists/import-export/types.ts'
 import { withItemFieldDefaults } from '../../../src/model/items/fields.ts'
 import { serializeListsForExport } from '../../helper/export-text.ts'
 import { formatImportRemarksForTest, parseImportFileOrFail } from './parse-helpers.ts'

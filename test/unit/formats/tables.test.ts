@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { type CellValue, writeXlsx } from 'hucre/xlsx'
-import { decodeImportFileToText } from '../../../src/lists/import-export/parsers/decode.ts'
-import { summarizeImportTables } from '../../../src/lists/import-export/parsers/table-summary.ts'
-import type { ColumnRole, ImportParseOptions } from '../../../src/lists/import-export/types.ts'
+import { decodeImportFileToText } from '../../../src/formats/parsers/decode.ts'
+import { summarizeImportTables } from '../../../src/formats/parsers/tables/summary.ts'
+import type { ColumnRole, ImportParseOptions } from '../../../src/formats/types.ts'
 import { formatImportRemarksForTest, parseImportFileOrFail } from './parse-helpers.ts'
 
 /** Formats the items as `2 kg name @shop #aisle (note) ✓`, followed by the remarks. Prices have their own tests. */

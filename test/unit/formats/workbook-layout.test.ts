@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { decodeImportFileToText } from '../../../src/lists/import-export/parsers/decode.ts'
-import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
+import { decodeImportFileToText } from '../../../src/formats/parsers/decode.ts'
+import { parseImportText } from '../../../src/formats/parsers/parse.ts'
 import {
   buildBlankNumbersWorkbook,
   buildRowXml,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { parseImportText } from '../../../src/lists/import-export/parsers/parse.ts'
+import { parseImportText } from '../../../src/formats/parsers/parse.ts'
 import { toContent } from '../../../src/lists/items/add/complete.ts'
 import { planAddition } from '../../../src/lists/items/add/plan.ts'
 import type { Addition, NewItem } from '../../../src/lists/items/add/types.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { parsePastedText } from '../../../src/lists/import-export/parsers/pasted-text.ts'
+import { parsePastedText } from '../../../src/formats/parsers/pasted-text.ts'
 
 /** Parses the text and formats each entry as `2 l|leite|Pingo Doce|a note`, with `x` before a ticked one. */
 function parse(text: string): string[] {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { formatRecipeAsText } from '../../../src/features/items/recipes/legacy-text.ts'
 import { removeOwnNotations } from '../../../src/features/items/recipes/open-link.ts'
+import { parsePastedText } from '../../../src/formats/parsers/pasted-text.ts'
 import { SUPPORTED_LANGUAGES } from '../../../src/i18n/index.ts'
-import { parsePastedText } from '../../../src/lists/import-export/parsers/pasted-text.ts'
 import { dropSharedTitle, findRecipeLink } from '../../../src/shared/share-target.ts'
 
 /** Returns each item's quantity, unit, name, and anything else that it was given. */

@@ -1,7 +1,7 @@
 import type { FastifyRequest } from 'fastify'
+import { parsePastedText } from '../../../formats/parsers/pasted-text.ts'
 import { getRequestCurrency, getRequestLanguage } from '../../../http/request/language.ts'
 import type { TranslateFunction } from '../../../i18n/index.ts'
-import { parsePastedText } from '../../../lists/import-export/parsers/pasted-text.ts'
 import { type ItemService, type NewItem, toNewItem } from '../../../lists/items/service.ts'
 import { loadKnownShops, mayNameKnownShop } from '../../../lists/shops/known-shops.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'

@@ -1,4 +1,7 @@
 import type { FastifyInstance, FastifyReply } from 'fastify'
+import { parsePastedText } from '../../../formats/parsers/pasted-text.ts'
+import { type ColumnSummary, summarizeImportTables } from '../../../formats/parsers/tables/summary.ts'
+import { COLUMN_ROLES } from '../../../formats/types.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import {
   type ColumnChoices,
@@ -7,9 +10,6 @@ import {
   presentColumnChooser
 } from '../../../http/request/column-choices.ts'
 import { getRequestTranslator } from '../../../http/request/language.ts'
-import { parsePastedText } from '../../../lists/import-export/parsers/pasted-text.ts'
-import { type ColumnSummary, summarizeImportTables } from '../../../lists/import-export/parsers/table-summary.ts'
-import { COLUMN_ROLES } from '../../../lists/import-export/types.ts'
 import { toProductKey } from '../../../model/aisles/product-key.ts'
 import { quickEntryForm } from '../../../model/items/schema.ts'
 import { MAX_INGREDIENTS } from '../../../model/limits.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
+import { parsePastedText } from '../../../../src/formats/parsers/pasted-text.ts'
 import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../../src/model/amounts/quantity.ts'
 import type { ParsedLine } from '../../../../src/text/items/line.ts'
 

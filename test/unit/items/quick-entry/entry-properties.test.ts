@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { parsePastedText } from '../../../../src/formats/parsers/pasted-text.ts'
 import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
-import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
 import {
   formatQuantityWithUnit,
   formatRoundTripQuantity,

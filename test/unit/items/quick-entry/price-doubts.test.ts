@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { parsePastedText } from '../../../../src/lists/import-export/parsers/pasted-text.ts'
+import { parsePastedText } from '../../../../src/formats/parsers/pasted-text.ts'
 import { computeRowTotal } from '../../../../src/model/prices/price.ts'
 import { formatListAsText } from '../../../../src/text/exports/format.ts'
 import type { LineRemark } from '../../../../src/text/remarks.ts'

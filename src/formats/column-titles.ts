@@ -1,0 +1,59 @@
+import type { ParserLanguage } from '../i18n/languages.ts'
+import type { ItemFieldKey } from '../model/items/fields.ts'
+
+export type CsvColumn = ItemFieldKey | 'currency' | 'done' | 'list' | 'template' | 'number'
+
+/** The titles by which every release recognises our CSV exports. They must never change, so they are not translations. */
+export const COLUMN_TITLES: Readonly<Record<ParserLanguage, Record<CsvColumn, string>>> = {
+  pt: {
+    name: 'Artigo',
+    thousandths: 'Quantidade',
+    unit: 'Unidade',
+    shop: 'Loja',
+    note: 'Nota',
+    aisle: 'Corredor',
+    price: 'Preço',
+    pricePer: 'Preço por',
+    shelfPrice: 'Preço ao peso ou ao litro',
+    shelfUnit: 'Unidade de peso ou volume',
+    currency: 'Moeda',
+    done: 'Comprado',
+    list: 'Lista',
+    template: 'Modelo',
+    number: 'N.º da lista'
+  },
+  en: {
+    name: 'Item',
+    thousandths: 'Quantity',
+    unit: 'Unit',
+    shop: 'Shop',
+    note: 'Note',
+    aisle: 'Aisle',
+    price: 'Price',
+    pricePer: 'Price per',
+    shelfPrice: 'Price by weight or volume',
+    shelfUnit: 'Unit of weight or volume',
+    currency: 'Currency',
+    done: 'Bought',
+    list: 'List',
+    template: 'Template',
+    number: 'List no.'
+  },
+  es: {
+    name: 'Artículo',
+    thousandths: 'Cantidad',
+    unit: 'Unidad',
+    shop: 'Tienda',
+    note: 'Nota',
+    aisle: 'Pasillo',
+    price: 'Precio',
+    pricePer: 'Precio por',
+    shelfPrice: 'Precio por peso o volumen',
+    shelfUnit: 'Unidad de peso o volumen',
+    currency: 'Moneda',
+    done: 'Comprado',
+    list: 'Lista',
+    template: 'Plantilla',
+    number: 'N.º de la lista'
+  }
+}
