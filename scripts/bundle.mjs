@@ -95,7 +95,7 @@ const ENTRY_POINTS = [
   'formats/parsers/workbooks/workbook',
   'formats/parsers/worker/import-worker',
   'push/web-push',
-  'recipes/recipe-worker',
+  'recipe-links/recipe-worker',
   'server',
   'open-store',
   'config/config',

@@ -39,7 +39,7 @@ import type { Store } from './open-store.ts'
 import { createOutboundClient } from './outbound/client.ts'
 import { createAnnouncementService } from './push/announcements.ts'
 import { createPushSubscriptionService } from './push/subscriptions/service.ts'
-import { createRecipeService } from './recipes/service.ts'
+import { createRecipeService } from './recipe-links/service.ts'
 
 const MEGABYTE = 1024 * 1024
 

@@ -4,8 +4,8 @@ import { request as sendHttpRequest } from 'node:http'
 import { describe, test } from 'node:test'
 import { brotliCompressSync, gzipSync } from 'node:zlib'
 import { MAX_INGREDIENTS } from '../../src/model/limits.ts'
-import { MAX_PAGE_MB } from '../../src/recipes/recipe.ts'
-import { MAX_READS, MAX_READS_PER_ACCOUNT } from '../../src/recipes/service.ts'
+import { MAX_PAGE_MB } from '../../src/recipe-links/recipe.ts'
+import { MAX_READS, MAX_READS_PER_ACCOUNT } from '../../src/recipe-links/service.ts'
 import {
   type MockRecipeSite,
   renderJsonLdPage,

@@ -58,7 +58,7 @@ const LAYERS = {
   http: /^src\/http\//,
   mail: /^src\/mail\//,
   push: /^src\/push\//,
-  recipes: /^src\/recipes\//,
+  recipeLinks: /^src\/recipe-links\//,
   accounts: /^src\/accounts\//,
   lists: /^src\/lists\//,
   cluster: /^src\/cluster\//,

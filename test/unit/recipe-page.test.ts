@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS } from '../../src/model/limits.ts'
 import type { Recipe } from '../../src/model/recipes/recipe.ts'
-import { parseRecipePage } from '../../src/recipes/parser/parse.ts'
-import { readServings } from '../../src/recipes/parser/servings.ts'
-import { parseInWorker } from '../../src/recipes/worker-client.ts'
+import { parseRecipePage } from '../../src/recipe-links/parser/parse.ts'
+import { readServings } from '../../src/recipe-links/parser/servings.ts'
+import { parseInWorker } from '../../src/recipe-links/worker-client.ts'
 import { renderJsonLdPage } from '../helper/recipe-site.ts'
 
 const SOUP = { '@type': 'Recipe', name: 'Sopa', recipeYield: 4, recipeIngredient: ['2 nabos', '1 l de água'] }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { OutboundClient } from '../../src/outbound/client.ts'
-import { createRecipeService } from '../../src/recipes/service.ts'
+import { createRecipeService } from '../../src/recipe-links/service.ts'
 import type { DbSession } from '../../src/store/db-session.ts'
 
 test('a read of a recipe that is still waiting at its deadline times out', async () => {

@@ -7,8 +7,8 @@ import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { createDisconnectSignal } from '../../http/request/disconnect-signal.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS } from '../../model/limits.ts'
-import { MAX_INGREDIENTS_KB, MAX_PAGE_MB } from '../../recipes/recipe.ts'
-import type { RecipeService } from '../../recipes/service.ts'
+import { MAX_INGREDIENTS_KB, MAX_PAGE_MB } from '../../recipe-links/recipe.ts'
+import type { RecipeService } from '../../recipe-links/service.ts'
 
 // It has no example, because clients and tests that send the examples would make the server contact that site.
 const bodySchema = Type.Object(

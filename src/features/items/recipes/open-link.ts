@@ -5,7 +5,7 @@ import { createDisconnectSignal } from '../../../http/request/disconnect-signal.
 import type { KeptRecipeService } from '../../../lists/recipes/service.ts'
 import { MAX_PREVIEWED_RECIPE_BYTES, MAX_RECIPE_LINK_LENGTH, MAX_SERVINGS } from '../../../model/limits.ts'
 import { measureIngredients, type OpenedRecipe } from '../../../model/recipes/recipe.ts'
-import type { RecipeService } from '../../../recipes/service.ts'
+import type { RecipeService } from '../../../recipe-links/service.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
 import { dropSharedTitle, findRecipeLink } from '../../../shared/share-target.ts'
 import { hasVisibleCharacters } from '../../../shared/text.ts'
