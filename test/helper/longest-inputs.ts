@@ -199,7 +199,7 @@ export async function forEachWorstCaseInput(
     const prepareField = (name: string, otherNames: string[]) => async (input: InputPattern) => {
       if (!isPublic && !member.cookies.has(SESSION_COOKIE_NAME)) member = await createSignedInClient(t, site)
       const sender = isPublic ? anonymous : member
-      // The text of an import counts as a file and has its own limits: see test/unit/formats/limits.test.ts.
+      // The text of an import counts as a file and has its own limits: see test/unit/formats/parsers/limits.test.ts.
       if (config.hasFileUpload && name !== 'text') {
         const { type, body } = buildMultipartForm(
           { csrf_token: sender.csrf() ?? '', text: 'sal', [name]: expandPattern(input, BODY_BYTES, String) },

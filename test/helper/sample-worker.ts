@@ -1,7 +1,7 @@
 import { getHeapStatistics } from 'node:v8'
 import { serveWorkerJob } from '../../src/shared/worker-process.ts'
 
-// The worker of test/unit/worker-process.test.ts.
+// The worker of test/unit/shared/worker-process.test.ts.
 
 const JOBS = {
   getHeapMb: () => getHeapStatistics().heap_size_limit / 2 ** 20,

@@ -131,7 +131,7 @@ describe('npm test with the paths of Windows', () => {
     })
 
   test('loads its reporters and runs a file', () => {
-    const { status, stderr } = runQuickTests('test/unit/local-path.test.ts')
+    const { status, stderr } = runQuickTests('test/unit/http/local-path.test.ts')
     assert.equal(status, 0, stderr)
   })
 

@@ -1,5 +1,5 @@
 // Faster equivalents of two functions of nunjucks' runtime, which take a third of the time to render a list.
-// Templates cannot avoid them. test/unit/nunjucks-patch.test.ts compares them with the originals.
+// Templates cannot avoid them. test/unit/http/nunjucks-patch.test.ts compares them with the originals.
 
 import nunjucks from 'nunjucks'
 
