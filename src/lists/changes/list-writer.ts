@@ -22,8 +22,8 @@ import {
 import { withGuessedAisle } from '../aisles/assign.ts'
 import { fromAisleColumns, toAisleColumns } from '../aisles/columns.ts'
 import { type ItemRef, isItemId, isItemUid } from '../ids.ts'
-import { dropConflictingUids } from '../items/uids.ts'
 import { type ItemChange, type ItemContent, isEffectiveChange, type ListSettings } from './diff.ts'
+import { dropConflictingUids } from './uids.ts'
 
 /** An item read from a list, with its id and version. */
 export interface Item extends ItemContent {

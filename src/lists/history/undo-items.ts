@@ -3,7 +3,7 @@ import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import { type ItemChange, type ItemContent, isUnchangedSince } from '../changes/diff.ts'
 import { type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
-import { dropConflictingUids } from '../items/uids.ts'
+import { dropConflictingUids } from '../changes/uids.ts'
 import { resolveItemAisles } from '../layout/queries.ts'
 import { collectPictureHashes, copyPicturesToAccount } from '../pictures/quota.ts'
 

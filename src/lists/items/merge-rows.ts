@@ -12,7 +12,6 @@ import { diffItemContent, type ItemChange } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
 import type { ListStore } from '../store.ts'
-import { copyExtrasOnMerge } from '../todos/extras.ts'
 import {
   type ButtonPress,
   type EarlierValues,
@@ -24,6 +23,7 @@ import {
 } from './buttons/offer.ts'
 import { type MergedRow, mergeRows } from './merge.ts'
 import { readNamesakes } from './namesakes.ts'
+import { copyExtrasOnMerge } from './todo-extras.ts'
 
 /** The most rows that one tap merges. Their ids must fit into the flash message's cookie. */
 export const MAX_MERGED_ROWS = 100

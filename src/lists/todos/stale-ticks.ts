@@ -7,7 +7,7 @@ import type { Item, LockedList } from '../changes/list-writer.ts'
 import { historyQueries } from '../history/queries.ts'
 import { ITEM_SEARCH_LIMITS } from '../history/scans.ts'
 import type { NewItem } from '../items/add/types.ts'
-import { completeExtras } from './extras.ts'
+import { completeExtras } from '../items/todo-extras.ts'
 import {
   cleanDescription,
   formatSummary,

@@ -2,8 +2,8 @@
 
 import { MAX_TODO_EXTRAS_BYTES } from '../../model/limits.ts'
 import type { Db } from '../../store/db.ts'
-import { todoQueries } from './queries.ts'
-import type { TodoExtras } from './todo.ts'
+import { todoQueries } from '../todos/queries.ts'
+import type { TodoExtras } from '../todos/todo.ts'
 
 /** These properties are valid only in certain combinations, so they all come from one to-do. */
 const SCHEDULE_PROPERTIES = ['dtstart', 'due', 'duration', 'rrule']

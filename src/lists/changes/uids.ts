@@ -1,7 +1,7 @@
 import { and, eq, inArray } from 'drizzle-orm'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { items } from '../../store/tables.ts'
-import type { ItemChange } from '../changes/diff.ts'
+import type { ItemChange } from './diff.ts'
 
 /** A uid is the id that an API client chose for an item. It is unique within its list, and reveals nothing about other lists. */
 
