@@ -1,6 +1,6 @@
 /** `npm run bench -- caldav`: how a sync grows with its list, and how long it delays other requests. */
 
-import { NO_EXTRAS } from '../src/lists/todos/todo.ts'
+import { NO_EXTRAS } from '../src/lists/items/todo-extras.ts'
 import { MAX_ITEMS_PER_LIST } from '../src/model/limits.ts'
 import { buildDavXml, DAV_DATA_PROPERTIES } from '../test/helper/caldav.ts'
 import type { TestCleanupScope } from '../test/helper/scope.ts'

@@ -9,6 +9,7 @@ import { type LockedList, listWriter } from '../../src/lists/changes/list-writer
 import { findItemIdsByUid } from '../../src/lists/changes/uids.ts'
 import { revertSideEffects } from '../../src/lists/history/undo-side-effects.ts'
 import { readNamesakes } from '../../src/lists/items/namesakes.ts'
+import { todoExtrasQueries } from '../../src/lists/items/todo-extras.ts'
 import { learnAisleOrder } from '../../src/lists/layout/learning.ts'
 import { updateLayout } from '../../src/lists/layout/queries.ts'
 import { findReadableVersions } from '../../src/lists/live/queries.ts'
@@ -183,6 +184,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   const aisleCorrections = trackCalls('aisleCorrections', aisleCorrectionQueries)
   const recipes = trackCalls('recipes', recipeQueries)
   const todos = trackCalls('todos', todoQueries)
+  const todoExtras = trackCalls('todoExtras', todoExtrasQueries)
   const shopOrders = trackCalls('shopOrders', store.shopOrders)
   const loginFailures = trackCalls('loginFailures', store.loginFailures)
   const servers = trackCalls('servers', store.servers)
@@ -417,7 +419,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await pushQueue.count(db)
   await pushQueue.reschedule(db, message, { dueAt: now + 1, tries: 1 })
   await pushQueue.remove(db, 'a')
-  await todos.saveExtras(db, { accountId: id, listId: id, itemId: 0, extras: '{}', checkedAt: 0 })
+  await todoExtras.saveExtras(db, { accountId: id, listId: id, itemId: 0, extras: '{}', checkedAt: 0 })
   await sweepRemovedTodos(store, now)
 
   await db.transaction(async tx => {
@@ -485,8 +487,8 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
     await recipes.remove(tx, list, recipe.id)
     const todo = { listId: list.id, itemId: item.id, checkedAt: now }
     await todos.saveIdentity(tx, { ...todo, name: 'a', uid: 'a' })
-    await todos.saveExtras(tx, { ...todo, accountId: id, extras: '{}' })
-    for (const key of await todos.findExtrasKeys(tx, [item.id])) await todos.getExtras(tx, key)
+    await todoExtras.saveExtras(tx, { ...todo, accountId: id, extras: '{}' })
+    for (const key of await todoExtras.findExtrasKeys(tx, [item.id])) await todoExtras.getExtras(tx, key)
     await todos.findLists(tx, id)
     await todos.findByIds(tx, list, id, await todos.findItemIds(tx, list))
     await todos.getIdentities(tx, list, [item.id])

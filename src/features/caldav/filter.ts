@@ -1,6 +1,6 @@
 // Compiles the filter of a calendar-query (RFC 4791, section 9.7).
 
-import type { JcalComponent, JcalProperty } from '../../lists/todos/todo.ts'
+import type { JcalComponent, JcalProperty } from '../../lists/items/todo-extras.ts'
 import { DavConditionError } from './errors.ts'
 import { isTodoInRange, overlaps, parseTimeRange, toInstants } from './time-range.ts'
 import { findChild, findChildren, type XmlElement } from './xml.ts'

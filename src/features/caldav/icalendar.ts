@@ -2,9 +2,10 @@
 
 import ICAL from 'ical.js'
 import { decodeUtf8 } from '../../http/request/body-parser.ts'
+import type { JcalComponent, JcalProperty, TodoExtras } from '../../lists/items/todo-extras.ts'
 import type { TodoList } from '../../lists/todos/service.ts'
 import { cleanDescription, cleanSummary, replaceControlCharacters } from '../../lists/todos/text.ts'
-import type { JcalComponent, JcalProperty, SubmittedTodo, Todo, TodoExtras } from '../../lists/todos/todo.ts'
+import type { SubmittedTodo, Todo } from '../../lists/todos/todo.ts'
 import { DavConditionError } from './errors.ts'
 import { isValidTodoId } from './paths.ts'
 

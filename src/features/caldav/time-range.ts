@@ -2,7 +2,7 @@
 // be in the range.
 
 import ICAL from 'ical.js'
-import type { JcalComponent } from '../../lists/todos/todo.ts'
+import type { JcalComponent } from '../../lists/items/todo-extras.ts'
 import { DavConditionError } from './errors.ts'
 import { findValue } from './icalendar.ts'
 import type { XmlElement } from './xml.ts'

@@ -17,6 +17,7 @@ import {
   type ItemChange,
   isEffectiveChange
 } from '../changes/diff.ts'
+import type { StaleItemRejection } from '../changes/item-change.ts'
 import { type Item, type LockedList, listWriter } from '../changes/list-writer.ts'
 import {
   type ChangeApplied,
@@ -30,7 +31,6 @@ import type { ItemRef } from '../ids.ts'
 import { learnAisleOrder } from '../layout/learning.ts'
 import { storeLastPrices } from '../prices/last-price-queries.ts'
 import type { ListStore } from '../store.ts'
-import type { StaleItemRejection } from './edit.ts'
 
 /** The rejection when requested items are not on the list; `missing` names them. Nothing was changed. */
 export interface ItemsNotFound {

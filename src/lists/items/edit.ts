@@ -8,14 +8,13 @@ import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import {
   type ChangeDraft,
-  type ChangeRequest,
   createChangeRequest,
-  failsVersionPrecondition,
   type IdempotencyVerbOption,
   type Precondition,
   toPreconditionDigestInput
 } from '../changes/change-log.ts'
 import { diffItemContent, type FieldEditConflict, getChangedItemId, type ItemContent } from '../changes/diff.ts'
+import { createItemChangeRunner, type ItemNotFound, type StaleItemRejection } from '../changes/item-change.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import {
   type ChangeApplied,
@@ -67,33 +66,8 @@ export interface EditReport {
   canMerge: boolean
 }
 
-export type ItemNotFound = { status: 'notFound' }
-/** The rejection when an item is not at the version that the precondition requires. */
-export type StaleItemRejection = { status: 'stale'; item: Item }
 type OutOfBounds = { status: 'outOfBounds' }
 type ConflictRejection = { status: 'conflict'; conflicts: FieldEditConflict[] }
-
-/**
- * Creates a function that applies a change to one item. The item is looked up inside the transaction, so that a retry
- * is resolved by its idempotency key even if the item has been removed.
- */
-export const createItemChangeRunner =
-  ({ changes }: Pick<ListStore, 'changes'>) =>
-  <R extends { status: string }, Report = never>(
-    db: DbSession,
-    changeRequest: ChangeRequest,
-    list: ListAccess,
-    ref: ItemRef,
-    precondition: Precondition,
-    apply: (tx: Db, list: LockedList, item: Item) => Promise<ChangeDraft<Report>>
-  ) =>
-    changes.applyToList<R | ItemNotFound | StaleItemRejection, Report>(db, changeRequest, list, async (tx, locked) => {
-      const item = (await listWriter.find(tx, locked, [ref])).get(ref)
-      if (!item) throw new Rollback<ItemNotFound>({ status: 'notFound' })
-      if (failsVersionPrecondition(precondition, item.version))
-        throw new Rollback<StaleItemRejection>({ status: 'stale', item })
-      return apply(tx, locked, item)
-    })
 
 type EditContext = Pick<ListAccess, 'language' | 'localeCurrency'> &
   Pick<EditOptions, 'currency' | 'seenAisleId'> & { at: number }

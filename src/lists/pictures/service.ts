@@ -14,6 +14,7 @@ import {
   toPreconditionDigestInput
 } from '../changes/change-log.ts'
 import { getChangedItemId } from '../changes/diff.ts'
+import { createItemChangeRunner, type ItemNotFound, type StaleItemRejection } from '../changes/item-change.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import {
   type ChangeApplied,
@@ -23,7 +24,6 @@ import {
   toChangeResult
 } from '../changes/results.ts'
 import type { ItemRef } from '../ids.ts'
-import { createItemChangeRunner, type ItemNotFound, type StaleItemRejection } from '../items/edit.ts'
 import type { ListStore } from '../store.ts'
 import { pairPictureFolder } from './pairing.ts'
 import { addPicturesToAccount, type PictureQuotaExceeded } from './quota.ts'

@@ -3,15 +3,13 @@ import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { accounts, items, type ListRole, lists, members, todoExtras, todoIdentities } from '../../store/tables.ts'
 import { ITEM_SELECT_COLUMNS, type ListRow, rowToItem, toLockedList } from '../changes/list-writer.ts'
 import { findDefaultItemId, getDefaultIdentity, type TodoIdentity } from './identity.ts'
-import { NO_EXTRAS, type StoredTodo, type TodoExtras } from './todo.ts'
+import type { StoredTodo } from './todo.ts'
 
 interface ListWithRole {
   list: ListRow
   role: ListRole
   owner?: string
 }
-
-type ExtrasKey = Record<'accountId' | 'itemId', number>
 
 /**
  * Compares a column without using its index. Until PostgreSQL's statistics show that a list has grown, it would read the
@@ -36,7 +34,7 @@ async function getIdentities(db: Db, list: ListRow, ids: readonly number[]): Pro
   return identities
 }
 
-/** Queries for `todo_identities` and `todo_extras`. Both are written only under the list's lock. */
+/** Queries for items as to-dos. `todo_identities` is written only under the list's lock. */
 export const todoQueries = {
   getIdentities,
 
@@ -111,19 +109,6 @@ export const todoQueries = {
     return [...stored, ...byDefault.filter(holder => others.has(holder[field]))]
   },
 
-  /** Finds which accounts have extras for these items, of which there must be at least one. */
-  findExtrasKeys: async (db: Db, itemIds: readonly number[]): Promise<ExtrasKey[]> =>
-    db
-      .select({ accountId: todoExtras.accountId, itemId: todoExtras.itemId })
-      .from(todoExtras)
-      .where(inArray(todoExtras.itemId, padSqlParamsToPowerOfTwo(itemIds))),
-
-  async getExtras(db: Db, { accountId, itemId }: ExtrasKey): Promise<TodoExtras> {
-    const matchesKey = and(eq(todoExtras.accountId, accountId), eq(todoExtras.itemId, itemId))
-    const [row] = await db.select({ extras: todoExtras.extras }).from(todoExtras).where(matchesKey)
-    return row ? JSON.parse(row.extras) : NO_EXTRAS
-  },
-
   async saveIdentity(tx: Db, row: typeof todoIdentities.$inferSelect): Promise<void> {
     const { name, uid, checkedAt } = row
     await tx.buildUpsert(todoIdentities, [row], [todoIdentities.listId, todoIdentities.itemId], {
@@ -131,10 +116,5 @@ export const todoQueries = {
       uid,
       checkedAt
     })
-  },
-
-  async saveExtras(tx: Db, row: typeof todoExtras.$inferSelect): Promise<void> {
-    const { listId, extras, checkedAt } = row
-    await tx.buildUpsert(todoExtras, [row], [todoExtras.accountId, todoExtras.itemId], { listId, extras, checkedAt })
   }
 }

@@ -3,24 +3,9 @@
 import { hash } from 'node:crypto'
 import type { Language } from '../../i18n/index.ts'
 import type { Item } from '../changes/list-writer.ts'
+import { NO_EXTRAS, type TodoExtras } from '../items/todo-extras.ts'
 import type { TodoIdentity } from './identity.ts'
 import { formatSummary, toItemNote } from './text.ts'
-
-/** iCalendar as JSON (RFC 7265). */
-export type JcalProperty = [name: string, parameters: Record<string, unknown>, type: string, ...values: unknown[]]
-export type JcalComponent = [name: string, properties: JcalProperty[], components: JcalComponent[]]
-
-/** What an account's apps wrote that an item has no field for. The members are stored names. */
-export interface TodoExtras {
-  properties: JcalProperty[]
-  /** The to-do's own components, which are usually alarms. */
-  components: JcalComponent[]
-  timeZones: JcalComponent[]
-  /** A description that is too long for a note. It applies while the note is its beginning. */
-  longNote?: string
-}
-
-export const NO_EXTRAS: TodoExtras = { properties: [], components: [], timeZones: [] }
 
 export interface StoredTodo extends TodoIdentity {
   item: Item

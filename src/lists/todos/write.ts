@@ -12,7 +12,7 @@ import type { NothingToDoResult } from '../changes/results.ts'
 import { addToLockedList } from '../items/add/service.ts'
 import type { NewItem } from '../items/add/types.ts'
 import { editLockedItem, type ItemEdits } from '../items/edit.ts'
-import { serializeExtras } from '../items/todo-extras.ts'
+import { NO_EXTRAS, serializeExtras, type TodoExtras, todoExtrasQueries } from '../items/todo-extras.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
 import type { ListStore } from '../store.ts'
 import { generateIdentity, type TodoIdentity } from './identity.ts'
@@ -27,7 +27,7 @@ import {
   type SummaryOptions,
   toItemNote
 } from './text.ts'
-import { NO_EXTRAS, type StoredTodo, type SubmittedTodo, type TodoExtras, toTodo } from './todo.ts'
+import { type StoredTodo, type SubmittedTodo, toTodo } from './todo.ts'
 
 export interface TodoWriteContext extends SummaryOptions {
   actorId: number
@@ -49,7 +49,7 @@ async function writeExtras(
   if (extras === serializeExtras(before)) return 0
   const bytes = Buffer.byteLength(extras)
   if (bytes > MAX_TODO_EXTRAS_BYTES) throw new Rollback<TodoRejection>({ status: 'extrasTooLarge' })
-  await todoQueries.saveExtras(tx, { accountId: actorId, itemId, listId: list.id, extras, checkedAt: at })
+  await todoExtrasQueries.saveExtras(tx, { accountId: actorId, itemId, listId: list.id, extras, checkedAt: at })
   return bytes
 }
 

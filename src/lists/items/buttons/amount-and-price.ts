@@ -7,11 +7,12 @@ import type { Db, DbSession } from '../../../store/db-session.ts'
 import type { ListAccess } from '../../access.ts'
 import { createChangeRequest } from '../../changes/change-log.ts'
 import { diffItemContent, type ItemChange } from '../../changes/diff.ts'
+import { createItemChangeRunner, type ItemNotFound } from '../../changes/item-change.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeOutcome, type ChangeRejected, toChangeResult } from '../../changes/results.ts'
 import type { HistoryChange } from '../../history/queries.ts'
 import type { ListStore } from '../../store.ts'
-import { createItemChangeRunner, createSingleItemOperations, type ItemNotFound, rememberPriceBasis } from '../edit.ts'
+import { createSingleItemOperations, rememberPriceBasis } from '../edit.ts'
 import {
   type ButtonPress,
   type OutdatedButton,
