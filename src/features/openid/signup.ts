@@ -5,7 +5,7 @@ import { forgotPasswordForm, toValidNameAndEmail } from '../../accounts/schema.t
 import type { AccountService } from '../../accounts/service.ts'
 import { getAuthRequestSource } from '../../http/auth/device-cookie.ts'
 import { rejectThrottledForm } from '../../http/auth/failed-attempts.ts'
-import { startLoginSession } from '../../http/auth/session.ts'
+import { startLoginSession } from '../../http/auth/login-session.ts'
 import type { createSignupPolicy } from '../../http/auth/signup-policy.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'

@@ -3,7 +3,7 @@ import { rawValue } from '../../shared/form-schema.ts'
 import { logSecurityEvent } from '../logging/security-log.ts'
 import { getFormBody } from '../request/body-parser.ts'
 import { sendRedirect } from '../response/respond.ts'
-import { endLoginSession } from './session.ts'
+import { endLoginSession } from './login-session.ts'
 
 /**
  * Sends `Clear-Site-Data: "storage"`, unless the form reports unsent changes in its tab, which may be another

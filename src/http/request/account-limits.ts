@@ -2,8 +2,8 @@ import rateLimit from '@fastify/rate-limit'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Config } from '../../config/config.ts'
 import { AppError } from '../../shared/errors.ts'
+import { getCurrentSessionHash } from '../auth/login-session.ts'
 import { getSignedInAccount } from '../auth/require-login.ts'
-import { getCurrentSessionHash } from '../auth/session.ts'
 import { isReadRequest } from './context.ts'
 
 /** Counts a request. Returns the seconds to wait if it exceeds the limit, and otherwise undefined. */
