@@ -1,6 +1,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
+import { toShopQuery } from '../../http/request/shop-query.ts'
 import type { FormErrors } from '../../http/response/respond.ts'
 import { hasRole } from '../../lists/access.ts'
 import type { ItemService } from '../../lists/items/service.ts'
@@ -14,8 +15,6 @@ import { splitShopNames } from '../../model/shops/shop-names.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-
-export const toOrderQuery = (shop: string): string => shop && `?loja=${encodeURIComponent(shop)}`
 
 interface AislesPageState extends FormErrors {
   shop: string
@@ -56,8 +55,8 @@ export async function renderAislesPage(
     hasAisles: view.list.hasAisles,
     mayWrite: hasRole(list.role, 'writer'),
     shop,
-    query: toOrderQuery(shop),
-    shops: ['', ...shops].map(name => ({ name, query: toOrderQuery(name) })),
+    query: toShopQuery(shop || undefined),
+    shops: ['', ...shops].map(name => ({ name, query: toShopQuery(name || undefined) })),
     orderSource: getOrderSource(order, ownOrder),
     hasOwnOrder: ownOrder !== undefined,
     rows: ids.map(id => ({

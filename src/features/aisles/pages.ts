@@ -1,6 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
+import { toShopQuery } from '../../http/request/shop-query.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import type { MessageDescriptor } from '../../i18n/index.ts'
@@ -15,7 +16,7 @@ import type { LayoutChange } from '../../model/layout/layout.ts'
 import { aisleButtonForm, aisleNameForm, parseOrderShop } from '../../model/layout/schema.ts'
 import { badRequestError } from '../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
-import { renderAislesPage, toOrderQuery } from './page-html.ts'
+import { renderAislesPage } from './page-html.ts'
 
 const PATH = '/corredores'
 
@@ -38,7 +39,7 @@ function requireAisleId(raw: unknown): string {
 }
 
 const buildUrl = (request: FastifyRequest, action = ''): string =>
-  `${request.list.base}${PATH}${action}${toOrderQuery(readShop(request))}`
+  `${request.list.base}${PATH}${action}${toShopQuery(readShop(request) || undefined)}`
 
 /** Returns to the page with a message and an Undo. The fragment keeps the user's place and focus. */
 function respond(

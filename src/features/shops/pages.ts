@@ -2,6 +2,7 @@ import type { FastifyInstance } from 'fastify'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
+import { toShopQuery } from '../../http/request/shop-query.ts'
 import { rejectAction } from '../../http/response/form-actions.ts'
 import { sendPage, sendRedirect } from '../../http/response/respond.ts'
 import {
@@ -18,7 +19,7 @@ import type { RawFormValues } from '../../shared/form-schema.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 
 const SHOPS_PATH = '/lojas'
-const buildShopUrl = (shop: string) => (shop === '' ? SHOPS_PATH : `${SHOPS_PATH}?loja=${encodeURIComponent(shop)}`)
+const buildShopUrl = (shop: string) => SHOPS_PATH + toShopQuery(shop || undefined)
 /** An account's items can name more shops than a page can render in time. Only the first few hundred can be ordered. */
 const MAX_ROWS = 1000
 const UNCOMPRESSED = { compress: false } as const

@@ -1,6 +1,7 @@
 import { createInvalidFieldsProblem, type InvalidApiField } from '../../http/api/problem.ts'
 import { MAX_REQUEST_BODY_BYTES } from '../../http/request/body-parser.ts'
 import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../model/shops/item-order-from-trips.ts'
+import { isShopName } from '../../model/shops/shop-names.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import {
   foldCaseAndAccents,
@@ -20,8 +21,7 @@ export function validateSortOrderName(raw: string, isShop: boolean): { value: st
   const value = stripInvisible(raw).trim()
   if (!hasVisibleCharacters(value) || foldCaseAndAccents(value) === '')
     return { value, error: { key: 'field.required' } }
-  // In an item's shop field a comma separates shops, so no shop's name has one.
-  return isShop && value.includes(',') ? { value, error: { key: 'field.invalid' } } : { value }
+  return isShop && !isShopName(value) ? { value, error: { key: 'field.invalid' } } : { value }
 }
 
 /**

@@ -2,6 +2,7 @@ import type { FastifyReply } from 'fastify'
 import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { searchForm } from '../../http/request/search-form.ts'
+import { toShopQuery } from '../../http/request/shop-query.ts'
 import type { FormErrors } from '../../http/response/respond.ts'
 import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
 import type { ItemService } from '../../lists/items/service.ts'
@@ -18,7 +19,7 @@ import { formatItemQuantityLabel } from '../../model/amounts/quantity.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { formatItemAsQuickEntry } from '../../text/exports/format.ts'
-import { buildSheetUrl, type SheetState, toSheetFields, toSheetShopQuery, toTileId } from './sheet-state.ts'
+import { buildSheetUrl, type SheetState, toSheetFields, toTileId } from './sheet-state.ts'
 
 /** More recipes at the top would push the regulars out of sight. */
 const RECENT_RECIPE_COUNT = 6
@@ -117,7 +118,7 @@ export async function renderTileSheet(
     lastTrip: sheet.lastTrip.map(purchase => presentPurchase(purchase, sheet, language)),
     search: searchForm.fields,
     query: state.query,
-    shopQuery: toSheetShopQuery(state.shop),
+    shopQuery: toShopQuery(state.shop),
     stateFields: toSheetFields(state),
     allTilesUrl: buildSheetUrl(list, { ...state, query: '' }),
     operation: generateRandomId(),

@@ -41,9 +41,6 @@ export const toSheetFields = ({ shop, query, addedVersions }: SheetState): Recor
   ...(addedVersions.length > 0 && { added: addedVersions.join('-') })
 })
 
-export const toSheetShopQuery = (shop: string | undefined): string =>
-  shop === undefined ? '' : `?${new URLSearchParams({ loja: shop })}`
-
 /** @param isSecond whether an earlier section has a tile for the same product */
 export const toTileId = (productName: string, isSecond: boolean): string =>
   `t-${isSecond ? '-' : ''}${toProductKey(productName).replace(/\s/g, '-')}`

@@ -2,6 +2,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { requireExistingList } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
+import { toShopQuery } from '../../http/request/shop-query.ts'
 import { sendConfirmation } from '../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
@@ -27,14 +28,7 @@ import { MAX_QUICK_ENTRY_LINES, parseQuickEntryText } from '../../text/entries.t
 import type { ParsedLine } from '../../text/items/line.ts'
 import { removeSuggestedNames, type SuggestionRemovalDeps } from './remove-names.ts'
 import { renderTileSheet, type TileSheetDeps } from './sheet-html.ts'
-import {
-  buildSheetUrl,
-  parseSheetState,
-  SHEET_PATH,
-  toSheetShopQuery,
-  toTileId,
-  withAddedVersion
-} from './sheet-state.ts'
+import { buildSheetUrl, parseSheetState, SHEET_PATH, toTileId, withAddedVersion } from './sheet-state.ts'
 
 /**
  * Each `entry` is an item as a line of text. `seen` is when the latest of them was bought. `until` is the list's version
@@ -95,7 +89,7 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const { db, list } = request
     if (items?.length === 0) return rejectEmptySelection(request, reply)
     const viewedShop = parseSheetState({ loja: getFormBody(request).vista }).shop
-    const redirectTo = `${list.base}/${toSheetShopQuery(viewedShop)}`
+    const redirectTo = `${list.base}/${toShopQuery(viewedShop)}`
     // A regular brings its own shop, or none. The account's usual shop may come from a private list.
     const result = items
       ? await itemService.add(db, list, { items, ifListed: 'report', shop: '', viewedShop }, { key, typed })

@@ -2,7 +2,7 @@ import Type from 'typebox'
 import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
 import { defineForm, optionalTextField, textField } from '../../shared/form-schema.ts'
 import { MAX_AISLE_NAME_LENGTH } from '../limits.ts'
-import { splitShopNames } from '../shops/shop-names.ts'
+import { isShopName, joinShopNames } from '../shops/shop-names.ts'
 
 const hidden = ['operation', 'loja', 'id']
 
@@ -23,7 +23,6 @@ export const aisleShopForm = defineForm(
 export function parseOrderShop(raw: unknown = ''): FieldValidationResult<string> {
   const checked = aisleShopForm.checkField('shop', raw) as FieldValidationResult<string>
   if (checked.error) return checked
-  // In an item's shop field a comma separates shops, so no shop's name has one.
-  const [shop = '', another] = splitShopNames(checked.value)
-  return another ? createFieldErrorResult('aisles.oneShop') : { value: shop }
+  const shop = joinShopNames([checked.value])
+  return shop === '' || isShopName(shop) ? { value: shop } : createFieldErrorResult('aisles.oneShop')
 }

@@ -1,4 +1,4 @@
-import { foldCaseAndAccents, stripInvisible } from '../../shared/text.ts'
+import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH, stripInvisible } from '../../shared/text.ts'
 
 /** Splits an item's shop field, such as `Lidl, Pingo Doce`, into distinct shop names. */
 export function splitShopNames(field: string): string[] {
@@ -10,6 +10,10 @@ export function splitShopNames(field: string): string[] {
   }
   return Array.from(shops.values())
 }
+
+/** Whether a text names exactly one shop. In an item's shop field a comma separates shops, so no name has one. */
+export const isShopName = (text: string): boolean =>
+  !hasMoreCodePointsThan(text, MAX_TEXT_FIELD_LENGTH) && !/[,\p{Cc}]/u.test(text) && splitShopNames(text).length === 1
 
 /** Builds a key that is equal for all spellings and orders of the same shops. */
 export const toShopsComparisonKey = (field: string): string =>

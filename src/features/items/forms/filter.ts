@@ -31,8 +31,6 @@ export function parsePageAndShopFilter(fields: unknown): PageAndShopFilter {
 export const parseViewedShop = (fields: RawFormValues): string | undefined =>
   fields.vista === undefined ? undefined : parsePageAndShopFilter(fields).shop
 
-export const toShopQuery = (shop: string): string => `?loja=${encodeURIComponent(shop)}`
-
 interface ListLocation {
   base: string
 }

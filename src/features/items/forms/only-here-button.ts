@@ -2,17 +2,12 @@
 
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import type { AddedItem } from '../../../lists/items/service.ts'
-import { splitShopNames } from '../../../model/shops/shop-names.ts'
-import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
+import { isShopName, splitShopNames } from '../../../model/shops/shop-names.ts'
 import { formatLabelButtonValue, parseLabelButtonValue } from './label-button.ts'
 
 export const ONLY_HERE_BUTTON_TARGET = { path: 'so-aqui', field: 'aqui' }
 
-/** Returns undefined unless the text is the name of one shop. */
-function parseShop(text: string): string | undefined {
-  if (hasMoreCodePointsThan(text, MAX_TEXT_FIELD_LENGTH) || /[,\p{Cc}]/u.test(text)) return undefined
-  return splitShopNames(text)[0]
-}
+const parseShop = (text: string): string | undefined => (isShopName(text) ? splitShopNames(text)[0] : undefined)
 
 function isForAnyShop(item: AddedItem): boolean {
   const row = { ...(item.status === 'duplicate' && item.listed), ...item.change?.after, ...item.change?.row }

@@ -2,6 +2,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify'
 import { isPageViewByUser } from '../../../http/auth/last-list.ts'
 import { listDisplayName } from '../../../http/auth/list-access.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
+import { toShopQuery } from '../../../http/request/shop-query.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import type { FormErrors } from '../../../http/response/respond.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
@@ -14,7 +15,7 @@ import { notFoundError } from '../../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { DAY_MS } from '../../../shared/time.ts'
-import { buildFilteredListUrl, parsePageAndShopFilter, toShopQuery } from '../forms/filter.ts'
+import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
 import { serializeChangeAuthors } from './change-authors.ts'
 import { presentListAisles } from './list-aisles.ts'
 import { presentListRows } from './list-rows.ts'
@@ -68,7 +69,7 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       view.isShared && done.length > 0 ? await itemService.findTickAuthors(request.db, list, view.list.id) : undefined
     const ownIds = done.flatMap(({ item }) => (tickedBy?.has(item.id) ? [] : item.id))
     const mayWrite = list.role !== 'reader'
-    const shopQuery = filter.shop === undefined ? '' : toShopQuery(filter.shop)
+    const shopQuery = toShopQuery(filter.shop)
     const src = buildFilteredListUrl(list, { ...filter, page })
     return reply.page('items/list', {
       heading: listDisplayName(request, view.list),

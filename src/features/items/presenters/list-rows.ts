@@ -1,3 +1,4 @@
+import { toShopQuery } from '../../../http/request/shop-query.ts'
 import { getTranslatorForLanguage } from '../../../i18n/index.ts'
 import type { Item } from '../../../lists/items/service.ts'
 import { findProductIcon } from '../../../model/aisles/icons.ts'
@@ -9,7 +10,6 @@ import { formatRecipeTitles } from '../../../model/recipes/marks.ts'
 import { splitShopNames } from '../../../model/shops/shop-names.ts'
 import { escapeHtmlToLatin1 } from '../../../shared/escape-html.ts'
 import { getFirstName } from '../../../shared/text.ts'
-import { toShopQuery } from '../forms/filter.ts'
 import type { ListPageItemRow, ListPageView } from './list-view.ts'
 
 /** What only some rows have. */
