@@ -185,7 +185,7 @@ const isIsomorphic = (path: string) =>
     'src/shared/normalize-email.ts',
     'src/shared/share-target.ts',
     'src/i18n/times.ts',
-    'src/accounts/email-typos.ts',
+    'src/shared/email-typos.ts',
     'src/i18n/languages.ts',
     'src/model/limits.ts',
     'src/model/recipes/adding.ts',

@@ -1,5 +1,4 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { EmailTypo } from '../../accounts/email-typos.ts'
 import {
   changePasswordForm,
   currentPasswordForm,
@@ -23,6 +22,7 @@ import {
   toEmailTypoErrors
 } from '../../http/response/email-typo-prompt.ts'
 import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
+import type { EmailTypo } from '../../shared/email-typos.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 const ACCOUNT_PATH = '/conta'

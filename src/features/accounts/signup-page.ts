@@ -1,5 +1,4 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { EmailTypo } from '../../accounts/email-typos.ts'
 import { signupForm } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
 import type { Config } from '../../config/config.ts'
@@ -20,6 +19,7 @@ import {
 } from '../../http/response/email-typo-prompt.ts'
 import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
+import type { EmailTypo } from '../../shared/email-typos.ts'
 import type { FieldErrors, RawFormValues } from '../../shared/form-schema.ts'
 
 export function registerSignupRoutes(

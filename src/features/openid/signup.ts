@@ -1,5 +1,4 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import type { EmailTypo } from '../../accounts/email-typos.ts'
 import type { Account } from '../../accounts/login/device-token.ts'
 import { forgotPasswordForm, toValidNameAndEmail } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
@@ -15,6 +14,7 @@ import {
   toEmailTypoErrors
 } from '../../http/response/email-typo-prompt.ts'
 import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
+import type { EmailTypo } from '../../shared/email-typos.ts'
 import type { FieldErrors, RawFormValues } from '../../shared/form-schema.ts'
 import { buildLoginPageUrl, type OpenIdDeps, redirectWithLoginError, rejectStaleOpenIdStep } from './flow.ts'
 import type { PostLoginOptions } from './flow-cookie.ts'

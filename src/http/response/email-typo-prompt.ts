@@ -1,4 +1,4 @@
-import { detectEmailTypo, type EmailTypo } from '../../accounts/email-typos.ts'
+import { detectEmailTypo, type EmailTypo } from '../../shared/email-typos.ts'
 import { type FieldErrors, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { detectEmailTypo, type EmailTypo } from '../../../src/accounts/email-typos.ts'
+import { detectEmailTypo, type EmailTypo } from '../../../src/shared/email-typos.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
 

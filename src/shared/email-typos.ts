@@ -1,4 +1,4 @@
-import { cleanEmailAddress } from '../shared/normalize-email.ts'
+import { cleanEmailAddress } from './normalize-email.ts'
 
 /** This module also runs in browsers, so it uses no features that old browsers lack. */
 

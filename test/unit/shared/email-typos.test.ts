@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { detectEmailTypo } from '../../../src/accounts/email-typos.ts'
+import { detectEmailTypo } from '../../../src/shared/email-typos.ts'
 
 test('detectEmailTypo suggests a correction for a misspelt domain', () => {
   for (const [entered, suggestion] of [
