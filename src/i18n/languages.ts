@@ -1,4 +1,4 @@
-// What follows from a language's tag alone. This module also runs in browsers.
+// What follows from a language's tag alone.
 
 import { memoize } from '../shared/memoize.ts'
 

@@ -1,7 +1,5 @@
 import { cleanEmailAddress } from './normalize-email.ts'
 
-/** This module also runs in browsers, so it uses no features that old browsers lack. */
-
 /** The domains of popular e-mail providers, each with the common misspellings of its name. */
 const PROVIDER_TYPOS: Readonly<Record<string, string>> = {
   'gmail.com': 'gmial gmai gmal gmil gamil gmaill gmali gnail gimail ggmail',

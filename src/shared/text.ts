@@ -1,4 +1,4 @@
-/** Measures, cleans and compares text. This module also runs in browsers, the oldest supported ones included. */
+/** Measures, cleans and compares text. */
 
 export const MAX_TEXT_FIELD_LENGTH = 140
 

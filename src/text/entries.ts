@@ -1,7 +1,4 @@
-/**
- * Parses the text of the add field, within its limits. This module runs on the server and in all supported browsers,
- * including the oldest.
- */
+/** Parses the text of the add field, within its limits. */
 
 import { MAX_NOTE_LENGTH } from '../model/limits.ts'
 import type { FieldError } from '../shared/field-error.ts'

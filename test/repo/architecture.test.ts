@@ -13,20 +13,29 @@ interface SourceFile {
   text: string
   /** The imported files of this repository, including dynamic and type-only imports. */
   imports: string[]
+  /** The imported files without those of `import type` and `export type`. */
+  runTimeImports: string[]
   packages: string[]
 }
 
+const listSpecifiers = (text: string): string[] =>
+  [...text.matchAll(/\b(?:from|import)\s*['"]([^'"]+)['"]|\b(?:import|require)\s*\(\s*['"]([^'"]+)['"]\s*\)/g)].map(
+    ([, named, dynamic]) => named ?? dynamic ?? ''
+  )
+
 function readSource(path: string): SourceFile {
   const text = readFileSync(join(REPO_ROOT, path), 'utf8').replace(/^\s*\/\*[\s\S]*?\*\/|^\s*\/\/.*$/gm, '')
-  const specifiers = [
-    ...text.matchAll(/\b(?:from|import)\s*['"]([^'"]+)['"]|\b(?:import|require)\s*\(\s*['"]([^'"]+)['"]\s*\)/g)
-  ].map(([, named, dynamic]) => named ?? dynamic ?? '')
   const isRelative = (specifier: string) => specifier.startsWith('.')
+  const listImports = (source: string) =>
+    listSpecifiers(source)
+      .filter(isRelative)
+      .map(specifier => posix.join(posix.dirname(path), specifier))
   return {
     path,
     text,
-    imports: specifiers.filter(isRelative).map(specifier => posix.join(posix.dirname(path), specifier)),
-    packages: specifiers.filter(specifier => !isRelative(specifier) && !specifier.startsWith('node:'))
+    imports: listImports(text),
+    runTimeImports: listImports(text.replace(/^(?:import type |export type \{)[^']*'.*$/gm, '')),
+    packages: listSpecifiers(text).filter(specifier => !isRelative(specifier) && !specifier.startsWith('node:'))
   }
 }
 
@@ -38,6 +47,7 @@ const readFolder = (folder: string): SourceFile[] =>
 const serverFiles = readFolder('src')
 const browserFiles = readFolder('web')
 const allFiles = [...serverFiles, ...browserFiles, ...['lab', 'bench', 'scripts', 'test'].flatMap(readFolder)]
+const filesByPath = new Map(allFiles.map(file => [file.path, file]))
 
 /** Asserts that `findViolations` returns nothing for any of the files. */
 function assertNoViolations(files: SourceFile[], findViolations: (file: SourceFile) => string[]): void {
@@ -46,6 +56,18 @@ function assertNoViolations(files: SourceFile[], findViolations: (file: SourceFi
     files.flatMap(file => findViolations(file).map(violation => `${file.path}: ${violation}`)),
     []
   )
+}
+
+function assertNoCycle(nodes: string[], listTargets: (node: string) => string[]): void {
+  const checked = new Set<string>()
+  const visit = (node: string, trail: string[]): void => {
+    assert.ok(!trail.includes(node), [...trail, node].join(' → '))
+    if (checked.has(node)) return
+    for (const target of listTargets(node)) visit(target, [...trail, node])
+    checked.add(node)
+  }
+  assert.notEqual(nodes.length, 0)
+  for (const node of nodes) visit(node, [])
 }
 
 const findMatches = (text: string, pattern: RegExp): string[] => text.match(new RegExp(pattern, 'gm')) ?? []
@@ -83,6 +105,18 @@ describe('the server’s layers', () => {
   test('imports point downwards, including imports of types', () => {
     assertNoViolations(serverFiles, ({ path, imports }) =>
       imports.filter(target => getLayerIndex(target) < getLayerIndex(path))
+    )
+  })
+
+  test('the folders of src/lists form no cycle at run time', () => {
+    const findFolder = (path: string) => /^src\/lists\/[\w-]+\//.exec(path)?.[0] ?? []
+    assertNoCycle(
+      serverFiles.flatMap(({ path }) => findFolder(path)),
+      folder =>
+        serverFiles
+          .filter(({ path }) => path.startsWith(folder))
+          .flatMap(({ runTimeImports }) => runTimeImports.flatMap(findFolder))
+          .filter(target => target !== folder)
     )
   })
 
@@ -174,42 +208,12 @@ const BROWSER_LAYERS = [
   ['shared']
 ]
 
-/** The server's modules that are also bundled for the browser. */
-const isIsomorphic = (path: string) =>
-  /^src\/lists\/(quick-entry|amounts|names|merging)\//.test(path) ||
-  [
-    'src/shared/text.ts',
-    'src/model/shops/walk.ts',
-    'src/shared/field-error.ts',
-    'src/shared/memoize.ts',
-    'src/shared/normalize-email.ts',
-    'src/shared/share-target.ts',
-    'src/i18n/times.ts',
-    'src/shared/email-typos.ts',
-    'src/i18n/languages.ts',
-    'src/model/limits.ts',
-    'src/model/recipes/adding.ts',
-    'src/text/recipes/ingredients.ts',
-    'src/model/recipes/marks.ts',
-    'src/model/recipes/recipe.ts',
-    'src/text/recipes/scaling.ts',
-    'src/model/aisles/aisle.ts',
-    'src/model/aisles/item-aisle.ts',
-    'src/model/layout/names.ts',
-    'src/model/aisles/headings.ts',
-    'src/model/prices/basis.ts',
-    'src/model/prices/currency.ts',
-    'src/model/prices/entered-price.ts',
-    'src/model/prices/form-fields.ts',
-    'src/model/prices/labels.ts',
-    'src/model/prices/pack-price.ts',
-    'src/model/prices/price.ts',
-    'src/model/prices/sum.ts',
-    'src/model/prices/conversion.ts',
-    'src/model/shops/shop-choices.ts',
-    'src/model/shops/shop-names.ts',
-    'src/model/shops/shop-view.ts'
-  ].includes(path)
+/** Returns the files of src/ that browser scripts load, directly or through other files. */
+function listServerFilesInBrowsers(): SourceFile[] {
+  const loaded = new Set(browserFiles.map(({ path }) => path))
+  for (const path of loaded) for (const target of filesByPath.get(path)?.runTimeImports ?? []) loaded.add(target)
+  return serverFiles.filter(({ path }) => loaded.has(path))
+}
 
 describe('the browser’s layers', () => {
   const getPart = (path: string) => path.split('/')[1] ?? ''
@@ -223,23 +227,17 @@ describe('the browser’s layers', () => {
     )
   })
 
-  test('browser scripts import only types and isomorphic modules from the server', () => {
-    assertNoViolations(browserFiles, ({ text }) =>
-      [...text.matchAll(/^import (?!type\b)[^']*'(?:\.\.\/)+(src\/.*)'$/gm)]
-        .map(([, target = '']) => target)
-        .filter(target => !isIsomorphic(target))
+  test('browsers load nothing from src/lists, and only the layers text, model and shared', () => {
+    assertNoViolations(listServerFilesInBrowsers(), ({ path }) =>
+      isInLayer(path, 'text', 'model', 'shared') ? [] : ['loaded by a browser script']
     )
   })
 
-  test('isomorphic modules import only each other and the type of message keys', () => {
-    assertNoViolations(
-      serverFiles.filter(({ path }) => isIsomorphic(path)),
-      ({ imports, packages, text }) => [
-        ...imports.filter(target => !isIsomorphic(target) && target !== 'src/i18n/catalogue.ts'),
-        ...packages,
-        ...findMatches(text, /\bnode:/)
-      ]
-    )
+  test('the files of src/ that browsers load import no package and no module of Node', () => {
+    assertNoViolations(listServerFilesInBrowsers(), ({ packages, text }) => [
+      ...packages,
+      ...findMatches(text, /\bnode:/)
+    ])
   })
 })
 
@@ -260,15 +258,7 @@ const RETIRED_NAMES = `
 
 describe('the whole repository', () => {
   test('has no import cycle, including imports of types', () => {
-    const filesByPath = new Map(allFiles.map(file => [file.path, file]))
-    const checked = new Set<string>()
-    const visit = (path: string, trail: string[]): void => {
-      assert.ok(!trail.includes(path), [...trail, path].join(' → '))
-      if (checked.has(path)) return
-      for (const target of filesByPath.get(path)?.imports ?? []) visit(target, [...trail, path])
-      checked.add(path)
-    }
-    for (const { path } of allFiles) visit(path, [])
+    assertNoCycle([...filesByPath.keys()], path => filesByPath.get(path)?.imports ?? [])
   })
 
   test('exports no retired name, and no name built on a retired pattern', () => {

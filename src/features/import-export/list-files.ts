@@ -1,5 +1,5 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
-import { toFileLayout } from '../../formats/file-layout.ts'
+import { toOptionalLayoutMember } from '../../formats/file-layout.ts'
 import type { ListData } from '../../formats/types.ts'
 import { type ExportFormat, iterateExportChunks } from '../../formats/writers/write.ts'
 import { listDisplayName } from '../../http/auth/list-access.ts'
@@ -38,7 +38,7 @@ export async function loadListForExport(
     name: listDisplayName(request, view.list),
     isTemplate: view.list.isTemplate,
     ...(view.list.currency && { currency: view.list.currency }),
-    ...toFileLayout(view.layout),
+    ...toOptionalLayoutMember(view.layout),
     items: view.items.map(item => ({ ...withItemFieldDefaults(item), done: item.doneAt !== null }))
   }
 }

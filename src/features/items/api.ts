@@ -28,7 +28,7 @@ import { isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import { MAX_DATABASE_ID } from '../../lists/ids.ts'
 import type { ChangeApplied, ChangeRejected, Item, ItemEditRejection, ItemService } from '../../lists/items/service.ts'
-import { withResolvedAisle } from '../../model/aisles/item-aisle.ts'
+import { withExistingAisle } from '../../model/aisles/item-aisle.ts'
 import { MAX_QUANTITY, toThousandths } from '../../model/amounts/quantity.ts'
 import { toAddedItemsJson } from './api-bulk.ts'
 import { type AddItemBody, itemOpenApiSchemas } from './api-schema.ts'
@@ -79,7 +79,7 @@ export function registerItemApiRoutes(
     }
     if (outcome.status !== 'stale') return problemForReason(outcome.status)
     reply.header('etag', formatVersionEtag(outcome.item.version))
-    const item = withResolvedAisle(outcome.item, await itemService.getAisleNames(request.db, request.list))
+    const item = withExistingAisle(outcome.item, await itemService.getAisleNames(request.db, request.list))
     return problemForReason('stale', toItemJson(item, request.list.id))
   }
 

@@ -63,7 +63,7 @@ const renderForm = (
     operation: generateRandomId()
   })
 
-/** Registers the pages that list, create, edit and delete a list's recipes. Their previews belong to the items. */
+/** Registers the pages that list, create, edit and delete a list's recipes. ../items/recipes/ adds their ingredients. */
 export function registerRecipePageRoutes(scope: FastifyInstance, deps: RecipePageDeps): void {
   const { keptRecipeService, historyService } = deps
   const buttonConfig = { form: buttonForm, page: scope.prefix + PATH }

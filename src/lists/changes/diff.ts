@@ -28,7 +28,7 @@ export interface ListSettings {
   removedAt: number | null
 }
 
-/** The description of a change, stored in `changes.detail` by `serializeChangeDetail`. Its members are stored names. */
+/** The description of a change, stored in `changes.detail` by `serializeChangeDetail`. Never rename a member. */
 export interface ChangeDetail {
   items: ItemChange[]
   list?: { before: Partial<ListSettings>; after: Partial<ListSettings> }

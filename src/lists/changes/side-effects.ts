@@ -13,7 +13,7 @@ export interface LastPriceChange {
   after: number | null
 }
 
-/** The members are stored names. */
+/** Stored as JSON: never rename a member. */
 export interface SideEffects {
   /** The list's former currency. It has a column of its own, by which an undo searches. */
   currencyBefore?: string

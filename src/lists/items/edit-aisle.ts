@@ -2,7 +2,7 @@
 
 import type { Language } from '../../i18n/index.ts'
 import { isAisle } from '../../model/aisles/aisle.ts'
-import { getAisleId, getBuiltInAisle, resolveAisle, withAisleId } from '../../model/aisles/item-aisle.ts'
+import { getAisleId, getBuiltInAisle, toExistingAisle, withAisleId } from '../../model/aisles/item-aisle.ts'
 import { toProductKey } from '../../model/aisles/product-key.ts'
 import type { Db } from '../../store/db.ts'
 import { findAisleAfterRename } from '../aisles/assign.ts'
@@ -40,11 +40,11 @@ export async function toStoredAisleEdit(
   const { aisle, aisleId, seenAisleId } = request
   if (!aisle && !aisleId) return undefined
   const names = await readNamesToResolve(tx, list, [stored, aisle?.value, aisleId?.value, seenAisleId])
-  const current = resolveAisle(stored, names)
+  const current = toExistingAisle(stored, names)
   const fallback = isAisle(aisle?.value) ? aisle.value : current
-  const value = resolveAisle(withAisleId(fallback, findRequestedId(current, request)), names)
+  const value = toExistingAisle(withAisleId(fallback, findRequestedId(current, request)), names)
   // The deletion of the aisle that the user saw is no rival choice.
-  const seen = aisle?.seen ?? resolveAisle(seenAisleId ?? '', names)
+  const seen = aisle?.seen ?? toExistingAisle(seenAisleId ?? '', names)
   const isCurrent = seen === getAisleId(current) || (seenAisleId === undefined && seen === getBuiltInAisle(current))
   return { value, seen: seen === '' || isCurrent ? stored : seen }
 }

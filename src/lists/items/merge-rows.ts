@@ -14,8 +14,8 @@ import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChan
 import type { ListStore } from '../store.ts'
 import {
   type ButtonPress,
-  type EarlierValues,
-  type OutdatedButton,
+  type FieldsAtOffer,
+  type OutdatedButtonRejection,
   outdatedError,
   readEarlierValues,
   setsAny,
@@ -87,7 +87,7 @@ export async function findMergeableIds(tx: Db, list: LockedList, ids: readonly n
 const UNCOMBINED_FIELDS = ['name', 'shop', 'aisle', 'shelfPrice'] as const
 
 /** @throws `Rollback` if the source was renamed since the offer, or the merge would drop a value that was set since */
-function assertKeepsEdits(source: Item, target: Required<MergedRow>, earlier: EarlierValues): void {
+function assertKeepsEdits(source: Item, target: Required<MergedRow>, earlier: FieldsAtOffer): void {
   if (source.name !== toOfferedItem(source, earlier).name) throw outdatedError('item', source.name)
   for (const item of [source, target.item]) {
     const offered = toOfferedItem(item, earlier)
@@ -104,10 +104,10 @@ export function createRowMergeOperations({ changes }: ListStore) {
       list: ListAccess,
       ids: readonly number[],
       press: ButtonPress = {}
-    ): Promise<ChangeApplied<{ ids: number[] }> | ChangeRejected | NothingToDoResult | OutdatedButton> {
+    ): Promise<ChangeApplied<{ ids: number[] }> | ChangeRejected | NothingToDoResult | OutdatedButtonRejection> {
       const { language } = list
       const changeRequest = createChangeRequest(list.actorId, press.key, 'merge rows', list.id, ids.join())
-      const outcome = await changes.applyToList<NothingToDoResult | OutdatedButton>(
+      const outcome = await changes.applyToList<NothingToDoResult | OutdatedButtonRejection>(
         db,
         changeRequest,
         list,

@@ -18,7 +18,7 @@ import { mergePrices, replaceAmount } from '../../model/merging/field-rules.ts'
 import { mergeIntoOneRow, type OneRowOptions } from '../../model/merging/one-row.ts'
 import {
   findMergeTargets,
-  type MergeLine,
+  type IncomingItem,
   type MergeResult,
   type MergeRow,
   type MergeTarget
@@ -32,7 +32,7 @@ import { type Item, toItemContent } from '../changes/list-writer.ts'
 
 export type MergedRow = MergeRow<ItemContent, Item>
 export type ItemTarget = MergeTarget<ItemContent, Item>
-type ItemLine = MergeLine<ItemContent>
+type ItemLine = IncomingItem<ItemContent>
 
 /** Joins the pictures of two items. Returns undefined if they are too many for one item. */
 function mergePictures(existing: string | null, added: string | null): string | null | undefined {

@@ -1,5 +1,5 @@
 import { and, desc, eq, getTableColumns, gt, gte, inArray, lt, ne, type SQL, sql } from 'drizzle-orm'
-import { withResolvedAisle } from '../../model/aisles/item-aisle.ts'
+import { withExistingAisle } from '../../model/aisles/item-aisle.ts'
 import { type AisleLayout, parseLayout } from '../../model/layout/layout.ts'
 import type { StoredShopOrder } from '../../model/shops/sort-order-format.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
@@ -129,7 +129,7 @@ export function createItemQueries() {
         listRow && {
           list: listRow,
           isShared: Boolean(isShared),
-          items: page.items.map(row => withResolvedAisle(rowToItem(row), layout.names)).sort((a, b) => b.id - a.id),
+          items: page.items.map(row => withExistingAisle(rowToItem(row), layout.names)).sort((a, b) => b.id - a.id),
           orders: page.orders.map(({ ordered, byHand }) => ({ ordered, byHand: Number(byHand) })),
           layout,
           viewer: { lastListId, mayHaveInvitations: Number(invitationExpiry) > Date.now() }

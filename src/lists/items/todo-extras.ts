@@ -9,7 +9,7 @@ import { todoExtras } from '../../store/tables.ts'
 export type JcalProperty = [name: string, parameters: Record<string, unknown>, type: string, ...values: unknown[]]
 export type JcalComponent = [name: string, properties: JcalProperty[], components: JcalComponent[]]
 
-/** What an account's apps wrote that an item has no field for. The members are stored names. */
+/** The parts of a to-do for which an item has no field, such as a due date. Stored as JSON: never rename a member. */
 export interface TodoExtras {
   properties: JcalProperty[]
   /** The to-do's own components, which are usually alarms. */

@@ -2,7 +2,7 @@
 // them, so open pages get the order with that change, and no aisle moves during the next trip.
 
 import { and, eq, gt, gte, inArray, or } from 'drizzle-orm'
-import { type AisleNames, getAisleId, resolveAisle } from '../../model/aisles/item-aisle.ts'
+import { type AisleNames, getAisleId, toExistingAisle } from '../../model/aisles/item-aisle.ts'
 import { listShopsWithOrder, parseLayout, serializeLayout } from '../../model/layout/layout.ts'
 import { listAisleIds } from '../../model/layout/names.ts'
 import { findAisleOrder } from '../../model/layout/order.ts'
@@ -62,7 +62,7 @@ function keepMedianStops(trip: ShoppingTrip): ShoppingTrip {
 
 function toAisleTrips(ticked: readonly Item[], shopKey: string, names: AisleNames): ShoppingTrip[] {
   const ticks = ticked.map(({ aisle, doneAt }) => ({
-    name: getAisleId(resolveAisle(aisle, names)),
+    name: getAisleId(toExistingAisle(aisle, names)),
     shops: [shopKey],
     at: doneAt as number
   }))

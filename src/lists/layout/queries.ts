@@ -1,7 +1,7 @@
 // Reads and writes `aisle_layouts`. A layout changes only under its list's lock.
 
 import { eq } from 'drizzle-orm'
-import { type AisleNames, isOwnAisle, withResolvedAisle } from '../../model/aisles/item-aisle.ts'
+import { type AisleNames, isOwnAisle, withExistingAisle } from '../../model/aisles/item-aisle.ts'
 import {
   type AisleLayout,
   diffLayouts,
@@ -28,7 +28,7 @@ export async function readLayout(db: Db, list: ListRef): Promise<AisleLayout> {
   return parseLayout(row?.layout)
 }
 
-/** Reads the names that `resolveAisle` needs for these aisles. Built-in aisles cost no query. */
+/** Reads the names that `toExistingAisle` needs for these aisles. Built-in aisles cost no query. */
 export const readNamesToResolve = async (
   db: Db,
   list: ListRef,
@@ -46,7 +46,7 @@ export async function resolveItemAisles<I extends { aisle: string }>(
 ): Promise<I[]> {
   const aisles = items.map(({ aisle }) => aisle)
   const names = await readNamesToResolve(db, list, aisles)
-  return items.map(item => withResolvedAisle(item, names))
+  return items.map(item => withExistingAisle(item, names))
 }
 
 function findLayoutRejection(layout: AisleLayout): LayoutRejection | undefined {

@@ -1,5 +1,5 @@
 import type { Language } from '../../i18n/index.ts'
-import { type AisleNames, withResolvedAisle } from '../../model/aisles/item-aisle.ts'
+import { type AisleNames, withExistingAisle } from '../../model/aisles/item-aisle.ts'
 import { toProductKey } from '../../model/aisles/product-key.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
@@ -120,7 +120,7 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
   ) => {
     const withoutAisles = products.map(product => ({ ...product, aisle: '' }))
     const corrected = await applyAisleCorrections(db, list.id, withoutAisles)
-    return corrected.map(product => withGuessedAisle(withResolvedAisle(product, layout.names), language))
+    return corrected.map(product => withGuessedAisle(withExistingAisle(product, layout.names), language))
   }
 
   return {

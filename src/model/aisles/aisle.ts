@@ -1,5 +1,3 @@
-// This module also runs in browsers.
-
 /** The aisles' keys, in the order of a usual supermarket. They are stored, and part of the API. */
 export const AISLES = [
   'produce',

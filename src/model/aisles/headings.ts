@@ -1,4 +1,4 @@
-// Recognises the names of aisles in headings and category columns. This module also runs in browsers.
+// Recognises the names of aisles in headings and category columns.
 
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { stemItemName } from '../names/stems.ts'

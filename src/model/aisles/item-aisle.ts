@@ -1,4 +1,4 @@
-// The value of an item's `aisle`. This module also runs in browsers.
+// The value of an item's `aisle`.
 //
 //   dairy               a built-in aisle, whose id is its key
 //   dairy:own-1a2b3c4d  one of the list's own aisles, after the built-in one that the item falls back to
@@ -33,11 +33,11 @@ export function withAisleId(aisle: string, id: string): string {
 }
 
 /** Falls back to the built-in aisle if the list does not have the own one. */
-export const resolveAisle = (aisle: string, names: AisleNames): string =>
+export const toExistingAisle = (aisle: string, names: AisleNames): string =>
   isOwnAisle(aisle) && !names.has(getAisleId(aisle)) ? getBuiltInAisle(aisle) : aisle
 
-export const withResolvedAisle = <I extends { aisle: string }>(item: I, names: AisleNames): I =>
-  isOwnAisle(item.aisle) ? { ...item, aisle: resolveAisle(item.aisle, names) } : item
+export const withExistingAisle = <I extends { aisle: string }>(item: I, names: AisleNames): I =>
+  isOwnAisle(item.aisle) ? { ...item, aisle: toExistingAisle(item.aisle, names) } : item
 
 /**
  * Returns an aisle as an edit form holds it while it is unchanged. A server of release 1.2 would reject the id of an

@@ -1,6 +1,6 @@
 /**
  * A row has one amount. Those that do not add up with it are lines of its note, such as `+ 3 tbsp`. The format is
- * stored, so it must not change. This module also runs in browsers.
+ * stored, so it must not change.
  */
 
 import type { Language } from '../../i18n/languages.ts'

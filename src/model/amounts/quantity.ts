@@ -2,10 +2,7 @@ import { getDecimalSeparator, type Language } from '../../i18n/languages.ts'
 import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, isTextTooLongToClean, stripInvisible } from '../../shared/text.ts'
 
-/**
- * Quantities are integer thousandths, so they are exact on every database, in JSON and in sums. This module runs on the
- * server and in all supported browsers, including the oldest.
- */
+/** Quantities are integer thousandths, so they are exact on every database, in JSON and in sums. */
 
 export const QUANTITY_SCALE = 1000
 export const MAX_QUANTITY = 9999

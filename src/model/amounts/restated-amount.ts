@@ -1,6 +1,6 @@
 /**
  * A recipe may state an amount twice: `2 onions (300 g)`. The second one is a line of the item's note, `≈ 300 g`. The
- * format is stored, so it must not change. This module also runs in browsers.
+ * format is stored, so it must not change.
  */
 
 import type { Language } from '../../i18n/languages.ts'

@@ -1,4 +1,4 @@
-/** Converts and adds amounts. This module also runs in browsers. */
+/** Converts and adds amounts. */
 
 import { inflectUnit, isValidQuantity, QUANTITY_SCALE, toUnitComparisonKey } from './quantity.ts'
 

@@ -44,9 +44,7 @@ export function parseItemForm(raw: RawFormValues): FormValidationResult<Submitte
   return { ok: true, value }
 }
 
-/**
- * The form for entering items as free text, one per line. The parser in quick-entry/ enforces the limits for each line.
- */
+/** The form for entering items as free text, one per line. The parser in src/text/ enforces each line's limits. */
 export const quickEntryForm = defineForm(
   Type.Object({ entry: customTextField({ label: 'quick.label', multiline: true }) })
 )

@@ -1,4 +1,4 @@
-// A list's layout: the names of its aisles, and their order in each shop. All members here are stored names.
+// A list's layout: the names of its aisles, and their order in each shop. Stored as JSON: never rename a member.
 
 import { isDeepStrictEqual } from 'node:util'
 

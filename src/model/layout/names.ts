@@ -1,4 +1,4 @@
-// A list's aisles and their names. This module also runs in browsers.
+// A list's aisles and their names.
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { AISLES } from '../aisles/aisle.ts'

@@ -24,7 +24,7 @@ import { applyPackPrice, type PriceBasisFinder } from '../prices/pack-price.ts'
 import { computeRowTotal, hasAnyPrice } from '../prices/price.ts'
 import { isCountedByRecipe, mergeRecipeMarks } from '../recipes/marks.ts'
 import { type MergeableItem, mergeNotes, mergePrices, mergeShops, replaceAmount } from './field-rules.ts'
-import type { MergeLine, MergeResult, MergeRow } from './targets.ts'
+import type { IncomingItem, MergeResult, MergeRow } from './targets.ts'
 
 export interface OneRowOptions {
   /** Decides the decimal separator of further amounts. */
@@ -46,24 +46,28 @@ const hasFurtherAmounts = ({ note }: MergeableItem): boolean => readFurtherAmoun
 
 const removeAmounts = (note: string): string => removeRestatedAmount(removeFurtherAmounts(note))
 
-export const hasAmount = ({ content, isCounted }: MergeLine): boolean =>
+export const hasAmount = ({ content, isCounted }: IncomingItem): boolean =>
   isCounted || hasStatedAmount(content) || hasFurtherAmounts(content)
 
 /** Returns `3 tbsp (45 g)` as 45 g, if only that adds up with `unit`. */
-function toRestatedAmount<L extends MergeLine>(line: L, unit: string): L | undefined {
+function toRestatedAmount<L extends IncomingItem>(line: L, unit: string): L | undefined {
   const { content } = line
   const restated = !areUnitsRelated(unit, content.unit) && !hasAnyPrice(content) && readRestatedAmount(content.note)
   if (!restated || !areUnitsRelated(unit, restated.unit)) return undefined
   return { ...line, content: { ...content, ...restated, note: removeRestatedAmount(content.note) } }
 }
 
-function preferRestatedAmounts<R extends MergeLine>(row: R, line: MergeLine): [R, MergeLine] {
+function preferRestatedAmounts<R extends IncomingItem>(row: R, line: IncomingItem): [R, IncomingItem] {
   if (!line.addsUp || row.content.doneAt !== null) return [row, line]
   const restated = toRestatedAmount(line, row.content.unit)
   return restated ? [row, restated] : [toRestatedAmount(row, line.content.unit) ?? row, line]
 }
 
-function mergeAmounts(row: MergeRow & MergeLine, line: MergeLine, options: OneRowOptions): MergedAmounts | undefined {
+function mergeAmounts(
+  row: MergeRow & IncomingItem,
+  line: IncomingItem,
+  options: OneRowOptions
+): MergedAmounts | undefined {
   const [existing, added] = [row.content, line.content]
   const words = removeAmounts(existing.note)
   if (existing.doneAt !== null && added.doneAt === null)
@@ -105,8 +109,8 @@ function withTotal<C extends MergeableItem>(row: C, total: number): C | undefine
 
 /** Merges a line into a row of its product. Returns undefined if their shops, notes or prices need two rows. */
 export function mergeIntoOneRow<C extends MergeableItem>(
-  row: MergeRow<C> & MergeLine<C>,
-  line: MergeLine<C>,
+  row: MergeRow<C> & IncomingItem<C>,
+  line: IncomingItem<C>,
   options: OneRowOptions
 ): MergeResult<C> | undefined {
   const [existing, added] = [row.content, line.content]

@@ -5,8 +5,8 @@ import { isInShopView } from '../shops/shop-view.ts'
 import { createMergeCandidates } from './candidates.ts'
 import { type MergeableItem, mergeShops } from './field-rules.ts'
 
-/** An item to add. */
-export interface MergeLine<C = MergeableItem> {
+/** An item to add, with what its text or recipe says about merging it. */
+export interface IncomingItem<C = MergeableItem> {
   content: C
   /** Set if its quantity is known to be a count. Otherwise 1 without a unit stands for no amount. */
   isCounted?: boolean | undefined
@@ -42,18 +42,18 @@ export interface MergeTarget<C, I> {
 interface MergeRule<C> {
   toKey(name: string): string
   /** Returns undefined if the two must stay separate. */
-  merge(row: MergeRow<C> & MergeLine<C>, line: MergeLine<C>): MergeResult<C> | undefined
+  merge(row: MergeRow<C> & IncomingItem<C>, line: IncomingItem<C>): MergeResult<C> | undefined
   /** If set, a row that is to buy comes before any in the basket, and a second one is reported. */
   keepsOneRow: boolean
 }
 
-const isOpen = ({ content }: MergeLine): boolean => content.doneAt === null
+const isOpen = ({ content }: IncomingItem): boolean => content.doneAt === null
 
 /**
  * Whether a line from a shop's view makes a listed row one for any shop: the view would not show it, or it returns from
  * the basket as a new purchase. A shop that another line has just given it stays.
  */
-function clearsShop({ item, content }: MergeRow, line: MergeLine): boolean {
+function clearsShop({ item, content }: MergeRow, line: IncomingItem): boolean {
   if (line.viewedShop === undefined || !isOpen(line) || item?.shop !== content.shop) return false
   return content.doneAt !== null || !isInShopView(content, line.viewedShop)
 }
@@ -65,7 +65,7 @@ function clearsShop({ item, content }: MergeRow, line: MergeLine): boolean {
  */
 export function findMergeTargets<C extends MergeableItem, I extends C>(
   listed: readonly MergeRow<C, I>[],
-  lines: readonly MergeLine<C>[],
+  lines: readonly IncomingItem<C>[],
   { toKey, merge, keepsOneRow }: MergeRule<C>
 ): MergeTarget<C, I>[] {
   const candidates = createMergeCandidates(listed, lines.length, toKey)
@@ -74,7 +74,7 @@ export function findMergeTargets<C extends MergeableItem, I extends C>(
   const tickedRows = new Set<MergeRow>()
   const countedRows = new Set<MergeRow>()
 
-  function place(line: MergeLine<C>): MergeTarget<C, I> {
+  function place(line: IncomingItem<C>): MergeTarget<C, I> {
     const rows = candidates.find(line.content)
     const isInView = ({ content }: MergeRow) => isInShopView(content, line.viewedShop)
     rows.sort((a, b) => Number(isInView(b)) - Number(isInView(a)))

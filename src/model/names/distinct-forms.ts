@@ -1,4 +1,4 @@
-/** The words whose singular and plural can be different products. This module also runs in browsers. */
+/** The words whose singular and plural can be different products. */
 
 import type { ParserLanguage } from '../../i18n/languages.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'

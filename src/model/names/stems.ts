@@ -1,4 +1,4 @@
-// Compares item names regardless of their grammatical number. This module also runs in browsers.
+// Compares item names regardless of their grammatical number.
 
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 

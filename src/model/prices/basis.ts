@@ -1,4 +1,4 @@
-/** Whether a price is for each piece or for all. This module also runs in browsers. */
+/** Whether a price is for each piece or for all. */
 
 import type { Amount } from '../amounts/units.ts'
 import { getDefaultPricePer, getPricePer, type PricedAmount } from './price.ts'

@@ -1,4 +1,4 @@
-/** Carries prices from one unit to another. This module also runs in browsers. */
+/** Carries prices from one unit to another. */
 
 import { isValidQuantity, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { type Amount, areUnitsRelated, convertQuantity, toCanonicalUnit } from '../amounts/units.ts'

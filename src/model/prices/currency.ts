@@ -1,4 +1,4 @@
-/** Currencies and their signs. This module runs on the server and in all supported browsers, including the oldest. */
+/** Currencies and their signs. */
 
 import { centsToDecimal } from './price.ts'
 

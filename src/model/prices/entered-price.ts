@@ -1,4 +1,4 @@
-/** The editors show an item's four price fields as one input and one choice. This module also runs in browsers. */
+/** The editors show an item's four price fields as one input and one choice. */
 
 import { formatQuantityWithUnit, inflectUnit, isValidQuantity, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { type Amount, areUnitsRelated, findDimension } from '../amounts/units.ts'

@@ -1,4 +1,4 @@
-/** Prices in the fields of an item's form. This module also runs in browsers. */
+/** Prices in the fields of an item's form. */
 
 import type { Language } from '../../i18n/languages.ts'
 import { formatQuantity } from '../amounts/quantity.ts'

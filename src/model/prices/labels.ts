@@ -1,4 +1,4 @@
-/** Prices as shoppers read them. This module runs on the server and in all supported browsers, including the oldest. */
+/** Prices as shoppers read them. */
 
 import type { Language } from '../../i18n/languages.ts'
 import { formatQuantity, formatQuantityWithUnit, inflectUnit, QUANTITY_SCALE } from '../amounts/quantity.ts'

@@ -1,4 +1,4 @@
-/** Decides when a price is that of a whole pack. This module also runs in browsers. */
+/** Decides when a price is that of a whole pack. */
 
 import { QUANTITY_SCALE } from '../amounts/quantity.ts'
 import type { Amount, NamedAmount } from '../amounts/units.ts'

@@ -1,7 +1,4 @@
-/**
- * Prices are integer cents, and totals are computed without rounding errors. This module runs on the server and in all
- * supported browsers, including the oldest.
- */
+/** Prices are integer cents, and totals are computed without rounding errors. */
 
 import { getDecimalSeparator, type Language } from '../../i18n/languages.ts'
 import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'

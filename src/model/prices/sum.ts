@@ -1,4 +1,4 @@
-/** The sum of a list's prices. This module runs on the server and in all supported browsers, including the oldest. */
+/** The sum of a list's prices. */
 
 import { computeRowTotal, type PricedAmount } from './price.ts'
 

@@ -1,14 +1,14 @@
-// What the previews with and without scripts share. This module also runs in browsers.
+// What the previews with and without scripts share.
 
 import type { Language } from '../../i18n/languages.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import { formatAmounts, listAmounts } from '../amounts/further-amounts.ts'
 import type { MergeableItem } from '../merging/field-rules.ts'
 import { hasAmount } from '../merging/one-row.ts'
-import type { MergeLine, MergeTarget } from '../merging/targets.ts'
+import type { IncomingItem, MergeTarget } from '../merging/targets.ts'
 import { createRecipeMark } from './marks.ts'
 
-export type IngredientFields = Pick<MergeLine, 'isIngredient' | 'addsUp'> & { recipes?: string }
+export type IngredientFields = Pick<IncomingItem, 'isIngredient' | 'addsUp'> & { recipes?: string }
 
 /** @param isConfirmed whether the user has seen the ingredient in a preview, with its sum */
 export const toIngredientFields = (title: string, hasQuantity: boolean, isConfirmed: boolean): IngredientFields => ({
@@ -22,7 +22,7 @@ export const toIngredientFields = (title: string, hasQuantity: boolean, isConfir
  * @param targets those of all lines of the addition
  */
 export function describeSum(
-  line: MergeLine,
+  line: IncomingItem,
   { row, isDuplicate }: MergeTarget<MergeableItem, MergeableItem>,
   targets: readonly MergeTarget<MergeableItem, MergeableItem>[],
   language: Language

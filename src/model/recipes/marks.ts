@@ -1,5 +1,5 @@
-// An item's field `recipes` marks it as an ingredient. It is empty, or the JSON of a `RecipeMark`, whose members are
-// stored names. This module also runs in browsers.
+// An item's field `recipes` marks it as an ingredient. It is empty, or the JSON of a `RecipeMark`, whose members must
+// never be renamed.
 
 import type { Amount } from '../amounts/units.ts'
 

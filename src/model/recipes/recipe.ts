@@ -1,4 +1,4 @@
-// A recipe as a value. This module also runs in browsers.
+// A recipe as a value.
 
 export interface Recipe {
   /** May be empty until the recipe is kept. */

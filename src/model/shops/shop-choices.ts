@@ -1,4 +1,4 @@
-/** Editors show an item's shops as buttons, and one input for another shop. This module also runs in browsers. */
+/** Editors show an item's shops as buttons, and one input for another shop. */
 
 import { foldCaseAndAccents, isTextTooLongToClean, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { joinShopNames, splitShopNames } from './shop-names.ts'

@@ -1,5 +1,3 @@
-// This module also runs in browsers.
-
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { splitShopNames } from './shop-names.ts'
 

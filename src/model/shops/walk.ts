@@ -1,5 +1,3 @@
-// This module also runs in browsers.
-
 import { AISLES, isAisle } from '../aisles/aisle.ts'
 import { getAisleId } from '../aisles/item-aisle.ts'
 

@@ -1,5 +1,5 @@
 // The words of our exports and sent lists, by which every release recognises them. They must never change, so they are
-// not among the translations. This module also runs in browsers.
+// not among the translations.
 
 import { type Language, type ParserLanguage, toParserLanguage } from '../../i18n/languages.ts'
 import type { Aisle } from '../../model/aisles/aisle.ts'

@@ -1,4 +1,4 @@
-/** Finds the prices that may be for a whole pack, but were multiplied by its count. This module also runs in browsers. */
+/** Finds the prices that may be for a whole pack, but were multiplied by its count. */
 
 import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import type { Amount } from '../../model/amounts/units.ts'

@@ -1,5 +1,4 @@
-// Reads a recipe's ingredients as items, and turns the items of a pasted recipe into its ingredients. This module also
-// runs in browsers.
+// Reads a recipe's ingredients as items, and turns the items of a pasted recipe into its ingredients.
 
 import type { Language } from '../../i18n/languages.ts'
 import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
@@ -65,7 +64,7 @@ export function readIngredients(ingredients: readonly string[], language: Langua
   return reading
 }
 
-/** Returns a line that is read as this item: what the user wrote, unless that needs its neighbours or has several. */
+/** Returns the first text in `written` that, parsed alone, gives this item. If none does, formats the item anew. */
 function toIngredient(entry: ParsedLine, written: string[], language: Language): string {
   const plain = formatItemAsQuickEntry({ ...entry, done: false }, language)
   const readsBack = (line: string) => {

@@ -1,4 +1,4 @@
-/** Multiplies the amounts of an ingredient. This module also runs in browsers. */
+/** Multiplies the amounts of an ingredient. */
 
 import type { Language } from '../../i18n/languages.ts'
 import { appendFurtherAmounts, readFurtherAmounts, removeFurtherAmounts } from '../../model/amounts/further-amounts.ts'

@@ -15,7 +15,7 @@ const ENGLISH_SIZE = '(?:(?:very|extra|x)[ -])?(?:small|medium|large|big|jumbo|m
 const SIZE_BEFORE = `${ENGLISH_SIZE}(?:(?:-|[ -](?:to|or)[ -])${ENGLISH_SIZE})?`
 const SIZE_AFTER =
   '(?:(?:de )?(?:tama(?:nh|ñ)o|talla) |muito |muy |bi?e[mn] |extra[ -]?)?(?:grandes?|(?:peque[nñ]|médi|median|medi(?!o ))[oa]s?|x?l|m)'
-/** Matches the words before a size, the size, and the rest. Only an English size comes first: `media crema` has none. */
+/** Splits a name around a size word. Only an English one may start the name, because `media crema` is a product. */
 const SIZED_NAME = new RegExp(`^([^\\d(]*? )??\\(?((?!^)${SIZE_AFTER}|${SIZE_BEFORE})(?:\\)|,|(?= |$))(.*)`, 'i')
 const SIZE_IN_NOTE = new RegExp(`^(?:${SIZE_AFTER}|${SIZE_BEFORE})(?=$|[,\n])`, 'i')
 const INGREDIENTS = new RegExp(toPattern(OUTLINE_WORDS.ingredients))

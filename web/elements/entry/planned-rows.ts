@@ -4,7 +4,7 @@ import { QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
 import { areUnitsRelated, hasStatedAmount } from '../../../src/model/amounts/units.ts'
 import type { MergeableItem } from '../../../src/model/merging/field-rules.ts'
 import { mergeIntoOneRow } from '../../../src/model/merging/one-row.ts'
-import { findMergeTargets, type MergeLine, type MergeTarget } from '../../../src/model/merging/targets.ts'
+import { findMergeTargets, type IncomingItem, type MergeTarget } from '../../../src/model/merging/targets.ts'
 import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
 import { NO_PRICE, NO_SHELF_PRICE, normalizePrice } from '../../../src/model/prices/conversion.ts'
 import type { PriceBasisFinder } from '../../../src/model/prices/pack-price.ts'
@@ -21,7 +21,7 @@ import { knownToAccount } from './known-to-account.ts'
 type EnteredItem = Pick<ParsedLine, 'name' | 'thousandths' | 'unit' | 'shop'> & Partial<ParsedLine> & IngredientFields
 type ListedRow = MergeableItem & { id: string }
 /** `remark` tells the user what the item has to do with the listed rows. It is empty for a new product. */
-export type PlannedItem = MergeTarget<MergeableItem, ListedRow> & { line: MergeLine; remark: string }
+export type PlannedItem = MergeTarget<MergeableItem, ListedRow> & { line: IncomingItem; remark: string }
 
 const DEFAULTS = { thousandths: QUANTITY_SCALE, note: '', doneAt: null, ...NO_PRICE, ...NO_SHELF_PRICE }
 
@@ -40,7 +40,7 @@ const findPriceBasis: PriceBasisFinder = item =>
   knownToAccount.priceBases.find(({ name, unit }) => name === item.name && areUnitsRelated(unit, item.unit))?.basis ??
   guessPriceBasis(item)
 
-function describe({ row, isDuplicate, otherShop }: MergeTarget<MergeableItem, ListedRow>, line: MergeLine): string {
+function describe({ row, isDuplicate, otherShop }: MergeTarget<MergeableItem, ListedRow>, line: IncomingItem): string {
   if (otherShop) return t('list.js.alsoListed', { shop: otherShop })
   const hasAmount = line.isCounted || hasStatedAmount(line.content)
   if (isDuplicate && hasAmount && !areUnitsRelated(row.content.unit, line.content.unit)) return t('list.js.noRoom')
@@ -66,7 +66,7 @@ export function planItems(items: readonly EnteredItem[], listed: readonly Listed
     keepsOneRow: true
   })
   return targets.map((target, index) => {
-    const line = lines[index] as MergeLine
+    const line = lines[index] as IncomingItem
     return { ...target, line, remark: describe(target, line) }
   })
 }

@@ -36,7 +36,7 @@ function changeHeading({ entries, outline }: Reading, heading: OutlineLine, kind
   heading.kind = kind
 }
 
-/** Returns the reading after the chosen options, and the choice that each doubt offers. */
+/** Applies the user's answers to a copy of the parsed text. Also returns the options for each ambiguous line. */
 export function applyChoices(
   parsed: Reading,
   chosenByKey: ReadonlyMap<string, string>

@@ -5,7 +5,7 @@ import { buildMergeButton } from '../../../http/response/merge-button.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
 import type { ChangeApplied, EditReport, Item } from '../../../lists/items/service.ts'
-import { type AisleNames, resolveAisle } from '../../../model/aisles/item-aisle.ts'
+import { type AisleNames, toExistingAisle } from '../../../model/aisles/item-aisle.ts'
 import { formatAisle } from '../../../model/aisles/labels.ts'
 import { areUnitsRelated, toCanonicalUnit } from '../../../model/amounts/units.ts'
 import { formatItemPriceLabel } from '../../../model/prices/labels.ts'
@@ -44,7 +44,7 @@ function describeAisle(
   { name, aisle }: Pick<Item, 'name' | 'aisle'>,
   { id, isOnlyEdit, names }: ChosenAisle
 ): MessageDescriptor | undefined {
-  const isDeleted = resolveAisle(id, names) === ''
+  const isDeleted = toExistingAisle(id, names) === ''
   const params = { type: name, aisle: formatAisle(isDeleted ? aisle : id, getRequestLanguage(request), names) }
   if (isDeleted) return { key: 'aisles.fellBack', params }
   return isOnlyEdit ? { key: 'aisles.corrected', params } : undefined

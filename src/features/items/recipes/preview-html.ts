@@ -1,4 +1,4 @@
-// The preview of a recipe as a page, for browsers without scripts and for readers.
+// Renders a recipe's ingredients as a page, for browsers without scripts and for members who may only read the list.
 
 import type { FastifyReply } from 'fastify'
 import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'

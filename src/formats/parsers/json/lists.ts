@@ -2,7 +2,7 @@ import { MAX_IMPORT_LINES } from '../../../model/limits.ts'
 import { FALLBACK_CURRENCY, resolveCurrency } from '../../../model/prices/currency.ts'
 import { hasVisibleCharacters } from '../../../shared/text.ts'
 import { createKnownPlaces, namesAisle } from '../../../text/outline/headings.ts'
-import { toFileLayout } from '../../file-layout.ts'
+import { toOptionalLayoutMember } from '../../file-layout.ts'
 import type { FileLayout, ImportParseOptions, ListData } from '../../types.ts'
 import type { ImportCollector } from '../collector.ts'
 import { collectJsonItem, findNameKind, hasItemDetails, type ItemGroup, joinValues, toKeyedItems } from './items.ts'
@@ -174,7 +174,7 @@ export function collectJsonLists(root: JsonObject, collector: ImportCollector, o
   function collectGroup(object: JsonObject, outer: Context, role?: GroupRole, headingRole?: GroupRole): void {
     const context = enterGroup(object, outer, role)
     if (Array.isArray(object.items) && isJsonObject(object.settings))
-      Object.assign(context.list, toFileLayout(parseJsonLayout(object.settings, collector)))
+      Object.assign(context.list, toOptionalLayoutMember(parseJsonLayout(object.settings, collector)))
     const found = findBranches(object)
     const hasItems = found.some(({ isHeading }) => !isHeading)
     // Beside the items, an unsure member is more likely to be about the list, unless it looks like a heading.

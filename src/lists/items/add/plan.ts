@@ -1,6 +1,6 @@
 // The second step of an addition: decides what to create, merge and report. It is a pure function.
 
-import { resolveAisle, withAisleId } from '../../../model/aisles/item-aisle.ts'
+import { toExistingAisle, withAisleId } from '../../../model/aisles/item-aisle.ts'
 import { isValidQuantity } from '../../../model/amounts/quantity.ts'
 import { type PriceBasis, toPricePer } from '../../../model/prices/basis.ts'
 import type { PriceBasisFinder } from '../../../model/prices/pack-price.ts'
@@ -42,8 +42,8 @@ function applyChoices(
   { source }: Addition,
   { corrections, aisleNames, priceBases }: ListState
 ): NewItem {
-  const given = resolveAisle(item.aisle ?? '', aisleNames)
-  const corrected = resolveAisle(findCorrectedAisle(corrections, item.name) ?? '', aisleNames)
+  const given = toExistingAisle(item.aisle ?? '', aisleNames)
+  const corrected = toExistingAisle(findCorrectedAisle(corrections, item.name) ?? '', aisleNames)
   const aisle = withAisleId(corrected, source ? corrected || given : given || corrected)
   const basis = item.isBasisAssumed && priceBases.get(toPriceBasisKey(item))
   return { ...item, aisle, ...(basis && { pricePer: toPricePer(basis, item) }) }

@@ -1,7 +1,7 @@
 import type { Language } from '../../../i18n/index.ts'
 import type { AisleNames } from '../../../model/aisles/item-aisle.ts'
 import type { SubmittedItemFields } from '../../../model/items/fields.ts'
-import type { MergeLine } from '../../../model/merging/targets.ts'
+import type { IncomingItem } from '../../../model/merging/targets.ts'
 import type { PriceBasis } from '../../../model/prices/basis.ts'
 import type { LastPrice } from '../../../model/prices/last-prices.ts'
 import type { RecipeUse } from '../../../model/recipes/recipe.ts'
@@ -13,7 +13,7 @@ import type { RememberedName } from '../../suggestions/remembered-names.ts'
 /** An item to add, as the client sent it. With a `price` of null, it does not get its last price. */
 export type NewItem = SubmittedItemFields &
   Partial<Pick<ItemContent, 'uid' | 'pictures' | 'recipes'>> &
-  Pick<MergeLine, 'isIngredient' | 'addsUp'> & {
+  Pick<IncomingItem, 'isIngredient' | 'addsUp'> & {
     /** Adds the item already ticked. */
     done?: boolean
     /** The sign or ISO 4217 code that the price came with. Without it, the price is in the list's currency. */

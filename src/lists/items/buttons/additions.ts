@@ -14,7 +14,7 @@ import { followListedItems } from './increments.ts'
 import {
   type ButtonPress,
   isCreation,
-  type OutdatedButton,
+  type OutdatedButtonRejection,
   outdatedError,
   readChangesSince,
   toOfferedItem
@@ -74,7 +74,7 @@ export function createAdditionButtonOperations(store: ListStore) {
       const { actorId, language, localeCurrency: assumedCurrency } = access
       const adding = press.isFromPage ? 'addUp' : 'sum'
       const addition: ButtonAddition = { items, insteadOf, ifListed: insteadOf.length > 0 ? 'report' : adding }
-      return addOnce<AddRejection | OutdatedButton>(db, access, addition, press, async (tx, list, at) => {
+      return addOnce<AddRejection | OutdatedButtonRejection>(db, access, addition, press, async (tx, list, at) => {
         const context = { actorId, at, language, assumedCurrency }
         if (insteadOf.length > 0) return replace(tx, list, { ...addition, viewedShop }, context)
         const followed = await followListedItems(tx, list, items, { ...press, actorId })

@@ -15,7 +15,7 @@ import type { ListStore } from '../../store.ts'
 import { createSingleItemOperations, rememberPriceBasis } from '../edit.ts'
 import {
   type ButtonPress,
-  type OutdatedButton,
+  type OutdatedButtonRejection,
   outdatedError,
   readEarlierValues,
   setsAny,
@@ -64,7 +64,7 @@ export function createAmountAndPriceButtonOperations(store: ListStore) {
         if (!isSameAmount(item, offered) && !isSameAmount(item, wanted)) throw outdatedError('amount', item.name)
       }
       const edits = { thousandths: { value: thousandths }, ...(unit !== undefined && { unit: { value: unit } }) }
-      return edit<OutdatedButton>(db, access, id, edits, press.key, { check })
+      return edit<OutdatedButtonRejection>(db, access, id, edits, press.key, { check })
     },
 
     /**
@@ -77,7 +77,7 @@ export function createAmountAndPriceButtonOperations(store: ListStore) {
       id: number,
       basis: PriceBasis,
       press: ButtonPress = {}
-    ): Promise<ChangeApplied | ChangeRejected | ItemNotFound | OutdatedButton> {
+    ): Promise<ChangeApplied | ChangeRejected | ItemNotFound | OutdatedButtonRejection> {
       const changeRequest = createChangeRequest(access.actorId, press.key, 'price basis', access.id, id, basis)
       const outcome = await changeItem(db, changeRequest, access, id, {}, async (tx, list, item) => {
         const before = toItemContent(item)
@@ -100,7 +100,7 @@ export function createAmountAndPriceButtonOperations(store: ListStore) {
         const sideEffects = { priceBases: await rememberPriceBasis(tx, list, before, after) }
         return { kind: 'edit', detail: { items: [{ id, before: {}, after: {}, ...diff }] }, sideEffects }
       })
-      return toChangeResult(outcome as ChangeOutcome<ItemNotFound | OutdatedButton>)
+      return toChangeResult(outcome as ChangeOutcome<ItemNotFound | OutdatedButtonRejection>)
     }
   }
 }

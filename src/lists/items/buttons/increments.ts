@@ -12,7 +12,7 @@ import { readNamesakes } from '../namesakes.ts'
 import {
   type ButtonPress,
   differsIn,
-  type EarlierValues,
+  type FieldsAtOffer,
   isCreation,
   outdatedError,
   readChangesSince,
@@ -21,10 +21,10 @@ import {
 
 type Press = ButtonPress & { actorId: number }
 
-/** An item as it is, and as it was at the offer. */
+/** An item as it is, and as it was when the button was shown. */
 type ItemStates = Record<'current' | 'offered', Item>
 
-/** Reads the items that had one of these names at the offer. Those that were then to buy come first. */
+/** Reads the items that had one of these names when the button was shown. Those that were unticked then come first. */
 async function readNamedItems(
   tx: Db,
   list: LockedList,
@@ -33,7 +33,7 @@ async function readNamedItems(
 ): Promise<ItemStates[]> {
   const namesakes = new Map((await readNamesakes(tx, list, [...names])).items.map(item => [item.id, item]))
 
-  const isOffer = (change: HistoryChange, earlier: EarlierValues): boolean => {
+  const isOffer = (change: HistoryChange, earlier: FieldsAtOffer): boolean => {
     const { items, present = [] } = change.detail
     const entries = items.filter(({ id }) => names.has(earlier.get(id)?.name ?? namesakes.get(id)?.name ?? ''))
     // Only an outbox's duplicates are always recorded.

@@ -15,7 +15,13 @@ import {
   toChangeResult
 } from '../../changes/results.ts'
 import type { ListStore } from '../../store.ts'
-import { type ButtonPress, type OutdatedButton, outdatedError, readEarlierValues, toOfferedItem } from './offer.ts'
+import {
+  type ButtonPress,
+  type OutdatedButtonRejection,
+  outdatedError,
+  readEarlierValues,
+  toOfferedItem
+} from './offer.ts'
 
 export interface LabelledItems {
   label: string
@@ -48,10 +54,10 @@ export function createLabelOperations({ changes }: ListStore) {
       list: ListAccess,
       groups: readonly LabelledItems[],
       press: ButtonPress
-    ): Promise<ChangeApplied<{ count: number }> | ChangeRejected | NothingToDoResult | OutdatedButton> {
+    ): Promise<ChangeApplied<{ count: number }> | ChangeRejected | NothingToDoResult | OutdatedButtonRejection> {
       const digestInput = groups.flatMap(({ label, ids }) => [label, ids.join()])
       const changeRequest = createChangeRequest(list.actorId, press.key, 'labels to shops', list.id, ...digestInput)
-      const outcome = await changes.applyToList<NothingToDoResult | OutdatedButton>(
+      const outcome = await changes.applyToList<NothingToDoResult | OutdatedButtonRejection>(
         db,
         changeRequest,
         list,

@@ -19,17 +19,17 @@ export interface ButtonPress {
 
 type OutdatedReason = 'item' | 'amount' | 'shop' | 'price' | 'removed' | 'tooOld'
 /** The rejection of a button that would overwrite a later change. `name` is that of the item. */
-export type OutdatedButton = { status: 'outdated'; reason: OutdatedReason; name: string }
+export type OutdatedButtonRejection = { status: 'outdated'; reason: OutdatedReason; name: string }
 
-export const outdatedError = (reason: OutdatedReason, name = ''): Rollback<OutdatedButton> =>
-  new Rollback<OutdatedButton>({ status: 'outdated', reason, name })
+export const outdatedError = (reason: OutdatedReason, name = ''): Rollback<OutdatedButtonRejection> =>
+  new Rollback<OutdatedButtonRejection>({ status: 'outdated', reason, name })
 
 /** For each item that has changed since an offer, the values that its changed fields had then. */
-export type EarlierValues = ReadonlyMap<number, Partial<ItemContent>>
+export type FieldsAtOffer = ReadonlyMap<number, Partial<ItemContent>>
 
 type ContentKey = keyof ItemContent
 
-export const toOfferedItem = (item: Item, earlier: EarlierValues): Item => ({ ...item, ...earlier.get(item.id) })
+export const toOfferedItem = (item: Item, earlier: FieldsAtOffer): Item => ({ ...item, ...earlier.get(item.id) })
 
 export const differsIn = (fields: readonly ContentKey[], a: ItemContent, b: ItemContent): boolean =>
   !isUnchangedSince(a, Object.fromEntries(fields.map(field => [field, b[field]])))
@@ -48,9 +48,9 @@ export const isCreation = ({ kind }: HistoryChange, { before }: ItemChange): boo
 export async function readChangesSince(
   tx: Db,
   list: LockedList,
-  offer: number | ((change: HistoryChange, earlier: EarlierValues) => boolean),
+  offer: number | ((change: HistoryChange, earlier: FieldsAtOffer) => boolean),
   isIgnored?: (change: HistoryChange) => boolean
-): Promise<{ earlier: EarlierValues; isFound: boolean }> {
+): Promise<{ earlier: FieldsAtOffer; isFound: boolean }> {
   const earlier = new Map<number, Partial<ItemContent>>()
   const after = typeof offer === 'number' ? offer : 0
   let reached = list.version - 1
@@ -89,7 +89,7 @@ interface OfferSearch extends Pick<ButtonPress, 'isFromPage'> {
  * Reads what has changed since a button for these items was offered.
  * @throws `Rollback` if a page's offer is too far back to tell
  */
-export async function readEarlierValues(tx: Db, list: LockedList, search: OfferSearch): Promise<EarlierValues> {
+export async function readEarlierValues(tx: Db, list: LockedList, search: OfferSearch): Promise<FieldsAtOffer> {
   const ids = new Set(search.ids)
   const isOffer = (change: HistoryChange): boolean => {
     const entries = change.detail.items.filter(({ id }) => ids.has(id))
