@@ -1,3 +1,4 @@
+import { tryParseJson } from '../../shared/json.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { ACCOUNT_TABLES, LIST_TABLES, type OwnedTable } from '../../store/tables.ts'
 import type { AccountStore } from '../store.ts'
@@ -102,15 +103,7 @@ const toExportedRow = (row: AccountOrListRow): ExportedRow =>
   Object.fromEntries(
     Object.entries(row).map(([name, value]) => {
       if (typeof value === 'number' && /(^a|A)t$/.test(name)) return [name, new Date(value).toISOString()]
-      if (JSON_COLUMNS.includes(name) && typeof value === 'string') return [name, parseJsonOrText(value)]
+      if (JSON_COLUMNS.includes(name) && typeof value === 'string') return [name, tryParseJson(value, value)]
       return [name, value]
     })
   )
-
-function parseJsonOrText(json: string): unknown {
-  try {
-    return JSON.parse(json)
-  } catch {
-    return json
-  }
-}

@@ -2,6 +2,7 @@
 
 import { MAX_SHEETS, startsWithWorksheet } from '../../formats/parsers/workbooks/sheets.ts'
 import { SHEET_NOTE_KINDS, type SheetNote } from '../../formats/types.ts'
+import { parseJsonArray } from '../../shared/json.ts'
 
 export const SHEET_NOTES_FIELD = 'sheets'
 /** Enough for a workbook in which every line is hidden. */
@@ -18,13 +19,8 @@ const isSheetNote = (note: Partial<SheetNote> | null): note is SheetNote =>
 /** Returns no notes if the field is damaged, or if the user has replaced the workbook's text. */
 export function parseSheetNotes(field: string, text: string): SheetNote[] {
   if (field.length > MAX_FIELD_LENGTH || !startsWithWorksheet(text)) return []
-  try {
-    const notes: unknown = JSON.parse(field)
-    return (Array.isArray(notes) ? notes : [])
-      .slice(0, MAX_SHEETS * SHEET_NOTE_KINDS.length)
-      .filter(isSheetNote)
-      .map(({ sheet, kind, indexes }) => ({ sheet, kind, indexes }))
-  } catch {
-    return []
-  }
+  return (parseJsonArray(field) as (Partial<SheetNote> | null)[])
+    .slice(0, MAX_SHEETS * SHEET_NOTE_KINDS.length)
+    .filter(isSheetNote)
+    .map(({ sheet, kind, indexes }) => ({ sheet, kind, indexes }))
 }

@@ -75,19 +75,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
   scope.get('/texto', async (request, reply) => {
     const { base, name, uniqueItems, format } = await loadOpenItems(request)
     const chunks = iterateListText(
-      uniqueItems.map(({ name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit }) => ({
-        name,
-        thousandths,
-        unit,
-        shop,
-        note,
-        price,
-        pricePer,
-        shelfPrice,
-        shelfUnit,
-        currency: format.currency,
-        done: false
-      })),
+      uniqueItems.map(item => ({ ...item, currency: format.currency, done: false })),
       getRequestLanguage(request)
     )
     const text = String(await joinWithoutBlocking(chunks))

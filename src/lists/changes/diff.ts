@@ -20,9 +20,11 @@ export interface ItemChange {
 }
 
 export interface ListSettings {
+  /** Empty for a first list that has not been named. */
   name: string
   isTemplate: boolean
   hasAisles: boolean
+  /** An ISO 4217 code; empty until the list gets a price, or a user chooses one. */
   currency: string
   putAwayAt: number | null
   removedAt: number | null

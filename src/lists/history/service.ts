@@ -10,8 +10,6 @@ import type { ChangeWithAuthor, HistoryChange } from './queries.ts'
 import { ITEM_SEARCH_LIMITS, visitChangesSince } from './scans.ts'
 import { canUndoChange, createUndoOperations, getAuthorNameUnlessSelf } from './undo.ts'
 
-export { UNDO_WINDOW_MS } from './undo.ts'
-
 const PAGE_SIZE = 50
 
 export interface ChangeWithUndoFlag extends ChangeWithAuthor {

@@ -13,11 +13,11 @@ import { type Item, type LockedList, listWriter, toItemContent } from '../change
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
 import type { ListStore } from '../store.ts'
 import {
+  type ButtonConflict,
   type ButtonPress,
   type FieldsAtOffer,
-  type OutdatedButtonRejection,
   outdatedError,
-  readEarlierValues,
+  readFieldsAtOffer,
   setsAny,
   toOfferedItem
 } from './buttons/offer.ts'
@@ -104,17 +104,17 @@ export function createRowMergeOperations({ changes }: ListStore) {
       list: ListAccess,
       ids: readonly number[],
       press: ButtonPress = {}
-    ): Promise<ChangeApplied<{ ids: number[] }> | ChangeRejected | NothingToDoResult | OutdatedButtonRejection> {
+    ): Promise<ChangeApplied<{ ids: number[] }> | ChangeRejected | NothingToDoResult | ButtonConflict> {
       const { language } = list
       const changeRequest = createChangeRequest(list.actorId, press.key, 'merge rows', list.id, ids.join())
-      const outcome = await changes.applyToList<NothingToDoResult | OutdatedButtonRejection>(
+      const outcome = await changes.applyToList<NothingToDoResult | ButtonConflict>(
         db,
         changeRequest,
         list,
         async (tx, list) => {
           const targets = await planRowMerges(tx, list, ids, language)
           if (targets.size === 0) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
-          const earlier = await readEarlierValues(tx, list, {
+          const earlier = await readFieldsAtOffer(tx, list, {
             ...press,
             actorId: changeRequest.actorId,
             ids,

@@ -6,6 +6,7 @@ import { splitShopNames } from '../../model/shops/shop-names.ts'
 import { buildShopAndItemOrdering, type ShopAndItemOrdering } from '../../model/shops/sort-order-format.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
+import type { ListSettings } from '../changes/diff.ts'
 import type { Item, ListRow } from '../changes/list-writer.ts'
 import { readLayout } from '../layout/queries.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
@@ -25,20 +26,12 @@ export interface ItemBatchWithCursor {
 }
 
 /** A list's metadata, as pages and the API present it. */
-export interface ListInfo {
+export interface ListInfo extends ListSettings {
   /** The list's id, or 0 for a first list that has no row yet. The id 0 still finds that list afterwards. */
   id: number
-  /** Empty for a first list that has not been named. */
-  name: string
   /** The version of the list's latest change. */
   version: number
   isFirst: boolean
-  isTemplate: boolean
-  hasAisles: boolean
-  /** An ISO 4217 code; empty until the list gets a price, or a user chooses one. */
-  currency: string
-  putAwayAt: number | null
-  removedAt: number | null
   createdAt: number
   /** The owner's name, if the caller is not the owner. */
   owner?: string | undefined

@@ -23,7 +23,7 @@ export {
 export type { TypedRequest } from './add/retries.ts'
 export { type AcceptedAddition, toNewItem } from './add/service.ts'
 export type { NewItem } from './add/types.ts'
-export type { ButtonPress, OutdatedButtonRejection } from './buttons/offer.ts'
+export type { ButtonConflict, ButtonPress } from './buttons/offer.ts'
 export type { EditReport, ItemEditRejection, ItemEdits } from './edit.ts'
 export type { ItemWithSharedFlag } from './queries.ts'
 export { type ItemBatchWithCursor, type ListInfo, toListInfo } from './read.ts'

@@ -5,6 +5,7 @@ import {
   parseShopSortOrder,
   serializeShopSortOrder
 } from '../../model/shops/sort-order-format.ts'
+import { parseJsonArray } from '../../shared/json.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListStore } from '../store.ts'
@@ -14,16 +15,6 @@ import type { ShopSortOrderRow } from './queries.ts'
 const MAX_WRITE_ATTEMPTS = 20
 
 const isString = (value: unknown): value is string => typeof value === 'string'
-
-/** Parses a JSON array. Returns an empty array for any other text. */
-function parseJsonArray(json: string): unknown[] {
-  try {
-    const value: unknown = JSON.parse(json)
-    return Array.isArray(value) ? value : []
-  } catch {
-    return []
-  }
-}
 
 export const parseShopSortOrderNames = (json: string): string[] => parseShopSortOrder(json)?.names ?? []
 export const parseAppliedReorderRequests = (json: string): AppliedReorderRequest[] =>

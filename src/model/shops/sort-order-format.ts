@@ -1,3 +1,4 @@
+import { tryParseJson } from '../../shared/json.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 
 /** The order in which an account visits its shops, and the order of the items within each shop. */
@@ -47,17 +48,13 @@ export const serializeShopSortOrder = (
 
 /** Parses a stored shop order. Returns undefined if the JSON is not a valid order. */
 export function parseShopSortOrder(json: string): ShopOrder | undefined {
-  try {
-    const { shop, names, requests } = (JSON.parse(json) ?? {}) as Partial<Record<keyof ShopOrder, unknown>>
-    if (typeof shop !== 'string' || !Array.isArray(names)) return undefined
-    return {
-      // An older release may have folded the name differently.
-      shop: foldCaseAndAccents(shop),
-      names: names.filter((name): name is string => typeof name === 'string'),
-      requests: Array.isArray(requests) ? requests : []
-    }
-  } catch {
-    return undefined
+  const { shop, names, requests } = (tryParseJson(json) ?? {}) as Partial<Record<keyof ShopOrder, unknown>>
+  if (typeof shop !== 'string' || !Array.isArray(names)) return undefined
+  return {
+    // An older release may have folded the name differently.
+    shop: foldCaseAndAccents(shop),
+    names: names.filter((name): name is string => typeof name === 'string'),
+    requests: Array.isArray(requests) ? requests : []
   }
 }
 

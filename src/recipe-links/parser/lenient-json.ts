@@ -1,3 +1,4 @@
+import { tryParseJson } from '../../shared/json.ts'
 import { decodeEntities } from './html.ts'
 
 /** A repair takes many times the memory of its text. */
@@ -20,19 +21,11 @@ function repair(text: string): string {
   return bare.replace(/(?:\]\]>|-->|;)$/, '')
 }
 
-function tryParse(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
-}
-
 /**
  * Parses JSON with the errors that templates commonly produce: raw line breaks and invalid escapes in strings, comments,
  * trailing commas, a CDATA section or a semicolon around the value, and entities instead of all quotation marks.
  * Returns undefined if it has other errors.
  */
 export function parseLenientJson(text: string): unknown {
-  return tryParse(text) ?? (text.length <= MAX_REPAIRED_LENGTH ? tryParse(repair(text)) : undefined)
+  return tryParseJson(text) ?? (text.length <= MAX_REPAIRED_LENGTH ? tryParseJson(repair(text)) : undefined)
 }

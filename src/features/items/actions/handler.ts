@@ -11,7 +11,7 @@ import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
 import type { SuccessStatus } from '../../../lists/changes/results.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
-import type { ItemService, OutdatedButtonRejection } from '../../../lists/items/service.ts'
+import type { ButtonConflict, ItemService } from '../../../lists/items/service.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 import type { RawFormValues } from '../../../shared/form-schema.ts'
 import { saveTicksSentWithOtherAction, type Ticks } from '../forms/checkboxes.ts'
@@ -40,7 +40,7 @@ export type ActionResult =
   | { status: 'ignored' }
   // Tells the user who removed these items meanwhile. Restoring them saves `ticks`.
   | { status: 'itemsRemoved'; ids: readonly number[]; ticks?: Ticks; json: ActionJson }
-  | OutdatedButtonRejection
+  | ButtonConflict
   | { status: Exclude<ServiceRejectionReason, 'nothingToDo'> }
 
 export interface ListAction<Input> {

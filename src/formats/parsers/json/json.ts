@@ -1,4 +1,5 @@
 import { MAX_IMPORT_BYTES } from '../../../model/limits.ts'
+import { tryParseJson } from '../../../shared/json.ts'
 import type { ImportParseOptions, ParsedFile, ParseFailure } from '../../types.ts'
 import { createImportCollector, rejectFile } from '../collector.ts'
 import { convertKnownFormat, isProductCatalogue } from './known-formats.ts'
@@ -19,7 +20,7 @@ export function parseJsonImport(source: string, options: ImportParseOptions): Pa
   const looksLikeJson = /^(?:\{|\[\s*[{"])/.test(trimmed)
   const tooComplex = checkComplexity(trimmed)
   if (tooComplex) return looksLikeJson ? tooComplex : undefined
-  const root = tryParseJson(trimmed) ?? tryParseJsonLines(trimmed)
+  const root = (tryParseJson(trimmed) ?? tryParseJsonLines(trimmed)) as JsonObject | unknown[] | undefined
   if (root === undefined) return looksLikeJson ? rejectFile('file.cutOff') : undefined
   const collector = createImportCollector(options)
   const object = convertKnownFormat(Array.isArray(root) ? { items: root } : root, collector)
@@ -38,14 +39,6 @@ const TRAILING_COMMA = new RegExp(String.raw`${STRING}|,(?=\s*[\]}])`, 'g')
 /** Removes the comments and trailing commas of JSON that was written by hand. */
 const stripJsonExtensions = (json: string): string =>
   /^\s*\/[/*]|[,{[]\s*\/[/*]|,\s*[\]}]/.test(json) ? json.replace(COMMENT, '$1').replace(TRAILING_COMMA, '$1') : json
-
-function tryParseJson(text: string): JsonObject | unknown[] | undefined {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
-}
 
 /** Parses JSON Lines, which has one object on each line. */
 const tryParseJsonLines = (text: string) =>

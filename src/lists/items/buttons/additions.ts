@@ -12,9 +12,9 @@ import { type AddRejection, addToLockedList } from '../add/service.ts'
 import type { Addition, AdditionContext, AdditionReport, NewItem } from '../add/types.ts'
 import { followListedItems } from './increments.ts'
 import {
+  type ButtonConflict,
   type ButtonPress,
   isCreation,
-  type OutdatedButtonRejection,
   outdatedError,
   readChangesSince,
   toOfferedItem
@@ -74,7 +74,7 @@ export function createAdditionButtonOperations(store: ListStore) {
       const { actorId, language, localeCurrency: assumedCurrency } = access
       const adding = press.isFromPage ? 'addUp' : 'sum'
       const addition: ButtonAddition = { items, insteadOf, ifListed: insteadOf.length > 0 ? 'report' : adding }
-      return addOnce<AddRejection | OutdatedButtonRejection>(db, access, addition, press, async (tx, list, at) => {
+      return addOnce<AddRejection | ButtonConflict>(db, access, addition, press, async (tx, list, at) => {
         const context = { actorId, at, language, assumedCurrency }
         if (insteadOf.length > 0) return replace(tx, list, { ...addition, viewedShop }, context)
         const followed = await followListedItems(tx, list, items, { ...press, actorId })

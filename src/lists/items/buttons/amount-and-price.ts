@@ -14,10 +14,10 @@ import type { HistoryChange } from '../../history/queries.ts'
 import type { ListStore } from '../../store.ts'
 import { createSingleItemOperations, rememberPriceBasis } from '../edit.ts'
 import {
+  type ButtonConflict,
   type ButtonPress,
-  type OutdatedButtonRejection,
   outdatedError,
-  readEarlierValues,
+  readFieldsAtOffer,
   setsAny,
   toOfferedItem
 } from './offer.ts'
@@ -49,7 +49,7 @@ export function createAmountAndPriceButtonOperations(store: ListStore) {
       press: ButtonPress
     ) {
       async function check(tx: Db, list: LockedList, item: Item): Promise<void> {
-        const earlier = await readEarlierValues(tx, list, {
+        const earlier = await readFieldsAtOffer(tx, list, {
           ...press,
           actorId: access.actorId,
           ids: [id],
@@ -64,7 +64,7 @@ export function createAmountAndPriceButtonOperations(store: ListStore) {
         if (!isSameAmount(item, offered) && !isSameAmount(item, wanted)) throw outdatedError('amount', item.name)
       }
       const edits = { thousandths: { value: thousandths }, ...(unit !== undefined && { unit: { value: unit } }) }
-      return edit<OutdatedButtonRejection>(db, access, id, edits, press.key, { check })
+      return edit<ButtonConflict>(db, access, id, edits, press.key, { check })
     },
 
     /**
@@ -77,14 +77,14 @@ export function createAmountAndPriceButtonOperations(store: ListStore) {
       id: number,
       basis: PriceBasis,
       press: ButtonPress = {}
-    ): Promise<ChangeApplied | ChangeRejected | ItemNotFound | OutdatedButtonRejection> {
+    ): Promise<ChangeApplied | ChangeRejected | ItemNotFound | ButtonConflict> {
       const changeRequest = createChangeRequest(access.actorId, press.key, 'price basis', access.id, id, basis)
       const outcome = await changeItem(db, changeRequest, access, id, {}, async (tx, list, item) => {
         const before = toItemContent(item)
         const after = item.price === null ? before : { ...before, pricePer: toPricePer(basis, item) }
         const diff = diffItemContent(before, after)
         if (diff) {
-          const earlier = await readEarlierValues(tx, list, {
+          const earlier = await readFieldsAtOffer(tx, list, {
             ...press,
             actorId: access.actorId,
             ids: [id],
@@ -100,7 +100,7 @@ export function createAmountAndPriceButtonOperations(store: ListStore) {
         const sideEffects = { priceBases: await rememberPriceBasis(tx, list, before, after) }
         return { kind: 'edit', detail: { items: [{ id, before: {}, after: {}, ...diff }] }, sideEffects }
       })
-      return toChangeResult(outcome as ChangeOutcome<ItemNotFound | OutdatedButtonRejection>)
+      return toChangeResult(outcome as ChangeOutcome<ItemNotFound | ButtonConflict>)
     }
   }
 }

@@ -15,13 +15,7 @@ import {
   toChangeResult
 } from '../../changes/results.ts'
 import type { ListStore } from '../../store.ts'
-import {
-  type ButtonPress,
-  type OutdatedButtonRejection,
-  outdatedError,
-  readEarlierValues,
-  toOfferedItem
-} from './offer.ts'
+import { type ButtonConflict, type ButtonPress, outdatedError, readFieldsAtOffer, toOfferedItem } from './offer.ts'
 
 export interface LabelledItems {
   label: string
@@ -54,17 +48,17 @@ export function createLabelOperations({ changes }: ListStore) {
       list: ListAccess,
       groups: readonly LabelledItems[],
       press: ButtonPress
-    ): Promise<ChangeApplied<{ count: number }> | ChangeRejected | NothingToDoResult | OutdatedButtonRejection> {
+    ): Promise<ChangeApplied<{ count: number }> | ChangeRejected | NothingToDoResult | ButtonConflict> {
       const digestInput = groups.flatMap(({ label, ids }) => [label, ids.join()])
       const changeRequest = createChangeRequest(list.actorId, press.key, 'labels to shops', list.id, ...digestInput)
-      const outcome = await changes.applyToList<NothingToDoResult | OutdatedButtonRejection>(
+      const outcome = await changes.applyToList<NothingToDoResult | ButtonConflict>(
         db,
         changeRequest,
         list,
         async (tx, list) => {
           const ids = [...new Set(groups.flatMap(group => group.ids))]
           const found = await listWriter.findByIds(tx, list, ids)
-          const earlier = await readEarlierValues(tx, list, {
+          const earlier = await readFieldsAtOffer(tx, list, {
             ...press,
             actorId: changeRequest.actorId,
             ids,

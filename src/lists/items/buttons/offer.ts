@@ -19,10 +19,10 @@ export interface ButtonPress {
 
 type OutdatedReason = 'item' | 'amount' | 'shop' | 'price' | 'removed' | 'tooOld'
 /** The rejection of a button that would overwrite a later change. `name` is that of the item. */
-export type OutdatedButtonRejection = { status: 'outdated'; reason: OutdatedReason; name: string }
+export type ButtonConflict = { status: 'outdated'; reason: OutdatedReason; name: string }
 
-export const outdatedError = (reason: OutdatedReason, name = ''): Rollback<OutdatedButtonRejection> =>
-  new Rollback<OutdatedButtonRejection>({ status: 'outdated', reason, name })
+export const outdatedError = (reason: OutdatedReason, name = ''): Rollback<ButtonConflict> =>
+  new Rollback<ButtonConflict>({ status: 'outdated', reason, name })
 
 /** For each item that has changed since an offer, the values that its changed fields had then. */
 export type FieldsAtOffer = ReadonlyMap<number, Partial<ItemContent>>
@@ -89,7 +89,7 @@ interface OfferSearch extends Pick<ButtonPress, 'isFromPage'> {
  * Reads what has changed since a button for these items was offered.
  * @throws `Rollback` if a page's offer is too far back to tell
  */
-export async function readEarlierValues(tx: Db, list: LockedList, search: OfferSearch): Promise<FieldsAtOffer> {
+export async function readFieldsAtOffer(tx: Db, list: LockedList, search: OfferSearch): Promise<FieldsAtOffer> {
   const ids = new Set(search.ids)
   const isOffer = (change: HistoryChange): boolean => {
     const entries = change.detail.items.filter(({ id }) => ids.has(id))
