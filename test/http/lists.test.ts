@@ -35,7 +35,8 @@ forEachEngine('lists', engine => {
       '/procurar?q=Sumo'
     ]) {
       const pageText = extractVisibleText((await client.get(path)).text)
-      assert.match(pageText, /Batatas \(?3|Sumo/, path)
+      if (path !== '/procurar?q=Sumo') assert.match(pageText, /Batatas \(?3/, path)
+      if (path !== '/procurar?q=Batatas') assert.match(pageText, /Sumo/, path)
       assert.doesNotMatch(pageText, /Sumo \(?1/, path)
     }
   })

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { formatDuration } from '../../../src/i18n/index.ts'
 import {
   createSignedInClient,
   extractVisibleText,
@@ -23,7 +24,9 @@ forEachEngine('login throttling', engine => {
     assert.equal(response.status, 429, 'even the correct password is throttled')
     const seconds = Number(response.headers['retry-after'])
     assert.ok(Number.isInteger(seconds) && seconds > 0 && seconds <= 15 * 60, `Retry-After: ${seconds}`)
-    assert.match(extractVisibleText(response.text), /\d/)
+    const [, wait] =
+      /demasiadas tentativas falhadas\. Espere (.+?) e tente/.exec(extractVisibleText(response.text)) ?? []
+    assert.equal(wait, formatDuration('pt', seconds), 'the page states the same wait')
     assert.ok(await client.isSignedIn(), 'existing sessions remain valid')
     assert.equal((await client.addItem()).status, 303)
   })
