@@ -11,8 +11,7 @@ SUMMARY_LINES=40
 TEST_FILE_TIMEOUT_MS=1800000
 
 work=$(mktemp -d)
-servers_pid=
-trap 'stop_servers; rm -rf "$work"' EXIT
+trap 'rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 touch "$work/stages" "$work/failures"
 failed_stages=0
@@ -69,25 +68,20 @@ install_dependencies() {
     npm test -- --install
 }
 
-# Starts the database servers for all later stages. If one does not start, each stage tries again and reports why.
-start_servers() {
-  node scripts/test.mjs --servers test/store >"$work/servers" &
-  servers_pid=$!
-  while [ ! -s "$work/servers" ] && kill -0 "$servers_pid" 2>/dev/null; do sleep 0.1; done
-  source "$work/servers"
-}
-
-stop_servers() {
-  [ -n "$servers_pid" ] || return 0
-  kill "$servers_pid" 2>/dev/null
-  wait "$servers_pid"
-  servers_pid=
-}
-
-# run_tests PATH…: runs every test in these files and folders, on all engines. A missing server is an error.
+# run_tests PATH…: runs every test in these files and folders, on all engines. It starts and stops the servers, and a
+# missing one is an error.
 run_tests() { npm run test:all -- "--test-timeout=$TEST_FILE_TIMEOUT_MS" "$@"; }
 
-run_tests_without_sqlite() { CARRINHO_TEST_ENGINES=mariadb,postgres run_tests "$@"; }
+# run_tests_on ENGINES PATH…
+run_tests_on() { CARRINHO_TEST_ENGINES=$1 run_tests "${@:2}"; }
+
+# run_deploy_tests PATH…
+run_deploy_tests() {
+  lab/offline/engine.sh up && lab/offline/base-image.sh && run_tests --test-concurrency=1 "$@"
+  local status=$?
+  lab/offline/engine.sh down
+  return "$status"
+}
 
 run_quick_tests() { npm test -- "--test-timeout=$TEST_FILE_TIMEOUT_MS" "$@"; }
 

@@ -35,7 +35,6 @@ function reportMissing(missing) {
 /** @param {NodeJS.ProcessEnv} env */
 async function printVariablesAndWait(env) {
   const lines = Object.entries(env).map(([name, value]) => `export ${name}=${value}`)
-  // One write, because .ci/stages.sh reads the output as soon as there is any.
   console.log(lines.join('\n'))
   const keepAlive = setInterval(() => {}, 60_000)
   await once(signal, 'abort')

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { copyFile, mkdir, symlink, writeFile } from 'node:fs/promises'
+import { readdirSync, readFileSync } from 'node:fs'
+import { cp, mkdir, symlink, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 // @ts-expect-error: plain JavaScript, because it runs without the TypeScript loader
@@ -23,6 +23,10 @@ const REQUIRED_TESTS = [
   'browser/journeys/webkit-http',
   'browser/journeys/webkit-https',
   'browser/recorded-outbox',
+  'browser/old-pages',
+  'limits/form-limits',
+  'limits/query-plans',
+  'release/stored-dumps',
   'release/recorded-buttons',
   'release/recorded-commands',
   'release/recorded-requests'
@@ -31,42 +35,93 @@ const REQUIRED_TESTS = [
 /** Replaces .ci/stages.sh, so that each stage prints its command instead of running it. */
 const PRINTING_STAGES = `
   stage() { shift; "$@"; }
-  for name in npm lab/ci.sh lab/offline/engine.sh lab/offline/base-image.sh install_dependencies finish \\
-    start_servers stop_servers run_tests run_tests_without_sqlite run_quick_tests run_fixed_simulation_seeds; do
+  for name in npm lab/ci.sh install_dependencies finish run_tests run_tests_on run_deploy_tests run_quick_tests \\
+    run_fixed_simulation_seeds; do
     eval "$name() { echo $name \\"\\$@\\"; }"
   done
 `
 
-async function listCommands(t: TestCleanupScope, script: string, ...args: string[]): Promise<string[]> {
+/** Runs a CI script beside the given folder of tests, and returns the commands of its stages. */
+async function listCommandsFor(t: TestCleanupScope, testFolder: string, command: string[]): Promise<string[]> {
   const folder = await createTempFolder(t)
-  await mkdir(join(folder, '.ci'))
+  await cp(join(REPO_ROOT, '.ci'), join(folder, '.ci'), { recursive: true })
   await writeFile(join(folder, '.ci/stages.sh'), PRINTING_STAGES)
-  await copyFile(join(REPO_ROOT, script), join(folder, script))
-  await symlink(join(REPO_ROOT, 'test'), join(folder, 'test'))
-  return execFileSync('bash', [script, ...args], { cwd: folder, encoding: 'utf8' }).split('\n')
+  await symlink(testFolder, join(folder, 'test'))
+  return execFileSync('bash', command, { cwd: folder, encoding: 'utf8', stdio: 'pipe' }).trim().split('\n')
 }
 
-const getTestPaths = (commands: string[], prefix = 'run_tests'): string[] =>
-  commands.filter(command => command.startsWith(prefix)).flatMap(command => command.match(/test\/\S+/g) ?? [])
+const listCommands = (t: TestCleanupScope, ...command: string[]) => listCommandsFor(t, join(REPO_ROOT, 'test'), command)
+
+const getTestPaths = (commands: string[]): string[] =>
+  commands.filter(command => /^run_(deploy_)?tests/.test(command)).flatMap(command => command.match(/test\/\S+/g) ?? [])
+
+const slowTests: string[] = readFileSync(join(REPO_ROOT, '.ci/slow-tests'), 'utf8').match(/^[^#\n].*/gm) ?? []
 
 describe('.ci/run', needsLinux, () => {
-  test('runs lab scenario 04, the compatibility tests and the WebKit journeys', async t => {
+  test('runs lab scenario 04, the compatibility tests, the inventories and the WebKit journeys', async t => {
     const commands = await listCommands(t, '.ci/run')
     assert.ok(commands.includes('lab/ci.sh 04'))
     const paths = getTestPaths(commands)
     for (const file of REQUIRED_TESTS) assert.ok(paths.includes(file), `${file} must stay in .ci/run`)
-    for (const path of paths) assert.ok(existsSync(join(REPO_ROOT, path)), `${path} does not exist`)
   })
 
-  test('omits SQLite only for files that its quick runs cover in full', async t => {
-    const files = getTestPaths(await listCommands(t, '.ci/run'), 'run_tests_without_sqlite')
-    assert.notEqual(files.length, 0)
-    for (const file of files) {
-      assert.match(file, /^test\/(store|http)\//)
-      const source = readFileSync(join(REPO_ROOT, file), 'utf8')
-      const isShortened = /needsOwnProcess|needsManyRows|reduceCaseCountInQuickRun|isQuickTestRun/.test(source)
-      assert.ok(!isShortened, `a quick run shortens ${file}: move it from the stage "engines" to "store"`)
+  test('runs every test file that .ci/slow-tests does not list', async t => {
+    const inFull = getTestPaths(await listCommands(t, '.ci/run'))
+    const quick = selectTestFiles({ paths: [join(REPO_ROOT, 'test')], isQuick: true })
+    for (const file of selectTestFiles({ paths: [], isQuick: false })) {
+      if (slowTests.includes(file)) assert.ok(!inFull.includes(file), `${file} is listed, but runs`)
+      else assert.ok(inFull.includes(file) || quick.includes(file), `no stage runs ${file}`)
     }
+  })
+
+  test('lists only existing test files as slow', () => {
+    const files = selectTestFiles({ paths: [], isQuick: false })
+    assert.deepEqual(
+      slowTests.filter(file => !files.includes(file)),
+      []
+    )
+  })
+
+  test('runs a new file in any folder, with the parts that a quick run skips', async t => {
+    const cases = [
+      ['http', 'forEachEngine', 'run_tests_on mariadb,postgres'],
+      ['new-folder', 'forEachEngine needsOwnProcess', 'run_tests'],
+      ['cluster', '', 'run_tests'],
+      ['caldav-clients', '', 'run_tests'],
+      ['browser/journeys', '', 'run_tests'],
+      ['limits', '', 'run_tests_on sqlite --test-concurrency=1'],
+      ['release', '', 'run_tests'],
+      ['deploy', '', 'run_deploy_tests']
+    ] as const
+    const tests = await createTempFolder(t)
+    for (const [folder, source] of cases) {
+      await mkdir(join(tests, folder), { recursive: true })
+      await writeFile(join(tests, folder, 'new.test.ts'), source)
+    }
+    const commands = await listCommandsFor(t, tests, ['.ci/run'])
+    assert.deepEqual(
+      commands.filter(command => command.includes('new.test.ts')),
+      cases.map(([folder, , command]) => `${command} test/${folder}/new.test.ts`)
+    )
+  })
+
+  test('runs no test for a stage without files', async t => {
+    const tests = await createTempFolder(t)
+    await mkdir(join(tests, 'cluster'))
+    assert.deepEqual(await listCommandsFor(t, tests, ['.ci/run', 'cluster']), ['install_dependencies', 'finish'])
+  })
+
+  test('runs only the named stages', async t => {
+    const commands = await listCommands(t, '.ci/run', 'check', 'lab')
+    assert.deepEqual(commands, ['install_dependencies', 'npm run check', 'lab/ci.sh 04', 'finish'])
+  })
+
+  test('rejects an unknown stage before it runs any', async t => {
+    await assert.rejects(listCommands(t, '.ci/run', 'check', 'browsers'), {
+      status: 2,
+      stdout: '',
+      stderr: /one of: check quick/
+    })
   })
 })
 
