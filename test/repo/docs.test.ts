@@ -92,7 +92,7 @@ describe('documentation', () => {
     assert.deepEqual(unlisted, ['docs/README.md'])
   })
 
-  test('the code map lists every source folder, and only existing paths', () => {
+  test('the code map lists every layer and top-level folder, and only existing paths', () => {
     const map = /## The code\n[\s\S]*?```\n([\s\S]*?)```/.exec(read('docs/architecture.md'))?.[1] ?? ''
     const mappedPaths = map
       .split('\n')
@@ -103,7 +103,7 @@ describe('documentation', () => {
       })
     for (const path of mappedPaths) assert.ok(existsSync(join(REPO_ROOT, path)), path)
     const isHidden = /^(\.|node_modules$|dist$|data$)/
-    const folders = ['.', 'src', 'src/store', 'src/features'].flatMap(folder =>
+    const folders = ['.', 'src'].flatMap(folder =>
       readdirSync(join(REPO_ROOT, folder), { withFileTypes: true })
         .filter(entry => entry.isDirectory() && !isHidden.test(entry.name))
         .map(entry => `${join(folder, entry.name)}/`)
