@@ -22,6 +22,10 @@ import {
 
 /** The number of actions that each browser performs in a run, in rapid succession. */
 const ACTIONS_PER_BROWSER = 200
+/**
+ * The test is CPU-bound, so its duration follows this number: about 40 s for each run on two cores. Chromium uses half of
+ * the CPU time, and the web servers a third, mostly because they keep restarting.
+ */
 const RUNS = 20
 const PARALLEL_RUNS = 4
 
