@@ -16,17 +16,20 @@ const READ_CACHED_PATHS_SCRIPT = `return caches.keys().then(async names => {
 })`
 
 /** Desktop windows cannot be as narrow as a phone. In a frame, media queries and `vw` follow the frame's width. */
-const MEASURE_NAME_SCRIPT = `return new Promise(resolve => {
-  const frame = document.createElement('iframe')
+const OPEN_PHONE_FRAME_SCRIPT = `const frame = document.createElement('iframe')
   Object.assign(frame, { width: 360, height: 740, scrolling: 'no', sandbox: 'allow-same-origin' })
   frame.srcdoc = document.documentElement.outerHTML
-  frame.onload = () => {
-    const name = frame.contentDocument.querySelector('.bar h1 bdi')
-    resolve({ needed: name.scrollWidth, shown: name.clientWidth })
-    frame.remove()
-  }
-  document.body.append(frame)
-})`
+  document.body.append(frame)`
+
+/** Throws until the frame has its styles. WebKit sometimes never fires such a frame's `load` event. */
+const MEASURE_NAME_SCRIPT = `const frame = document.querySelector('iframe')
+  const page = frame.contentDocument
+  const name = page.querySelector('.bar h1 bdi')
+  const hasStyles = Array.from(page.querySelectorAll('link[rel="stylesheet"]')).every(link => link.sheet)
+  if (page.readyState === 'loading' || !hasStyles || !name?.clientWidth) throw new Error('the frame is not ready')
+  const widths = { needed: name.scrollWidth, shown: name.clientWidth }
+  frame.remove()
+  return widths`
 
 /** Uses the site in one tab, with real clicks and keys. It finds controls by selector, as browsers differ in language. */
 export class WebDriverShopper {
@@ -77,8 +80,9 @@ export class WebDriverShopper {
   }
 
   /** Returns the width that the list's name needs and the width that it gets, on a screen of 360 pixels. */
-  measureListNameOnPhone(): Promise<{ needed: number; shown: number }> {
-    return this.driver.executeScript(MEASURE_NAME_SCRIPT)
+  async measureListNameOnPhone(): Promise<{ needed: number; shown: number }> {
+    await this.driver.executeScript(OPEN_PHONE_FRAME_SCRIPT)
+    return eventually(() => this.driver.executeScript(MEASURE_NAME_SCRIPT))
   }
 
   async add(text: string): Promise<void> {
