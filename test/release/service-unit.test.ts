@@ -33,7 +33,8 @@ test('the documented systemd unit passes systemd-analyze verify', {
   // systemd-analyze checks that the executable exists.
   await writeFile(file, unit.replace(/^ExecStart=\S+/m, `ExecStart=${process.execPath}`))
   const { stdout, stderr } = spawnSync('systemd-analyze', ['verify', file], { encoding: 'utf8' })
-  assert.equal(stdout + stderr, '')
+  // It also reports on the units of installed packages, such as pgpool2.
+  assert.equal((stdout + stderr).replace(/^(?:\/usr)?\/lib\/systemd\/.*\n/gm, ''), '')
 })
 
 /**
