@@ -4,6 +4,7 @@
 
 import type { ListData } from '../formats/types.ts'
 import { getBuiltInAisle, isOwnAisle } from '../model/aisles/item-aisle.ts'
+import { FACT_KEYS, type ItemFacts, NO_FACTS } from '../model/items/facts.ts'
 import {
   getItemFieldSpec,
   type ItemFieldKey,
@@ -47,17 +48,22 @@ interface StoredItemChange extends ItemChange {
   ownAisle?: { before?: string; after?: string }
   /** Stands apart for the same reason. */
   recipes?: { before?: string; after?: string }
+  /** Keys that a release does not know are ignored here, so this is the place for any further field. */
+  facts?: { before?: Partial<ItemFacts>; after?: Partial<ItemFacts> }
 }
 
 type Side = 'before' | 'after'
 const SIDES: readonly Side[] = ['before', 'after']
 const isLaterField = ([key]: [string, unknown]): boolean => key in LATER_DEFAULTS
 
+const listFacts = (content: Partial<ItemFacts> | null | undefined) =>
+  FACT_KEYS.flatMap(key => (content?.[key] === undefined ? [] : [[key, content[key]] as const]))
+
 function toStoredChange(change: ItemChange): StoredItemChange {
   const stored: StoredItemChange = { ...change }
   for (const side of SIDES) {
     if (!change[side]) continue
-    let { recipes, ...content } = change[side]
+    let { recipes, amountFact: _amountFact, shares: _shares, priceFact: _priceFact, ...content } = change[side]
     if (recipes || (recipes === '' && change.before && change.after))
       stored.recipes = { ...stored.recipes, [side]: recipes }
     if (content.aisle && isOwnAisle(content.aisle)) {
@@ -70,18 +76,23 @@ function toStoredChange(change: ItemChange): StoredItemChange {
     stored[side] = renameItemNameToType(Object.fromEntries(fields.filter(field => !isLaterField(field))))
     if (later.length > 0) stored.later = { ...stored.later, [side]: Object.fromEntries(later) }
   }
+  for (const side of SIDES) {
+    const facts = listFacts(change[side]).filter(([, value]) => value !== '' || (change.before && change.after))
+    if (facts.length > 0) stored.facts = { ...stored.facts, [side]: Object.fromEntries(facts) }
+  }
   return stored
 }
 
-function fromStoredChange({ later, ownAisle, recipes, ...change }: StoredItemChange): ItemChange {
-  const defaults = change.before && change.after ? {} : { ...LATER_DEFAULTS, recipes: '' }
+function fromStoredChange({ later, ownAisle, recipes, facts, ...change }: StoredItemChange): ItemChange {
+  const defaults = change.before && change.after ? {} : { ...LATER_DEFAULTS, ...NO_FACTS, recipes: '' }
   const convert = (side: Side) =>
     change[side] && {
       ...fromStoredItem(change[side]),
       ...defaults,
       ...later?.[side],
       ...(ownAisle?.[side] && { aisle: ownAisle[side] }),
-      ...(recipes?.[side] !== undefined && { recipes: recipes[side] })
+      ...(recipes?.[side] !== undefined && { recipes: recipes[side] }),
+      ...Object.fromEntries(listFacts(facts?.[side]))
     }
   return { ...change, before: convert('before'), after: convert('after') }
 }
@@ -147,7 +158,7 @@ export function parseChangeDetail({ kind, itemId, detail }: StoredChange): Chang
   if (itemId === null) return { items: [] }
   const { type, quantity, shop, note = '' } = parsed
   const stored = { uid: null, type, thousandths: quantity * 1000, unit: '', shop, note, doneAt: null, pictures: null }
-  const content = { ...fromStoredItem(stored), ...LATER_DEFAULTS, recipes: '' } as ItemContent
+  const content = { ...fromStoredItem(stored), ...LATER_DEFAULTS, ...NO_FACTS, recipes: '' } as ItemContent
   return {
     items: [
       kind === 'add' ? { id: itemId, before: null, after: content } : { id: itemId, before: content, after: null }

@@ -62,6 +62,10 @@ export const items = table('compras', {
   pictures: text('pictures'),
   /** Empty unless the item is an ingredient. See src/model/recipes/marks.ts. */
   recipes: text('recipes').notNull(),
+  /** These three are described in src/model/items/facts.ts. */
+  amountFact: text('amount_fact').notNull(),
+  shares: text('shares').notNull(),
+  priceFact: text('price_fact').notNull(),
   /** The legacy integer quantity: the real quantity, rounded up. */
   quantity: number('quantidade').notNull(),
   /** The quantity in thousandths; null in rows of the legacy application. See `getRowQuantityInThousandths`. */
@@ -165,6 +169,8 @@ export const lastPrices = table('last_prices', {
   shop: text('shop').notNull(),
   price: number('price').notNull(),
   pricePer: number('price_per'),
+  /** A `PriceKind`: what the price was stated for. Empty if an older release stored it. */
+  kind: text('kind').notNull(),
   /** The list version that stored the price. */
   version: number('version').notNull()
 })

@@ -1,5 +1,6 @@
 // What the list page's preview and the server send each other.
 
+import type { MergeableItem } from '../model/merging/field-rules.ts'
 import type { PriceBasis } from '../model/prices/basis.ts'
 import type { QuickEntryParseResult } from './entries.ts'
 
@@ -10,7 +11,7 @@ export interface PreviewResponse {
   /** The shops that the list's editors offer. Set only if the request has the field `offer`. */
   offeredShops?: string[]
   /** The items to buy that have one of the text's names, on any page of the list. Release 1.2 sends no amount or note. */
-  listed: { id: number; name: string; unit: string; shop: string; thousandths?: number; note?: string }[]
+  listed: (Partial<MergeableItem> & { id: number; name: string; unit: string; shop: string })[]
   /** The text's names that the account has used before, each with the shop where it was last bought. */
   remembered: { name: string; shop: string }[]
   /** What the list's users chose that a price buys, for those of the text's items that have such a choice. */

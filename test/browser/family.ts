@@ -6,7 +6,6 @@ import type { Locator, Page } from 'playwright-core'
 import { waitForPageCondition } from '../helper/page-condition.ts'
 import { createSignedInClient, eventually, shareFirstListViaForms } from '../helper.ts'
 import { openIsolatedPage, openListAndAwaitEventStream } from './browser.ts'
-import { locateQuickEntryField } from './list-page.ts'
 
 export const SHORT_LIST = ['arroz', 'café', 'leite', 'bananas', 'pão', 'champô']
 
@@ -62,7 +61,7 @@ export async function openFamilyList(
 
 /** Loads the lazy scripts, which a service worker would have cached, before a test disconnects the page. */
 export async function loadLazyScripts(page: Page): Promise<void> {
-  await locateQuickEntryField(page).press('Shift')
+  await page.locator('#quick textarea').press('Shift')
   await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
   await waitForPageCondition(
     page,

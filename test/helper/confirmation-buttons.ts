@@ -9,9 +9,9 @@ import { createListViaApi, type TestHousehold, type TestUser } from './users.ts'
 
 /**
  * How a client posts. `form` is a page without scripts, `scripted form` a message that the server rendered into a page
- * with scripts, and `program` any other client that accepts JSON.
+ * with scripts, and `program` any other client that accepts JSON. Only `current outbox` sends its buttons' version.
  */
-export type ButtonClient = 'outbox' | 'form' | 'scripted form' | 'program'
+export type ButtonClient = 'current outbox' | 'outbox' | 'form' | 'scripted form' | 'program'
 
 export interface ButtonRequest {
   path: string
@@ -28,7 +28,7 @@ function createPoster(user: TestUser, base: string, client: ButtonClient) {
     'content-type': 'application/x-www-form-urlencoded',
     'accept-language': 'en-GB',
     accept: isForm ? 'text/html' : 'application/json',
-    ...(client === 'outbox' && { 'x-account': String(user.id) })
+    ...(client.endsWith('outbox') && { 'x-account': String(user.id) })
   }
   const buildRequest = (path: string, fields: Record<string, string | readonly string[]>): ButtonRequest => {
     const all = { csrf_token: user.csrf() ?? '', operation: randomUUID(), ...fields }
@@ -58,10 +58,13 @@ function createPoster(user: TestUser, base: string, client: ButtonClient) {
     const response = await user.send('POST', request.path, request)
     assert.ok(response.status < 400, response.text)
     if (isForm) return scrapeButtons()
-    const json = response.json() as { version?: number; action?: object; moreActions?: object[] }
+    const json = response.json() as { version?: number; shown?: number; action?: object; moreActions?: object[] }
     const undo = { text: 'Undo', path: `${base}/anular`, name: 'version', value: String(json.version) }
     const buttons = [undo, json.action ?? [], json.moreActions ?? []].flat() as (typeof undo)[]
-    return new Map(buttons.map(({ text, path, name, value }) => [text, buildRequest(path, { [name]: value })]))
+    const shown = client === 'current outbox' && json.shown !== undefined && { shown: String(json.shown) }
+    return new Map(
+      buttons.map(({ text, path, name, value }) => [text, buildRequest(path, { [name]: value, ...shown })])
+    )
   }
 }
 

@@ -1,4 +1,5 @@
 import type { ItemContent } from '../../src/lists/changes/diff.ts'
+import { NO_FACTS } from '../../src/model/items/facts.ts'
 import { withItemFieldDefaults } from '../../src/model/items/fields.ts'
 
 /** Builds an item's content, with defaults for the fields that are not given. */
@@ -8,5 +9,6 @@ export const buildTestItemContent = (overrides: Partial<ItemContent> = {}): Item
   doneAt: null,
   pictures: null,
   recipes: '',
+  ...NO_FACTS,
   ...overrides
 })

@@ -77,3 +77,24 @@ export function submitPreview(
 export async function cook(list: TestList, id: string, values: Record<string, string | string[]> = {}): Promise<void> {
   assert.equal((await submitPreview(list, await list.getPage(`/receitas/${id}`), values)).status, 303)
 }
+
+/** Presses *Take off the list* on a recipe's page, if it has that button. Returns the message that follows. */
+export async function takeOff(list: TestList, id: string, page?: string): Promise<string | undefined> {
+  const form = getHtmlFormByAction(page ?? (await list.getPage(`/receitas/${id}`)), `${list.base}/receitas/adicionar`)
+  const button = form.findButton(`${list.base}/retirar-receita`, id)
+  if (!button) return undefined
+  assert.equal((await postSubmission(list.user, form.buildSubmission({}, button))).status, 303)
+  return readMessage(await list.getPage('/', ENGLISH))
+}
+
+export const readMessage = (html: string): string =>
+  readText(/<div class="note[\s\S]*?<\/p>/.exec(html)?.[0] ?? '')
+    .replace(/[\u2066-\u2069]/g, '')
+    .trim()
+
+/** Keeps a recipe, and adds all of it. Returns its id. */
+export async function cookNew(list: TestList, title: string, ...ingredients: string[]): Promise<string> {
+  const { id } = await keepRecipe(list, { title, ingredients })
+  await cook(list, id)
+  return id
+}

@@ -156,7 +156,8 @@ forEachEngine('amounts', engine => {
       await site.database.query(
         `insert into aisle_corrections (list_id, stem, aisle, version) values (${list.id}, 'pepper', 'other', 1)`
       )
-      await site.database.query(`insert into last_prices values (${list.id}, '${key}', 'pepper', '', '', 200, null, 1)`)
+      await site.database.query(`insert into last_prices (list_id, item_key, name, unit, shop, price, price_per, version)
+        values (${list.id}, '${key}', 'pepper', '', '', 200, null, 1)`)
       await list.type('3 peppers\npepper')
       assert.deepEqual(await describeItems(list), ['1 pepper = 2', '1 sal = 1', '3 peppers'])
       assert.equal((await list.getItem('pepper')).aisle, 'other')

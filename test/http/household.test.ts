@@ -192,7 +192,7 @@ forEachEngine('a household', engine => {
     assert.equal((await repeat({ trip: 'x' })).status, 400)
   })
 
-  test('“same as last time” keeps each shop’s row, and takes no shop from a private list', async () => {
+  test('“same as last time” offers a product once, at its last shop, and takes no shop from a private list', async () => {
     const privateList = await createTestList(site.users.rui)
     await privateList.add({ name: 'gaze', shop: 'Farmácia' })
     await eventually(async () => assert.deepEqual(await getSuggestedNames(privateList, 'gaze'), ['gaze']))
@@ -203,7 +203,7 @@ forEachEngine('a household', engine => {
     await ana.buy('leite')
     await rui.submit('/habituais', '/habituais/repetir', {})
     const rows = (await ana.getItems()).map(({ name, shop }) => `${name} @${shop}`)
-    assert.deepEqual(rows.sort(), ['gaze @', 'leite @Aldi', 'leite @Lidl'])
+    assert.deepEqual(rows.sort(), ['gaze @', 'leite @Aldi'])
   })
 
   test('a singular meets its plural on the list, typed or merged by the API', async () => {

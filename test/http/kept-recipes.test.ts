@@ -180,7 +180,6 @@ forEachEngine('the recipes that a list keeps', engine => {
       await list.type('Soup\nServes 2\n2 leeks\n1 tsp cumin')
       await list.type('beef mince')
       await list.type('3 leeks')
-      await list.pressMessageButton(/3/)
       await buyAll()
       await list.submit('/habituais', '/habituais/repetir')
       await buyAll()

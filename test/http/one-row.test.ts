@@ -60,7 +60,11 @@ forEachEngine('one product, one row', engine => {
     await list.submit('/novo', '/', { product_type: 'butter', quantity: '2', unit: 'pats' })
     await list.user.post(`${list.base}/habituais`, { entry: 'milk', added: '' })
     await list.type('Ingredients:\n1 large onion\n3 tbsp butter')
-    assert.deepEqual(await describeRows(list), ['1 milk', '1 onions (large)', '200 g butter (+ 2 × pats, + 3 tbsp)'])
+    assert.deepEqual(await describeRows(list), [
+      '1 milk',
+      '1 onions (large, + 1)',
+      '200 g butter (+ 2 × pats, + 3 tbsp)'
+    ])
   })
 
   test('holds for items, `merge`, JSON and the Flask application’s form only once the user merges the rows', async () => {

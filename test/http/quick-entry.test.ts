@@ -139,7 +139,7 @@ describe('quick entry', () => {
     assert.match(await submitUndoForm(client), /Anulado/)
     assert.deepEqual(await summarise(), ['2 laranjas'])
     await submitEntry(client, 'leite')
-    await submitEntry(client, 'LEITE\npão\n½ kg laranjas')
+    await submitEntry(client, 'LEITE\n1 pão\n½ kg laranjas')
     assert.match(await getListText(client), /Adicionado: pão. Já estão na lista: leite · laranjas./)
     assert.deepEqual(await summarise(), ['1 leite', '1 pão', '2 laranjas'])
     await submitFollowUpButton(client, 'Somar as quantidades')
@@ -174,13 +174,13 @@ describe('quick entry', () => {
 
   test('a duplicate from the page’s script is reported as JSON, with the action button', async t => {
     const client = await createSignedInClient(t, site.server)
-    await submitEntry(client, 'leite')
+    await submitEntry(client, '1 leite')
     await client.get('/carrinho/')
     const response = await client.postRaw('/carrinho/', buildQuickEntryFormFields(client, '2 leite'), {
       accept: 'application/json'
     })
-    const { status, message, version, action } = response.json() as Record<string, unknown>
-    assert.deepEqual([response.status, status, version], [200, 'again', undefined])
+    const { status, message, version, shown, action } = response.json() as Record<string, unknown>
+    assert.deepEqual([response.status, status, version, shown], [200, 'again', undefined, 2])
     assert.equal(message, '«leite» já está na lista: 1.')
     const value = `${(await fetchListPageItemByName(client, 'leite'))?.id}=2000`
     assert.deepEqual(action, { text: 'Passar a 2', path: '/carrinho/quantidade', name: 'step', value })

@@ -32,6 +32,15 @@ const withoutLaterFields = (stored: StoredRows): StoredRows =>
     ])
   )
 
+/** Removes what was added after release 1.3, which it ignores. */
+const withoutFacts = (stored: StoredRows): StoredRows =>
+  Object.fromEntries(
+    Object.entries(stored).map(([name, rows]) => [
+      name,
+      rows.map(row => row.replace(/,"facts":\{(?:,?"(?:before|after)":\{(?:,?"\w+":"(?:[^"\\]|\\.)*")*\})+\}/g, ''))
+    ])
+  )
+
 const toSeenFields = (fields: Record<string, string>) =>
   Object.fromEntries(Object.entries(fields).map(([name, value]) => [`seen_${name}`, value]))
 
@@ -239,6 +248,28 @@ describe('the changes that store recipes', () => {
     const { id } = kept.json() as { id: string }
 
     const masked = JSON.stringify(stored).replaceAll(id, 'ID')
-    assert.deepEqual(JSON.parse(masked), readExpected('recipes'))
+    assert.deepEqual(withoutFacts(JSON.parse(masked)), readExpected('recipes'))
+  })
+})
+
+describe('the changes that store an item’s facts', () => {
+  const { site, stored, record } = createRecorder()
+
+  test('have them under `facts`, whose unknown keys do not prevent an undo', async t => {
+    const client = await createTestUser(t, site)
+    const submit = async (name: string, path: string, form: Record<string, string>) => {
+      await client.get('/listas/')
+      return record(name, client.post(`/carrinho/${path}`, { operation: name.replaceAll(' ', '-'), ...form }))
+    }
+    await submit('add a pack', '', { entry: 'farinha 1,20 €' })
+    await submit('add a recipe', '', { entry: 'Bolo\nDoses: 4\n25 g farinha, peneirada' })
+    await submit('add a count', '', { entry: '1 farinha' })
+    assert.deepEqual(stored, readExpected('facts'))
+
+    await site.database.query(
+      `update changes set detail = replace(detail, '"amountFact":', '"future":"x","amountFact":')`
+    )
+    for (const version of [3, 2, 1]) await submit(`undo ${version}`, 'anular', { version: String(version) })
+    assert.deepEqual(await client.api.getItems('first'), [])
   })
 })

@@ -39,7 +39,7 @@ forEachEngine('text that is added without a preview', engine => {
 
   test('offers the shop beside a dropped quantity, and leaves an item whose note has changed', async () => {
     const list = await createTestList(site.users.ana)
-    await list.add('ovos')
+    await list.add({ name: 'ovos', quantity: 1 })
     await list.type('Quitanda:\n6 ovos')
     const page = await list.getPage()
     assertShows(page, translate('offer.quantity', { amount: '6' }))

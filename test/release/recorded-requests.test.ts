@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
+import { withCorrectedResults } from './corrected-results.ts'
 import { readCompressedJson } from './dump-files.ts'
 import { assertMatchesRecording, type ResponseSummary, readStoredData, summarizeResponse } from './recorded-values.ts'
 import {
@@ -41,7 +42,7 @@ async function assertExchangesRepeat(t: TestContext, version: string, kind: stri
     assertMatchesRecording(first, getPromisedPart(exchange, response))
     assert.equal(first.replayed, undefined)
     const data = await readStoredData(database)
-    if (stored) assertMatchesRecording(data, stored)
+    if (stored) assertMatchesRecording(data, withCorrectedResults(version, stored))
     if (!retry) return
     const second = summarizeResponse(await sendRecordedRequest(server, request))
     if (retry.status < 400) assert.equal(second.status, retry.status)

@@ -1,3 +1,4 @@
+import type { ItemFacts } from '../../src/model/items/facts.ts'
 import { generateIdempotencyKey } from '../shared/idempotency-key.ts'
 import type { JsonObject } from '../shared/request.ts'
 
@@ -75,7 +76,7 @@ export interface ExpectedResult {
 }
 
 /** The server's result for one line of an addition. */
-export interface AddedItemResult {
+export interface AddedItemResult extends Partial<ItemFacts> {
   name: string
   thousandths: number
   unit: string
@@ -92,7 +93,7 @@ export interface AddedItemResult {
 }
 
 /** The state that a row is set to. Applying it is idempotent, which matters when a response was lost. */
-export interface ItemRowTargetState {
+export interface ItemRowTargetState extends Partial<ItemFacts> {
   id: string
   name?: string
   thousandths?: number
@@ -106,7 +107,7 @@ export interface ItemRowTargetState {
   shelfPrice?: number | null
   shelfUnit?: string
   /** See src/model/recipes/marks.ts. */
-  recipes?: string | undefined
+  recipes?: string
   isTicked?: boolean
   /** False also creates the row if the list lacks it. */
   isRemoved?: boolean

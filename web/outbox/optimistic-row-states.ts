@@ -73,7 +73,7 @@ export function getOptimisticRowUpdates(entry: OutboxEntry): OptimisticRowUpdate
   const json = outcome?.json ?? {}
   const ids = getOutboxEntryItemIds(entry)
   const [id = ''] = ids
-  if (typeof json.thousandths === 'number') return [{ id, thousandths: json.thousandths }]
+  if (typeof json.thousandths === 'number') return [{ ...after?.[0], id, thousandths: json.thousandths }]
   if (after) return after
   if (action === '' || action === 'mais') return getAddedRows(entry).map(row => ({ ...row, isRemoved: false }))
   if (action === 'marcar') return ids.map(itemId => ({ id: itemId, isTicked: itemId === fields.done }))

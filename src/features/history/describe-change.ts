@@ -99,6 +99,7 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
         : describeUndo(invertEntry(entry), context)
   }
   if (touched.length === 0) return t('history.nothing')
+  if (entry.detail.takenOff) return t('history.recipeTakenOff', { title: entry.detail.takenOff.title })
   switch (entry.kind) {
     case 'remove':
       return describeItems('removed', touched)

@@ -177,7 +177,7 @@ export function registerItemApiRoutes(
         parseItemPathParam(request),
         edits,
         getIdempotencyKey(request),
-        parseIfMatch(request)
+        { ...parseIfMatch(request), isRate: edits.pricePer !== undefined }
       )
       if (outcome.status === 'conflict') throw new Error('unexpected conflict: the edit had no previous values')
       if (!isSuccess(outcome)) throw await toProblem(request, reply, outcome)
@@ -206,7 +206,7 @@ export function registerItemApiRoutes(
           verb: 'adjust one'
         }
       )
-      if (outcome.status === 'outOfBounds') {
+      if (outcome.status === 'outOfBounds' || outcome.status === 'outdated') {
         throw createInvalidFieldsProblem({
           field: 'by',
           in: 'body',

@@ -92,7 +92,9 @@ export function registerMoveItemsRoutes(
 
   const copy = async ({ db, list }: FastifyRequest, ids: number[], to: ListId, key: string | undefined) => {
     const result = await itemService.copy(db, list, ids, to, key, { merge: true })
-    return isSuccess(result) ? { ...result, count: listRowChanges(result.items).length, mergeableIds: [] } : result
+    return isSuccess(result)
+      ? { ...result, count: listRowChanges(result.items).length, mergeableIds: [], to: undefined }
+      : result
   }
 
   scope.get<{ Querystring: RawFormValues }>('/mover', { config: { requiredRole: 'writer' } }, (request, reply) => {
@@ -133,6 +135,7 @@ export function registerMoveItemsRoutes(
     return sendConfirmation(reply, {
       message: { key: action === 'mover' ? 'flash.moved' : 'flash.copied', params: { count, name }, also },
       buttons: mergeableIds.length > 0 ? [buildMergeButton(listBasePath(to), mergeableIds)] : [],
+      offeredVersion: result.to?.version,
       undoVersion: version,
       // A move is undone on the source list, a copy on the target list.
       undoBase: action === 'mover' ? list.base : listBasePath(to),

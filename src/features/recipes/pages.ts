@@ -8,7 +8,8 @@ import { hasRole } from '../../lists/access.ts'
 import { type ChangeApplied, isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import { parseListVersion } from '../../lists/ids.ts'
-import { computeRecipeDigest } from '../../lists/recipes/keeping.ts'
+import type { ItemService } from '../../lists/items/service.ts'
+import { computeRecipeDigest, findListedRecipeIds } from '../../lists/recipes/keeping.ts'
 import { recipeForm, validateRecipe } from '../../lists/recipes/schema.ts'
 import type { KeptRecipeService } from '../../lists/recipes/service.ts'
 import type { KeptRecipe } from '../../model/recipes/recipe.ts'
@@ -24,6 +25,7 @@ type RecipeRoute = { Params: { recipe?: string }; Querystring: RawFormValues }
 interface RecipePageDeps {
   keptRecipeService: KeptRecipeService
   historyService: HistoryService
+  itemService: ItemService
 }
 
 const toFormValues = ({ title, url, servings, ingredients }: KeptRecipe): RawFormValues => ({
@@ -65,16 +67,20 @@ const renderForm = (
 
 /** Registers the pages that list, create, edit and delete a list's recipes. ../items/recipes/ adds their ingredients. */
 export function registerRecipePageRoutes(scope: FastifyInstance, deps: RecipePageDeps): void {
-  const { keptRecipeService, historyService } = deps
+  const { keptRecipeService, historyService, itemService } = deps
   const buttonConfig = { form: buttonForm, page: scope.prefix + PATH }
 
   scope.get(PATH, async (request, reply) => {
-    await requireExistingList(request)
     const { db, list } = request
+    const view = await itemService.findListView(db, list)
+    if (!view) throw notFoundError()
     const recipes = await keptRecipeService.findSummaries(db, list)
     return reply.page('recipes/index', {
       base: list.base,
       mayWrite: hasRole(list.role, 'writer'),
+      listedIds: findListedRecipeIds(recipes, view.items),
+      version: view.list.version,
+      operation: generateRandomId(),
       recipes: recipes.toSorted((a, b) => a.title.localeCompare(b.title, list.language))
     })
   })

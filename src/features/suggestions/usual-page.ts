@@ -12,16 +12,17 @@ import type { HistoryService } from '../../lists/history/service.ts'
 import { parseListVersion } from '../../lists/ids.ts'
 import {
   type AddedItem,
+  type Item,
   listRowChanges,
   type NewItem,
   type TypedRequest,
   toNewItem
 } from '../../lists/items/service.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
-import { toPurchaseId } from '../../lists/suggestions/purchases.ts'
 import { parseEpochMs } from '../../lists/suggestions/schema.ts'
 import { MAX_SHOWN_REGULARS } from '../../lists/suggestions/tiles.ts'
 import { toProductKey } from '../../model/aisles/product-key.ts'
+import { hasHouseholdAmount, readNeeds } from '../../model/merging/needs.ts'
 import { badRequestError, nothingToUndoError } from '../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { MAX_QUICK_ENTRY_LINES, parseQuickEntryText } from '../../text/entries.ts'
@@ -57,6 +58,9 @@ interface AdditionIdentity {
 /** Returns the id of the tile that was pressed. A product's second tile posts with `?second`. */
 const getTileId = ({ query }: FastifyRequest, name: string): string =>
   toTileId(name, 'second' in (query as RawFormValues))
+
+/** On a recipe's row, a tile sets the household's share. */
+const lacksOwnAmount = (row: Item): boolean => row.recipes !== '' && !hasHouseholdAmount(readNeeds(row))
 
 /** Registers a list's sheet of tiles, and the routes of its forms. */
 export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItemsDeps): void {
@@ -116,13 +120,13 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     }
   }
 
-  /** Adds a tile's product, unless it is on the list in any amount or for any shop, and returns to the tile. */
+  /** Adds a tile's product, unless the household has listed it in any amount or for any shop, and returns to the tile. */
   const addTile = async (request: FastifyRequest, reply: FastifyReply, item: NewItem, identity: AdditionIdentity) => {
     const { db, list } = request
     const state = parseSheetState(getFormBody(request))
     const listed = (await itemService.findListView(db, list))?.items ?? []
     const isListed = listed.some(
-      ({ name, doneAt }) => doneAt === null && toProductKey(name) === toProductKey(item.name)
+      row => row.doneAt === null && toProductKey(row.name) === toProductKey(item.name) && !lacksOwnAmount(row)
     )
     const { shop = '' } = state
     // The tiles of release 1.2 send no `vista`, and give their product the view's shop.
@@ -187,16 +191,18 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const fields = getFormBody(request)
     const version = parseListVersion(fields.trip ?? fields.until)
     if (version === undefined) throw badRequestError('bad_field')
-    const trip = await listSuggestionService.findLastTrip(request.db, request.list, version)
     const picked = parsePickedIds(fields)
-    const purchases = fields.trip === undefined ? trip : trip.filter(purchase => picked.has(toPurchaseId(purchase)))
-    const items = purchases.map(({ name, thousandths, unit, shop, note, recipes }) => ({
+    const selection = fields.trip === undefined ? undefined : picked
+    const purchases = await listSuggestionService.findLastTrip(request.db, request.list, version, selection)
+    const items = purchases.map(({ name, thousandths, unit, shop, note, recipes, amountFact, shares }) => ({
       name,
       thousandths,
       unit,
       shop: fields.vista === undefined ? shop : '',
       note,
-      recipes
+      recipes,
+      amountFact,
+      shares: recipes && shares
     }))
     return addAndRespond(request, reply, items, { key: formIdempotencyKey(fields, 'last trip', version, ...picked) })
   })

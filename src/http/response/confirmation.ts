@@ -20,6 +20,8 @@ export interface Confirmation {
   kind?: FlashMessage['kind']
   /** Further buttons, the most urgent first. */
   buttons?: readonly (FlashActionButton | undefined)[]
+  /** The version of the buttons' list. The default is `undoVersion`. */
+  offeredVersion?: number | undefined
   /** The default is the page of the request's list. */
   redirectTo?: string
   /** Builds the JSON response from the translated message. Without it, JSON clients are redirected too. */
@@ -42,7 +44,7 @@ export function sendConfirmation(reply: FastifyReply, confirmation: Confirmation
       ...(hasUndo && {
         undo: { path: `${undoBase ?? request.list.base}/anular`, version: undoVersion, fields: undoFields }
       }),
-      ...(action && { action }),
+      ...(action && { action, shown: confirmation.offeredVersion ?? undoVersion }),
       ...(moreActions.length > 0 && { moreActions })
     },
     status: isCreated ? 201 : 200,

@@ -22,7 +22,7 @@ declare module 'fastify' {
 }
 
 /** A new button's key starts with `offer.`, by which test/http/extended/stale-buttons.test.ts finds it. */
-type FlashButtonKey = Extract<MessageKey, `offer.${string}` | 'list.anywhere' | 'recipe.get'>
+type FlashButtonKey = Extract<MessageKey, `offer.${string}` | 'list.anywhere' | 'recipe.get' | 'recipes.replace'>
 
 /**
  * A button beside a flash message. It posts one field, such as `step=7:1000` to `/carrinho/quantidade`, with a CSRF
@@ -45,6 +45,8 @@ export interface FlashMessage extends MessageDescriptor {
   action?: FlashActionButton
   /** Less urgent actions. JSON responses carry them as `moreActions`. */
   moreActions?: FlashActionButton[]
+  /** The list's version when these were offered, which they post too. JSON responses carry it as `shown`. */
+  shown?: number | undefined
 }
 
 /** Sets up flash messages. They travel in a signed cookie, because any web server may render the next page. */

@@ -75,7 +75,7 @@ export function sendRedirect(reply: FastifyReply, { redirectTo, flash, json, sta
   return reply.send({
     ...json,
     ...(json.status && { status: JSON_STATUSES[json.status] }),
-    ...(action && { action }),
+    ...(action && { action, shown: flash?.shown }),
     ...(moreActions.length > 0 && { moreActions })
   })
 }

@@ -167,6 +167,7 @@ function toFlashView(flash: FlashMessage, t: TranslateFunction) {
     kind,
     text: translateMessage(t, flash),
     actions,
+    shown: flash.shown,
     undoFields: undo?.fields ?? {},
     operation: generateRandomId()
   }

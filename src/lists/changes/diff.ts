@@ -1,3 +1,5 @@
+import type { Amount } from '../../model/amounts/units.ts'
+import { NO_FACTS } from '../../model/items/facts.ts'
 import type { LayoutChange } from '../../model/layout/layout.ts'
 import type { KeptRecipe } from '../../model/recipes/recipe.ts'
 import type { items, ListRole } from '../../store/tables.ts'
@@ -71,6 +73,18 @@ export interface ChangeDetail {
   recipe?: RecipeChange
   /** For an addition, the titles of the recipes that the list had no room for. */
   unkept?: string[]
+  /** For an addition that kept a recipe, an earlier one with the same title. */
+  twin?: RecipeTwin
+  /** The title of the dish that was taken off, and the names of its rows that were left alone. */
+  takenOff?: { title: string; untouched: string[] }
+}
+
+export interface RecipeTwin {
+  title: string
+  id: string
+  /** See `computeRecipeDigest`. */
+  digest: string
+  newId: string
 }
 
 /** A recipe that was created, edited or deleted. Null means that the list did not have it. */
@@ -79,7 +93,11 @@ export type RecipeChange = Record<'before' | 'after', KeptRecipe | null>
 export interface AlreadyListedItem {
   /** The index of the addition in the request. */
   index: number
-  item: Pick<ItemContent, 'name' | 'thousandths' | 'unit' | 'shop'> & { id: number }
+  item: Pick<ItemContent, 'name' | 'thousandths' | 'unit' | 'shop'> & {
+    id: number
+    /** The household's share of that amount, if a recipe has added to it. */
+    own?: Amount
+  }
 }
 
 export interface FieldEditConflict {
@@ -110,14 +128,16 @@ export const changesList = ({ list, layout, recipe, items }: ChangeDetail): bool
 
 /**
  * Returns whether the fields that a change set still have those values. The time of a tick is ignored, because clocks
- * differ. So is the uid, which an item loses if another item has it, and the aisle if the change stored none.
+ * differ. So is the uid, which an item loses if another item has it, the aisle if the change stored none, and a missing
+ * fact, which an older release may have dropped.
  */
 export const isUnchangedSince = (item: ItemContent, after: Partial<ItemContent>): boolean =>
-  Object.entries(after).every(([field, value]) =>
-    field === 'doneAt'
-      ? (item.doneAt === null) === (value === null)
-      : field === 'uid' || (field === 'aisle' && value === '') || item[field as keyof ItemContent] === value
-  )
+  Object.entries(after).every(([field, value]) => {
+    const current = item[field as keyof ItemContent]
+    if (field === 'doneAt') return (current === null) === (value === null)
+    if (field in NO_FACTS && (current === '' || value === '')) return true
+    return field === 'uid' || (field === 'aisle' && value === '') || current === value
+  })
 
 /**
  * Swaps `before` and `after`, so that applying the result undoes the given changes. Drops entries that changed nothing.

@@ -383,7 +383,7 @@ export const listWriter = {
 
   /**
    * Moves items to another list, and returns the detail entries that record their arrival. Each item gets the aisle
-   * that it has in `arriving`, and that uid if it is free.
+   * and the dishes that it has in `arriving`, and that uid if it is free.
    */
   async move(
     tx: Db,
@@ -411,6 +411,8 @@ export const listWriter = {
     }
     const inOtherAisle = arrived.filter(({ after }, index) => after?.aisle !== moved[index]?.aisle)
     await listWriter.setAisles(tx, to, inOtherAisle)
+    for (const [index, { id, after }] of arrived.entries())
+      if (after?.recipes !== moved[index]?.recipes) await listWriter.update(tx, to, id, after as ItemContent)
     return arrived
   },
 

@@ -89,8 +89,8 @@ export async function revertItemMove(
   const addition = { ownerId: source.list.ownerId, actorId, at, isExempt: true }
   await copyPicturesToAccount(tx, collectPictureHashes(moved), target.list.ownerId, addition)
   const returning = moved.map(item => {
-    const { uid = null, aisle } = departures.get(item.id) ?? item
-    return { ...item, uid, aisle: aisle === arrivals.get(item.id)?.aisle ? item.aisle : aisle }
+    const { uid = null, aisle, recipes, shares } = departures.get(item.id) ?? item
+    return { ...item, uid, recipes, shares, aisle: aisle === arrivals.get(item.id)?.aisle ? item.aisle : aisle }
   })
   return {
     source: await listWriter.move(tx, target.list, source.list, moved, returning),

@@ -1,6 +1,7 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { ImportExportItem, ListData } from '../../formats/types.ts'
 import type { Language } from '../../i18n/index.ts'
+import { NO_FACTS } from '../../model/items/facts.ts'
 import { withItemFieldDefaults } from '../../model/items/fields.ts'
 import { normalizePrice } from '../../model/prices/conversion.ts'
 import { FALLBACK_CURRENCY } from '../../model/prices/currency.ts'
@@ -81,7 +82,8 @@ const toImportedContent = (item: ImportExportItem, at: number): ItemContent =>
     uid: null,
     doneAt: item.done ? at : null,
     pictures: null,
-    recipes: ''
+    recipes: '',
+    ...NO_FACTS
   })
 
 /** Creates the service that imports lists atomically and undoes imports. */
@@ -99,7 +101,9 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
       const { actorId, language, localeCurrency: assumedCurrency } = list
       return addOnce<AddRejection | LayoutRejection>(db, list, addition, request, async (tx, locked, at) => {
         const merged = await importLayouts(tx, locked, importedLists)
-        const matched = { ...addition, items: toItemsForExistingList(merged.lists) }
+        // A file does not say whether its `25 g` for 1.20 is the price of a pack.
+        const items = toItemsForExistingList(merged.lists).map(item => ({ ...item, priceFact: '' }))
+        const matched = { ...addition, items }
         const change = await addToLockedList(store, tx, locked, matched, { actorId, at, language, assumedCurrency })
         return { ...change, detail: { ...change.detail, ...merged.detail } }
       })

@@ -1,10 +1,11 @@
 import { isValidQuantity, toUnitComparisonKey } from '../../model/amounts/quantity.ts'
-import { convertQuantity } from '../../model/amounts/units.ts'
+import { areUnitsRelated } from '../../model/amounts/units.ts'
+import { applyStep, completeEdit, type EditSettings } from '../../model/items/edits.ts'
 import type { EditableItem, ItemFieldKey, ItemFieldValue } from '../../model/items/fields.ts'
 import { findPriceBasis, hasBasisChoice, type PriceBasis } from '../../model/prices/basis.ts'
-import { updatePriceAfterEdit } from '../../model/prices/conversion.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
+import { guessPriceBasis } from '../../text/prices/packs.ts'
 import type { ListAccess } from '../access.ts'
 import {
   type ChangeDraft,
@@ -29,6 +30,7 @@ import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
 import { chooseListCurrency, type OtherCurrencyRejection, writeListCurrency } from '../prices/list-currency.ts'
 import type { ChoiceChange } from '../product-choices.ts'
 import type { ListStore } from '../store.ts'
+import { type ButtonConflict, outdatedError } from './buttons/guard.ts'
 import { toStoredAisleEdit, updateAisle } from './edit-aisle.ts'
 import { findMergeableIds } from './merge-rows.ts'
 import type { ItemWithSharedFlag } from './queries.ts'
@@ -53,8 +55,10 @@ interface EditOptions extends Precondition {
   currency?: string | undefined
   /** @see RequestedAisle */
   seenAisleId?: string | undefined
-  /** Runs first under the list's lock, and may reject the edit by throwing `Rollback`. */
-  check?(tx: Db, list: LockedList, item: Item): Promise<void>
+  /** @see PriceEdit.isRate */
+  isRate?: boolean
+  /** Runs first under the list's lock, and returns the edits to apply. It may reject them by throwing `Rollback`. */
+  resolve?(tx: Db, list: LockedList, item: Item): Promise<ItemEdits>
 }
 
 /** What an edit did, for its confirmation. */
@@ -67,10 +71,16 @@ export interface EditReport {
 }
 
 type OutOfBounds = { status: 'outOfBounds' }
+type StepRejection = OutOfBounds | ButtonConflict
 type ConflictRejection = { status: 'conflict'; conflicts: FieldEditConflict[] }
 
 type EditContext = Pick<ListAccess, 'language' | 'localeCurrency'> &
-  Pick<EditOptions, 'currency' | 'seenAisleId'> & { at: number }
+  Pick<EditOptions, 'currency' | 'seenAisleId' | 'isRate'> & { at: number }
+
+export const toEditSettings = (language: EditSettings['language'] = 'en'): EditSettings => ({
+  language,
+  guessPriceBasis
+})
 
 /**
  * Sets fields of an item of a locked list. Returns the change to record.
@@ -81,11 +91,12 @@ export async function editLockedItem(
   list: LockedList,
   item: Item,
   fields: ItemEdits,
-  { at, language, localeCurrency, currency: typedCurrency, seenAisleId }: EditContext
+  { at, language, localeCurrency, currency: typedCurrency, seenAisleId, isRate }: EditContext
 ): Promise<ChangeDraft<EditReport>> {
   const before = toItemContent(item)
   const aisle = await toStoredAisleEdit(tx, list, item.aisle, { ...fields, seenAisleId })
-  const { after, conflicts } = applyEdits(before, { ...fields, ...(aisle && { aisle }) }, at)
+  const { edited, sets, conflicts } = applyEdits(before, { ...fields, ...(aisle && { aisle }) }, at)
+  const after = completeEdit(before, edited, toEditSettings(language), { ...sets, isRate })
   const aisles = await updateAisle(tx, list, { before, after }, aisle !== undefined, language)
   const diff = diffItemContent(before, after)
   if (conflicts.length > 0 && !diff) throw new Rollback<ConflictRejection>({ status: 'conflict', conflicts })
@@ -124,16 +135,25 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
       delta: number,
       key?: string,
       { verb = 'adjust', unit }: IdempotencyVerbOption & { unit?: string | undefined } = {}
-    ): Promise<ChangeApplied<{ id: number; thousandths: number }> | ChangeRejected | ItemNotFound | OutOfBounds> {
+    ): Promise<ChangeApplied<{ id: number; thousandths: number }> | ChangeRejected | ItemNotFound | StepRejection> {
       const changeRequest = createChangeRequest(list.actorId, key, verb, list.id, ref, delta)
-      const outcome = await changeItem<OutOfBounds>(db, changeRequest, list, ref, {}, async (tx, list, item) => {
-        const thousandths = item.thousandths + Math.round(convertQuantity(delta, unit ?? item.unit, item.unit) ?? delta)
-        if (!isValidQuantity(thousandths)) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
-        await listWriter.update(tx, list, item.id, { ...toItemContent(item), thousandths })
-        const diff = { id: item.id, before: { thousandths: item.thousandths }, after: { thousandths } }
-        return { kind: 'adjust', detail: { items: [diff] } }
+      const settings = toEditSettings(list.language)
+      const outcome = await changeItem<StepRejection>(db, changeRequest, list, ref, {}, async (tx, list, item) => {
+        const [before, step] = [toItemContent(item), { thousandths: delta, unit: unit ?? item.unit }]
+        const after = applyStep(before, step, settings)
+        if (!after && !areUnitsRelated(step.unit, item.unit)) throw outdatedError('amount', item.name)
+        if (!after) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
+        await listWriter.update(tx, list, item.id, after)
+        const diff = diffItemContent(before, after)
+        // A retry reads the quantity here, also if only a further amount has changed.
+        const entry = {
+          id: item.id,
+          before: { thousandths: before.thousandths, ...diff?.before },
+          after: { thousandths: after.thousandths, ...diff?.after }
+        }
+        return { kind: 'adjust', detail: { items: [entry] } }
       })
-      return toChangeResult(outcome as ChangeOutcome<ItemNotFound | OutOfBounds>, change => ({
+      return toChangeResult(outcome as ChangeOutcome<ItemNotFound | StepRejection>, change => ({
         id: getChangedItemId(change),
         thousandths: change.detail.items[0]?.after?.thousandths as number
       }))
@@ -149,7 +169,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
       ref: ItemRef,
       fields: ItemEdits,
       key?: string,
-      { currency, seenAisleId, check, ...precondition }: EditOptions = {}
+      { currency, seenAisleId, isRate, resolve, ...precondition }: EditOptions = {}
     ): Promise<
       | ChangeApplied<{ id: number; item: ItemWithSharedFlag | undefined; report?: EditReport }>
       | {
@@ -171,17 +191,14 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
         toPreconditionDigestInput(precondition).join(),
         toItemEditDigestInput(fields)
       )
-      const context = { ...list, at: changeRequest.at, currency, seenAisleId }
+      const context = { ...list, at: changeRequest.at, currency, seenAisleId, isRate }
       const outcome = await changeItem<OutOfBounds | ConflictRejection | OtherCurrencyRejection, EditReport>(
         db,
         changeRequest,
         list,
         ref,
         precondition,
-        async (tx, list, item) => {
-          await check?.(tx, list, item)
-          return editLockedItem(tx, list, item, fields, context)
-        }
+        async (tx, list, item) => editLockedItem(tx, list, item, (await resolve?.(tx, list, item)) ?? fields, context)
       )
       if (outcome.status === 'conflict')
         return { ...outcome, version: undefined, item: await items.find(db, list, ref) }
@@ -218,7 +235,7 @@ function applyEdits(
   before: ItemContent,
   fields: ItemEdits,
   at: number
-): { after: ItemContent; conflicts: FieldEditConflict[] } {
+): { edited: ItemContent; sets: Record<'price' | 'pricePer', boolean>; conflicts: FieldEditConflict[] } {
   const { done, aisleId: _, ...valueEdits } = fields
   const after = { ...before }
   const conflicts: FieldEditConflict[] = []
@@ -242,5 +259,5 @@ function applyEdits(
   const isSet = (field: 'price' | 'pricePer') =>
     fields[field]?.value === after[field] && fields[field]?.seen !== after[field]
   const sets = { price: isSet('price'), pricePer: isSet('pricePer') }
-  return { after: updatePriceAfterEdit(before, after, sets), conflicts }
+  return { edited: after, sets, conflicts }
 }

@@ -12,15 +12,8 @@ import { diffItemContent, type ItemChange } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
 import type { ListStore } from '../store.ts'
-import {
-  type ButtonConflict,
-  type ButtonPress,
-  type FieldsAtOffer,
-  outdatedError,
-  readFieldsAtOffer,
-  setsAny,
-  toOfferedItem
-} from './buttons/offer.ts'
+import { type ButtonConflict, type ButtonGuard, type ButtonPress, guardButton } from './buttons/guard.ts'
+import { inferMergeOffer } from './buttons/unversioned.ts'
 import { type MergedRow, mergeRows } from './merge.ts'
 import { readNamesakes } from './namesakes.ts'
 import { copyExtrasOnMerge } from './todo-extras.ts'
@@ -87,12 +80,11 @@ export async function findMergeableIds(tx: Db, list: LockedList, ids: readonly n
 const UNCOMBINED_FIELDS = ['name', 'shop', 'aisle', 'shelfPrice'] as const
 
 /** @throws `Rollback` if the source was renamed since the offer, or the merge would drop a value that was set since */
-function assertKeepsEdits(source: Item, target: Required<MergedRow>, earlier: FieldsAtOffer): void {
-  if (source.name !== toOfferedItem(source, earlier).name) throw outdatedError('item', source.name)
+function assertKeepsEdits(source: Item, target: Required<MergedRow>, guard: ButtonGuard): void {
+  guard.assertUnchanged(source, ['name'], 'item')
   for (const item of [source, target.item]) {
-    const offered = toOfferedItem(item, earlier)
-    if (UNCOMBINED_FIELDS.some(field => item[field] !== offered[field] && item[field] !== target.content[field]))
-      throw outdatedError('item', item.name)
+    const dropped = UNCOMBINED_FIELDS.filter(field => item[field] !== target.content[field])
+    guard.assertUnchanged(item, dropped, 'item')
   }
 }
 
@@ -114,16 +106,9 @@ export function createRowMergeOperations({ changes }: ListStore) {
         async (tx, list) => {
           const targets = await planRowMerges(tx, list, ids, language)
           if (targets.size === 0) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
-          const earlier = await readFieldsAtOffer(tx, list, {
-            ...press,
-            actorId: changeRequest.actorId,
-            ids,
-            version: press.shownVersion,
-            fields: UNCOMBINED_FIELDS,
-            isOffer: ({ kind }, entries) =>
-              (kind === 'edit' || kind === 'move') && entries.some(entry => setsAny(entry, ['name', 'unit', 'shop']))
-          })
-          for (const [source, target] of targets) assertKeepsEdits(source, target, earlier)
+          const infer = inferMergeOffer({ ...press, actorId: changeRequest.actorId }, ids)
+          const guard = await guardButton(tx, list, press, { infer })
+          for (const [source, target] of targets) assertKeepsEdits(source, target, guard)
           const items: ItemChange[] = await listWriter.removeAll(tx, list, [...targets.keys()])
           for (const { item, content } of new Set(targets.values())) {
             const diff = diffItemContent(item, content)

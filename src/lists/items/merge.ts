@@ -3,29 +3,32 @@
 import type { Language } from '../../i18n/languages.ts'
 import { toProductKey } from '../../model/aisles/product-key.ts'
 import { isValidQuantity } from '../../model/amounts/quantity.ts'
-import { appendRestatedAmount, removeRestatedAmount, restateAmount } from '../../model/amounts/restated-amount.ts'
-import {
-  type Amount,
-  addAmounts,
-  areUnitsRelated,
-  hasStatedAmount,
-  toCanonicalUnit
-} from '../../model/amounts/units.ts'
+import { isQuantityStated } from '../../model/amounts/row-amounts.ts'
+import { type Amount, areUnitsRelated, toCanonicalUnit } from '../../model/amounts/units.ts'
 import { getItemFieldSpec, ITEM_FIELD_KEYS } from '../../model/items/fields.ts'
 import { joinPictureHashes, parsePictureHashes } from '../../model/items/picture-hashes.ts'
-import { MAX_NOTE_LENGTH, MAX_PICTURES_PER_ITEM } from '../../model/limits.ts'
-import { mergePrices, replaceAmount } from '../../model/merging/field-rules.ts'
-import { mergeIntoOneRow, type OneRowOptions } from '../../model/merging/one-row.ts'
+import { MAX_PICTURES_PER_ITEM } from '../../model/limits.ts'
+import { mergeNotes } from '../../model/merging/field-rules.ts'
+import { mergePrices } from '../../model/merging/merged-price.ts'
+import {
+  addNeeds,
+  countAsOne,
+  formatNeeds,
+  type Needs,
+  readNeeds,
+  type StoredNeeds
+} from '../../model/merging/needs.ts'
+import { mergeIntoOneRow, type OneRowOptions, renewNeeds } from '../../model/merging/one-row.ts'
 import {
   findMergeTargets,
   type IncomingItem,
   type MergeResult,
   type MergeRow,
-  type MergeTarget
+  type MergeTarget,
+  type PlannedRow
 } from '../../model/merging/targets.ts'
 import { canApplyShelfPrice } from '../../model/prices/conversion.ts'
 import { mergeRecipeMarks } from '../../model/recipes/marks.ts'
-import { hasMoreCodePointsThan } from '../../shared/text.ts'
 import { guessPriceBasis } from '../../text/prices/packs.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { type Item, toItemContent } from '../changes/list-writer.ts'
@@ -46,7 +49,8 @@ function mergeFields(existing: ItemContent, added: ItemContent): ItemContent | u
   const fields: Record<string, unknown> = {}
   for (const key of ITEM_FIELD_KEYS) {
     const { merge } = getItemFieldSpec(key)
-    if (!merge) continue
+    // The notes are merged with the amounts that they hold.
+    if (!merge || key === 'note') continue
     fields[key] = merge(existing[key], added[key])
     if (fields[key] === undefined) return undefined
   }
@@ -56,57 +60,57 @@ function mergeFields(existing: ItemContent, added: ItemContent): ItemContent | u
 
 /** Returns whether an item has no amount but a shelf price that suits the unit of another: `fiambre 8,99 €/kg`. */
 const awaitsAmount = (item: ItemContent, other: Amount): boolean =>
-  !hasStatedAmount(item) && canApplyShelfPrice(item, other.unit)
+  !isQuantityStated(item) && canApplyShelfPrice(item, other.unit)
 
 /**
- * Returns the sum of two amounts. An addition that unticks an item replaces its amount, which was bought. Returns
- * undefined if the units are unrelated, or the sum of two units is too large for both.
+ * Returns the sum of two items' amounts, in which no amount counts as one. An addition that unticks an item replaces its
+ * amounts, which were bought. Returns undefined if the two quantities do not add up.
  */
-function sumAmounts(existing: ItemContent, added: ItemContent): Amount | undefined {
-  if (awaitsAmount(existing, added)) return replaceAmount(existing, added)
-  if (!areUnitsRelated(existing.unit, added.unit) && !awaitsAmount(added, existing)) return undefined
-  if (existing.doneAt !== null && added.doneAt === null) return replaceAmount(existing, added)
-  if (awaitsAmount(added, existing)) return { thousandths: existing.thousandths, unit: existing.unit }
-  const sum = addAmounts(existing, added)
+function sumAmounts(existing: ItemContent, added: ItemContent, language: Language): StoredNeeds | undefined {
+  const isRelated = areUnitsRelated(existing.unit, added.unit)
+  if (!isRelated && !awaitsAmount(existing, added) && !awaitsAmount(added, existing)) return undefined
+  if (existing.doneAt !== null && added.doneAt === null) return renewNeeds(existing, readNeeds(added), language)
+  const [a, b] = [existing, added].map(item => (isRelated ? countAsOne(readNeeds(item)) : readNeeds(item))) as [
+    Needs,
+    Needs
+  ]
+  const words = mergeNotes(a.words, b.words)
+  const sum = words === undefined ? undefined : formatNeeds(addNeeds(a, b, words), language)
   const isSameUnit = toCanonicalUnit(existing.unit) === toCanonicalUnit(added.unit)
-  return isSameUnit || isValidQuantity(sum.thousandths) ? sum : undefined
+  return sum && (isSameUnit || isValidQuantity(sum.thousandths)) ? sum : undefined
 }
 
 function mergeBySum(
-  { content: existing }: ItemLine,
-  { content: added }: ItemLine,
-  language: Language
+  { content: existing }: PlannedRow<ItemContent>,
+  line: ItemLine,
+  { language, findPriceBasis }: OneRowOptions
 ): MergeResult<ItemContent> | undefined {
-  const amount = sumAmounts(existing, added)
-  const withoutRestated = (item: ItemContent) => ({ ...item, note: removeRestatedAmount(item.note) })
-  const fields = amount && mergeFields(withoutRestated(existing), withoutRestated(added))
-  if (!amount || !fields) return undefined
-  const note = appendRestatedAmount(fields.note, restateAmount(amount, [existing, added]), language)
-  if (note !== fields.note && hasMoreCodePointsThan(note, MAX_NOTE_LENGTH)) return undefined
+  const added = line.content
+  const fields = mergeFields(existing, added)
+  const amounts = fields && sumAmounts(existing, added, language)
+  if (!amounts) return undefined
   const doneAt = added.doneAt === null ? null : existing.doneAt
-  const recipes = mergeRecipeMarks(existing, added)
-  const content = { ...fields, ...mergePrices(existing, added, amount), ...amount, note, doneAt, recipes }
-  return { content, isDuplicate: false }
+  const merged = { ...fields, ...amounts, doneAt, recipes: mergeRecipeMarks(existing, added) }
+  return { content: mergePrices(existing, line, merged, findPriceBasis), isDuplicate: false }
 }
 
 function mergeEntered(
-  row: MergeRow<ItemContent>,
+  row: PlannedRow<ItemContent>,
   line: ItemLine,
   options: OneRowOptions
 ): MergeResult<ItemContent> | undefined {
-  // The notes are merged with the amounts that they hold.
-  const content = mergeFields(row.content, { ...line.content, note: '' })
+  const content = mergeFields(row.content, line.content)
   return content && mergeIntoOneRow({ ...row, content }, line, options)
 }
 
-/** Merges two rows that are both ticked or both to buy, like two lines of one text. Nothing may be left out. */
+/** Merges two rows that are both ticked or both to buy, each of which counts as at least one. Nothing may be left out. */
 export function mergeRows(
   target: ItemContent,
   source: ItemContent,
   language: Language = 'en'
 ): ItemContent | undefined {
   if ((target.doneAt === null) !== (source.doneAt === null)) return undefined
-  const options = { language, findPriceBasis: guessPriceBasis }
+  const options = { language, addsUp: true, findPriceBasis: guessPriceBasis }
   const merged = mergeEntered({ content: target }, { content: { ...source, aisle: target.aisle } }, options)
   return merged && !merged.isDuplicate && isValidQuantity(merged.content.thousandths) ? merged.content : undefined
 }
@@ -120,7 +124,7 @@ export function mergeAdditions(
   const rows = listed.map(item => ({ item, content: toItemContent(item) }))
   return findMergeTargets(rows, lines, {
     toKey: toProductKey,
-    merge: (row, line) => (keepsOneRow ? mergeEntered(row, line, options) : mergeBySum(row, line, options.language)),
+    merge: (row, line) => (keepsOneRow ? mergeEntered : mergeBySum)(row, line, options),
     keepsOneRow
   })
 }

@@ -1,9 +1,18 @@
+import { hideDishes } from '../../model/recipes/dishes.ts'
+import { listRecipeTitles } from '../../model/recipes/marks.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess, ListId } from '../access.ts'
 import { type ChangeRequest, createChangeRequest } from '../changes/change-log.ts'
 import { filterItemRefsNotInChange, type ItemContent } from '../changes/diff.ts'
-import { type Item, type LockedList, listWriter, toItemContent, toLockedList } from '../changes/list-writer.ts'
+import {
+  type Item,
+  type ListRow,
+  type LockedList,
+  listWriter,
+  toItemContent,
+  toLockedList
+} from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
 import type { ItemRef } from '../ids.ts'
 import { matchAislesByName } from '../layout/other-lists.ts'
@@ -77,7 +86,7 @@ export function createItemMoveCopyOperations(store: ListStore) {
             from,
             target,
             found,
-            await matchAislesByName(tx, from, target, found)
+            await toArrivals(tx, from, target, found, changeRequest.actorId)
           )
           if (strict && arrived.some(({ after }, index) => after?.uid !== found[index]?.uid)) {
             throw new Rollback<MoveRejection>({ status: 'uidTaken' })
@@ -140,6 +149,20 @@ export function createItemMoveCopyOperations(store: ListStore) {
     }
   }
 
+  /** Returns items as another list gets them. One that others can see gets no titles of recipes. */
+  async function toArrivals(
+    tx: Db,
+    from: ListRow,
+    target: LockedList,
+    found: readonly Item[],
+    actorId: number
+  ): Promise<readonly Item[]> {
+    const matched = await matchAislesByName(tx, from, target, found)
+    const hasTitles = found.some(({ recipes }) => listRecipeTitles(recipes).length > 0)
+    if (!hasTitles || !(await members.isVisibleToOthers(tx, target, actorId))) return matched
+    return matched.map(item => ({ ...item, ...hideDishes(item) }))
+  }
+
   /**
    * Finds the requested items, without duplicates.
    * @throws `Rollback` if `strict` is set and an item is missing
@@ -176,7 +199,7 @@ export function createItemMoveCopyOperations(store: ListStore) {
         const found = await readItems(tx, toLockedList(from))
         if (found.length === 0 && !strict) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
         const addition: Addition = {
-          items: (await matchAislesByName(tx, from, list, found)).map(toCopy),
+          items: (await toArrivals(tx, from, list, found, changeRequest.actorId)).map(toCopy),
           ifListed: merge ? 'sum' : 'separate',
           source: isFill || from.isTemplate ? 'template' : 'copy'
         }

@@ -5,6 +5,7 @@ import { createAdditionButtonOperations } from './buttons/additions.ts'
 import { createAmountAndPriceButtonOperations } from './buttons/amount-and-price.ts'
 import { createLabelOperations } from './buttons/labels.ts'
 import { createOnlyHereOperations } from './buttons/only-here.ts'
+import { createTakeOffOperations } from './buttons/take-off.ts'
 import { createSingleItemOperations } from './edit.ts'
 import { createRowMergeOperations } from './merge-rows.ts'
 import { createItemMoveCopyOperations } from './move-copy.ts'
@@ -23,7 +24,7 @@ export {
 export type { TypedRequest } from './add/retries.ts'
 export { type AcceptedAddition, toNewItem } from './add/service.ts'
 export type { NewItem } from './add/types.ts'
-export type { ButtonConflict, ButtonPress } from './buttons/offer.ts'
+export type { ButtonConflict, ButtonPress } from './buttons/guard.ts'
 export type { EditReport, ItemEditRejection, ItemEdits } from './edit.ts'
 export type { ItemWithSharedFlag } from './queries.ts'
 export { type ItemBatchWithCursor, type ListInfo, toListInfo } from './read.ts'
@@ -40,6 +41,7 @@ export const createItemService = (store: ListStore) => ({
   ...createAmountAndPriceButtonOperations(store),
   ...createLabelOperations(store),
   ...createOnlyHereOperations(store),
+  ...createTakeOffOperations(store),
   ...createRowMergeOperations(store),
   ...createItemMoveCopyOperations(store)
 })

@@ -2,13 +2,21 @@
 
 import { and, eq, getTableColumns, inArray, sql } from 'drizzle-orm'
 import { listStoredProductKeys, toProductKey } from '../../model/aisles/product-key.ts'
-import { toUnitComparisonKey } from '../../model/amounts/quantity.ts'
-import { areUnitsRelated, listRelatedUnits, toCanonicalUnit } from '../../model/amounts/units.ts'
+import { QUANTITY_SCALE, toUnitComparisonKey } from '../../model/amounts/quantity.ts'
+import { isCountUnit, listRelatedUnits, toCanonicalUnit } from '../../model/amounts/units.ts'
 import { MAX_LAST_PRICES_PER_LIST } from '../../model/limits.ts'
-import { createLastPriceFinder, listItemPrices, type ProductAtShop } from '../../model/prices/last-prices.ts'
+import {
+  createLastPriceFinder,
+  type LastPrice,
+  listItemPrices,
+  type ProductAtShop,
+  toLastPriceKey
+} from '../../model/prices/last-prices.ts'
 import { hasAnyPrice, SHELF_UNITS } from '../../model/prices/price.ts'
+import { type PriceKind, readStatedPrice } from '../../model/prices/stated-price.ts'
 import { toShopsComparisonKey } from '../../model/shops/shop-names.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
+import { groupBy } from '../../shared/group-by.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { createArrayPlaceholders, definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import { lastPrices } from '../../store/tables.ts'
@@ -28,8 +36,8 @@ const toItemKey = ({ name, unit, shop }: ProductAtShop): string =>
 
 /** Returns the keys of the rows that may serve an item. Release 1.1 stored `pound` apart from `lb`. */
 function listItemKeys({ name, unit, shop }: ProductAtShop): string[] {
-  const shelfUnits = unit === '' ? [...SHELF_UNITS, 'g', 'ml'] : []
-  const units = [...new Set([toUnitComparisonKey(unit), ...listRelatedUnits(unit), ...shelfUnits])]
+  const fallbackUnits = unit === '' ? [...SHELF_UNITS, 'g', 'ml'] : ['']
+  const units = [...new Set([toUnitComparisonKey(unit), ...listRelatedUnits(unit), ...fallbackUnits])]
   const shopKey = toShopsComparisonKey(shop)
   return listStoredProductKeys(name).flatMap(key => units.map(unitKey => computeSha256Digest(key, unitKey, shopKey)))
 }
@@ -50,17 +58,23 @@ async function findByKeys(tx: Db, list: LockedList, allKeys: readonly string[]):
   return rows
 }
 
+/** Earlier releases gave a price without an amount the `pricePer` of one piece. */
+function withKind(row: LastPriceRow): LastPriceRow & LastPrice {
+  const isOldPack = row.kind === '' && row.unit === '' && row.pricePer === QUANTITY_SCALE
+  return { ...row, kind: isOldPack ? 'pack' : (row.kind as PriceKind) }
+}
+
 /** Reads at least the stored prices that can serve these items, newest first. */
 export async function readLastPrices(
   tx: Db,
   list: LockedList,
   items: readonly ProductAtShop[]
-): Promise<LastPriceRow[]> {
+): Promise<(LastPriceRow & LastPrice)[]> {
   const rows =
     items.length > MAX_ITEMS_READ_BY_KEY
       ? await tx.select(columns).from(lastPrices).where(eq(listId, list.id))
       : await findByKeys(tx, list, items.flatMap(listItemKeys))
-  return rows.sort((a, b) => b.version - a.version || (a.itemKey < b.itemKey ? -1 : 1))
+  return rows.map(withKind).sort((a, b) => b.version - a.version || (a.itemKey < b.itemKey ? -1 : 1))
 }
 
 /** Deletes and inserts rows, and returns the changes. */
@@ -86,11 +100,15 @@ export async function storeLastPrices(tx: Db, list: LockedList, removed: readonl
   if (list.currency === '') return []
   const prices = listItemPrices(removed)
   const unpriced = removed.filter(item => !hasAnyPrice(item))
-  const findStored = createLastPriceFinder(await readLastPrices(tx, list, [...prices, ...unpriced]))
-  const outdated = prices.flatMap(last => findStored(last).filter(({ unit }) => areUnitsRelated(unit, last.unit)))
-  const findNew = createLastPriceFinder(prices)
-  const rows = prices
-    .filter(last => findNew(last)[0] === last)
+  // Otherwise an earlier price by weight would be preferred to that of the pack.
+  const weighedPacks = removed.filter(
+    item => item.price !== null && !isCountUnit(item.unit) && readStatedPrice(item).kind === 'pack'
+  )
+  const stored = await readLastPrices(tx, list, [...prices, ...unpriced, ...weighedPacks])
+  const replacedKeys = new Set([...prices, ...weighedPacks].map(toLastPriceKey))
+  const outdated = stored.filter(last => replacedKeys.has(toLastPriceKey(last)))
+  const findStored = createLastPriceFinder(stored)
+  const rows = Array.from(groupBy(prices, toLastPriceKey).values(), ([newest]) => newest as LastPrice)
     .slice(0, MAX_LAST_PRICES_PER_LIST)
     .map(last => ({ ...last, itemKey: toItemKey(last), price: last.price as number, version: list.version }))
   return replaceRows(tx, list, [...outdated, ...unpriced.flatMap(findStored)], rows)
@@ -106,7 +124,7 @@ export async function revertLastPrices(
   const current = new Map((await findByKeys(tx, list, keys)).map(row => [row.itemKey, row]))
   const unchanged = changes.filter(({ itemKey, after }) => (current.get(itemKey)?.version ?? null) === after)
   const deleted = unchanged.flatMap(({ itemKey }) => current.get(itemKey) ?? [])
-  const restored = unchanged.flatMap(({ before }) => before ?? [])
+  const restored = unchanged.flatMap(({ before }) => (before ? { ...before, kind: before.kind ?? '' } : []))
   return replaceRows(tx, list, deleted, restored)
 }
 

@@ -2,7 +2,8 @@
 
 import { randomBytes } from 'node:crypto'
 import { MAX_RECIPES_PER_LIST } from '../../model/limits.ts'
-import { renameRecipeInMark } from '../../model/recipes/marks.ts'
+import { isForDish, type KeptDish, renameDish } from '../../model/recipes/dishes.ts'
+import { listRecipeTitles } from '../../model/recipes/marks.ts'
 import {
   findUncheckedIndexes,
   type KeptRecipe,
@@ -10,10 +11,20 @@ import {
   type RecipeUse,
   toLinkKey
 } from '../../model/recipes/recipe.ts'
+import type { Dish } from '../../model/recipes/shares.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
+import { groupBy } from '../../shared/group-by.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
-import type { ChangeDetail, ItemChange, RecipeChange } from '../changes/diff.ts'
+import {
+  type ChangeDetail,
+  diffItemContent,
+  type ItemChange,
+  type ItemContent,
+  type RecipeChange,
+  type RecipeTwin
+} from '../changes/diff.ts'
 import { type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { type RecipeSummary, recipeQueries } from './queries.ts'
 
@@ -59,31 +70,71 @@ const isFull = async (tx: Db, list: LockedList): Promise<boolean> =>
 
 /**
  * Keeps the recipes of an addition, and stores the choices of those that are kept. A recipe that was edited or deleted
- * meanwhile stays so. Returns the members of the change's detail.
+ * meanwhile stays so. Returns the dish of each ingredient by its index, and the members of the change's detail.
  */
-export async function storeRecipeUses(
-  tx: Db,
-  list: LockedList,
-  uses: readonly RecipeUse[]
-): Promise<Pick<ChangeDetail, 'unkept'>> {
-  const unkept: string[] = []
-  for (const { id = '', recipe, chosenServings, unchecked } of uses) {
+export async function storeRecipeUses(tx: Db, list: LockedList, uses: readonly RecipeUse[]) {
+  const dishes = new Map<number, Dish>()
+  const detail: Pick<ChangeDetail, 'unkept' | 'twin'> = {}
+  for (const { id = '', recipe, items, chosenServings, unchecked } of uses) {
     const choices = { chosenServings, unchecked }
-    const kept = await (recipe ? findSameRecipe(tx, list, recipe) : recipeQueries.find(tx, list, id))
+    let kept = await (recipe ? findSameRecipe(tx, list, recipe) : recipeQueries.find(tx, list, id))
     if (kept) await recipeQueries.recordUse(tx, list, kept.id, withValidChoices({ ...kept, ...choices }))
-    else if (recipe && (await isFull(tx, list))) unkept.push(recipe.title)
-    else if (recipe) await recipeQueries.insert(tx, list, withValidChoices({ ...createKeptRecipe(recipe), ...choices }))
+    else if (recipe) {
+      const summaries = await recipeQueries.findSummaries(tx, list)
+      if (summaries.length >= MAX_RECIPES_PER_LIST) detail.unkept = [...(detail.unkept ?? []), recipe.title]
+      else {
+        kept = withValidChoices({ ...createKeptRecipe(recipe), ...choices })
+        await recipeQueries.insert(tx, list, kept)
+        const twin = detail.twin ?? (await findTwin(tx, list, summaries, kept))
+        if (twin) detail.twin = twin
+      }
+    }
+    if (kept) for (const index of items) dishes.set(index, { id: kept.id, title: kept.title })
   }
-  return unkept.length > 0 ? { unkept } : {}
+  return { dishes, detail }
 }
 
-async function renameInItems(tx: Db, list: LockedList, from: string, to: string): Promise<ItemChange[]> {
+/** Finds the last used of the earlier recipes that have a new one's title. */
+async function findTwin(
+  tx: Db,
+  list: LockedList,
+  earlier: readonly RecipeSummary[],
+  { id: newId, title }: KeptRecipe
+): Promise<RecipeTwin | undefined> {
+  const summary = earlier.find(other => foldCaseAndAccents(other.title) === foldCaseAndAccents(title))
+  const twin = summary && (await recipeQueries.find(tx, list, summary.id))
+  return twin && { title: twin.title, id: twin.id, digest: computeRecipeDigest(twin), newId }
+}
+
+export const toKeptDish = ({ id, title }: RecipeSummary, all: readonly RecipeSummary[]): KeptDish => ({
+  id,
+  title,
+  keptIds: new Set(all.map(recipe => recipe.id))
+})
+
+/** Returns the ids of the recipes that have rows still to buy. */
+export function findListedRecipeIds(recipes: readonly RecipeSummary[], items: readonly ItemContent[]): string[] {
+  const open = items.filter(item => item.doneAt === null && item.recipes !== '')
+  const marks = groupBy(
+    open.flatMap(item => listRecipeTitles(item.recipes).map(title => ({ title, item }))),
+    ({ title }) => title
+  )
+  return recipes.flatMap(recipe => {
+    const rows = marks.get(recipe.title)
+    const dish = rows && toKeptDish(recipe, recipes)
+    return dish && rows.some(({ item }) => isForDish(item, dish)) ? recipe.id : []
+  })
+}
+
+async function renameInItems(tx: Db, list: LockedList, recipe: KeptRecipe, title: string): Promise<ItemChange[]> {
+  const dish = toKeptDish(recipe, await recipeQueries.findSummaries(tx, list))
   const changes: ItemChange[] = []
   for (const item of await listWriter.findAll(tx, list)) {
-    const recipes = renameRecipeInMark(item.recipes, from, to)
-    if (recipes === item.recipes) continue
-    await listWriter.update(tx, list, item.id, { ...toItemContent(item), recipes })
-    changes.push({ id: item.id, before: { recipes: item.recipes }, after: { recipes } })
+    const renamed = renameDish(item, dish, title)
+    const diff = diffItemContent(item, renamed)
+    if (!diff) continue
+    await listWriter.update(tx, list, item.id, { ...toItemContent(item), ...renamed })
+    changes.push({ id: item.id, ...diff })
   }
   return changes
 }
@@ -98,7 +149,7 @@ export async function applyRecipeChange(tx: Db, list: LockedList, recipe: Recipe
   if (after) await recipeQueries[before ? 'update' : 'insert'](tx, list, after)
   else if (before) await recipeQueries.remove(tx, list, before.id)
   const isRenamed = before && after && before.title !== after.title
-  return { items: isRenamed ? await renameInItems(tx, list, before.title, after.title) : [], recipe }
+  return { items: isRenamed ? await renameInItems(tx, list, before, after.title) : [], recipe }
 }
 
 /** @throws `Rollback` if the recipe was edited since, or the list has no room for it */

@@ -3,7 +3,7 @@ import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import { createChangeRequest } from '../changes/change-log.ts'
-import type { RecipeChange } from '../changes/diff.ts'
+import type { RecipeChange, RecipeTwin } from '../changes/diff.ts'
 import type { LockedList } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, toChangeResult } from '../changes/results.ts'
 import type { ListStore } from '../store.ts'
@@ -106,6 +106,15 @@ export function createKeptRecipeService({ changes }: ListStore) {
         if (computeRecipeDigest(before) !== seen) throw new Rollback<Rejection>({ status: 'recipeChanged' })
         if (toLinkKey(recipe.url) !== toLinkKey(before.url)) await assertLinkIsFree(tx, locked, recipe.url)
         return { before, after: toEdited(before, recipe) }
+      }),
+
+    /** Deletes a recipe in favour of a newer one with its title. Its rows are then known by that title. */
+    replace: (db: DbSession, list: ListAccess, { id, digest, newId }: Omit<RecipeTwin, 'title'>, key?: string) =>
+      change(db, list, [key, 'replace', id, newId], async (tx, locked) => {
+        await getLocked(tx, locked, newId)
+        const before = await getLocked(tx, locked, id)
+        if (computeRecipeDigest(before) !== digest) throw new Rollback<Rejection>({ status: 'recipeChanged' })
+        return { before, after: null }
       }),
 
     remove: (db: DbSession, list: ListAccess, id: string, key?: string): Promise<KeptRecipeResult> =>

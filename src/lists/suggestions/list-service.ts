@@ -1,5 +1,5 @@
 import { listStoredProductKeys, toProductKey } from '../../model/aisles/product-key.ts'
-import { omitIngredients } from '../../model/recipes/marks.ts'
+import { omitIngredients } from '../../model/merging/needs.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
@@ -12,7 +12,10 @@ import {
   type Purchase,
   rankPurchases,
   type ScoredPurchase,
-  selectLastTrip
+  selectLastTrip,
+  selectLegacyTrip,
+  toLegacyPurchaseId,
+  toPurchaseId
 } from './purchases.ts'
 import { filterByNamePrefix, type ItemSuggestion, type SuggestionService, toSuggestion } from './service.ts'
 
@@ -66,11 +69,23 @@ export function createListSuggestionService(store: ListStore, accountSuggestions
         .map(purchase => toSuggestion({ ...purchase, boughtAt: purchase.doneAt }))
     },
 
-    /** Returns what was bought on the list's latest trip, among the changes up to a version. */
-    async findLastTrip(db: DbSession, list: ListAccess, version: number): Promise<Purchase[]> {
+    /**
+     * Returns what *Same as last time* offered at a version of the list.
+     * @param picked the ids of the purchases to return. A sheet of release 1.2 has none, and repeats its whole trip.
+     */
+    async findLastTrip(
+      db: DbSession,
+      list: ListAccess,
+      version: number,
+      picked: ReadonlySet<string> | undefined
+    ): Promise<Purchase[]> {
       const row = await items.findList(db, list)
       if (!row) return []
-      return selectLastTrip(await findPastPurchases(store, db, { id: row.id, version: Math.min(version, row.version) }))
+      const purchases = await findPastPurchases(store, db, { id: row.id, version: Math.min(version, row.version) })
+      return [
+        ...selectLastTrip(purchases, list.language).filter(purchase => picked?.has(toPurchaseId(purchase))),
+        ...selectLegacyTrip(purchases).filter(purchase => picked?.has(toLegacyPurchaseId(purchase)) ?? true)
+      ]
     },
 
     /**

@@ -1,8 +1,12 @@
 // Reads what was bought on a list from its history, which every member can see anyway.
 
 import { hash } from 'node:crypto'
+import type { Language } from '../../i18n/index.ts'
 import { toProductKey } from '../../model/aisles/product-key.ts'
 import { toUnitComparisonKey } from '../../model/amounts/quantity.ts'
+import { isQuantityStated } from '../../model/amounts/row-amounts.ts'
+import { convertQuantity } from '../../model/amounts/units.ts'
+import { omitIngredients } from '../../model/merging/needs.ts'
 import { toShopsComparisonKey } from '../../model/shops/shop-names.ts'
 import { DAY_MS } from '../../shared/time.ts'
 import type { Db } from '../../store/db-session.ts'
@@ -13,8 +17,10 @@ import { getPurchaseRecencyScore } from './queries.ts'
 /** How many changes are searched for purchases: about a year of a family's weekly trips. */
 const MAX_CHANGES = 10_000
 const SCAN_LIMITS = { maxRows: 300, maxSize: 400_000, maxChangeSize: 400_000 }
-/** Items that were ticked within this time before the last one belong to the same trip. */
-const TRIP_MS = 12 * 60 * 60_000
+/** A week's shopping, with its top-ups but without the same weekday of the week before. */
+const WEEK_MS = 6 * DAY_MS
+/** The trip that the sheets of release 1.3 showed. */
+const LEGACY_TRIP_MS = 12 * 60 * 60_000
 
 /** An item that was ticked. */
 export type Purchase = ItemContent & { doneAt: number }
@@ -62,15 +68,39 @@ export function rankPurchases(purchases: readonly Purchase[]): Map<string, Score
   return new Map(ranked.map(([key, { latest, score }]) => [key, { ...latest, score }]))
 }
 
-/** Returns the purchases of the latest trip in the order of their ticks, each name once for each unit and shop. */
-export function selectLastTrip(purchases: readonly Purchase[]): Purchase[] {
+/** Returns the purchases within this time before the last one, in the order of their ticks. */
+function selectLatest(purchases: readonly Purchase[], spanMs: number): Purchase[] {
   const end = purchases.reduce((latest, { doneAt }) => Math.max(latest, doneAt), 0)
-  const trip = purchases.filter(({ doneAt }) => doneAt > end - TRIP_MS).sort((a, b) => a.doneAt - b.doneAt)
-  const toKey = ({ name, unit, shop }: Purchase) =>
-    [toProductKey(name), toUnitComparisonKey(unit), toShopsComparisonKey(shop)].join('\n')
-  return [...new Map(trip.map(item => [toKey(item), item])).values()]
+  return purchases.filter(({ doneAt }) => doneAt > end - spanMs).sort((a, b) => a.doneAt - b.doneAt)
 }
 
+/** Any amount is larger than none. Of two that do not convert, neither is. */
+function isLarger(a: Purchase, b: Purchase): boolean {
+  if (!isQuantityStated(a) || !isQuantityStated(b)) return isQuantityStated(a)
+  return (convertQuantity(a.thousandths, a.unit, b.unit) ?? 0) > b.thousandths
+}
+
+/** Returns each product that the household needed in the six days up to its latest trip, with its largest share. */
+export function selectLastTrip(purchases: readonly Purchase[], language?: Language): Purchase[] {
+  const byProduct = new Map<string, Purchase>()
+  for (const purchase of omitIngredients(selectLatest(purchases, WEEK_MS), language)) {
+    const key = toProductKey(purchase.name)
+    const earlier = byProduct.get(key)
+    if (!earlier || !isLarger(earlier, purchase)) byProduct.set(key, purchase)
+  }
+  return [...byProduct.values()]
+}
+
+/** Returns what a sheet of release 1.3 or earlier offered, whose request may still wait in a browser. */
+export function selectLegacyTrip(purchases: readonly Purchase[]): Purchase[] {
+  const toKey = ({ name, unit, shop }: Purchase) =>
+    [toProductKey(name), toUnitComparisonKey(unit), toShopsComparisonKey(shop)].join('\n')
+  return [...new Map(selectLatest(purchases, LEGACY_TRIP_MS).map(item => [toKey(item), item])).values()]
+}
+
+const toShortId = (value: unknown): string => hash('sha256', JSON.stringify(value), 'base64url').slice(0, 8)
+
 /** Identifies a purchase within a trip. Its position would not do: undoing a clear changes the trip. */
-export const toPurchaseId = ({ name, unit, shop }: Purchase): string =>
-  hash('sha256', JSON.stringify([name, unit, shop]), 'base64url').slice(0, 8)
+export const toPurchaseId = ({ name }: Purchase): string => toShortId(toProductKey(name))
+
+export const toLegacyPurchaseId = ({ name, unit, shop }: Purchase): string => toShortId([name, unit, shop])

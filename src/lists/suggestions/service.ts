@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { toProductKey } from '../../model/aisles/product-key.ts'
 import { inflectUnit } from '../../model/amounts/quantity.ts'
+import { omitIngredients } from '../../model/merging/needs.ts'
 import { foldItemName } from '../../model/names/fold.ts'
 import { listNameForms } from '../../model/names/forms.ts'
-import { omitIngredients } from '../../model/recipes/marks.ts'
 import { AppError } from '../../shared/errors.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
@@ -247,7 +247,9 @@ export function createSuggestionService(store: ListStore, onError: (error: unkno
     listen(change: ListChangeEvent): void {
       const { actorId, kind, detail, added } = change
       if (kind === 'edit') {
-        const oldNames = detail.items.flatMap(({ before }) => (before?.name === undefined ? [] : before))
+        const oldNames = detail.items.flatMap(({ before }) =>
+          before?.name === undefined || before.recipes ? [] : before
+        )
         enqueueDeletions(actorId, oldNames)
       }
       // An import reports the items of all its lists with the last one.

@@ -1,6 +1,7 @@
 import type { Language } from '../../i18n/index.ts'
 import { type AisleNames, withExistingAisle } from '../../model/aisles/item-aisle.ts'
 import { toProductKey } from '../../model/aisles/product-key.ts'
+import { isListedByHousehold } from '../../model/recipes/marks.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import { applyAisleCorrections, withGuessedAisle } from '../aisles/assign.ts'
@@ -49,7 +50,7 @@ export interface TileSheet {
   sections: TileSection[]
   regulars: ItemSuggestion[]
   lastTrip: Purchase[]
-  /** The keys of the products that are still to buy. */
+  /** The keys of the products that the household has listed, and that are still to buy. */
   listedKeys: Set<string>
   /** By product key, the versions of the tiles' additions whose items are unchanged, and can be undone. */
   undoableVersions: Map<string, number>
@@ -169,8 +170,8 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
       return {
         ...(await (query === '' ? browse() : search())),
         isVisibleToOthers,
-        lastTrip: selectLastTrip(past),
-        listedKeys: toOpenKeys(items),
+        lastTrip: selectLastTrip(past, language),
+        listedKeys: toOpenKeys(items.filter(isListedByHousehold)),
         undoableVersions: new Map(added.map(({ name, version }) => [toProductKey(name), version]))
       }
     }

@@ -14,9 +14,9 @@ import {
   inflectUnit,
   parseQuantityToThousandths
 } from './quantity.ts'
-import { type Amount, addAmounts, convertQuantity, findDimension, hasStatedAmount, toUnitGroupKey } from './units.ts'
+import { type Amount, addAmounts, convertQuantity, findDimension, isOnePiece, toUnitGroupKey } from './units.ts'
 
-export type RowAmounts = Amount & { note: string }
+export type AmountWithNote = Amount & { note: string }
 
 /** A message has to fit into a cookie. */
 const MAX_MESSAGE_LENGTH = 60
@@ -54,7 +54,7 @@ export const appendFurtherAmounts = (note: string, amounts: readonly Amount[], l
   [note, ...amounts.map(amount => formatLine(amount, language))].filter(Boolean).join('\n')
 
 /** Returns a row's own amount, and then its further ones. */
-export const listAmounts = ({ thousandths, unit, note }: RowAmounts): Amount[] => [
+export const listAmounts = ({ thousandths, unit, note }: AmountWithNote): Amount[] => [
   { thousandths, unit },
   ...readFurtherAmounts(note)
 ]
@@ -71,12 +71,14 @@ export function sumByUnitGroup(amounts: readonly Amount[]): Map<string, Amount> 
 }
 
 /** Returns by how much each of a row's amounts has gone up. An amount that was restated in another unit has not. */
-export function listIncreases(before: RowAmounts, after: RowAmounts): Amount[] {
+export function listIncreases(before: AmountWithNote, after: AmountWithNote): Amount[] {
   const earlier = sumByUnitGroup(listAmounts(before))
-  return Array.from(sumByUnitGroup(listAmounts(after))).flatMap(([group, { thousandths, unit }], index) => {
+  const later = sumByUnitGroup(listAmounts(after))
+  const hasLostUnit = !isOnePiece(before) && !later.has(toUnitGroupKey(before.unit))
+  return Array.from(later).flatMap(([group, { thousandths, unit }], index) => {
     const seen = earlier.get(group)
     const known = seen && convertQuantity(seen.thousandths, seen.unit, unit)
-    const isRestated = index === 0 && known === undefined && hasStatedAmount(before)
+    const isRestated = index === 0 && known === undefined && hasLostUnit
     const increase = Math.round(thousandths - (known ?? 0))
     return increase > 0 && !isRestated ? { thousandths: increase, unit: inflectUnit(increase, unit) } : []
   })

@@ -4,7 +4,6 @@
  */
 
 import type { Language } from '../../i18n/languages.ts'
-import type { RowAmounts } from './further-amounts.ts'
 import {
   formatQuantityWithUnit,
   inflectUnit,
@@ -30,17 +29,19 @@ export function appendRestatedAmount(note: string, amount: Amount | undefined, l
   return `${note}\n≈ ${formatQuantityWithUnit(amount.thousandths, amount.unit, language)}`.trim()
 }
 
-/** Restates a new amount in the proportion of those items that have a restated amount. Undefined if none has. */
-export function restateAmount(amount: Amount, items: readonly RowAmounts[]): Amount | undefined {
+/** Restates a new amount in the proportion of these pairs. Undefined if none is in a related unit. */
+export function restateAmount(
+  amount: Amount,
+  pairs: readonly Record<'amount' | 'restated', Amount>[]
+): Amount | undefined {
   let [covered, sum]: [number, Amount | undefined] = [0, undefined]
-  for (const { thousandths, unit, note } of items) {
-    const restated = readRestatedAmount(note)
-    const share = convertQuantity(thousandths, unit, amount.unit)
-    if (!restated || !share || (sum && !areUnitsRelated(sum.unit, restated.unit))) continue
-    sum = sum ? addAmounts(sum, restated) : restated
+  for (const pair of pairs) {
+    const share = convertQuantity(pair.amount.thousandths, pair.amount.unit, amount.unit)
+    if (!share || (sum && !areUnitsRelated(sum.unit, pair.restated.unit))) continue
+    sum = sum ? addAmounts(sum, pair.restated) : pair.restated
     covered += share
   }
-  if (!sum) return undefined
+  if (!sum || covered === amount.thousandths) return sum
   const exact = (sum.thousandths * amount.thousandths) / covered
   const step = exact >= 20 * QUANTITY_SCALE ? QUANTITY_SCALE : 10
   const thousandths = Math.round(exact / step) * step

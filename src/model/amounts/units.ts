@@ -1,6 +1,6 @@
 /** Converts and adds amounts. */
 
-import { inflectUnit, isValidQuantity, QUANTITY_SCALE, toUnitComparisonKey } from './quantity.ts'
+import { inflectUnit, isValidQuantity, MAX_QUANTITY, QUANTITY_SCALE, toUnitComparisonKey } from './quantity.ts'
 
 export interface Amount {
   thousandths: number
@@ -9,8 +9,10 @@ export interface Amount {
 
 export type NamedAmount = Amount & { name: string }
 
-/** An item that was written without an amount has 1 without a unit. */
-export const hasStatedAmount = ({ thousandths, unit }: Amount): boolean => thousandths !== QUANTITY_SCALE || unit !== ''
+/** This is also how an item without an amount is stored. See `isQuantityStated`. */
+export const ONE_PIECE: Amount = { thousandths: QUANTITY_SCALE, unit: '' }
+
+export const isOnePiece = ({ thousandths, unit }: Amount): boolean => thousandths === QUANTITY_SCALE && unit === ''
 
 /**
  * Units convert only within their dimension. Pints, fluid ounces, spoons and cups differ between countries, so they
@@ -48,11 +50,24 @@ const UNITS: readonly Unit[] = [
   { name: 'tbsp', dimension: 'spoons', factor: 3, aliases: ['tablespoon', 'c. sopa', 'cucharada', 'cda'] }
 ]
 
+/** The unit that is a thousand of a small one. */
+export const LARGE_UNITS: ReadonlyMap<string, string> = new Map([
+  ['g', 'kg'],
+  ['ml', 'l']
+])
+
 const unitsByName = new Map(UNITS.flatMap(unit => [unit.name, ...(unit.aliases ?? [])].map(name => [name, unit])))
 
 const findUnit = (unit: string): Unit | undefined => unitsByName.get(unit) ?? unitsByName.get(toUnitComparisonKey(unit))
 
 export const findDimension = (unit: string): Dimension | undefined => findUnit(unit)?.dimension
+
+/** Matches the folded singular of a spoon or a cup. */
+export const SPOON_OR_CUP = /^(?:tb?sp|cup|c\. |colher|xicara|chavena|cuchar|cdt?a|taza)/
+
+/** Returns whether a unit counts things, as opposed to weighing or measuring them. */
+export const isCountUnit = (unit: string): boolean =>
+  (findDimension(unit) ?? 'count') === 'count' && !SPOON_OR_CUP.test(toUnitComparisonKey(unit))
 
 /** Returns one name for all spellings of a unit: `lb` for `Pounds`. */
 export const toCanonicalUnit = (unit: string): string => findUnit(unit)?.name ?? toUnitComparisonKey(unit)
@@ -90,7 +105,7 @@ function getExactThousandths({ thousandths, unit }: Amount): number {
 /**
  * Adds two amounts of related units. The sum has the larger unit if it is exact and at least 1 in that, or else the
  * smaller if it is exact in that, or else it is rounded in the unit of `a`. Pieces stay pieces.
- * The sum may exceed the maximum quantity.
+ * Too many grams or millilitres become kilograms or litres. Any other sum may exceed the maximum quantity.
  */
 export function addAmounts(a: Amount, b: Amount): Amount {
   const total = getExactThousandths(a) * getFactor(a.unit) + getExactThousandths(b) * getFactor(b.unit)
@@ -103,5 +118,10 @@ export function addAmounts(a: Amount, b: Amount): Amount {
       : (preferred.find(candidate => isValidQuantity(getSumIn(candidate))) ??
         (isValidQuantity(Math.round(getSumIn(a.unit))) ? a.unit : larger))
   const thousandths = Math.round(getSumIn(unit))
+  const large = thousandths > MAX_QUANTITY * QUANTITY_SCALE && LARGE_UNITS.get(unit)
+  if (large) return { thousandths: Math.round(getSumIn(large)), unit: large }
   return { thousandths, unit: inflectUnit(thousandths, unit) }
 }
+
+/** Subtracts a smaller amount of a related unit. */
+export const subtractAmount = (a: Amount, b: Amount): Amount => addAmounts(a, { ...b, thousandths: -b.thousandths })

@@ -4,19 +4,19 @@ import { hasMoreCodePointsThan } from '../../shared/text.ts'
 import { withAisleId } from '../aisles/item-aisle.ts'
 import { inflectUnit } from '../amounts/quantity.ts'
 import { type Amount, toCanonicalUnit } from '../amounts/units.ts'
+import type { ItemFacts } from '../items/facts.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
-import { convertPrice, normalizePrice, type PricedItem } from '../prices/conversion.ts'
-import type { ItemPrice, ShelfPrice } from '../prices/price.ts'
+import type { PricedItem } from '../prices/conversion.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
 
 /** The fields of an item that both the server and a page know. */
-export interface MergeableItem extends PricedItem {
+export interface MergeableItem extends PricedItem, ItemFacts {
   name: string
   shop: string
   note: string
   doneAt: number | null
   /** See ../recipes/marks.ts. */
-  recipes?: string | undefined
+  recipes: string
 }
 
 /** Returns a field's value after a merge, or undefined if the two values conflict and the items must stay separate. */
@@ -50,18 +50,4 @@ export const mergeNotes: ItemFieldMergeRule<string> = (existing, added) => {
 export function replaceAmount(existing: Amount, { thousandths, unit }: Amount): Amount {
   const isSameUnit = toCanonicalUnit(existing.unit) === toCanonicalUnit(unit)
   return { thousandths, unit: inflectUnit(thousandths, isSameUnit ? existing.unit : unit) }
-}
-
-/** Restates the prices of two items for their merged amount. Of each kind of price, the newer one wins. */
-export function mergePrices(
-  older: PricedItem,
-  newer: PricedItem,
-  { thousandths, unit }: Amount
-): ItemPrice & ShelfPrice {
-  const restate = (item: PricedItem) =>
-    normalizePrice({ ...item, thousandths, unit, ...convertPrice(item, { thousandths, unit }) })
-  const [fallback, preferred] = [restate(older), restate(newer)]
-  const { price, pricePer } = preferred.price === null ? fallback : preferred
-  const { shelfPrice, shelfUnit } = preferred.shelfPrice === null ? fallback : preferred
-  return { price, pricePer, shelfPrice, shelfUnit }
 }

@@ -1,144 +1,153 @@
 // The rule for what users enter: one product has one row, whatever its amounts. docs/list.md states it.
 
 import type { Language } from '../../i18n/languages.ts'
-import { hasMoreCodePointsThan } from '../../shared/text.ts'
+import { restateAmount } from '../amounts/restated-amount.ts'
 import {
-  appendFurtherAmounts,
-  listAmounts,
-  readFurtherAmounts,
-  removeFurtherAmounts,
-  sumByUnitGroup
-} from '../amounts/further-amounts.ts'
-import { isValidQuantity } from '../amounts/quantity.ts'
+  addRowAmounts,
+  coversRowAmounts,
+  findPart,
+  isQuantityStated,
+  NO_AMOUNTS,
+  toAmountFact
+} from '../amounts/row-amounts.ts'
+import { type Amount, areUnitsRelated, isOnePiece } from '../amounts/units.ts'
+import type { PriceBasisFinder } from '../prices/pack-price.ts'
+import { hasAnyPrice } from '../prices/price.ts'
+import { mergeRecipeMarks } from '../recipes/marks.ts'
+import { serializeShares } from '../recipes/shares.ts'
+import { type MergeableItem, mergeNotes, mergeShops, replaceAmount } from './field-rules.ts'
+import { addTotals, mergePrices } from './merged-price.ts'
 import {
-  appendRestatedAmount,
-  readRestatedAmount,
-  removeRestatedAmount,
-  restateAmount
-} from '../amounts/restated-amount.ts'
-import { type Amount, areUnitsRelated, hasStatedAmount } from '../amounts/units.ts'
-import { MAX_FURTHER_AMOUNTS, MAX_NOTE_LENGTH } from '../limits.ts'
-import { toPricePer } from '../prices/basis.ts'
-import { findPriceForTotal, toPriceInUnit } from '../prices/conversion.ts'
-import { applyPackPrice, type PriceBasisFinder } from '../prices/pack-price.ts'
-import { computeRowTotal, hasAnyPrice } from '../prices/price.ts'
-import { isCountedByRecipe, mergeRecipeMarks } from '../recipes/marks.ts'
-import { type MergeableItem, mergeNotes, mergePrices, mergeShops, replaceAmount } from './field-rules.ts'
-import type { IncomingItem, MergeResult, MergeRow } from './targets.ts'
+  addNeeds,
+  countAsOne,
+  formatNeeds,
+  getHouseholdAmounts,
+  keepWords,
+  type Needs,
+  readNeeds,
+  type StoredNeeds,
+  sumDishAmounts
+} from './needs.ts'
+import { hasAmount, type IncomingItem, type MergeResult, type MergeRow, type PlannedRow } from './targets.ts'
 
 export interface OneRowOptions {
   /** Decides the decimal separator of further amounts. */
   language: Language
-  /** Set if the user has agreed to add to a listed amount. */
+  /** Set if the user has agreed to add to a listed amount. A row without one then counts as one piece. */
   addsUp?: boolean
   findPriceBasis: PriceBasisFinder
 }
 
-/** A merged row's amount and note, which is undefined if the two notes do not fit together. */
-interface MergedAmounts extends Amount {
-  note: string | undefined
-  isDuplicate?: boolean
-  /** Set if each of the two prices is for a part of the row. Otherwise the added one corrects the row's. */
-  addsTotals?: boolean
+type MergedAmounts = StoredNeeds & { isDuplicate?: boolean }
+
+/** Returns the needs of a row that comes back from the basket. Only the household's words outlast a purchase. */
+export function renewNeeds(existing: MergeableItem, added: Needs, language: Language): StoredNeeds | undefined {
+  const bought = keepWords(readNeeds(existing))
+  const words = mergeNotes(bought, added.words)
+  if (words === undefined) return undefined
+  const nothing = { total: NO_AMOUNTS, shares: [], isListed: false, isOpenEnded: false, words: bought }
+  const stored = formatNeeds({ ...addNeeds(nothing, added, words), total: added.total }, language)
+  return stored && { ...stored, ...replaceAmount(existing, stored) }
 }
 
-const hasFurtherAmounts = ({ note }: MergeableItem): boolean => readFurtherAmounts(note).length > 0
-
-const removeAmounts = (note: string): string => removeRestatedAmount(removeFurtherAmounts(note))
-
-export const hasAmount = ({ content, isCounted }: IncomingItem): boolean =>
-  isCounted || hasStatedAmount(content) || hasFurtherAmounts(content)
-
-/** Returns `3 tbsp (45 g)` as 45 g, if only that adds up with `unit`. */
-function toRestatedAmount<L extends IncomingItem>(line: L, unit: string): L | undefined {
-  const { content } = line
-  const restated = !areUnitsRelated(unit, content.unit) && !hasAnyPrice(content) && readRestatedAmount(content.note)
-  if (!restated || !areUnitsRelated(unit, restated.unit)) return undefined
-  return { ...line, content: { ...content, ...restated, note: removeRestatedAmount(content.note) } }
+/** Returns a recipe's `3 tbsp (45 g)` as 45 g, if only that adds up with `other`. The household's amount stays as written. */
+function toRestated(needs: Needs, other: Needs): Needs | undefined {
+  const { total, shares } = needs
+  const [[first, ...further], { restated }] = [total.parts, total]
+  if (!first || !restated || findPart(other.total, first.unit) || !findPart(other.total, restated.unit))
+    return undefined
+  if (findPart(getHouseholdAmounts(needs), first.unit) || !coversRowAmounts(total, sumDishAmounts(shares)))
+    return undefined
+  const restate = (amount: Amount): Amount =>
+    (areUnitsRelated(amount.unit, first.unit) && restateAmount(amount, [{ amount: first, restated }])) || amount
+  const converted = shares.map(share => ({ ...share, amounts: share.amounts.map(restate) }))
+  const parts = shares.flatMap(({ amounts }) => findPart({ parts: amounts }, first.unit) ?? []).map(restate)
+  return { ...needs, total: addRowAmounts({ parts }, { parts: further }), shares: converted }
 }
 
-function preferRestatedAmounts<R extends IncomingItem>(row: R, line: IncomingItem): [R, IncomingItem] {
-  if (!line.addsUp || row.content.doneAt !== null) return [row, line]
-  const restated = toRestatedAmount(line, row.content.unit)
-  return restated ? [row, restated] : [toRestatedAmount(row, line.content.unit) ?? row, line]
+function preferRestatedAmounts(existing: MergeableItem, line: IncomingItem): [Needs, Needs] {
+  const [listed, added] = [readNeeds(existing), readNeeds(line.content)]
+  if (!line.addsUp) return [listed, added]
+  const restated = hasAnyPrice(line.content) ? undefined : toRestated(added, listed)
+  if (restated) return [listed, restated]
+  return [(hasAnyPrice(existing) ? undefined : toRestated(listed, added)) ?? listed, added]
 }
 
-function mergeAmounts(
-  row: MergeRow & IncomingItem,
-  line: IncomingItem,
-  options: OneRowOptions
-): MergedAmounts | undefined {
-  const [existing, added] = [row.content, line.content]
-  const words = removeAmounts(existing.note)
-  if (existing.doneAt !== null && added.doneAt === null)
-    return { ...replaceAmount(existing, added), note: mergeNotes(words, added.note) }
+/** False for a new row, and for one that an earlier line of the same text has given its unit. */
+const isListedAmount = ({ item, content }: MergeRow): boolean =>
+  item?.doneAt === null && areUnitsRelated(item.unit, content.unit)
 
+/**
+ * Whether a line may only repeat what was listed before its text, so that the user has to be asked. The lines of one text
+ * add up without a question, and so does the household's amount with a recipe's.
+ */
+function mayRepeat(row: MergeRow, line: IncomingItem): boolean {
+  const { item } = row
+  if (!item || !isListedAmount(row)) return false
+  const listed = readNeeds(item)
+  if (!hasAmount(line)) return listed.isListed || line.isIngredient === true
+  if (!isQuantityStated(item) || !areUnitsRelated(item.unit, line.content.unit)) return false
+  return line.isIngredient === true || findPart(getHouseholdAmounts(listed), item.unit) !== undefined
+}
+
+/** Leaves a line's amounts out. Its dish is remembered, for the button that adds them. */
+function keepAmounts(existing: MergeableItem, added: Needs): MergedAmounts | undefined {
   const { thousandths, unit } = existing
-  const keepAmount = (): MergedAmounts => ({
-    thousandths,
-    unit,
-    note: mergeNotes(existing.note, removeRestatedAmount(added.note)),
-    isDuplicate: true
-  })
-  const isRelated = areUnitsRelated(unit, added.unit)
-  // The lines of one text add up without a question, also if the first gave a listed row its amount.
-  const isAmountListed = row.item?.doneAt === null && areUnitsRelated(row.item.unit, unit)
-  if (isAmountListed && !options.addsUp && !line.addsUp && (isRelated || !hasAmount(line))) return keepAmount()
-  if (line.isIngredient && !hasAmount(line)) return { ...keepAmount(), isDuplicate: false }
-
-  const mergedWords = mergeNotes(words, removeAmounts(added.note))
-  if (mergedWords === undefined) return undefined
-  const isCounted = isCountedByRecipe(existing.recipes)
-  const isRowPart = hasAmount(row) || isCounted || (isRelated && !(isCounted === false && line.addsUp))
-  const parts = [...(isRowPart ? [row] : []), ...(isRelated || hasAmount(line) ? [line] : [])]
-  const [amount, ...further] = sumByUnitGroup(parts.flatMap(({ content }) => listAmounts(content))).values()
-  if (amount && further.length <= MAX_FURTHER_AMOUNTS && further.every(sum => isValidQuantity(sum.thousandths))) {
-    const restated = appendRestatedAmount(mergedWords, restateAmount(amount, [existing, added]), options.language)
-    const note = appendFurtherAmounts(restated, further, options.language)
-    const addsTotals = !isAmountListed || parts.length > 1
-    if (!hasMoreCodePointsThan(note, MAX_NOTE_LENGTH)) return { ...amount, note, addsTotals }
-  }
-  // Only the line's own amount can be reported as left out.
-  return added.price !== null || hasFurtherAmounts(added) ? undefined : keepAmount()
+  const note = mergeNotes(existing.note, added.words)
+  if (note === undefined) return undefined
+  const offers = added.shares.map(share => ({ ...share, amounts: [], offered: share.amounts[0] }))
+  const shares = serializeShares(addNeeds(readNeeds(existing), { ...added, shares: offers }, note).shares)
+  // A mark would change how a row without the fact is read.
+  const amountFact = added.isListed ? existing.amountFact : toAmountFact(existing, isQuantityStated(existing))
+  return { thousandths, unit, note, shares, amountFact }
 }
 
-/** Returns undefined if no valid price gives that total. */
-function withTotal<C extends MergeableItem>(row: C, total: number): C | undefined {
-  return [row, { ...row, ...findPriceForTotal(total, row) }].find(priced => computeRowTotal(priced) === total)
+function mergeAmounts(row: PlannedRow, line: IncomingItem, options: OneRowOptions): MergedAmounts | undefined {
+  const [existing, { language }] = [row.content, options]
+  if (existing.doneAt !== null && line.content.doneAt === null)
+    return renewNeeds(existing, readNeeds(line.content), language)
+
+  const [listed, added] = preferRestatedAmounts(existing, line)
+  const report = () => {
+    const kept = keepAmounts(existing, added)
+    return kept && { ...kept, isDuplicate: true }
+  }
+  if (!options.addsUp && !line.addsUp && mayRepeat(row, line)) return report()
+  if (line.isIngredient && !hasAmount(line)) return keepAmounts(existing, added)
+
+  const words = mergeNotes(listed.words, added.words)
+  if (words === undefined) return undefined
+  // `milk` twice in one text is two, as it is after *One more*.
+  const isRepeated = listed.isListed && added.isOpenEnded && !row.hasNewAmount
+  const countsPieces = (options.addsUp || isRepeated) && areUnitsRelated(existing.unit, line.content.unit)
+  const [a, b] = countsPieces ? [countAsOne(listed), countAsOne(added)] : [listed, added]
+  const sum = addNeeds(a, b, words)
+  const stored = formatNeeds(sum, language)
+  if (!stored) return line.content.price !== null || added.total.parts.length > 1 ? undefined : report()
+  // `1 cabbage` after `cabbage` changes nothing that the user sees.
+  const looksTheSame = listed.total.parts.length === 0 && sum.total.parts.every(isOnePiece)
+  return { ...stored, isDuplicate: looksTheSame && row.item?.doneAt === null && !line.isIngredient }
 }
 
 /** Merges a line into a row of its product. Returns undefined if their shops, notes or prices need two rows. */
 export function mergeIntoOneRow<C extends MergeableItem>(
-  row: MergeRow<C> & IncomingItem<C>,
+  row: PlannedRow<C>,
   line: IncomingItem<C>,
   options: OneRowOptions
 ): MergeResult<C> | undefined {
   const [existing, added] = [row.content, line.content]
   const shop = mergeShops(existing.shop, added.shop)
-  const amounts = mergeAmounts(...preferRestatedAmounts(row, line), options)
-  if (shop === undefined || amounts?.note === undefined) return undefined
-  const { thousandths, unit, note, isDuplicate = false, addsTotals } = amounts
+  const amounts = mergeAmounts(row, line, options)
+  if (shop === undefined || !amounts) return undefined
+  const { isDuplicate = false, ...stored } = amounts
   const doneAt = added.doneAt === null ? null : existing.doneAt
-  const recipes = mergeRecipeMarks(existing, added)
-  const prices = mergePrices(existing, added, amounts)
-  const merged = { ...existing, ...prices, thousandths, unit, shop, note, doneAt, recipes }
+  const merged = { ...existing, ...stored, shop, doneAt, recipes: mergeRecipeMarks(existing, added) }
+  const priced = mergePrices(existing, line, merged, options.findPriceBasis)
 
-  function applyPrice(): C | undefined {
-    const [existingTotal, addedTotal] = [computeRowTotal(existing), computeRowTotal(added)]
-    if (addsTotals && existingTotal !== null && addedTotal !== null)
-      return withTotal(merged, existingTotal + addedTotal)
-    const [source, total] = hasAnyPrice(added) ? [added, addedTotal] : [existing, existingTotal]
-    if (total !== null && !areUnitsRelated(source.unit, unit)) {
-      // What was paid for 2 pints says nothing about 6 l.
-      const isNewPurchase = existing.doneAt !== doneAt && hasStatedAmount(merged)
-      return isNewPurchase
-        ? merged
-        : withTotal({ ...merged, price: source.price, pricePer: toPricePer('all', merged) }, total)
-    }
-    const mayBePack = source === added ? line.isBasisAssumed : thousandths !== existing.thousandths
-    return mayBePack ? applyPackPrice(merged, toPriceInUnit(source), options.findPriceBasis) : merged
-  }
-
-  const content = applyPrice()
+  // Two prices are for two parts of the row, unless the added one corrects that of a listed row.
+  const isOnePart = isListedAmount(row) && !(isQuantityStated(existing) && hasAmount(line))
+  const isCorrection = isDuplicate || isOnePart || existing.doneAt !== doneAt
+  const hasTwoPrices = existing.price !== null && added.price !== null && !isCorrection
+  const content = hasTwoPrices ? addTotals(existing, added, priced) : priced
   return content && { content, isDuplicate }
 }

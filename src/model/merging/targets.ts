@@ -1,6 +1,6 @@
 // Decides which row each item of an addition goes into.
 
-import { hasStatedAmount } from '../amounts/units.ts'
+import { parseRowAmounts } from '../amounts/row-amounts.ts'
 import { isInShopView } from '../shops/shop-view.ts'
 import { createMergeCandidates } from './candidates.ts'
 import { type MergeableItem, mergeShops } from './field-rules.ts'
@@ -8,8 +8,6 @@ import { type MergeableItem, mergeShops } from './field-rules.ts'
 /** An item to add, with what its text or recipe says about merging it. */
 export interface IncomingItem<C = MergeableItem> {
   content: C
-  /** Set if its quantity is known to be a count. Otherwise 1 without a unit stands for no amount. */
-  isCounted?: boolean | undefined
   isBasisAssumed?: boolean | undefined
   /** Set for a recipe's ingredient, which adds nothing if it has no amount. */
   isIngredient?: boolean | undefined
@@ -24,6 +22,11 @@ export interface MergeRow<C = MergeableItem, I = C> {
   /** The row as it is; undefined for a new one. */
   item?: I
   content: C
+}
+
+export interface PlannedRow<C = MergeableItem> extends MergeRow<C> {
+  /** Set once a line of the same addition has stated the household's amount. */
+  hasNewAmount?: boolean
 }
 
 export interface MergeResult<C> {
@@ -42,10 +45,12 @@ export interface MergeTarget<C, I> {
 interface MergeRule<C> {
   toKey(name: string): string
   /** Returns undefined if the two must stay separate. */
-  merge(row: MergeRow<C> & IncomingItem<C>, line: IncomingItem<C>): MergeResult<C> | undefined
+  merge(row: PlannedRow<C>, line: IncomingItem<C>): MergeResult<C> | undefined
   /** If set, a row that is to buy comes before any in the basket, and a second one is reported. */
   keepsOneRow: boolean
 }
+
+export const hasAmount = ({ content }: IncomingItem): boolean => parseRowAmounts(content).parts.length > 0
 
 const isOpen = ({ content }: IncomingItem): boolean => content.doneAt === null
 
@@ -72,7 +77,7 @@ export function findMergeTargets<C extends MergeableItem, I extends C>(
   const listedShops = new Map(listed.filter(isOpen).map(({ content }) => [toKey(content.name), content.shop]))
   // Pasted text may contain an item twice, ticked and unticked. The second line must not untick the first.
   const tickedRows = new Set<MergeRow>()
-  const countedRows = new Set<MergeRow>()
+  const rowsWithNewAmount = new Set<MergeRow>()
 
   function place(line: IncomingItem<C>): MergeTarget<C, I> {
     const rows = candidates.find(line.content)
@@ -81,7 +86,7 @@ export function findMergeTargets<C extends MergeableItem, I extends C>(
     if (keepsOneRow) rows.sort((a, b) => Number(isOpen(b)) - Number(isOpen(a)))
     for (const row of rows) {
       if (isOpen(line) ? tickedRows.has(row) : isOpen(row)) continue
-      const merged = merge({ ...row, isCounted: countedRows.has(row) }, line)
+      const merged = merge({ ...row, hasNewAmount: rowsWithNewAmount.has(row) }, line)
       if (!merged) continue
       row.content = clearsShop(row, line) ? { ...merged.content, shop: '' } : merged.content
       return { row, isDuplicate: merged.isDuplicate }
@@ -94,7 +99,7 @@ export function findMergeTargets<C extends MergeableItem, I extends C>(
     const { row } = target
     candidates.put(row)
     if (!isOpen(line)) tickedRows.add(row)
-    if (line.isCounted || hasStatedAmount(line.content)) countedRows.add(row)
+    if (!line.isIngredient && hasAmount(line)) rowsWithNewAmount.add(row)
     const isNewToBuy = isOpen(row) && row.item?.doneAt !== null
     const otherShop = keepsOneRow && isNewToBuy && listedShops.get(toKey(row.content.name))
     return otherShop && mergeShops(otherShop, row.content.shop) === undefined ? { ...target, otherShop } : target

@@ -12,6 +12,7 @@ import {
   type ItemPrice,
   MAX_PRICE,
   type PricedAmount,
+  SHELF_UNITS,
   type ShelfPrice
 } from './price.ts'
 
@@ -44,12 +45,9 @@ export function convertPrice(source: PriceInUnit, amount: Amount): ItemPrice {
   return price === null ? NO_PRICE : findPriceForTotal((price * amount.thousandths) / pricePer, amount)
 }
 
-/** Returns an item's price. That of an item without a count has a `pricePer` of 1, which tells it from a price for each. */
-export const toPriceInUnit = ({ price, pricePer, thousandths, unit }: PricedAmount): PriceInUnit => ({
-  price,
-  pricePer: pricePer ?? (unit === '' && thousandths === QUANTITY_SCALE ? thousandths : null),
-  unit
-})
+/** Returns the shelf unit of which a price buys exactly one, if there is any. */
+export const findShelfUnit = (price: PriceInUnit): string | undefined =>
+  SHELF_UNITS.find(unit => convertQuantity(getPricePer(price), price.unit, unit) === QUANTITY_SCALE)
 
 export const shelfPriceToPriceInUnit = ({ shelfPrice, shelfUnit }: ShelfPrice): PriceInUnit => ({
   price: shelfPrice,

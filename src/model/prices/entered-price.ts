@@ -1,11 +1,11 @@
 /** The editors show an item's four price fields as one input and one choice. */
 
 import { formatQuantityWithUnit, inflectUnit, isValidQuantity, QUANTITY_SCALE } from '../amounts/quantity.ts'
-import { type Amount, areUnitsRelated, findDimension } from '../amounts/units.ts'
+import { type Amount, areUnitsRelated, findDimension, LARGE_UNITS } from '../amounts/units.ts'
 import { findPriceBasis, isPriceBasis, type PriceBasis, toPricePer } from './basis.ts'
 import { canApplyShelfPrice, convertPrice, NO_PRICE, NO_SHELF_PRICE, type PricedItem } from './conversion.ts'
 import { formatMoney } from './currency.ts'
-import { LARGE_UNITS, type PriceFormat } from './labels.ts'
+import type { PriceFormat } from './labels.ts'
 import { getPricePer, type ItemPrice, SHELF_UNITS, type ShelfPrice } from './price.ts'
 
 /**
@@ -17,6 +17,8 @@ export type PriceChoice = PriceBasis | `${number}:${string}`
 export interface EnteredPrice {
   cents: number | null
   choice: PriceChoice
+  /** An ISO 4217 code, if the price is not in the currency that the list would assume. */
+  currency?: string
 }
 
 const toUnitChoice = (unit: string): PriceChoice => `${QUANTITY_SCALE}:${unit}`

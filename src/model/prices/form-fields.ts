@@ -33,6 +33,7 @@ export function buildPriceEditFields(
   const item = { ...seen, thousandths, unit }
   const edited = { ...item, ...(entered && applyEnteredPrice(item, entered)) }
   const fields = { ...toPriceFields(edited, language), ...toPriceFields(seen, language, 'seen_') }
+  if (entered?.currency && fields.price) fields.price += ` ${entered.currency}`
   if (entered && unit !== seen.unit) {
     // A `price_per` that looks unchanged would be converted from the old unit.
     fields.price_per = formatQuantity(getPricePer(edited), language)

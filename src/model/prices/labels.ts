@@ -2,6 +2,7 @@
 
 import type { Language } from '../../i18n/languages.ts'
 import { formatQuantity, formatQuantityWithUnit, inflectUnit, QUANTITY_SCALE } from '../amounts/quantity.ts'
+import { LARGE_UNITS } from '../amounts/units.ts'
 import { formatMoney, type MoneyFormat } from './currency.ts'
 import {
   computeRowTotal,
@@ -19,12 +20,6 @@ export interface PriceFormat extends MoneyFormat {
   language: Language
   t(key: `price.js.${PriceText}`, params: Record<string, string | number>): string
 }
-
-/** The names of the quantities that `getDefaultPricePer` gives for small units. */
-export const LARGE_UNITS = new Map([
-  ['g', 'kg'],
-  ['ml', 'l']
-])
 
 /** Formats a price with the quantity that it buys: `8,99 €/kg`, `4,50 €/500 g`, `0,35 € cada` or `3 por 2,00 €`. */
 export function formatPriceWithBasis(cents: number, item: PricedAmount, format: PriceFormat): string {

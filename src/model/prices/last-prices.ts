@@ -3,11 +3,12 @@
 
 import { groupBy } from '../../shared/group-by.ts'
 import { toProductKey } from '../aisles/product-key.ts'
-import { QUANTITY_SCALE } from '../amounts/quantity.ts'
-import { type Amount, areUnitsRelated, convertQuantity, toUnitGroupKey } from '../amounts/units.ts'
+import { type Amount, toUnitGroupKey } from '../amounts/units.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
-import { convertPrice, type PriceInUnit, shelfPriceToPriceInUnit, toPriceInUnit } from './conversion.ts'
-import { getPricePer, hasAnyPrice, type ItemPrice, SHELF_UNITS, type ShelfPrice } from './price.ts'
+import { findShelfUnit, shelfPriceToPriceInUnit } from './conversion.ts'
+import { hasAnyPrice, type ShelfPrice } from './price.ts'
+import { canReusePrice } from './row-price.ts'
+import { type PricedRow, readStatedPrice, type StatedPrice, toPackPrice } from './stated-price.ts'
 
 export interface ProductAtShop {
   name: string
@@ -16,45 +17,52 @@ export interface ProductAtShop {
 }
 
 /** Returns what an item's last price is looked up by: its own shop first, and then the one in whose view it was added. */
-export const listPriceSources = (item: ProductAtShop & { viewedShop?: string | undefined }): ProductAtShop[] =>
+export const listPriceSources = <I extends ProductAtShop & { viewedShop?: string | undefined }>(item: I): I[] =>
   item.viewedShop ? [item, { ...item, shop: item.viewedShop }] : [item]
 
 /** A price that a list has seen, with the list version at that time. */
-export type LastPrice = ProductAtShop & ItemPrice & { version: number }
+export type LastPrice = ProductAtShop & StatedPrice & { version: number }
 
-/** Returns the prices of items, most recently changed first. A shelf price counts as one in its own unit. */
-export const listItemPrices = (items: readonly (LastPrice & ShelfPrice & Amount)[]): LastPrice[] =>
+/** A pack's price serves any amount, also if it was entered on a recipe's `2 cloves`. */
+function listStatedPrices(item: PricedRow & ShelfPrice): StatedPrice[] {
+  const stated = readStatedPrice(item)
+  const pack = stated.kind === 'pack' && stated.unit !== '' ? [toPackPrice(stated.price)] : []
+  return [stated, ...pack, { ...shelfPriceToPriceInUnit(item), kind: 'amount' }]
+}
+
+/** Returns the stated prices of items, most recently changed first. A shelf price counts as one in its own unit. */
+export const listItemPrices = (
+  items: readonly (ProductAtShop & PricedRow & ShelfPrice & { version: number })[]
+): LastPrice[] =>
   items
     .filter(hasAnyPrice)
     .sort((a, b) => b.version - a.version)
     .flatMap(({ name, shop, version, ...item }) =>
-      [toPriceInUnit(item), shelfPriceToPriceInUnit(item)].map(price => ({ name, shop, version, ...price }))
+      listStatedPrices(item).map(price => ({ name, shop, version, ...price }))
     )
-    .filter(({ price }) => price !== null)
+    .filter(({ price, kind }) => price !== null && kind !== 'total')
 
-/** Returns the shelf unit of which a price buys exactly one, if there is any. */
-const findShelfUnit = (last: PriceInUnit): string | undefined =>
-  SHELF_UNITS.find(unit => convertQuantity(getPricePer(last), last.unit, unit) === QUANTITY_SCALE)
+const toKey = ({ name, shop }: ProductAtShop, group: string): string =>
+  [toProductKey(name), toShopsComparisonKey(shop), group].join('\n')
+
+/** Equal for the prices that replace each other. */
+export const toLastPriceKey = (item: ProductAtShop): string => toKey(item, toUnitGroupKey(item.unit))
 
 /**
  * Creates a function that returns the prices that can serve an item, newest first: those of its product and shop in a
- * related unit, or else, for an item without a unit, shelf prices.
+ * related unit. Failing that, an item without a unit gets shelf prices, and any other those of a pack.
  * @param prices the newest first
  */
-export function createLastPriceFinder<P extends LastPrice>(prices: readonly P[]): (item: ProductAtShop) => P[] {
-  const toKey = ({ name, shop }: ProductAtShop, group: string) =>
-    [toProductKey(name), toShopsComparisonKey(shop), group].join('\n')
-  const byUnit = groupBy(prices, last => toKey(last, toUnitGroupKey(last.unit)))
+export function createLastPriceFinder<P extends LastPrice>(
+  prices: readonly P[]
+): (item: ProductAtShop & Amount) => P[] {
+  const byUnit = groupBy(prices, toLastPriceKey)
   const onShelf = groupBy(prices.filter(findShelfUnit), last => toKey(last, ''))
   return item => {
     if (prices.length === 0) return []
-    const related = byUnit.get(toKey(item, toUnitGroupKey(item.unit)))
-    return related ?? (item.unit === '' ? onShelf.get(toKey(item, '')) : undefined) ?? []
+    const related = byUnit.get(toLastPriceKey(item))?.filter(last => canReusePrice(last, item))
+    if (related?.length) return related
+    if (item.unit === '') return onShelf.get(toKey(item, '')) ?? []
+    return byUnit.get(toLastPriceKey({ ...item, unit: '' }))?.filter(({ kind }) => kind === 'pack') ?? []
   }
-}
-
-/** Returns the fields that a last price gives an item with this amount. */
-export function applyLastPrice(last: PriceInUnit, amount: Amount): Partial<ItemPrice & ShelfPrice> {
-  const shelfUnit = areUnitsRelated(last.unit, amount.unit) ? undefined : findShelfUnit(last)
-  return shelfUnit ? { shelfPrice: last.price, shelfUnit } : convertPrice(last, amount)
 }

@@ -1,10 +1,10 @@
-/** Decides when a price is that of a whole pack. */
+/** Decides when a price is that of a whole pack, and how many packs a row needs. */
 
 import { QUANTITY_SCALE } from '../amounts/quantity.ts'
-import type { Amount, NamedAmount } from '../amounts/units.ts'
-import { type PriceBasis, toPricePer } from './basis.ts'
-import type { PriceInUnit } from './conversion.ts'
-import type { ItemPrice } from './price.ts'
+import { type Amount, areUnitsRelated, convertQuantity, findDimension, type NamedAmount } from '../amounts/units.ts'
+import type { PriceBasis } from './basis.ts'
+import { getPricePer } from './price.ts'
+import { isPackPrice, type StatedPrice } from './stated-price.ts'
 
 /** Returns the basis that the list's users chose for an item's product, or else a guess. */
 export type PriceBasisFinder = (item: NamedAmount) => PriceBasis
@@ -18,21 +18,21 @@ export function hasCount(thousandths: number | null, unit: string): boolean | un
   return thousandths === QUANTITY_SCALE ? false : thousandths >= MIN_COUNT || undefined
 }
 
-/** Returns whether one of a price and an amount has a count, and the other has none. See `toPriceInUnit`. */
-export function mayBeSamePack({ unit, pricePer }: PriceInUnit, amount: Amount): boolean {
+/**
+ * Returns whether an amount is one pack if its product is priced for all: `eggs £2.80` and `12 eggs` cost the same, in
+ * either order.
+ */
+export function mayBeSamePack(stated: StatedPrice, amount: Amount): boolean {
   const isCounted = hasCount(amount.thousandths, amount.unit)
-  return isCounted !== undefined && hasCount(pricePer, unit) === !isCounted
+  if (isPackPrice(stated)) return isCounted === true
+  return isCounted !== undefined && hasCount(stated.pricePer, stated.unit) === !isCounted
 }
 
-/**
- * If a product is priced for all, an item without a count is one pack: `eggs £2.80` and `12 eggs` cost the same.
- * @param origin the price that the row got, as it was stated
- */
-export function applyPackPrice<R extends NamedAmount & ItemPrice>(
-  row: R,
-  origin: PriceInUnit,
-  findBasis: PriceBasisFinder
-): R {
-  if (row.price === null || !mayBeSamePack(origin, row)) return row
-  return findBasis(row) === 'all' ? { ...row, pricePer: toPricePer('all', row) } : row
+/** Returns how many packs the household's count is. One in another unit says nothing about them. */
+export function countPacks(pack: StatedPrice, count: NamedAmount, findBasis: PriceBasisFinder): number {
+  if (!areUnitsRelated(pack.unit, count.unit) || (mayBeSamePack(pack, count) && findBasis(count) === 'all')) return 1
+  const size = getPricePer(pack)
+  // A dozen is a pack, and not twelve.
+  if (size === QUANTITY_SCALE && findDimension(count.unit)) return count.thousandths / QUANTITY_SCALE
+  return Math.max(1, (convertQuantity(count.thousandths, count.unit, pack.unit) as number) / size)
 }

@@ -2,10 +2,10 @@
 
 import type { Language } from '../../i18n/languages.ts'
 import type { FieldError } from '../../shared/field-error.ts'
-import { formatAmounts, listAmounts } from '../amounts/further-amounts.ts'
+import { formatAmounts } from '../amounts/further-amounts.ts'
 import type { MergeableItem } from '../merging/field-rules.ts'
-import { hasAmount } from '../merging/one-row.ts'
-import type { IncomingItem, MergeTarget } from '../merging/targets.ts'
+import { readNeeds } from '../merging/needs.ts'
+import { hasAmount, type IncomingItem, type MergeTarget } from '../merging/targets.ts'
 import { createRecipeMark } from './marks.ts'
 
 export type IngredientFields = Pick<IncomingItem, 'isIngredient' | 'addsUp'> & { recipes?: string }
@@ -30,6 +30,8 @@ export function describeSum(
   const isListed = row.item?.doneAt === null
   const isShared = targets.filter(other => other.row === row).length > 1
   if (!line.addsUp || isDuplicate || !hasAmount(line) || !(isListed || isShared)) return undefined
-  const params = { amount: formatAmounts(listAmounts(row.content), language) }
+  const { total, isOpenEnded } = readNeeds(row.content)
+  const params = { amount: formatAmounts(total.parts, language) }
+  if (isOpenEnded) return { key: 'recipe.onTop', params }
   return { key: isListed ? 'recipe.listedSum' : 'recipe.sum', params }
 }

@@ -6,7 +6,7 @@ import type { Amount } from '../amounts/units.ts'
 interface RecipeMark {
   /** Empty for a recipe without a title, and for the rest of an item that no recipe asked for. */
   titles: string[]
-  /** The amount that a user put on the list apart from any recipe. Only that counts for the regulars. */
+  /** Set if the household listed the product too, with the amount that it first gave. */
   own?: Amount | undefined
   /** Set if no recipe gave an amount. Such an item is stored with the quantity 1, as `1 onion` is. */
   isUncounted?: true | undefined
@@ -32,25 +32,28 @@ export const createRecipeMark = (title: string, hasAmount = true): string =>
 export const createRestMark = ({ recipes, thousandths, unit }: MarkedItem): string =>
   recipes || serializeMark({ titles: [], own: { thousandths, unit } })
 
-/** Returns whether a recipe gave an item its quantity of 1. Undefined if a user did, who may have meant no amount. */
-export function isCountedByRecipe(mark: string | undefined): boolean | undefined {
+/** Returns whether a recipe gave an item an amount. */
+export function isCountedByRecipe(mark: string | undefined): boolean {
   const parsed = parseMark(mark)
-  if (parsed && !parsed.isUncounted) return true
-  return parsed && !parsed.own ? false : undefined
+  return parsed !== undefined && !parsed.isUncounted
 }
 
 export const listRecipeTitles = (mark: string | undefined): string[] => parseMark(mark)?.titles ?? []
 
 export const formatRecipeTitles = (mark: string | undefined): string => listRecipeTitles(mark).join(' · ')
 
-export function renameRecipeInMark(mark: string, from: string, to: string): string {
-  const parsed = parseMark(mark)
-  if (!parsed?.titles.includes(from)) return mark
-  return serializeMark({ ...parsed, titles: parsed.titles.map(title => (title === from ? to : title)) })
-}
+/** Returns whether a mark is for more than these dishes, as that of a row from release 1.3 is. */
+export const hasUnknownShare = (mark: string, dishes: readonly { title: string }[]): boolean =>
+  dishes.length === 0 || listRecipeTitles(mark).some(title => !dishes.some(dish => dish.title === title))
 
-const findOwnAmount = ({ recipes, thousandths, unit }: MarkedItem): Amount | undefined =>
+export const withRecipeTitles = (mark: string, titles: readonly string[]): string =>
+  serializeMark({ ...parseMark(mark), titles: titles.filter(Boolean) })
+
+export const findOwnAmount = ({ recipes, thousandths, unit }: MarkedItem): Amount | undefined =>
   recipes ? parseMark(recipes)?.own : { thousandths, unit }
+
+/** False for a row that only recipes have asked for. */
+export const isListedByHousehold = (item: MarkedItem): boolean => findOwnAmount(item) !== undefined
 
 /** Returns the mark of a row after a merge. A row that returns from the basket is a new purchase. */
 export function mergeRecipeMarks<I extends MarkedItem & { doneAt: number | null }>(existing: I, added: I): string {
@@ -62,10 +65,3 @@ export function mergeRecipeMarks<I extends MarkedItem & { doneAt: number | null 
     ...(![existing, added].some(({ recipes }) => isCountedByRecipe(recipes)) && { isUncounted: true })
   })
 }
-
-/** Leaves out the items that only recipes asked for, and gives the others their own amounts. */
-export const omitIngredients = <I extends MarkedItem>(items: readonly I[]): I[] =>
-  items.flatMap(item => {
-    const own = findOwnAmount(item)
-    return own ? { ...item, ...own } : []
-  })

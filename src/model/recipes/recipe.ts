@@ -28,6 +28,8 @@ export type OpenedRecipe = Recipe & Partial<KeptRecipe>
 export interface RecipeUse extends RecipeChoices {
   id?: string | undefined
   recipe?: Recipe | undefined
+  /** The indexes of its ingredients among the added items. */
+  items: number[]
 }
 
 /**
@@ -36,8 +38,6 @@ export interface RecipeUse extends RecipeChoices {
  */
 export interface ConfirmedRecipe extends RecipeUse {
   title: string
-  /** The indexes of its ingredients in the field `chosen`. */
-  items: number[]
 }
 
 /** Returns the bytes that ingredients take in a form. */

@@ -1,7 +1,7 @@
 /** The words that the parser reads as units. */
 
 import { findStandardUnit, toUnitComparisonKey, UNIT_FORMS, UNITS_BY_ALIAS } from '../../model/amounts/quantity.ts'
-import { findDimension, type NamedAmount } from '../../model/amounts/units.ts'
+import { findDimension, type NamedAmount, SPOON_OR_CUP } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { toMeanings, UNIT_WORDS, type WordSet } from '../words/index.ts'
 
@@ -52,8 +52,7 @@ export const isMeasureUnit = (unit: string): boolean =>
 export const isKitchenMeasure = (unit: string): boolean => isMeasureUnit(unit) && !isWeightOrVolume(unit)
 
 /** Returns whether a unit is a spoon or a cup, which recipes use and shopping lists do not. */
-export const isSpoonOrCup = (unit: string): boolean =>
-  /^(?:tb?sp|cup|c\. |colher|xicara|chavena|cuchar|cdt?a|taza)/.test(toUnitKey(unit))
+export const isSpoonOrCup = (unit: string): boolean => SPOON_OR_CUP.test(toUnitKey(unit))
 
 export const isKnownUnit = (word: string): boolean =>
   findStandardUnit(word) !== undefined || findRecipeUnitKind(word) !== undefined || isContainer(word, true)

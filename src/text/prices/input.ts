@@ -1,12 +1,9 @@
 /** Reads the price input of an editor. */
 
-import { hasBasisChoice, type PriceBasis } from '../../model/prices/basis.ts'
-import type { PricedItem } from '../../model/prices/conversion.ts'
 import { COMMON_CODES, resolveCurrency } from '../../model/prices/currency.ts'
-import { hasAnyPrice, parsePriceField } from '../../model/prices/price.ts'
+import { parsePriceField } from '../../model/prices/price.ts'
 import { stripInvisible } from '../../shared/text.ts'
 import { findCurrency } from './money.ts'
-import { guessPriceBasis } from './packs.ts'
 
 const MAX_INPUT_LENGTH = 100
 const MARKED_NUMBER = /^(\D*?)([.,]?\d(?:.*\d)?[.,]?)(\D*)$/
@@ -28,13 +25,4 @@ export function parsePriceInput(
   if (mark && !currency && COMMON_CODES.includes(expected)) return undefined
   const { value: cents } = parsePriceField(currency ? number : text, resolveCurrency(currency ?? '', expected))
   return cents === undefined ? undefined : { cents, ...(currency && { currency }) }
-}
-
-/**
- * Returns whether an editor preselects "for all" for an item's first price, as a typed price would be: `12 eggs`.
- * @param chosen the basis that the list remembers for the product
- */
-export function isFirstPriceForAll(item: PricedItem & { name: string }, chosen: PriceBasis | undefined): boolean {
-  if (hasAnyPrice(item) || item.pricePer !== null || !hasBasisChoice(item)) return false
-  return (chosen ?? guessPriceBasis(item)) === 'all'
 }

@@ -1,9 +1,13 @@
 /** Multiplies the amounts of an ingredient. */
 
 import type { Language } from '../../i18n/languages.ts'
-import { appendFurtherAmounts, readFurtherAmounts, removeFurtherAmounts } from '../../model/amounts/further-amounts.ts'
 import { formatRoundTripQuantity, inflectUnit, MAX_QUANTITY, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
-import { appendRestatedAmount, removeRestatedAmount, restateAmount } from '../../model/amounts/restated-amount.ts'
+import {
+  formatRowAmounts,
+  parseRowAmounts,
+  removeAmountLines,
+  scaleRowAmounts
+} from '../../model/amounts/row-amounts.ts'
 import type { Amount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { NUMBER, RANGE_WORD } from '../amounts/recipe-notation.ts'
@@ -60,18 +64,16 @@ export function scaleFruitCount(text: string, factor: number, language: Language
 export function scaleIngredient<E extends ParsedLine>(entry: E, factor: number, language: Language): E {
   if (factor === 1) return entry
   if (!entry.explicit.quantity) return { ...entry, name: scaleFruitCount(entry.name, factor, language) }
-  const amount = scaleAmount(entry, factor)
   // After a count, a measure may be the size of one piece.
   const scale = (text: string) => (isDivisible(entry.unit) ? scaleMeasures(text, factor, language) : text)
-  const words = scale(removeRestatedAmount(removeFurtherAmounts(entry.note)))
-  const further = readFurtherAmounts(entry.note).map(other => scaleAmount(other, factor))
-  return {
-    ...entry,
-    thousandths: amount.thousandths,
-    unit: inflectUnit(amount.thousandths, amount.unit),
-    name: scale(entry.name),
-    note: appendFurtherAmounts(appendRestatedAmount(words, restateAmount(amount, [entry]), language), further, language)
-  }
+  const amounts = scaleRowAmounts(parseRowAmounts({ ...entry, amountFact: 'stated' }), part =>
+    scaleAmount(part, factor)
+  )
+  const words = scale(removeAmountLines(entry.note))
+  // A note without room keeps its lines as they were written.
+  const scaled = formatRowAmounts(amounts, words, language) ?? { ...scaleAmount(entry, factor), note: entry.note }
+  const { thousandths, unit, note } = scaled
+  return { ...entry, thousandths, unit: inflectUnit(thousandths, unit), name: scale(entry.name), note }
 }
 
 /** Matches a count after the name: `1 lb onions (2 large)`, `500 g potatoes, about 3`, `3 eggs + 1 yolk`. */
@@ -81,7 +83,7 @@ const SECOND_COUNT = /(?:[(\n]|[,+] )(?:about |cerca de |un[oa]s )?\d+(?:[-–]\
 export function listScalingDoubts(entry: ParsedLine, factor: number): LineRemark[] {
   const { name, unit, note, line, explicit } = entry
   if (factor === 1) return []
-  const text = `${name}\n${removeRestatedAmount(removeFurtherAmounts(note))}`
+  const text = `${name}\n${removeAmountLines(note)}`
   const hasMeasure = (part: string) => scaleMeasures(part, 2, 'en') !== part
   const hasCount = text.match(SECOND_COUNT)?.some(clause => !hasMeasure(clause) && !/each|cada/.test(clause))
   const isStale = isDivisible(unit)

@@ -199,6 +199,8 @@ const ROUTES_BY_ACCESS = {
     GET POST /listas/:list/receitas/:recipe/editar
     POST /listas/:list/sair
     GET /listas/:list/sugestoes
+    POST /listas/:list/retirar-receita
+    POST /listas/:list/substituir-receita
     POST /listas/:list/so-aqui
     POST /listas/:list/tornar-loja`,
   owner: `

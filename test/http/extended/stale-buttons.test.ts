@@ -13,6 +13,7 @@ import {
   createButtonList,
   offerButton
 } from '../../helper/confirmation-buttons.ts'
+import { isQuickTestRun } from '../../helper/quick-run.ts'
 import { cook, keepRecipe, readRowRecipes } from '../../helper/recipes.ts'
 import {
   createListViaApi,
@@ -192,7 +193,7 @@ async function checkButton(list: ButtonList, key: ConfirmationButtonKey, edit: E
 }
 
 test('the table of outdated buttons has every button and every field of an item', () => {
-  // The one other key that a button may have is `recipe.get`, which changes no item.
+  // The other keys that a button may have are `recipe.get` and `recipes.replace`, which change no item.
   const keys = [
     ...[...getMessages('en').keys()].filter(key => key.startsWith('offer.')),
     'list.anywhere',
@@ -210,7 +211,15 @@ forEachEngine('a button that is pressed after an edit', engine => {
   // The clients differ only in how the offer is found, which a few edits show.
   const few: Edit[] = ['none', 'thousandths', 'shop', 'price']
   const editsByClient: Partial<Record<ButtonClient, Edit[]>> =
-    engine === 'sqlite' ? { outbox: ALL_EDITS, form: few, 'scripted form': few, program: few } : { outbox: few }
+    engine === 'sqlite'
+      ? {
+          'current outbox': ALL_EDITS,
+          outbox: isQuickTestRun ? few : ALL_EDITS,
+          form: few,
+          'scripted form': few,
+          program: few
+        }
+      : { 'current outbox': few }
 
   for (const key of CONFIRMATION_BUTTON_KEYS) {
     test(`${key} changes only what it names, or nothing`, async t => {
@@ -261,6 +270,16 @@ describe('a button that is pressed after several changes', () => {
     await list.edit(itemId, { quantity: 9 }, list.ana)
     assert.match(await pressButton(list, press), /changed the amount of “coffee”/)
   })
+
+  for (const client of ['current outbox', 'form', 'scripted form'] as const) {
+    test(`the user’s own later step does not hide the partner’s price, from the ${client}`, async () => {
+      const list = await createButtonList(site.users, client)
+      const { press, itemId } = await offerButton(list, 'offer.basis.all')
+      await list.edit(itemId, { price: 5 })
+      await list.edit(itemId, { quantity: 6 }, list.ana)
+      assert.match(await pressButton(list, press), /changed the price of “coffee”/)
+    })
+  }
 
   test('a refused button works once it is offered again', async () => {
     const { list, press, itemId } = await offer('offer.quantity')

@@ -10,7 +10,7 @@ import {
 } from '../../../src/model/amounts/quantity.ts'
 import { MAX_NOTE_LENGTH } from '../../../src/model/limits.ts'
 import type { EnteredPrice } from '../../../src/model/prices/entered-price.ts'
-import { buildPriceEditFields } from '../../../src/model/prices/form-fields.ts'
+import { buildPriceEditFields, PRICE_CHOICE_FIELD } from '../../../src/model/prices/form-fields.ts'
 import { hasAnyPrice } from '../../../src/model/prices/price.ts'
 import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../../src/shared/text.ts'
 import { type ItemRowTargetState, isTemporaryItemId } from '../../outbox/entry.ts'
@@ -18,10 +18,11 @@ import { createElement, createNonSubmitButton, setElementTextIfChanged } from '.
 import { isImeComposing } from '../../shared/ime-composition.ts'
 import { ACCEPTED_IMAGE_TYPES, downscaleImageBeforeUpload } from '../../shared/resize-image.ts'
 import { getPageLanguage, type MessageKey, t } from '../../shared/texts.ts'
-import { type DisplayedItem, hasListPrices } from '../list/item-rows.ts'
+import type { DisplayedItem } from '../list/item-rows.ts'
 import { listAisles } from '../list/list-aisles.ts'
 import { keepAboveKeyboard, scrollIntoViewWithFocus } from './above-keyboard.ts'
-import { PriceEditor, predictPrices } from './price-editor.ts'
+import { PriceEditor } from './price-editor.ts'
+import { diffItem, predictEdit } from './row-edits.ts'
 import { ShopEditor } from './shop-editor.ts'
 
 export interface ItemEditorHost {
@@ -36,9 +37,6 @@ export interface ItemEditorHost {
 }
 
 type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
-
-/** The fields of a row that an edit sets one by one, unlike its quantity and unit. */
-const EDITED_KEYS = ['name', 'shop', 'note', 'aisle', 'price', 'pricePer', 'shelfPrice', 'shelfUnit'] as const
 
 /** Returns an item's form fields, apart from its prices. */
 const toFormFields = ({ name, thousandths, unit, shop, note, aisle }: DisplayedItem): Record<string, string> => ({
@@ -64,22 +62,18 @@ function buildEditFields(item: DisplayedItem, edited: DisplayedItem, entered?: E
     ...Object.fromEntries([...seen, ...prices]),
     aisle: edited.aisle === item.aisle ? seenAisle : edited.aisle,
     seen_aisle: seenAisle,
-    [SEEN_AISLE_ID_FIELD]: item.aisle
+    [SEEN_AISLE_ID_FIELD]: item.aisle,
+    ...(entered && { [PRICE_CHOICE_FIELD]: entered.choice })
   }
 }
 
 function saveChanges({ item, save, close }: ItemEditorHost, edited: DisplayedItem, entered?: EnteredPrice): void {
-  const result = predictPrices(item, edited, entered)
-  const keys = EDITED_KEYS.filter(key => result[key] !== item[key])
+  const effect = diffItem(item, predictEdit(item, edited, entered))
+  close()
+  if (Object.keys(effect).length === 0) return
   const { thousandths, unit } = edited
   const hasNewAmount = thousandths !== item.thousandths || unit !== item.unit
-  close()
-  if (keys.length === 0 && !hasNewAmount) return
-  save(buildEditFields(item, edited, entered), {
-    id: item.id,
-    ...Object.fromEntries(keys.map(key => [key, result[key]])),
-    ...(hasNewAmount && { thousandths, unit })
-  })
+  save(buildEditFields(item, edited, entered), { ...effect, id: item.id, ...(hasNewAmount && { thousandths, unit }) })
 }
 
 function setUpControl<C extends Control>(control: C, attributes: Record<string, string | number>): C {
@@ -187,7 +181,7 @@ class ItemEditor {
       'item-details',
       createParent('summary', '', t('list.js.details'), ' ', this.summary),
       this.shops.element,
-      ...(hasListPrices() ? [this.prices.element] : []),
+      this.prices.element,
       createParent(
         'div',
         'editor-actions',
@@ -205,7 +199,7 @@ class ItemEditor {
     const aisle = listAisles().find(({ id }) => id === this.controls.aisle.value)
     const parts = [
       this.shops.value || t('file.column.shop'),
-      hasListPrices() && (this.prices.summary || t('file.column.price')),
+      this.prices.summary || t('file.column.price'),
       this.host.hasAisles && (aisle?.name ?? t('file.column.aisle'))
     ]
     setElementTextIfChanged(this.summary, parts.filter(Boolean).join(' · '))

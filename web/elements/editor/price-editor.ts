@@ -1,11 +1,9 @@
 // The part of the row editor with the price, the switch for what it buys, and the total.
 
 import type { Amount } from '../../../src/model/amounts/units.ts'
-import { hasBasisChoice, type PriceBasis } from '../../../src/model/prices/basis.ts'
-import { type PricedItem, updatePriceAfterEdit } from '../../../src/model/prices/conversion.ts'
+import { hasBasisChoice } from '../../../src/model/prices/basis.ts'
 import { formatMoney, resolveCurrency } from '../../../src/model/prices/currency.ts'
 import {
-  applyEnteredPrice,
   type EnteredPrice,
   fitPriceChoice,
   formatEnteredPrice,
@@ -15,25 +13,13 @@ import {
   toEnteredPrice
 } from '../../../src/model/prices/entered-price.ts'
 import { formatPriceInput, PRICE_CHOICE_FIELD } from '../../../src/model/prices/form-fields.ts'
-import { computeRowTotal, MAX_PRICE } from '../../../src/model/prices/price.ts'
-import { formatItemAsQuickEntry } from '../../../src/text/exports/format.ts'
-import { isFirstPriceForAll, parsePriceInput } from '../../../src/text/prices/input.ts'
+import { computeRowTotal, hasAnyPrice, MAX_PRICE } from '../../../src/model/prices/price.ts'
+import { parsePriceInput } from '../../../src/text/prices/input.ts'
 import { createElement, querySelectorOrThrow, setElementTextIfChanged } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
-import { fetchPriceBases } from '../entry/preview-request.ts'
 import { type DisplayedItem, hasListPrices } from '../list/item-rows.ts'
 import { createPriceFormat } from '../list/price-rows.ts'
-
-/** Returns an edited item with the prices that the server will give it. */
-export function predictPrices<I extends PricedItem>(
-  before: PricedItem,
-  edited: I,
-  entered: EnteredPrice | undefined
-): I {
-  const isSet = entered !== undefined
-  const after = { ...edited, ...(entered && applyEnteredPrice(edited, entered)) }
-  return updatePriceAfterEdit(before, after, { price: isSet, pricePer: isSet })
-}
+import { predictEdit } from './row-edits.ts'
 
 export class PriceEditor {
   readonly element = createElement('div', 'price-fields')
@@ -48,7 +34,6 @@ export class PriceEditor {
   /** An untouched price follows the amount, as it does with the − and + buttons. */
   private isTouched = false
   private amount: Amount | undefined
-  private rememberedBasis: PriceBasis | undefined
 
   constructor(item: DisplayedItem, input: HTMLInputElement) {
     this.item = item
@@ -65,13 +50,6 @@ export class PriceEditor {
       this.isTouched = true
     })
     this.update(item)
-    if (hasListPrices() && item.price === null && hasBasisChoice(item)) void this.loadRememberedBasis()
-  }
-
-  private async loadRememberedBasis(): Promise<void> {
-    const text = formatItemAsQuickEntry({ ...this.item, shop: '', done: false }, this.format.language)
-    this.rememberedBasis = (await fetchPriceBases(text))?.[0]?.basis
-    if (this.rememberedBasis) this.update(this.amount)
   }
 
   /** The fields in which the item's page takes over what was entered. */
@@ -93,9 +71,12 @@ export class PriceEditor {
     const { currency } = this.format
     const parsed = parsePriceInput(this.input.value, currency)
     if (!parsed) return { error: t('field.price', { max: MAX_PRICE }) }
-    if (resolveCurrency(parsed.currency ?? '', currency) !== currency)
-      return { error: t('currency.otherThan', { currency }) }
-    return { entered: { cents: parsed.cents, choice: this.choice } }
+    const entered = { cents: parsed.cents, choice: this.choice }
+    const typed = resolveCurrency(parsed.currency ?? '', currency)
+    if (typed === currency) return { entered }
+    // A list's first price gives it its currency.
+    const isFirst = !hasListPrices() && !document.querySelector('item-list[data-currency]')
+    return isFirst ? { entered: { ...entered, currency: typed } } : { error: t('currency.otherThan', { currency }) }
   }
 
   /** Shows the choices and the total for the editor's amount, which is undefined while it is invalid. */
@@ -105,7 +86,7 @@ export class PriceEditor {
     if (amount) this.showChoices(amount)
     const { entered, error } = this.read()
     const cents =
-      amount && !error ? computeRowTotal(predictPrices(this.item, { ...this.item, ...amount }, entered)) : null
+      amount && !error ? computeRowTotal(predictEdit(this.item, { ...this.item, ...amount }, entered)) : null
     // A total that equals the price says nothing new.
     const isObvious = cents === null || cents === parsePriceInput(this.input.value, this.format.currency)?.cents
     const text = isObvious ? '' : t('price.toBuy', { total: formatMoney(cents, this.format) })
@@ -116,11 +97,11 @@ export class PriceEditor {
   private showOwnPrice(amount: Amount): void {
     const { item } = this
     const own = toEnteredPrice(item)
-    const predicted = predictPrices(item, { ...item, ...amount }, undefined)
+    const predicted = predictEdit(item, { ...item, ...amount })
     const converted = own.cents === null || amount.unit === item.unit ? own : toEnteredPrice(predicted)
     const { cents, choice } = own.choice === 'all' ? { ...own, cents: computeRowTotal(predicted) } : converted
     this.input.value = formatPriceInput(cents, this.format.language)
-    this.choice = isFirstPriceForAll({ ...item, ...amount }, this.rememberedBasis) ? 'all' : choice
+    this.choice = hasAnyPrice(item) ? choice : 'all'
   }
 
   private showChoices(amount: Amount): void {

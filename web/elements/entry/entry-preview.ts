@@ -21,6 +21,7 @@ import { createErrorRows, createPreviewRows, findDoubtLine } from './preview-row
 import { type PreviewSubmission, toSubmission } from './preview-submission.ts'
 import { findCurrencyError, formatTotalOfLines } from './price-preview.ts'
 import { createKeepControls, createOwnDishButton, createRecipeRows } from './recipe-controls.ts'
+import { takeOffRecipe } from './take-off.ts'
 
 const DEBOUNCE_MS = 400
 
@@ -315,7 +316,9 @@ class EntryPreview extends HTMLElement {
       this.recipes.isOwnDish = true
       this.render()
       this.querySelector<HTMLElement>('[name="title"]')?.focus()
-    } else if (button?.name === 'close') {
+    } else if (button?.name === 'close' || button?.name === 'take-off') {
+      const opened = button.name === 'take-off' && this.findRecipe(button)?.opened
+      if (opened) void takeOffRecipe(opened)
       this.recipes.close(button.dataset.key ?? '')
       this.onInput()
       ;(this.querySelector('h2') ?? document.querySelector<HTMLElement>('.open-tiles'))?.focus()

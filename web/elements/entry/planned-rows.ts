@@ -1,14 +1,17 @@
 // Predicts what the server does with entered items, by the rule that it uses itself (src/model/merging/).
 
 import { QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
-import { areUnitsRelated, hasStatedAmount } from '../../../src/model/amounts/units.ts'
+import { areUnitsRelated } from '../../../src/model/amounts/units.ts'
+import { NO_FACTS, pickFacts } from '../../../src/model/items/facts.ts'
+import { withLineFacts } from '../../../src/model/items/line-facts.ts'
 import type { MergeableItem } from '../../../src/model/merging/field-rules.ts'
 import { mergeIntoOneRow } from '../../../src/model/merging/one-row.ts'
-import { findMergeTargets, type IncomingItem, type MergeTarget } from '../../../src/model/merging/targets.ts'
+import { findMergeTargets, hasAmount, type IncomingItem, type MergeTarget } from '../../../src/model/merging/targets.ts'
 import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
 import { NO_PRICE, NO_SHELF_PRICE, normalizePrice } from '../../../src/model/prices/conversion.ts'
 import type { PriceBasisFinder } from '../../../src/model/prices/pack-price.ts'
 import type { IngredientFields } from '../../../src/model/recipes/adding.ts'
+import { isListedByHousehold } from '../../../src/model/recipes/marks.ts'
 import type { ParsedLine } from '../../../src/text/items/line.ts'
 import type { PreviewResponse } from '../../../src/text/preview-format.ts'
 import { guessPriceBasis } from '../../../src/text/prices/packs.ts'
@@ -23,7 +26,15 @@ type ListedRow = MergeableItem & { id: string }
 /** `remark` tells the user what the item has to do with the listed rows. It is empty for a new product. */
 export type PlannedItem = MergeTarget<MergeableItem, ListedRow> & { line: IncomingItem; remark: string }
 
-const DEFAULTS = { thousandths: QUANTITY_SCALE, note: '', doneAt: null, ...NO_PRICE, ...NO_SHELF_PRICE }
+const DEFAULTS = {
+  thousandths: QUANTITY_SCALE,
+  note: '',
+  doneAt: null,
+  recipes: '',
+  ...NO_PRICE,
+  ...NO_SHELF_PRICE,
+  ...NO_FACTS
+}
 
 /** Returns the page's items and those in `offPage`, the newest first. An item with several shops has several rows. */
 export function readListedRows(offPage: PreviewResponse['listed'] = []): ListedRow[] {
@@ -42,19 +53,22 @@ const findPriceBasis: PriceBasisFinder = item =>
 
 function describe({ row, isDuplicate, otherShop }: MergeTarget<MergeableItem, ListedRow>, line: IncomingItem): string {
   if (otherShop) return t('list.js.alsoListed', { shop: otherShop })
-  const hasAmount = line.isCounted || hasStatedAmount(line.content)
-  if (isDuplicate && hasAmount && !areUnitsRelated(row.content.unit, line.content.unit)) return t('list.js.noRoom')
+  if (isDuplicate && hasAmount(line) && !areUnitsRelated(row.content.unit, line.content.unit))
+    return t('list.js.noRoom')
   if (!row.item || line.content.doneAt !== null) return ''
   if (row.item.doneAt !== null) return t('list.js.comesBack')
-  return t(hasAmount && !isDuplicate ? 'list.js.amountAdded' : 'preview.js.listed')
+  if (!isDuplicate && !line.isIngredient && !isListedByHousehold(row.item)) return t('recipe.besides')
+  return t(hasAmount(line) && !isDuplicate ? 'list.js.amountAdded' : 'preview.js.listed')
 }
 
 export function planItems(items: readonly EnteredItem[], listed: readonly ListedRow[]): PlannedItem[] {
   const viewedShop = readViewedShop()
   const lines = items.map(item => ({
-    content: normalizePrice({ ...DEFAULTS, ...item, doneAt: item.done ? 1 : null }),
+    content: withLineFacts(normalizePrice({ ...DEFAULTS, ...item, doneAt: item.done ? 1 : null }), {
+      ...item,
+      isCounted: item.explicit?.quantity
+    }),
     viewedShop: item.shop ? undefined : viewedShop,
-    isCounted: item.explicit?.quantity,
     isBasisAssumed: item.isBasisAssumed,
     isIngredient: item.isIngredient,
     addsUp: item.addsUp
@@ -71,10 +85,10 @@ export function planItems(items: readonly EnteredItem[], listed: readonly Listed
   })
 }
 
-function toRowState(item: MergeableItem): ExpectedResult['after'] {
+export function toRowState(item: MergeableItem): ExpectedResult['after'] {
   const { name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit, recipes, doneAt } = item
   const prices = { price, pricePer, shelfPrice, shelfUnit }
-  return { name, thousandths, unit, shop, note, ...prices, recipes, isTicked: doneAt !== null }
+  return { name, thousandths, unit, shop, note, ...prices, recipes, ...pickFacts(item), isTicked: doneAt !== null }
 }
 
 /** Returns what the list shows for each item until the server has responded. */

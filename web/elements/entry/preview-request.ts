@@ -1,7 +1,7 @@
 // What the preview sends to the server.
 
 import { getBuiltInAisle, isOwnAisle } from '../../../src/model/aisles/item-aisle.ts'
-import { hasStatedAmount } from '../../../src/model/amounts/units.ts'
+import { isOnePiece } from '../../../src/model/amounts/units.ts'
 import type { PriceBasis } from '../../../src/model/prices/basis.ts'
 import { formatListAsText } from '../../../src/text/exports/format.ts'
 import type { ParsedLine } from '../../../src/text/items/line.ts'
@@ -43,7 +43,7 @@ function toChosenItem(entry: ParsedLine & { chosenBasis?: PriceBasis }, currency
     chosenBasis = ''
   } = entry
   const members = [name, thousandths, unit, shop, note, aisle, done, price, pricePer, currency, isBasisAssumed] as const
-  const isCounted = entry.explicit.quantity && !hasStatedAmount(entry)
+  const isCounted = entry.explicit.quantity && isOnePiece(entry)
   if (isOwnAisle(aisleId)) return [...members, shelfPrice, shelfUnit, isCounted, chosenBasis, aisleId]
   return shelfUnit || isCounted || chosenBasis
     ? [...members, shelfPrice, shelfUnit, isCounted, chosenBasis]

@@ -7,6 +7,7 @@ import { createElement } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
 import { fitsList, type PreviewRecipe } from './preview-recipes.ts'
 import { createParent, createUserText, type PreviewRow } from './preview-rows.ts'
+import { isOnList } from './take-off.ts'
 
 function createControl<Tag extends 'button' | 'input'>(tag: Tag, name: string, { key }: PreviewRecipe) {
   const control = Object.assign(createElement(tag), { name })
@@ -52,10 +53,13 @@ export function createRecipeRows(recipe: PreviewRecipe): PreviewRow[] {
   ]
 }
 
-/** Creates *Keep this recipe*, and the field for its name. A recipe that is kept already has neither. */
+const createTakeOffButton = (recipe: PreviewRecipe): HTMLElement =>
+  createButton(recipe, 'take-off', t('recipe.takeOff'), `${t('recipe.takeOff')}: ${recipe.title}`)
+
+/** Creates *Keep this recipe*, and the field for its name. A recipe that is kept already can be taken off instead. */
 export function createKeepControls(recipe: PreviewRecipe, index: number): HTMLElement[] {
   const { opened, settings } = recipe
-  if (opened?.id) return []
+  if (opened?.id) return isOnList(opened) ? [createTakeOffButton(recipe)] : []
   if (opened && !fitsList(opened)) return [createElement('p', 'hint', t('recipe.tooLong'))]
   const box = Object.assign(createControl('input', 'keep', recipe), { type: 'checkbox', checked: settings.keeps })
   const label = createElement('label')

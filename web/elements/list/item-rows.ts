@@ -70,6 +70,9 @@ export const readDisplayedItem = (row: Element): DisplayedItem => ({
   // Importing `DEFAULT_SHELF_UNIT` would add its module to the script of a first visit.
   shelfUnit: row.getAttribute('data-shelf-unit') ?? 'kg',
   recipes: row.getAttribute('data-recipes') ?? '',
+  amountFact: row.getAttribute('data-amount-fact') ?? '',
+  shares: row.getAttribute('data-shares') ?? '',
+  priceFact: row.getAttribute('data-price-fact') ?? '',
   isTicked: findItemRowCheckbox(row)?.checked ?? false
 })
 

@@ -15,6 +15,7 @@ import { t } from '../../shared/texts.ts'
 import type * as editor from '../editor/item-editor.ts'
 import { showToast, type ToastAction, type ToastKind } from '../messages/toast-region.ts'
 import {
+  type DisplayedItem,
   findAdjacentRowCheckbox,
   findFallbackFocusTarget,
   findItemRowCheckbox,
@@ -40,9 +41,10 @@ interface ToastFollowUpButton {
 const MAX_FOLLOW_UP_BUTTONS = 3
 
 export function getFollowUpButtons({ outcome }: OutboxEntry): ToastFollowUpButton[] {
-  const { action = [], moreActions = [], version } = outcome?.json ?? {}
+  // A server of release 1.3 sends no `shown`.
+  const { action = [], moreActions = [], version, shown = version } = outcome?.json ?? {}
   const buttons = [action, moreActions].flat().slice(0, MAX_FOLLOW_UP_BUTTONS) as ToastFollowUpButton[]
-  return buttons.map(button => (button.path.endsWith('/juntar') ? { ...button, shown: version as number } : button))
+  return buttons.map(button => ({ ...button, shown: shown as number | undefined }))
 }
 
 /** Returns the item or line that an entry's notice is about. Servers up to release 1.2 send no `attention`. */
@@ -77,6 +79,9 @@ export class ListUserActionHandler {
   /** Returns the buttons for an entry that has to wait; only-here.ts sets this. */
   listWaitingActions?: (entry: OutboxEntry) => ToastAction[]
 
+  /** Returns what else a step changes in a row; row-edits.ts sets this. */
+  predictStep?: (item: DisplayedItem, delta: number) => Partial<DisplayedItem>
+
   private readonly list: ActionTarget
   /** This page's actions that can be undone, by idempotency key, in the order in which the user took them. */
   private readonly undoable = new Map<string, OutboxEntry>()
@@ -93,8 +98,7 @@ export class ListUserActionHandler {
     const item = this.readRow(id)
     const { name } = item
     const { thousandths, unit, note } = document.querySelector('unseen-changes')?.findLastSeen(id) ?? item
-    // An unsent addition may be merged into an item with another quantity, which is reported separately.
-    const saw: OutboxEntry['fields'] = isTemporaryItemId(id) ? {} : { saw: `${thousandths} ${unit}`, saw_note: note }
+    const saw = { saw: `${thousandths} ${unit}`, saw_note: note }
     const fields: OutboxEntry['fields'] = checked ? { done: id, ...saw } : { open: id }
     const text = t(checked ? 'list.js.ticked' : 'list.js.unticked', { type: name })
     void this.sendAndReport(
@@ -108,7 +112,9 @@ export class ListUserActionHandler {
     const { name, thousandths } = item
     const next = thousandths + delta
     if (next <= 0 || next > MAX_QUANTITY * QUANTITY_SCALE) return
-    const [before, after] = [[{ id, name, thousandths }], [{ id, thousandths: next }]]
+    const effect = { ...this.predictStep?.(item, delta), id, thousandths: next }
+    const earlier = Object.entries(item).filter(([key]) => key in effect)
+    const [before, after] = [[{ ...Object.fromEntries(earlier), id, name }], [effect]]
     const text = ({ amount }: JsonObject) => t('list.js.counted', { type: name, amount: String(amount ?? '') })
     void this.sendAndReport(
       { action: 'quantidade', fields: { step: `${id}:${delta}`, step_unit: item.unit }, name, item, before, after },

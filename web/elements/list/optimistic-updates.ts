@@ -71,6 +71,9 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
     updateAttribute(row, 'data-price-per', pricePer)
     updateAttribute(row, 'data-shelf-price', effect.shelfPrice)
     updateAttribute(row, 'data-shelf-unit', effect.shelfUnit)
+    updateAttribute(row, 'data-amount-fact', effect.amountFact)
+    updateAttribute(row, 'data-shares', effect.shares)
+    updateAttribute(row, 'data-price-fact', effect.priceFact)
     const box = findItemRowCheckbox(row)
     if (box && isTicked !== undefined) box.checked = box.defaultChecked = isTicked
     if (isRemoved !== undefined) {

@@ -1,6 +1,7 @@
 // Knows which products are on the list, and which of them tiles have added. It outlasts the sheet.
 
 import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
+import { isListedByHousehold } from '../../../src/model/recipes/marks.ts'
 import { formatItemAsQuickEntry } from '../../../src/text/exports/format.ts'
 import {
   type AddedItemResult,
@@ -19,7 +20,7 @@ import { readViewedShop } from '../list/viewed-shop.ts'
 
 /**
  * `added`: a tile added the item, and may undo that. `changed`: a tile added it, but it was edited since. `listed`: it
- * got on the list in another way.
+ * got on the list in another way. A row that only recipes have asked for does not count.
  */
 type TileState = 'absent' | 'added' | 'changed' | 'listed'
 
@@ -97,7 +98,7 @@ export class TileAdditions {
   getState(name: string): TileState {
     const key = toDistinctFormKey(name)
     const addition = this.additions.get(key)
-    const isListed = this.openRows.has(key) || this.elsewhere.has(key)
+    const isListed = this.openRows.get(key)?.some(isListedByHousehold) || this.elsewhere.has(key)
     if (!addition || !this.list.changes.findUndo(addition.entry)) return isListed ? 'listed' : 'absent'
     const row = this.findOwnRow(key, addition)
     if (row) return isChanged(addition, row) ? 'changed' : 'added'
@@ -142,7 +143,10 @@ export class TileAdditions {
   }
 
   private findOwnRow(key: string, { entry }: Addition): DisplayedItem | undefined {
-    const ids = [createTemporaryItemId(entry.key, 0), String(entry.outcome?.json.ids)]
+    const ids = [
+      createTemporaryItemId(entry.key, 0),
+      String(entry.outcome?.json.ids ?? entry.rows?.[0]?.expected?.before?.id)
+    ]
     return this.openRows.get(key)?.find(({ id }) => ids.includes(id))
   }
 }

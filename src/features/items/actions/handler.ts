@@ -12,6 +12,7 @@ import type { SuccessStatus } from '../../../lists/changes/results.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
 import type { ButtonConflict, ItemService } from '../../../lists/items/service.ts'
+import type { KeptRecipeService } from '../../../lists/recipes/service.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 import type { RawFormValues } from '../../../shared/form-schema.ts'
 import { saveTicksSentWithOtherAction, type Ticks } from '../forms/checkboxes.ts'
@@ -23,6 +24,7 @@ import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
 export interface ListActionDeps {
   itemService: ItemService
   historyService: HistoryService
+  keptRecipeService: KeptRecipeService
   legacyListJson: LegacyListJsonPresenter
 }
 
@@ -62,7 +64,7 @@ export interface ListAction<Input> {
 export const defineListAction = <Input>(action: ListAction<Input>): ListAction<Input> => action
 
 export function registerListAction(scope: FastifyInstance, deps: ListActionDeps, action: ListAction<unknown>): void {
-  const { itemService, historyService, legacyListJson } = deps
+  const { itemService, historyService, keptRecipeService, legacyListJson } = deps
   const { path, field, savesTicks } = action
   const form = { ...itemRowButtonsForm, hidden: itemRowButtonsForm.hidden.concat(field ?? []) }
   // With the idempotency key, a member who may no longer write can still learn that a retried change was saved.
@@ -71,7 +73,8 @@ export function registerListAction(scope: FastifyInstance, deps: ListActionDeps,
   // The responses are too short to be worth compressing.
   scope.post(`/${path}`, { compress: false, config }, async (request, reply) => {
     const { db, list } = request
-    const context = { itemService, historyService, legacyListJson, request, db, list, fields: getFormBody(request) }
+    const services = { itemService, historyService, keptRecipeService, legacyListJson }
+    const context = { ...services, request, db, list, fields: getFormBody(request) }
     const input = await action.parse(context)
     if (input === undefined) throw badRequestError()
     const tickNotices = savesTicks ? [] : await saveTicksSentWithOtherAction(itemService, request)
@@ -100,7 +103,12 @@ function respond(
     case 'applied':
     case 'replayed': {
       const { status, version } = result
-      return confirm({ undoVersion: version, json: message => ({ status, version, message }), ...result })
+      return confirm({
+        undoVersion: version,
+        offeredVersion: version,
+        json: message => ({ status, version, message }),
+        ...result
+      })
     }
     case 'nothingToDo':
       return confirm({ json: message => ({ status: 'replayed', message }), ...result })

@@ -15,7 +15,7 @@ import { joinFirstFew } from '../presenters/add-message.ts'
 import { type ActionContext, type ActionResult, defineListAction } from './handler.ts'
 
 /** Returns the route and the `parse` of a button that posts one value. */
-const describeButton = <Value>(
+export const describeButton = <Value>(
   { path, field }: { path: string; field: string },
   parseValue: (text: string) => Value | undefined
 ) => ({

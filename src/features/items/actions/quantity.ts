@@ -1,10 +1,17 @@
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
-import { formatQuantityWithUnit, parseUnitField } from '../../../model/amounts/quantity.ts'
+import { formatAmounts, listAmounts } from '../../../model/amounts/further-amounts.ts'
+import { parseUnitField } from '../../../model/amounts/quantity.ts'
+import { areUnitsRelated } from '../../../model/amounts/units.ts'
+import type { RawFormValues } from '../../../shared/form-schema.ts'
 import { readButtonPress } from '../forms/button-press.ts'
 import { getRowButtonIdempotencyKey, parseQuantityStep, type QuantityStep } from '../forms/row-forms.ts'
 import { describeNewTotal } from '../presenters/edit-response.ts'
 import { type ActionContext, defineListAction } from './handler.ts'
+
+/** Returns the unit that the user saw, if the page has sent it. */
+const parseStepUnit = ({ step_unit: unit }: RawFormValues): string | undefined =>
+  unit === undefined ? undefined : parseUnitField(unit).value
 
 /** Returns the service's result, with the item and its new quantity if it succeeded. */
 async function applyStep({ itemService, request, db, list, fields }: ActionContext, step: QuantityStep) {
@@ -12,8 +19,7 @@ async function applyStep({ itemService, request, db, list, fields }: ActionConte
   switch (step.kind) {
     case 'add': {
       const key = getRowButtonIdempotencyKey(fields, 'adjust', id, thousandths)
-      const unit = fields.step_unit === undefined ? undefined : parseUnitField(fields.step_unit).value
-      const result = await itemService.adjust(db, list, id, thousandths, key, { unit })
+      const result = await itemService.adjust(db, list, id, thousandths, key, { unit: parseStepUnit(fields) })
       return isSuccess(result) ? { ...result, item: await itemService.find(db, list, id), report: undefined } : result
     }
     case 'set': {
@@ -33,7 +39,10 @@ export const quantityAction = defineListAction({
       return { status: 'itemsRemoved', ids: [step.id], json: { status: 'applied', found: false } }
     if (!isSuccess(result)) return result
     const { status, version, item, thousandths, report } = result
-    const amount = formatQuantityWithUnit(thousandths, item?.unit ?? '', getRequestLanguage(context.request))
+    const { unit = '', note = '' } = item ?? {}
+    const isFurther = !areUnitsRelated(parseStepUnit(context.fields) ?? unit, unit)
+    const shown = listAmounts({ thousandths, unit, note: isFurther ? note : '' })
+    const amount = formatAmounts(shown, getRequestLanguage(context.request))
     const total = report && describeNewTotal(context.request, step.id, report)
     return {
       ...result,

@@ -3,6 +3,7 @@ import { addFollowUpAction } from './follow-up.ts'
 import { type ListActionDeps, registerListAction } from './handler.ts'
 import { labelsToShopsAction, mergeRowsAction, onlyHereAction, priceBasisAction } from './message-buttons.ts'
 import { quantityAction } from './quantity.ts'
+import { replaceRecipeAction, takeOffRecipeAction } from './recipes.ts'
 import { clearBasketAction, legacyRemoveAction, removeAction } from './remove.ts'
 import { tickAction } from './tick.ts'
 import { undoAction } from './undo.ts'
@@ -17,7 +18,9 @@ const LIST_ACTIONS = [
   labelsToShopsAction,
   onlyHereAction,
   mergeRowsAction,
-  priceBasisAction
+  priceBasisAction,
+  takeOffRecipeAction,
+  replaceRecipeAction
 ]
 
 export function registerListActionRoutes(scope: FastifyInstance, deps: ListActionDeps): void {

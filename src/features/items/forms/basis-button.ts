@@ -5,7 +5,7 @@ import { parseNumericId } from '../../../lists/ids.ts'
 import { findPriceBasis, hasBasisChoice, isPriceBasis, type PriceBasis } from '../../../model/prices/basis.ts'
 import { formatMoney } from '../../../model/prices/currency.ts'
 import { formatPriceWithBasis, type PriceFormat } from '../../../model/prices/labels.ts'
-import type { PricedAmount } from '../../../model/prices/price.ts'
+import { isPriceDerived, type PricedRow } from '../../../model/prices/stated-price.ts'
 
 export const BASIS_BUTTON_TARGET = { path: 'preco', field: 'base' }
 
@@ -15,11 +15,11 @@ export const BASIS_BUTTON_TARGET = { path: 'preco', field: 'base' }
  */
 export function buildPriceBasisButton(
   base: string,
-  item: PricedAmount & { id: number },
+  item: PricedRow & { id: number },
   format: PriceFormat,
   name?: string
 ): FlashActionButton | undefined {
-  if (!item.price || !hasBasisChoice(item)) return undefined
+  if (!item.price || !hasBasisChoice(item) || isPriceDerived(item)) return undefined
   const basis = findPriceBasis(item) === 'all' ? 'each' : 'all'
   const price =
     basis === 'all'

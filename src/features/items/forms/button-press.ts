@@ -5,10 +5,13 @@ import { parseListVersion } from '../../../lists/ids.ts'
 import type { ButtonPress } from '../../../lists/items/service.ts'
 import { getRowButtonIdempotencyKey } from './row-forms.ts'
 
-/** Reads what identifies the press of a confirmation's button. `actionParts` go into its idempotency key. */
+/**
+ * Reads what identifies the press of a confirmation's button. `actionParts` go into its idempotency key.
+ * Without scripts, a message's button submits the rows' form, whose `shown` is the version of the page.
+ */
 export function readButtonPress(request: FastifyRequest, ...actionParts: (string | number)[]): ButtonPress {
   const fields = getFormBody(request)
-  const shownVersion = parseListVersion(fields.shown)
+  const shownVersion = parseListVersion(fields.offered ?? fields.shown)
   return {
     key: getRowButtonIdempotencyKey(fields, ...actionParts),
     shownVersion,

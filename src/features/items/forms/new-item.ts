@@ -30,7 +30,9 @@ function applyPriceChoice(item: NewItem, choice: string): NewItem {
 export function parseNewItemForm({ fields, currency }: ItemFormValues): FormValidationResult<NewItem> {
   const checked = parseItemForm(fields)
   if (!checked.ok) return checked
-  const { price = null, ...item } = applyPriceChoice(checked.value, readPriceChoice(fields))
+  const choice = readPriceChoice(fields)
+  const isBasisOmitted = choice === 'all' || (choice === '' && !checked.value.pricePer)
+  const { price = null, ...item } = { ...applyPriceChoice(checked.value, choice), isBasisOmitted }
   // An empty price input means that the user gave no price, so the item may get its last one.
   return { ok: true, value: { ...item, ...(price !== null && { price }), ...(currency && { currency }) } }
 }

@@ -62,3 +62,7 @@ export function resolvePriceChoice(fields: RawFormValues, language: Language): R
   const { seen_price_per: _, ...otherFields } = fields
   return { ...otherFields, ...buildPriceEditFields(seen, amount, entered, language) }
 }
+
+/** Whether an edit form gives an item its first price, and the user has chosen something else than "for all". */
+export const isNewRate = (fields: RawFormValues): boolean =>
+  rawValue(fields, 'seen_price') === '' && !['', 'all'].includes(rawValue(fields, PRICE_CHOICE_FIELD))

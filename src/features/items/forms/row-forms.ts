@@ -22,6 +22,7 @@ export const itemRowButtonsForm: AnyFormDefinition = {
     'boxes',
     'seen',
     'shown',
+    'offered',
     'saw',
     'saw_note',
     'was',

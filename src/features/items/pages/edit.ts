@@ -22,7 +22,6 @@ import {
 import { parsePictureHashes } from '../../../model/items/picture-hashes.ts'
 import { itemFieldsForm, readItemInputs } from '../../../model/items/schema.ts'
 import { resolveShopChoices } from '../../../model/items/shop-fields.ts'
-import { hasBasisChoice } from '../../../model/prices/basis.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type FieldErrors, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
@@ -38,7 +37,7 @@ import {
   toSeenFields,
   withBothPriceFields
 } from '../forms/edit-form.ts'
-import { resolvePriceChoice } from '../forms/price-choice.ts'
+import { isNewRate, resolvePriceChoice } from '../forms/price-choice.ts'
 import { readItemFormValues } from '../forms/price-input.ts'
 import { buildEditConfirmation } from '../presenters/edit-response.ts'
 import { presentItemInputs } from '../presenters/item-inputs.ts'
@@ -106,17 +105,11 @@ export function registerEditItemRoutes(
     formErrors: FormErrors
   ) => {
     const writers = await findAuthors(request, item)
-    const [chosen] = await itemService.findPriceBases(
-      request.db,
-      request.list,
-      item.price === null && hasBasisChoice(item) ? [item] : []
-    )
     return reply.page('items/item', {
       base: request.list.base,
       item,
       seen,
       ...(await presentItemInputs(itemService, request, { ...form, ...toSeenFields(seen) }, formErrors, {
-        chosenBasis: chosen?.basis,
         conflicts: choices.map(({ field }) => itemFieldsForm.fields[field].name)
       })),
       choices: choices.map(choice => ({
@@ -213,7 +206,8 @@ export function registerEditItemRoutes(
       )
       const result = await itemService.edit(request.db, list, id, edits, getEditIdempotencyKey(request, fields), {
         currency,
-        seenAisleId: readSeenAisleId(fields)
+        seenAisleId: readSeenAisleId(fields),
+        isRate: isNewRate(submitted)
       })
       switch (result.status) {
         case 'applied':

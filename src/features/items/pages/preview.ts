@@ -86,7 +86,16 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
       }),
       listed: view.items
         .filter(({ name, doneAt }) => doneAt === null && productKeys.has(toProductKey(name)))
-        .map(({ id, name, thousandths, unit, shop, note }) => ({ id, name, thousandths, unit, shop, note })),
+        .map(({ id, name, thousandths, unit, shop, note, recipes, amountFact, shares }) => ({
+          id,
+          name,
+          thousandths,
+          unit,
+          shop,
+          note,
+          ...(recipes && { recipes, shares }),
+          ...(amountFact && { amountFact })
+        })),
       remembered: await itemService.findRememberedNames(db, list, names),
       priceBases,
       ...(mayBeTable(text) && {

@@ -1,9 +1,16 @@
 import { isLayoutDoubt } from '../../../http/request/column-choices.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
-import { type AddedItem, type DuplicateItem, listRowChanges, type RowChange } from '../../../lists/items/service.ts'
-import { formatAmounts, listAmounts } from '../../../model/amounts/further-amounts.ts'
+import {
+  type AddedItem,
+  type DuplicateItem,
+  listRowChanges,
+  type NewItem,
+  type RowChange
+} from '../../../lists/items/service.ts'
+import { formatAmounts, listAmounts, readFurtherAmounts } from '../../../model/amounts/further-amounts.ts'
 import { formatQuantityWithUnit } from '../../../model/amounts/quantity.ts'
-import { areUnitsRelated, convertQuantity, hasStatedAmount } from '../../../model/amounts/units.ts'
+import { type Amount, areUnitsRelated, convertQuantity, isOnePiece } from '../../../model/amounts/units.ts'
+import { readNeeds } from '../../../model/merging/needs.ts'
 import { formatRecipeTitles } from '../../../model/recipes/marks.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { isolateBidi, truncate } from '../../../shared/text.ts'
@@ -21,21 +28,28 @@ const MAX_NAME_LENGTH = 30
 
 type AppliedItem = Extract<AddedItem, { status: 'created' | 'merged' }>
 
+const hasAmount = (item: NewItem): boolean => item.isCounted === true || !isOnePiece(item)
+
 /** Such as `salt to taste`, which never adds up. */
 export const isAmountlessIngredient = ({ completed }: AddedItem): boolean =>
-  Boolean(completed.isIngredient) && !completed.isCounted && !hasStatedAmount(completed)
+  Boolean(completed.isIngredient) && !hasAmount(completed)
 
 export const truncateName = (name: string): string => truncate(name, MAX_NAME_LENGTH)
 
 /** Whether the item's amount should have become a further one of its row, which had no room for it. */
 const isWithoutRoom = ({ completed, listed }: DuplicateItem): boolean =>
-  !areUnitsRelated(completed.unit, listed.unit) && (completed.isCounted || hasStatedAmount(completed))
+  !areUnitsRelated(completed.unit, listed.unit) && hasAmount(completed)
+
+/** What the household enters is compared with its own share. */
+export const getComparedAmount = ({ completed, listed }: DuplicateItem): Amount =>
+  (!completed.isIngredient && listed.own) || listed
 
 /** Whether the user wrote a quantity that the item on the list does not have. */
 export function isQuantityDropped(item: DuplicateItem): boolean {
-  const { completed, listed } = item
+  const [{ completed }, listed] = [item, getComparedAmount(item)]
   const thousandths = convertQuantity(completed.thousandths, completed.unit, listed.unit)
-  return isWithoutRoom(item) || (hasStatedAmount(completed) && thousandths !== listed.thousandths)
+  if (isWithoutRoom(item) || readFurtherAmounts(completed.note).length > 0) return true
+  return !isOnePiece(completed) && thousandths !== listed.thousandths
 }
 
 const hasGainedShop = ({ before, after }: RowChange): boolean => before?.shop === '' && Boolean(after?.shop)
@@ -119,7 +133,7 @@ function describeDuplicates(duplicates: readonly DuplicateItem[], language: Lang
   if (also.length === 0 && completed.shop === '' && listed.shop !== '') {
     also.push({ key: 'flash.keptShop', params: { shop: listed.shop } })
   }
-  if (!hasStatedAmount(completed)) return { key: 'flash.again', params: { type: listed.name }, also }
+  if (isOnePiece(completed)) return { key: 'flash.again', params: { type: listed.name }, also }
   const amount = formatQuantityWithUnit(listed.thousandths, listed.unit, language)
   return { key: 'flash.againAmount', params: { type: listed.name, amount }, also }
 }
@@ -185,13 +199,20 @@ function describeSingleAddition(item: AppliedItem, language: Language, isQuick: 
   const shopNotice: MessageDescriptor[] = mergedShop ? [{ key: 'flash.keptShop', params: { shop: mergedShop } }] : []
   if (done) return { key: 'flash.quickDone', params, also: shopNotice }
   if (status === 'created') {
-    const isOne = !hasStatedAmount({ thousandths, unit })
+    const isOne = isOnePiece({ thousandths, unit })
     if (shop === '') return { key: isOne ? 'flash.added' : 'flash.quick', params }
     return { key: isOne ? 'flash.addedAt' : 'flash.quickAt', params }
   }
   const also: MessageDescriptor[] = hasGainedShop(change)
     ? [{ key: 'flash.gotShop', params: { type: name, shop } }]
     : shopNotice
+  const needs = change.row && readNeeds(change.row)
+  if (needs?.isOpenEnded && needs.shares.length > 0 && !wasUnticked(change))
+    return {
+      key: 'flash.addedBesideRecipe',
+      params: { ...params, amount: formatAmounts(needs.total.parts, language) },
+      also
+    }
   return { key: wasUnticked(change) ? 'flash.cameBack' : 'flash.merged', params, also }
 }
 

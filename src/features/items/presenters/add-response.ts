@@ -10,13 +10,15 @@ import { MAX_RECIPES_PER_LIST } from '../../../model/limits.ts'
 import type { TextEntry } from '../../../text/reader.ts'
 import type { LineRemark } from '../../../text/remarks.ts'
 import { buildOnlyHereButton } from '../forms/only-here-button.ts'
+import { buildReplaceRecipeButton } from '../forms/replace-recipe-button.ts'
 import { listOpenDoubts } from './add-doubts.ts'
 import {
   buildItemsAddedMessage,
   describeDoubts,
   isQuantityDropped,
   joinFirstFew,
-  type QuickEntryParseInfo
+  type QuickEntryParseInfo,
+  truncateName
 } from './add-message.ts'
 import { buildPriceBasisButtons, describeAddedPrices } from './add-price-message.ts'
 import {
@@ -37,7 +39,7 @@ function toRowJson(item: AddedItem) {
   const { completed, change, otherShop } = item
   const row = item.status === 'duplicate' ? item.listed : (change?.row ?? change?.after)
   const { name, thousandths, unit } = { ...completed, ...row }
-  const { price, pricePer, note, recipes } = change?.after ?? {}
+  const { price, pricePer, note, recipes, amountFact, shares, priceFact } = change?.after ?? {}
   return {
     name,
     thousandths,
@@ -46,6 +48,9 @@ function toRowJson(item: AddedItem) {
     ...(change?.before && note !== undefined && { note }),
     ...(otherShop && { otherShop }),
     ...(recipes && { recipes }),
+    ...(amountFact && { amountFact }),
+    ...(shares && { shares }),
+    ...(priceFact && { priceFact }),
     isTicked: change?.row ? change.row.doneAt !== null : Boolean(completed.done),
     outcome: JSON_OUTCOMES[item.status]
   }
@@ -60,6 +65,7 @@ export function describeAddition(
   const { status, items, isShopCleared, unkept } = result
   const [first] = items
   const doubts = describeDoubts(listOpenDoubts(items, input.parsed))
+  if (result.twin) doubts.unshift({ key: 'flash.recipeTwin', params: { title: truncateName(result.twin.title) } })
   if (unkept)
     doubts.unshift({ key: 'flash.notKept', params: { titles: joinFirstFew(unkept), max: MAX_RECIPES_PER_LIST } })
   // The response to the first request may have been lost, so duplicates and doubts are reported again.
@@ -102,7 +108,9 @@ export function buildAdditionConfirmation(
     message: describeAddition(request, result, input),
     kind: status === 'allDuplicates' ? 'info' : 'success',
     undoVersion: isCreated ? version : undefined,
+    offeredVersion: result.status === 'allDuplicates' ? result.listVersion : result.version,
     buttons: [
+      result.twin && buildReplaceRecipeButton(base, result.twin),
       ...buildDuplicateButtons(context, duplicates),
       ...basisButtons.doubted,
       buildLabelsToShopsButton(base, findLabelledItems(items, input.parsed?.entries ?? [])),
@@ -119,9 +127,9 @@ export function buildAdditionConfirmation(
       ids: items.flatMap(({ id }) => id ?? []),
       rows: items.map(toRowJson),
       quantityDropped,
-      attention: result.unkept?.[0] ?? findAttentionText(items, doubts),
+      attention: result.unkept?.[0] ?? result.twin?.title ?? findAttentionText(items, doubts),
       ...(result.unkept && { hasUnkeptRecipes: true }),
-      ...(doubts.length && { hasDoubts: true }),
+      ...((doubts.length > 0 || result.twin) && { hasDoubts: true }),
       ...legacyListJson.getServedBy(request)
     })
   }

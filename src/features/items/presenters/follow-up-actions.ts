@@ -3,12 +3,12 @@ import type { Language } from '../../../i18n/index.ts'
 import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import { formatItemQuantityLabel, formatQuantityWithUnit, isValidQuantity } from '../../../model/amounts/quantity.ts'
-import { appendRestatedAmount, readRestatedAmount } from '../../../model/amounts/restated-amount.ts'
+import { formatRowAmounts, parseRowAmounts } from '../../../model/amounts/row-amounts.ts'
 import { type Amount, addAmounts, areUnitsRelated } from '../../../model/amounts/units.ts'
 import type { ItemPrice } from '../../../model/prices/price.ts'
 import { formatListAsText, type ItemToFormatAsText } from '../../../text/exports/format.ts'
 import { formatLabelButtonValue, LABEL_BUTTON_TARGET } from '../forms/label-button.ts'
-import { isAmountlessIngredient } from './add-message.ts'
+import { getComparedAmount, isAmountlessIngredient } from './add-message.ts'
 
 /** The route and the field to which a flash message's follow-up button posts the items that it adds. */
 export const FOLLOW_UP_BUTTON_TARGET = { path: 'mais', field: 'linhas' }
@@ -76,19 +76,17 @@ export function buildDuplicateButtons(
   )
   const [only, second] = duplicates
   if (!only) return []
-  const items = duplicates.map(({ completed: { thousandths, unit, note }, listed: { name, shop } }) => ({
-    name,
-    thousandths,
-    unit,
-    shop,
-    note: appendRestatedAmount('', readRestatedAmount(note), context.language)
-  }))
+  const items = duplicates.map(({ completed, listed: { name, shop } }) => {
+    const { thousandths, unit } = completed
+    const amounts = formatRowAmounts(parseRowAmounts({ ...completed, amountFact: 'stated' }), '', context.language)
+    return { name, shop, thousandths, unit, ...amounts }
+  })
   const addUp = (label: FlashButtonLabel) => buildAddItemsButton(context, label, items)
   const format = ({ thousandths, unit }: Amount) => formatItemQuantityLabel(thousandths, unit, context.language)
   if (items.every(item => format(item) === '')) return [addUp({ key: second ? 'offer.each' : 'offer.one' })]
   if (second) return [addUp({ key: 'offer.sums' })]
-  if (format(only.completed) === format(only.listed))
-    return [addUp({ key: 'offer.amount', params: { amount: format(only.listed) } })]
+  if (format(only.completed) === format(getComparedAmount(only)))
+    return [addUp({ key: 'offer.amount', params: { amount: format(only.completed) } })]
   const sum = addAmounts(only.listed, only.completed)
   const amount = formatQuantityWithUnit(sum.thousandths, sum.unit, context.language)
   return [

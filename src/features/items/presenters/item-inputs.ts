@@ -9,7 +9,6 @@ import { formatAisle } from '../../../model/aisles/labels.ts'
 import { itemFieldsForm } from '../../../model/items/schema.ts'
 import { SEEN_SHOPS_FIELD, SHOP_CHOICE_FIELD } from '../../../model/items/shop-fields.ts'
 import { listAisleIds } from '../../../model/layout/names.ts'
-import type { PriceBasis } from '../../../model/prices/basis.ts'
 import { resolveCurrency } from '../../../model/prices/currency.ts'
 import {
   formatEnteredPrice,
@@ -22,7 +21,7 @@ import { isShopFieldTooLong, listShopChoices } from '../../../model/shops/shop-c
 import { splitShopNames } from '../../../model/shops/shop-names.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { isFirstPriceForAll, parsePriceInput } from '../../../text/prices/input.ts'
+import { parsePriceInput } from '../../../text/prices/input.ts'
 import { AUTOMATIC_PRICE_CHOICE, CHOSEN_PRICE_FIELDS, readPricedItem, toItemPageValues } from '../forms/price-choice.ts'
 import { loadExpectedCurrency } from '../forms/price-input.ts'
 
@@ -31,8 +30,6 @@ const MAIN_FIELD_KEYS = ['name', 'thousandths', 'unit', 'note']
 
 interface ItemInputOptions {
   isNew?: boolean
-  /** What the list remembers that the item's price buys. */
-  chosenBasis?: PriceBasis | undefined
   /** The names of the fields that are in conflict with another user's edit. */
   conflicts?: readonly string[]
 }
@@ -41,22 +38,13 @@ interface ItemInputOptions {
  * Returns the values of an item form's inputs, and the radio buttons for what its price buys. If a field for which the
  * buttons stand was submitted with an error, there are none, and the page shows those fields.
  */
-function presentPrice(
-  fields: RawFormValues,
-  { errors }: FormErrors,
-  language: Language,
-  { isNew, chosenBasis }: ItemInputOptions
-) {
+function presentPrice(fields: RawFormValues, { errors }: FormErrors, language: Language, { isNew }: ItemInputOptions) {
   if (CHOSEN_PRICE_FIELDS.some(name => name in errors)) return { values: fields, priceChoices: null }
   const t = getTranslatorForLanguage(language)
   const values = toItemPageValues(fields, language)
   const item = readPricedItem(fields, isNew ? '' : 'seen_')
-  const name = String(itemFieldsForm.checkField('name', values.product_type).value ?? '')
   let selected = rawValue(values, PRICE_CHOICE_FIELD)
-  if (!values.price && !fields[PRICE_CHOICE_FIELD]) {
-    if (isNew) selected = AUTOMATIC_PRICE_CHOICE
-    else if (isFirstPriceForAll({ ...item, name }, chosenBasis)) selected = 'all'
-  }
+  if (!values.price && !fields[PRICE_CHOICE_FIELD]) selected = isNew ? AUTOMATIC_PRICE_CHOICE : 'all'
   const choices = new Set(listPriceChoices(item, item.unit))
   if (isPriceChoice(selected)) choices.add(selected)
   const buttons = [

@@ -7,6 +7,7 @@ import { formatAisle } from '../../../model/aisles/labels.ts'
 import { formatItemQuantityLabel } from '../../../model/amounts/quantity.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../model/prices/labels.ts'
 import { formatRecipeTitles } from '../../../model/recipes/marks.ts'
+import { readShares } from '../../../model/recipes/shares.ts'
 import { splitShopNames } from '../../../model/shops/shop-names.ts'
 import { escapeHtmlToLatin1 } from '../../../shared/escape-html.ts'
 import { getFirstName } from '../../../shared/text.ts'
@@ -74,6 +75,9 @@ function listRowData(item: Item, context: RowContext): RowDetails['data'] {
     ...(item.pricePer !== null && { 'price-per': item.pricePer }),
     ...(item.shelfPrice !== null && { 'shelf-price': item.shelfPrice, 'shelf-unit': item.shelfUnit }),
     ...(item.recipes !== '' && { recipes: item.recipes }),
+    ...(item.amountFact !== '' && { 'amount-fact': item.amountFact }),
+    ...(item.shares !== '' && { shares: JSON.stringify(readShares(item)) }),
+    ...(item.priceFact !== '' && { 'price-fact': item.priceFact }),
     ...(item.doneAt !== null && { version: item.version, note: item.note })
   }
 }

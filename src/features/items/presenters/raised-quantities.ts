@@ -11,12 +11,12 @@ import type { HistoryService } from '../../../lists/history/service.ts'
 import { parseListVersion } from '../../../lists/ids.ts'
 import type { Item } from '../../../lists/items/service.ts'
 import {
+  type AmountWithNote,
   formatAmounts,
   listAmounts,
-  listIncreases,
-  type RowAmounts,
-  removeFurtherAmounts
+  listIncreases
 } from '../../../model/amounts/further-amounts.ts'
+import { removeAmountLines } from '../../../model/amounts/row-amounts.ts'
 import { MAX_NOTE_LENGTH } from '../../../model/limits.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
 import { buildAddItemsButton } from './follow-up-actions.ts'
@@ -35,7 +35,7 @@ async function findSeenAmounts(
   historyService: HistoryService,
   request: FastifyRequest,
   { listId, ticked }: TickedItems
-): Promise<ReadonlyMap<number, RowAmounts>> {
+): Promise<ReadonlyMap<number, AmountWithNote>> {
   const fields = getFormBody(request)
   const [, thousandths, unit = ''] = /^(\d{1,8}) (.{0,40})$/.exec(rawValue(fields, 'saw')) ?? []
   if (thousandths) {
@@ -65,7 +65,7 @@ export async function buildKeepRestOffer(
   const [only, second] = raised
   if (!only) return undefined
   const language = getRequestLanguage(request)
-  const format = (row: RowAmounts) => formatAmounts(listAmounts(row), language)
+  const format = (row: AmountWithNote) => formatAmounts(listAmounts(row), language)
   const { item, seen, rest } = only
   const [message, label]: [MessageDescriptor, FlashButtonLabel] = second
     ? [{ key: 'flash.raisedMany', params: { count: raised.length } }, { key: 'offer.keepRests' }]
@@ -74,7 +74,7 @@ export async function buildKeepRestOffer(
         { key: 'offer.keepRest', params: { amount: formatAmounts(rest, language) } }
       ]
   const rests = raised.flatMap(({ item, rest }) =>
-    rest.map(amount => ({ ...item, ...amount, note: removeFurtherAmounts(item.note) }))
+    rest.map(amount => ({ ...item, ...amount, note: removeAmountLines(item.note) }))
   )
   return { message, action: buildAddItemsButton({ base: request.list.base, language }, label, rests) }
 }

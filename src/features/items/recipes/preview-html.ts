@@ -8,7 +8,9 @@ import { hasRole } from '../../../lists/access.ts'
 import { toContent } from '../../../lists/items/add/complete.ts'
 import { type ItemTarget, mergeAdditions } from '../../../lists/items/merge.ts'
 import { type ItemService, type NewItem, toNewItem } from '../../../lists/items/service.ts'
+import { findListedRecipeIds } from '../../../lists/recipes/keeping.ts'
 import { recipeForm } from '../../../lists/recipes/schema.ts'
+import type { KeptRecipeService } from '../../../lists/recipes/service.ts'
 import { formatItemQuantityLabel } from '../../../model/amounts/quantity.ts'
 import { quickEntryForm } from '../../../model/items/schema.ts'
 import { MAX_SERVINGS } from '../../../model/limits.ts'
@@ -63,7 +65,7 @@ export function listIngredients(state: RecipePreviewState, language: Language): 
 }
 
 export async function renderRecipePreview(
-  itemService: ItemService,
+  { itemService, keptRecipeService }: { itemService: ItemService; keptRecipeService: KeptRecipeService },
   reply: FastifyReply,
   state: RecipePreviewState,
   formErrors: FormErrors
@@ -90,7 +92,10 @@ export async function renderRecipePreview(
   )
 
   const { id, title, url, servings, ingredients: lines } = state.recipe
+  const listedIds = id ? findListedRecipeIds(await keptRecipeService.findSummaries(db, list), view.items) : []
   return reply.page('recipes/preview', {
+    isOnList: id !== undefined && listedIds.includes(id),
+    version: view.list.version,
     ...state,
     ...formErrors,
     base: list.base,

@@ -88,7 +88,7 @@ export function registerRecipePreviewRoutes(scope: FastifyInstance, deps: Recipe
   const withForm = (form: AnyFormDefinition) =>
     ({ compress: false, config: { form, page: `${scope.prefix}/` } }) as const
   const render = (reply: FastifyReply, state: RecipePreviewState, errors: FormErrors = NO_ERRORS) =>
-    renderRecipePreview(itemService, reply, state, errors)
+    renderRecipePreview(deps, reply, state, errors)
 
   scope.get<{ Params: { recipe: string } }>('/receitas/:recipe', async (request, reply) => {
     const recipe = await keptRecipeService.find(request.db, request.list, request.params.recipe)
@@ -130,7 +130,8 @@ export function registerRecipePreviewRoutes(scope: FastifyInstance, deps: Recipe
       unchecked: recipe.ingredients.filter((_, index) => unchecked.has(index))
     }
     const items = [...(other?.ok ? other.items : []), ...picked.map(({ item }) => item)]
-    const addition = { items, ifListed: 'report', viewedShop, recipes: recipe.id || keeps ? [use] : [] } as const
+    const recipes = recipe.id || keeps ? [{ ...use, items: [...items.keys()].slice(-picked.length) }] : []
+    const addition = { items, ifListed: 'report', viewedShop, recipes } as const
     // The user may go back to the page, and add it with other choices.
     const key = formIdempotencyKey(fields, 'add recipe', JSON.stringify([use, keeps, entry]))
     const result = await itemService.add(db, list, addition, { key })

@@ -233,7 +233,10 @@ const V1_DEFAULTS = Object.fromEntries(V1_ITEM_FIELD_KEYS.map(key => [key, ITEM_
 export const parseNewItemBody = ({ id, aisleId, ...body }: NewItemBody, pointer?: string): NewItem => ({
   ...({ ...V1_DEFAULTS, ...parseApiItemFields(body, pointer) } as SubmittedItemFields),
   ...(aisleId !== undefined && { aisle: withAisleId(body.aisle ?? '', aisleId) }),
-  ...(id !== undefined && { uid: id })
+  ...(id !== undefined && { uid: id }),
+  // With a shelf price, the item waits for its weight.
+  isCounted: body.quantity !== undefined && !body.shelfPrice,
+  isBasisOmitted: body.pricePer === undefined
 })
 
 export const toListIdAndVersionJson = ({ listId, version }: Pick<ChangeApplied, 'listId' | 'version'>) => ({

@@ -2,6 +2,7 @@
 
 import { toProductKey } from '../../../model/aisles/product-key.ts'
 import { withItemFieldDefaults } from '../../../model/items/fields.ts'
+import { withLineFacts } from '../../../model/items/line-facts.ts'
 import { normalizePrice } from '../../../model/prices/conversion.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
@@ -14,13 +15,16 @@ type KnownItems = Pick<ListState, 'listed' | 'replaced'>
 
 /** Completes an item with the defaults. `at` is the time of the tick, if the item is ticked. */
 export const toContent = (item: NewItem, at = 0): ItemContent =>
-  normalizePrice({
-    uid: item.uid ?? null,
-    ...withItemFieldDefaults(item),
-    doneAt: item.done ? at : null,
-    pictures: item.pictures ?? null,
-    recipes: item.recipes ?? ''
-  })
+  withLineFacts(
+    normalizePrice({
+      uid: item.uid ?? null,
+      ...withItemFieldDefaults(item),
+      doneAt: item.done ? at : null,
+      pictures: item.pictures ?? null,
+      recipes: item.recipes ?? ''
+    }),
+    item
+  )
 
 /** Returns the names that an item has if a number belongs to the name: `19 Crimes` is a wine, not 19 of something. */
 export const listNumberedNames = ({ written }: NewItem): string[] =>

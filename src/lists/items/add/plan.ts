@@ -4,6 +4,7 @@ import { toExistingAisle, withAisleId } from '../../../model/aisles/item-aisle.t
 import { isValidQuantity } from '../../../model/amounts/quantity.ts'
 import { type PriceBasis, toPricePer } from '../../../model/prices/basis.ts'
 import type { PriceBasisFinder } from '../../../model/prices/pack-price.ts'
+import { PRICE_FOR_EACH } from '../../../model/prices/row-price.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { Rollback } from '../../../store/errors.ts'
 import { isPriceForEachDoubtful } from '../../../text/prices/doubts.ts'
@@ -18,7 +19,14 @@ import { assertCapacity } from '../capacity.ts'
 import { type ItemTarget, type MergedRow, mergeAdditions } from '../merge.ts'
 import { completeItems, toContent } from './complete.ts'
 import { createRowPricer } from './row-prices.ts'
-import { type Addition, type AdditionContext, keepsOneRow, type ListState, type NewItem } from './types.ts'
+import {
+  type Addition,
+  type AdditionContext,
+  isFromApiFields,
+  keepsOneRow,
+  type ListState,
+  type NewItem
+} from './types.ts'
 
 export interface AdditionPlan {
   /** Each requested item as it was completed, with its row. */
@@ -55,7 +63,9 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   const currency = chooseListCurrency(state.currency, addition.items, context.assumedCurrency)
   const items = completeItems(addition, state).map(item => applyChoices(item, addition, state))
   const lines = items.map(item => ({ ...item, content: toContent(item, context.at) }))
-  const findPriceBasis: PriceBasisFinder = item => state.priceBases.get(toPriceBasisKey(item)) ?? guessPriceBasis(item)
+  const findPriceBasis: PriceBasisFinder = isFromApiFields(addition)
+    ? PRICE_FOR_EACH
+    : item => state.priceBases.get(toPriceBasisKey(item)) ?? guessPriceBasis(item)
   const oneRow = { language: context.language ?? 'en', addsUp: ifListed === 'addUp', findPriceBasis }
   const targets: ItemTarget[] =
     ifListed === 'separate'

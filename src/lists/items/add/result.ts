@@ -1,6 +1,6 @@
 // Builds the result of an addition from its change, for the first request and its retries alike.
 
-import type { AlreadyListedItem, ChangeDetail, ItemChange, ItemContent } from '../../changes/diff.ts'
+import type { AlreadyListedItem, ChangeDetail, ItemChange, ItemContent, RecipeTwin } from '../../changes/diff.ts'
 import { applyKnownNames, toContent } from './complete.ts'
 import type { AdditionReport, NewItem } from './types.ts'
 
@@ -43,6 +43,7 @@ export interface AddItemsResult extends Pick<AdditionReport, 'isShopCleared'> {
   hasChanges: boolean
   /** The titles of the recipes that the list had no room for. */
   unkept?: string[]
+  twin?: RecipeTwin
   /** The list's currency afterwards. It is empty for a retry. */
   currency: string
 }
@@ -99,6 +100,7 @@ export function toAddItemsResult(
     hasChanges: detail.items.length > 0,
     currency: report?.currency ?? '',
     ...(detail.unkept && { unkept: detail.unkept }),
+    ...(detail.twin && { twin: detail.twin }),
     ...(report?.isShopCleared && { isShopCleared: true })
   }
 }

@@ -1,5 +1,7 @@
 import { isValidQuantity } from '../../../model/amounts/quantity.ts'
-import { hasStatedAmount } from '../../../model/amounts/units.ts'
+import { isOnePiece } from '../../../model/amounts/units.ts'
+import { withRecipeTitles } from '../../../model/recipes/marks.ts'
+import type { Dish } from '../../../model/recipes/shares.ts'
 import { computeSha256Digest } from '../../../shared/crypto.ts'
 import type { Db, DbSession } from '../../../store/db-session.ts'
 import { Rollback } from '../../../store/errors.ts'
@@ -21,7 +23,7 @@ import { writeAddition } from './write.ts'
 
 /** Converts a parsed quick-entry line into an item to add. */
 export const toNewItem = ({ explicit, line: _line, label: _label, ...item }: TextEntry): NewItem =>
-  explicit.quantity && !hasStatedAmount(item) ? { ...item, isCounted: true } : item
+  explicit.quantity && isOnePiece(item) ? { ...item, isCounted: true } : item
 
 interface EnteredRequest extends AdditionRequest {
   /**
@@ -34,13 +36,17 @@ interface EnteredRequest extends AdditionRequest {
 export type AddRejection = { status: 'full' | 'uidTaken' | 'duplicateUid' | 'outOfBounds' } | OtherCurrencyRejection
 type AddOutcome = ChangeApplied<AddItemsResult> | ChangeRejected | AddRejection
 /** Every requested item is already on the list and unticked. `emptyChange` is what `recordsEmptyChange` recorded. */
-type AllDuplicates = AddItemsResult & { status: 'allDuplicates'; emptyChange?: ChangeApplied<AddItemsResult> }
+type AllDuplicates = AddItemsResult & {
+  status: 'allDuplicates'
+  listVersion: number
+  emptyChange?: ChangeApplied<AddItemsResult>
+}
 /** The result of an addition whose items are all on the list afterwards. */
 export type AcceptedAddition = ChangeApplied<AddItemsResult> | AllDuplicates
 
 const reportAllDuplicates = (result: ChangeApplied<AddItemsResult>): AcceptedAddition =>
   !result.hasChanges && result.items.some(({ status }) => status === 'duplicate')
-    ? { ...result, status: 'allDuplicates', emptyChange: result }
+    ? { ...result, status: 'allDuplicates', listVersion: result.version, emptyChange: result }
     : result
 
 /** Marks an API client's addition of items, which would otherwise look like an import that release 1.1 stored. */
@@ -59,6 +65,10 @@ export async function addToLockedList(
   const plan = planAddition(addition, state, context)
   return writeAddition(tx, list, plan)
 }
+
+/** An ingredient gets the id of its kept recipe, and the title that this has by now. */
+const withDish = (item: NewItem, dish: Dish | undefined): NewItem =>
+  dish ? { ...item, recipeId: dish.id, recipes: withRecipeTitles(item.recipes ?? '', [dish.title]) } : item
 
 async function assertUidsAreFree(tx: Db, list: LockedList, items: readonly NewItem[]): Promise<void> {
   const uids = items.flatMap(({ uid }) => uid ?? [])
@@ -80,12 +90,15 @@ export function createAddItemOperations(store: ListStore) {
     const { actorId, language, localeCurrency: assumedCurrency } = list
     const result = await addOnce<AddRejection | AllDuplicates>(db, list, addition, request, async (tx, locked, at) => {
       await assertUidsAreFree(tx, locked, addition.items)
-      const change = await addToLockedList(store, tx, locked, addition, { actorId, at, language, assumedCurrency })
       const { recipes = [] } = addition
-      if (recipes.length > 0) Object.assign(change.detail, await storeRecipeUses(tx, locked, recipes))
-      else if (change.detail.items.length === 0 && !request.recordsEmptyChange)
-        throw new Rollback<AllDuplicates>({ status: 'allDuplicates', ...toAddItemsResult(change, addition.items) })
-      return change
+      const { dishes, detail } = await storeRecipeUses(tx, locked, recipes)
+      const items = addition.items.map((item, index) => withDish(item, dishes.get(index)))
+      const context = { actorId, at, language, assumedCurrency }
+      const change = await addToLockedList(store, tx, locked, { ...addition, items }, context)
+      if (change.detail.items.length > 0 || recipes.length > 0 || request.recordsEmptyChange)
+        return { ...change, detail: { ...change.detail, ...detail } }
+      const result = toAddItemsResult(change, addition.items)
+      throw new Rollback<AllDuplicates>({ status: 'allDuplicates', listVersion: locked.version - 1, ...result })
     })
     return isSuccess(result) ? reportAllDuplicates(result) : result
   }

@@ -1,6 +1,7 @@
 import type { Language } from '../../../i18n/index.ts'
 import type { AisleNames } from '../../../model/aisles/item-aisle.ts'
 import type { SubmittedItemFields } from '../../../model/items/fields.ts'
+import type { LineDetails } from '../../../model/items/line-facts.ts'
 import type { IncomingItem } from '../../../model/merging/targets.ts'
 import type { PriceBasis } from '../../../model/prices/basis.ts'
 import type { LastPrice } from '../../../model/prices/last-prices.ts'
@@ -13,17 +14,14 @@ import type { RememberedName } from '../../suggestions/remembered-names.ts'
 /** An item to add, as the client sent it. With a `price` of null, it does not get its last price. */
 export type NewItem = SubmittedItemFields &
   Partial<Pick<ItemContent, 'uid' | 'pictures' | 'recipes'>> &
-  Pick<IncomingItem, 'isIngredient' | 'addsUp'> & {
+  LineDetails &
+  Pick<IncomingItem, 'addsUp'> & {
     /** Adds the item already ticked. */
     done?: boolean
     /** The sign or ISO 4217 code that the price came with. Without it, the price is in the list's currency. */
     currency?: string | undefined
-    /** Set if the user did not say what the price buys. */
-    isBasisAssumed?: boolean
     /** What the user chose in the preview that the price buys. The list remembers it. */
     chosenBasis?: PriceBasis
-    /** Set if the user wrote the quantity 1, which otherwise stands for no amount. */
-    isCounted?: boolean
     /** Set for an item of a text: its line, which as a whole may be a known name, or nothing if the name is settled. */
     written?: string
     /** That of its addition, if the item names no shop. The server sets it. */
@@ -51,6 +49,10 @@ export interface Addition {
 }
 
 export const keepsOneRow = ({ ifListed }: Addition): boolean => ifListed === 'report' || ifListed === 'addUp'
+
+/** Whether a program has sent the items as fields. Its quantity of 1 is then a count like any other. */
+export const isFromApiFields = (addition: Addition): boolean =>
+  !keepsOneRow(addition) && !addition.source && addition.items.every(({ written }) => written === undefined)
 
 /** Who makes an addition, and when. */
 export interface AdditionContext {

@@ -1,6 +1,8 @@
 // The last step of an addition: writes its plan to the locked list.
 
+import { findPart } from '../../../model/amounts/row-amounts.ts'
 import { areUnitsRelated } from '../../../model/amounts/units.ts'
+import { getHouseholdAmounts, readNeeds, sumDishAmounts } from '../../../model/merging/needs.ts'
 import type { Db } from '../../../store/db.ts'
 import type { ChangeDraft } from '../../changes/change-log.ts'
 import { type AlreadyListedItem, diffItemContent, type ItemChange } from '../../changes/diff.ts'
@@ -37,7 +39,9 @@ const listDuplicates = ({ lines }: AdditionPlan, changes: Map<MergedRow, ItemCha
     const { id } = row.item ?? (changes.get(row) as ItemChange)
     // The buttons that add up repeat this shop, and must not bring back one that the row has lost.
     const shop = row.content.shop && (row.item ?? row.content).shop
-    return { index, item: { id, name, thousandths, unit, shop } }
+    const needs = readNeeds(row.content)
+    const own = findPart(sumDishAmounts(needs.shares), unit) && findPart(getHouseholdAmounts(needs), unit)
+    return { index, item: { id, name, thousandths, unit, shop, ...(own && { own }) } }
   })
 
 async function writeSideEffects(tx: Db, list: LockedList, plan: AdditionPlan): Promise<SideEffects> {

@@ -10,15 +10,9 @@ import type { ListStore } from '../../store.ts'
 import { createRetryRecognizer, type TypedRequest } from '../add/retries.ts'
 import { type AddRejection, addToLockedList } from '../add/service.ts'
 import type { Addition, AdditionContext, AdditionReport, NewItem } from '../add/types.ts'
+import { type ButtonConflict, type ButtonPress, guardButton, outdatedError } from './guard.ts'
 import { followListedItems } from './increments.ts'
-import {
-  type ButtonConflict,
-  type ButtonPress,
-  isCreation,
-  outdatedError,
-  readChangesSince,
-  toOfferedItem
-} from './offer.ts'
+import { inferReplacementOffer } from './unversioned.ts'
 
 type ButtonAddition = Addition & Required<Pick<Addition, 'insteadOf'>>
 
@@ -48,15 +42,18 @@ export function createAdditionButtonOperations(store: ListStore) {
   const { addOnce } = createRetryRecognizer(store)
 
   /** @throws `Rollback` if a replaced item has changed since it was added */
-  async function replace(tx: Db, list: LockedList, addition: ButtonAddition, context: AdditionContext) {
+  async function replace(
+    tx: Db,
+    list: LockedList,
+    addition: ButtonAddition,
+    press: ButtonPress,
+    context: AdditionContext
+  ) {
     const replaced = await listWriter.findByIds(tx, list, addition.insteadOf)
     if (!addition.insteadOf.every(id => replaced.has(id))) throw outdatedError('removed')
-    const { earlier, isFound } = await readChangesSince(tx, list, change =>
-      change.detail.items.some(entry => replaced.has(entry.id) && isCreation(change, entry))
-    )
-    if (!isFound) throw outdatedError('tooOld')
+    const guard = await guardButton(tx, list, press, { infer: inferReplacementOffer(replaced), needsOffer: true })
     for (const item of replaced.values()) {
-      const offered = toOfferedItem(item, earlier)
+      const offered = guard.toOffered(item)
       if (replaced.size === 1 && isWithoutShop(addition.items, offered)) return clearShop(tx, list, item, offered)
       if (!isUnchangedSince(item, offered)) throw outdatedError('item', item.name)
     }
@@ -76,7 +73,7 @@ export function createAdditionButtonOperations(store: ListStore) {
       const addition: ButtonAddition = { items, insteadOf, ifListed: insteadOf.length > 0 ? 'report' : adding }
       return addOnce<AddRejection | ButtonConflict>(db, access, addition, press, async (tx, list, at) => {
         const context = { actorId, at, language, assumedCurrency }
-        if (insteadOf.length > 0) return replace(tx, list, { ...addition, viewedShop }, context)
+        if (insteadOf.length > 0) return replace(tx, list, { ...addition, viewedShop }, press, context)
         const followed = await followListedItems(tx, list, items, { ...press, actorId })
         return addToLockedList(store, tx, list, { ...addition, items: followed }, context)
       })

@@ -2,24 +2,16 @@
 // by the name and shop that it had when they were offered.
 
 import { areUnitsRelated } from '../../../model/amounts/units.ts'
+import { toIngredientFields } from '../../../model/recipes/adding.ts'
 import { createRestMark } from '../../../model/recipes/marks.ts'
+import { readShares } from '../../../model/recipes/shares.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import type { Db } from '../../../store/db.ts'
 import { type Item, type LockedList, listWriter } from '../../changes/list-writer.ts'
-import type { HistoryChange } from '../../history/queries.ts'
 import type { NewItem } from '../add/types.ts'
 import { readNamesakes } from '../namesakes.ts'
-import {
-  type ButtonPress,
-  differsIn,
-  type FieldsAtOffer,
-  isCreation,
-  outdatedError,
-  readChangesSince,
-  toOfferedItem
-} from './offer.ts'
-
-type Press = ButtonPress & { actorId: number }
+import { type ButtonGuard, guardButton, outdatedError } from './guard.ts'
+import { type ActorPress, inferIncrementOffer } from './unversioned.ts'
 
 /** An item as it is, and as it was when the button was shown. */
 type ItemStates = Record<'current' | 'offered', Item>
@@ -29,25 +21,28 @@ async function readNamedItems(
   tx: Db,
   list: LockedList,
   names: ReadonlySet<string>,
-  press: Press
-): Promise<ItemStates[]> {
+  press: ActorPress
+): Promise<{ named: ItemStates[]; guard: ButtonGuard }> {
   const namesakes = new Map((await readNamesakes(tx, list, [...names])).items.map(item => [item.id, item]))
+  const infer = inferIncrementOffer(press, names, namesakes)
+  const guard = await guardButton(tx, list, press, { infer, needsOffer: false })
+  if (!guard.isFound) return { named: [], guard }
 
-  const isOffer = (change: HistoryChange, earlier: FieldsAtOffer): boolean => {
-    const { items, present = [] } = change.detail
-    const entries = items.filter(({ id }) => names.has(earlier.get(id)?.name ?? namesakes.get(id)?.name ?? ''))
-    // Only an outbox's duplicates are always recorded.
-    if (!press.isFromPage && entries.some(entry => isCreation(change, entry))) return true
-    const hasTicked = change.kind === 'tick' && entries.some(({ after }) => after?.doneAt)
-    return change.accountId === press.actorId && (hasTicked || present.some(({ item }) => names.has(item.name)))
-  }
-  const { earlier, isFound } = await readChangesSince(tx, list, press.shownVersion ?? isOffer)
-  if (!isFound) return []
-
-  const renamedIds = [...earlier].flatMap(([id, { name = '' }]) => (names.has(name) && !namesakes.has(id) ? id : []))
-  return [...namesakes.values(), ...(await listWriter.findByIds(tx, list, renamedIds)).values()]
-    .map(current => ({ current, offered: toOfferedItem(current, earlier) }))
+  const renamedIds = [...guard.earlier].flatMap(([id, { name = '' }]) =>
+    names.has(name) && !namesakes.has(id) ? id : []
+  )
+  const named = [...namesakes.values(), ...(await listWriter.findByIds(tx, list, renamedIds)).values()]
+    .map(current => ({ current, offered: guard.toOffered(current) }))
     .sort((a, b) => Number(a.offered.doneAt !== null) - Number(b.offered.doneAt !== null))
+  return { named, guard }
+}
+
+/** Returns what makes a line an ingredient again, if it is the amount that a recipe's line has left out. */
+function findOfferedDish(item: Item, line: NewItem): Partial<NewItem> | undefined {
+  const share = readShares(item).find(
+    ({ offered }) => offered?.thousandths === line.thousandths && areUnitsRelated(offered.unit, line.unit)
+  )
+  return share && { ...toIngredientFields(share.title, true, false), recipeId: share.id }
 }
 
 /**
@@ -58,10 +53,10 @@ export async function followListedItems(
   tx: Db,
   list: LockedList,
   lines: readonly NewItem[],
-  press: Press
+  press: ActorPress
 ): Promise<NewItem[]> {
   const toKey = ({ name, shop }: Pick<Item, 'name' | 'shop'>) => `${name}\n${shop}`
-  const named = await readNamedItems(tx, list, new Set(lines.map(({ name }) => name)), press)
+  const { named, guard } = await readNamedItems(tx, list, new Set(lines.map(({ name }) => name)), press)
   const itemsByKey = groupBy(named, ({ offered }) => toKey(offered))
   return lines.map(line => {
     const items = itemsByKey.get(toKey(line)) ?? []
@@ -71,7 +66,7 @@ export async function followListedItems(
     const { current, offered } = item
     // The rest replaces a ticked item's amount. Once the item is unticked, only a page's request is known to be a rest.
     const isRest = offered.doneAt !== null && (current.doneAt !== null || press.isFromPage)
-    if (isRest && differsIn(['thousandths', 'unit'], current, offered)) throw outdatedError('amount', current.name)
+    if (isRest) guard.assertUnchanged(current, ['thousandths', 'unit'], 'amount')
     if (isRest && current.doneAt === null) throw outdatedError('item', current.name)
     // A rest repeats its item's note, which must not come back if it was edited.
     const note = current.note === offered.note ? line.note : ''
@@ -80,7 +75,7 @@ export async function followListedItems(
       name: current.name,
       shop: current.shop,
       note,
-      ...(isRest && { recipes: createRestMark(current) })
+      ...(isRest ? { recipes: createRestMark(current) } : findOfferedDish(current, line))
     }
   })
 }

@@ -15,7 +15,8 @@ import {
   toChangeResult
 } from '../../changes/results.ts'
 import type { ListStore } from '../../store.ts'
-import { type ButtonConflict, type ButtonPress, outdatedError, readFieldsAtOffer, toOfferedItem } from './offer.ts'
+import { type ButtonConflict, type ButtonPress, guardButton } from './guard.ts'
+import { inferLabelOffer } from './unversioned.ts'
 
 export interface LabelledItems {
   label: string
@@ -29,12 +30,6 @@ function moveLabelsToShop(content: ItemContent, labels: readonly string[]): Item
   if (shop === '' || hasMoreCodePointsThan(shop, MAX_TEXT_FIELD_LENGTH)) return content
   const note = lines.filter(line => !labels.includes(line)).join('\n')
   return { ...content, shop, note: note.trim() }
-}
-
-/** Whether an addition wrote a label into an item's note, or took the item out of the basket, where it may have kept one. */
-function mayHaveLabelled({ before, after }: ItemChange, groups: readonly LabelledItems[]): boolean {
-  const [oldLines, newLines] = [before, after].map(content => new Set(content?.note?.split('\n')))
-  return after?.doneAt === null || groups.some(({ label }) => newLines?.has(label) && !oldLines?.has(label))
 }
 
 export function createLabelOperations({ changes }: ListStore) {
@@ -58,12 +53,9 @@ export function createLabelOperations({ changes }: ListStore) {
         async (tx, list) => {
           const ids = [...new Set(groups.flatMap(group => group.ids))]
           const found = await listWriter.findByIds(tx, list, ids)
-          const earlier = await readFieldsAtOffer(tx, list, {
-            ...press,
-            actorId: changeRequest.actorId,
-            ids,
-            isOffer: ({ kind }, entries) => kind === 'add' && entries.some(entry => mayHaveLabelled(entry, groups))
-          })
+          const allLabels = groups.map(({ label }) => label)
+          const infer = inferLabelOffer({ ...press, actorId: changeRequest.actorId }, ids, allLabels)
+          const guard = await guardButton(tx, list, press, { infer })
           const items: ItemChange[] = []
           for (const item of found.values()) {
             const labels = groups.filter(group => group.ids.includes(item.id)).map(({ label }) => label)
@@ -71,8 +63,7 @@ export function createLabelOperations({ changes }: ListStore) {
             const after = moveLabelsToShop(before, labels)
             const diff = diffItemContent(before, after)
             if (!diff) continue
-            if (item.shop !== after.shop && item.shop !== toOfferedItem(item, earlier).shop)
-              throw outdatedError('shop', item.name)
+            if (item.shop !== after.shop) guard.assertUnchanged(item, ['shop'], 'shop')
             await listWriter.update(tx, list, item.id, after)
             items.push({ id: item.id, ...diff })
           }

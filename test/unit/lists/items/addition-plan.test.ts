@@ -6,7 +6,7 @@ import { planAddition } from '../../../../src/lists/items/add/plan.ts'
 import type { Addition, NewItem } from '../../../../src/lists/items/add/types.ts'
 import { mergeRows } from '../../../../src/lists/items/merge.ts'
 import { toNewItem } from '../../../../src/lists/items/service.ts'
-import { type Amount, addAmounts, convertQuantity, hasStatedAmount } from '../../../../src/model/amounts/units.ts'
+import { type Amount, addAmounts, convertQuantity, isOnePiece } from '../../../../src/model/amounts/units.ts'
 import { updatePriceAfterEdit } from '../../../../src/model/prices/conversion.ts'
 import { computeRowTotal } from '../../../../src/model/prices/price.ts'
 import { parseQuickEntryText } from '../../../../src/text/entries.ts'
@@ -115,7 +115,7 @@ describe('the plan of an addition', () => {
 
   test('leaves the amount and total of a reported duplicate alone', () => {
     const property = fc.property(anyRelatedAmounts, anyPrice, ([a, b], price) => {
-      const listed = buildItem({ ...a, ...price, aisle: 'pantry' })
+      const listed = buildItem({ ...a, ...price, aisle: 'pantry', isCounted: true })
       const [line] = plan([listed], { items: [buildItem(b)], ifListed: 'report' }).lines
       assert.deepEqual([line?.isDuplicate, line?.row.content], [true, toContent(listed)])
     })
@@ -190,7 +190,7 @@ describe('typed additions', () => {
         thousandths: Math.round(Number(number) * 1000),
         unit
       }))
-      for (const amount of [item, ...further].filter(hasStatedAmount)) {
+      for (const amount of [item, ...further].filter(amount => !isOnePiece(amount))) {
         const key = `${toProduct(item.name)} ${DIMENSIONS.findIndex(sizes => amount.unit in sizes)}`
         sums[key] = (sums[key] ?? 0) + getSize(amount)
       }
@@ -219,7 +219,7 @@ describe('typed additions', () => {
       const [stored, entered] = [sumAmounts(rows), sumAmounts(accepted)]
       for (const key of Object.keys({ ...stored, ...entered })) {
         // Beside other pieces in one text, a line without an amount is one piece.
-        const unstated = accepted.filter(item => !hasStatedAmount(item) && key === `${toProduct(item.name)} 3`)
+        const unstated = accepted.filter(item => isOnePiece(item) && key === `${toProduct(item.name)} 3`)
         const excess = (stored[key] ?? 0) - (entered[key] ?? 0)
         assert.ok(excess >= 0 && excess <= 1000 * unstated.length, key)
       }

@@ -3,6 +3,7 @@ import { describe, test } from 'node:test'
 import type { ItemContent } from '../../../../src/lists/changes/diff.ts'
 import { mergeAdditions } from '../../../../src/lists/items/merge.ts'
 import { formatQuantityWithUnit, inflectUnit, toUnitComparisonKey } from '../../../../src/model/amounts/quantity.ts'
+import { NO_FACTS } from '../../../../src/model/items/facts.ts'
 import { withItemFieldDefaults } from '../../../../src/model/items/fields.ts'
 import { parseQuickEntryText } from '../../../../src/text/entries.ts'
 import { guessPriceBasis } from '../../../../src/text/prices/packs.ts'
@@ -13,6 +14,7 @@ const item = (name: string, overrides: Partial<ItemContent> = {}): ItemContent =
   doneAt: null,
   pictures: null,
   recipes: '',
+  ...NO_FACTS,
   ...overrides
 })
 /** Formats an item as `2 Leite @Lidl`, with `x` before a ticked one. */

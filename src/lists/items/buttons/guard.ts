@@ -1,0 +1,103 @@
+// A button may be pressed long after it was offered. It carries the list's version at that time, and is refused if
+// something that it depends on has changed since.
+
+import type { Db } from '../../../store/db.ts'
+import { Rollback } from '../../../store/errors.ts'
+import { type ItemContent, isUnchangedSince } from '../../changes/diff.ts'
+import type { Item, LockedList } from '../../changes/list-writer.ts'
+import { type HistoryChange, historyQueries } from '../../history/queries.ts'
+
+const SEARCH_LIMITS = { maxRows: 5000, maxSize: 8 * 1024 * 1024 }
+
+export interface ButtonPress {
+  key?: string | undefined
+  /** The list's version when the button was offered. Programs and the pages of earlier releases may not send it. */
+  shownVersion?: number | undefined
+  /** Set for our own pages and outboxes. Any other client may send a button's request without an offer. */
+  isFromPage?: boolean
+}
+
+type OutdatedReason = 'item' | 'amount' | 'shop' | 'price' | 'removed' | 'recipe' | 'tooOld'
+/** The rejection of a button that would overwrite a later change. `name` is that of the item. */
+export type ButtonConflict = { status: 'outdated'; reason: OutdatedReason; name: string }
+
+export const outdatedError = (reason: OutdatedReason, name = ''): Rollback<ButtonConflict> =>
+  new Rollback<ButtonConflict>({ status: 'outdated', reason, name })
+
+/** For each item that has changed since an offer, the values that its changed fields had then. */
+export type FieldsAtOffer = ReadonlyMap<number, Partial<ItemContent>>
+
+/** Recognises the change that offered a button without a version. See unversioned.ts. */
+export type OfferTest = (change: HistoryChange, earlier: FieldsAtOffer) => boolean
+
+interface GuardOptions {
+  /** Used only if the press has no version. */
+  infer?: OfferTest
+  /** Changes that do not outdate the button. */
+  isIgnored?(change: HistoryChange): boolean
+  /** Whether the button is refused if its offer is too far back to tell. By default, that of a page is. */
+  needsOffer?: boolean
+}
+
+export interface ButtonGuard {
+  /** If false, `earlier` covers only the changes that could be read. */
+  isFound: boolean
+  earlier: FieldsAtOffer
+  /** The items that were added since. */
+  addedIds: ReadonlySet<number>
+  /** Returns an item as it was when the button was offered. */
+  toOffered(item: Item): Item
+  /** @throws `Rollback` if one of these fields has changed since the offer */
+  assertUnchanged(item: Item, fields: readonly (keyof ItemContent)[], reason: OutdatedReason): void
+}
+
+async function readChangesSince(
+  tx: Db,
+  list: LockedList,
+  offer: number | OfferTest,
+  isIgnored: GuardOptions['isIgnored']
+): Promise<Pick<ButtonGuard, 'earlier' | 'addedIds' | 'isFound'>> {
+  const earlier = new Map<number, Partial<ItemContent>>()
+  const addedIds = new Set<number>()
+  const range = { after: typeof offer === 'number' ? offer : 0, before: list.version, ...SEARCH_LIMITS }
+  let reached = list.version - 1
+  let size = 0
+  for await (const change of historyQueries.iterateBackwards(tx, list.id, range)) {
+    if (typeof offer !== 'number' && offer(change, earlier)) return { earlier, addedIds, isFound: true }
+    reached = change.version - 1
+    size += change.size
+    if (isIgnored?.(change)) continue
+    await tx.expectRows(change.detail.items.length)
+    for (const { id, before } of change.detail.items) {
+      if (before) earlier.set(id, { ...earlier.get(id), ...before })
+      else if (change.kind === 'add') addedIds.add(id)
+    }
+  }
+  // An adopted list has version 0 until its first change, which skips one version for each of its items.
+  const hasReadAll = list.version - reached <= SEARCH_LIMITS.maxRows && size < SEARCH_LIMITS.maxSize
+  return { earlier, addedIds, isFound: reached === offer || (offer === 0 && hasReadAll) }
+}
+
+/**
+ * Reads what has changed since a button was offered.
+ * @throws `Rollback` if the offer is needed, and too far back
+ */
+export async function guardButton(
+  tx: Db,
+  list: LockedList,
+  { shownVersion, isFromPage }: ButtonPress,
+  { infer, isIgnored, needsOffer = isFromPage }: GuardOptions
+): Promise<ButtonGuard> {
+  const changes = await readChangesSince(tx, list, shownVersion ?? infer ?? list.version - 1, isIgnored)
+  if (!changes.isFound && needsOffer) throw outdatedError('tooOld')
+  const toOffered = (item: Item): Item => ({ ...item, ...changes.earlier.get(item.id) })
+  return {
+    ...changes,
+    toOffered,
+    assertUnchanged(item, fields, reason) {
+      const offered = toOffered(item)
+      const seen = Object.fromEntries(fields.map(field => [field, offered[field]]))
+      if (!isUnchangedSince(item, seen)) throw outdatedError(reason, item.name)
+    }
+  }
+}
