@@ -1,0 +1,177 @@
+import assert from 'node:assert/strict'
+import { describe, type TestContext, test } from 'node:test'
+import type { Page } from 'playwright-core'
+import { cookNew, describeRows, keepRecipe } from '../helper/recipes.ts'
+import { createSharedTestList, eventually, setUpSuiteSite, type TestList } from '../helper.ts'
+import { findAxeViolations, findOverflowingElements, findSmallTapTargets } from './accessibility.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, openListAndAwaitEventStream } from './browser.ts'
+import { goOffline, locateRow } from './family.ts'
+import { clickButton, expectOutboxDrained, locateNoticeByText, waitUntilTappable } from './outbox.ts'
+
+const readRows = (page: Page) =>
+  page.locator('#list li:not(.going)').evaluateAll(rows =>
+    rows
+      .map(row => ['.i', ':scope > .n', '.m', '.for', '.price'].map(part => row.querySelector(part)?.textContent))
+      .map(parts => parts.filter(Boolean).join(' ').replace(/\s+/g, ' '))
+      .sort()
+  )
+const expectShown = (page: Page, rows: string[]) => eventually(async () => assert.deepEqual(await readRows(page), rows))
+const expectStored = (list: TestList, rows: string[]) =>
+  eventually(async () => assert.deepEqual(await describeRows(list), rows))
+
+const locatePreview = (page: Page) => page.locator('entry-preview')
+
+async function submitQuickEntry(page: Page, text: string): Promise<void> {
+  await page.locator('#quick textarea').fill(text)
+  await page.locator('quick-hints:defined').waitFor({ state: 'attached' })
+  await page.keyboard.press('Enter')
+}
+
+async function openRecipe(page: Page, title: string): Promise<void> {
+  await page.getByRole('link', { name: 'Pick', exact: true }).click()
+  await page.getByRole('link', { name: title }).click()
+  await locatePreview(page).getByRole('checkbox').first().waitFor()
+}
+
+async function openPanel(page: Page, name: string) {
+  await waitUntilTappable(page)
+  await locateRow(page, name).locator('button[name="artigo"]').click()
+  return page.locator('.panel')
+}
+
+async function reconnect(page: Page): Promise<void> {
+  await page.context().setOffline(false)
+  await expectOutboxDrained(page)
+}
+
+describe('who needs how much, in a browser', BROWSER_SUITE_OPTIONS, () => {
+  const site = setUpSuiteSite('sqlite', { chromium: true, household: true })
+
+  async function open(t: TestContext, prepare: (list: TestList) => Promise<unknown>) {
+    const { ana, rui } = await createSharedTestList(site.users)
+    await prepare(ana)
+    const options = { as: ana.user, viewport: { width: 320, height: 640 }, locale: 'en-GB', allowsNetworkErrors: true }
+    const page = await openIsolatedPage(t, site, options)
+    await openListAndAwaitEventStream(page, `${ana.base}/`)
+    return { ana, rui, page }
+  }
+
+  /** The server's own page must show what the offline page did. */
+  async function expectAgreement(page: Page, rows: string[]): Promise<void> {
+    await expectShown(page, rows)
+    await reconnect(page)
+    await page.reload()
+    await expectShown(page, rows)
+  }
+
+  test('the preview, the offline page and the server agree on a recipe, typing and steps', async t => {
+    const { page } = await open(t, async list => {
+      await list.type('potatoes\neggs\nflour £1.20\nlemons £0.30\n1 l milk')
+      const ingredients = [
+        '300 g potatoes',
+        '2 eggs',
+        '25 g flour',
+        '2 lemons',
+        '300 ml milk',
+        '2 onions (300 g)',
+        '1 leek'
+      ]
+      await keepRecipe(list, { title: 'Soup', ingredients })
+    })
+    await openRecipe(page, 'Soup')
+    await goOffline(page)
+    for (const name of ['potatoes Already on the list: 300 g on top', 'milk Already on the list: 1.3 l in all'])
+      await locatePreview(page).getByRole('checkbox', { name }).waitFor()
+    await clickButton(locatePreview(page), 'Add 7 items')
+    for (const text of ['6 eggs', 'leeks', '1.5 kg flour']) await submitQuickEntry(page, text)
+    for (const name of ['onions', 'lemons']) {
+      await clickButton(await openPanel(page, name), 'More')
+      await page.keyboard.press('Escape')
+    }
+    await expectAgreement(page, [
+      'eggs 8 for Soup',
+      'flour 1.525 kg for Soup £1.20',
+      'leek + 1 for Soup',
+      'lemons 2 + 2 for Soup £0.60 · £0.30 each',
+      'milk 1.3 l for Soup',
+      'onions 3 ≈ 450 g for Soup',
+      'potatoes + 300 g for Soup'
+    ])
+  })
+
+  test('a dish is taken off in its preview without a connection, and that can be undone', async t => {
+    const { ana, page } = await open(t, async list => {
+      await list.type('potatoes')
+      await cookNew(list, 'Soup', '2 onions', '3 leeks', '300 g potatoes')
+      await cookNew(list, 'Curry', '1 onion')
+    })
+    const before = await describeRows(ana)
+    await openRecipe(page, 'Soup')
+    for (const find of [findAxeViolations, findSmallTapTargets, findOverflowingElements])
+      assert.deepEqual(await find(page), [])
+    await goOffline(page)
+    await clickButton(locatePreview(page), 'Take off the list: Soup')
+    await expectShown(page, ['onions for Curry', 'potatoes'])
+    await reconnect(page)
+    await expectStored(ana, ['1 onions', '1 potatoes'])
+    await page.keyboard.press('Escape')
+    await page.locator('h1 a').focus()
+    await page.keyboard.press('Control+z')
+    await expectStored(ana, before)
+  })
+
+  test('an offline tick of an ingredient offers to keep what a partner has added', async t => {
+    const { ana, rui, page } = await open(t, list => keepRecipe(list, { title: 'Cake', ingredients: ['2 eggs'] }))
+    await openRecipe(page, 'Cake')
+    await goOffline(page)
+    await clickButton(locatePreview(page), 'Add 1 item')
+    await waitUntilTappable(page)
+    await locateRow(page, 'eggs').getByRole('checkbox').click()
+    await rui.type('12 eggs')
+    await page.context().setOffline(false)
+    await clickButton(locateNoticeByText(page, 'eggs'), 'Keep 12 on the list')
+    await expectStored(ana, ['12 eggs'])
+    assert.equal((await ana.getItem('eggs')).done, false)
+  })
+
+  test('an offline + on a row that has since got a unit is a further amount', async t => {
+    const { ana, rui, page } = await open(t, list => list.type('milk'))
+    await goOffline(page)
+    await clickButton(await openPanel(page, 'milk'), 'More')
+    await rui.type('300 ml milk')
+    await reconnect(page)
+    await expectStored(ana, ['300 ml milk (+ 1)'])
+  })
+
+  test('a tile adds the household’s need to a recipe’s row, and a second tap takes only that back', async t => {
+    const { ana, page } = await open(t, list => cookNew(list, 'Soup', '300 g potatoes'))
+    await page.getByRole('link', { name: 'Pick', exact: true }).click()
+    const tile = page.locator('.tile', { hasText: /^\W*potatoes/u }).first()
+    await tile.click()
+    await expectStored(ana, ['1 potatoes (+ 300 g)'])
+    await page.locator('.tile.added').first().click()
+    await expectStored(ana, ['300 g potatoes'])
+  })
+
+  test('the editor takes a list’s first price, as what the whole row costs and in any currency', async t => {
+    const { page } = await open(t, list => list.type('4 pints milk'))
+    const panel = await openPanel(page, 'milk')
+    await panel.getByRole('link').click()
+    await panel.getByText('Details').click()
+    await panel.getByLabel('Price', { exact: true }).fill('€1.65')
+    await clickButton(panel, 'Save')
+    await expectShown(page, ['milk 4 pints €1.65'])
+  })
+
+  test('a message’s button is refused after a partner’s price, although the user has edited the row since', async t => {
+    const { ana, rui, page } = await open(t, list => list.type('tea'))
+    await submitQuickEntry(page, '4 coffee £3')
+    const button = page.getByRole('button', { name: 'It’s £3.00 for all' })
+    await button.waitFor()
+    await rui.edit('coffee', { price: 5 })
+    await ana.edit('coffee', { quantity: 6 })
+    await button.click()
+    await locateNoticeByText(page, 'changed the price').waitFor()
+    await expectStored(ana, ['1 tea', '6 coffee = 30'])
+  })
+})
