@@ -148,7 +148,7 @@ async function addRows(
   for (const line of lines) {
     const name = toProduct(line)
     const entry = getEntry(ledger, name)
-    if ('count' in toSums(line) && before.find(row => row.name === name)?.unit === '') countAsOne(entry)
+    if (/^\d+ [a-z]+$/.test(line) && before.find(row => row.name === name)?.unit === '') countAsOne(entry)
     if (title !== undefined) addDish(ledger, title, line)
     else Object.assign(entry, { own: toSums(line, 1, entry.own), isListed: true, isOpenEnded: false })
   }
@@ -277,6 +277,6 @@ describe('a list beside a ledger of needs', () => {
       // An account can have only so many lists.
       await live(world, [ana, rui], actions).finally(() => ana.user.api.delete(ana.apiPath, IF_MATCH_ANY_OPTIONS))
     })
-    await fc.assert(property, { numRuns: Number(process.env.RUNS) || reduceCaseCountInQuickRun(60) })
+    await fc.assert(property, { numRuns: reduceCaseCountInQuickRun(60) })
   })
 })

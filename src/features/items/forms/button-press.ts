@@ -7,7 +7,7 @@ import { getRowButtonIdempotencyKey } from './row-forms.ts'
 
 /**
  * Reads what identifies the press of a confirmation's button. `actionParts` go into its idempotency key.
- * Without scripts, a message's button submits the rows' form, whose `shown` is the version of the page.
+ * `offered` is the version of a message that the server rendered, and `shown` that of its page or of a script's offer.
  */
 export function readButtonPress(request: FastifyRequest, ...actionParts: (string | number)[]): ButtonPress {
   const fields = getFormBody(request)
