@@ -50,6 +50,8 @@ interface Entry {
   isListed: boolean
   /** Set while the household wants the product without having said how much. */
   isOpenEnded: boolean
+  /** Set if it did so before steps, which lead back to that. */
+  wasOpenEnded?: boolean
   dishes: Record<string, Sums>
   /** How many rows were merged into this one, each of which may have cost a pack. */
   rows: number
@@ -87,7 +89,7 @@ function countAsOne(entry: Entry): void {
 }
 
 function addDish(ledger: Ledger, title: string, line: string): void {
-  const { dishes } = getEntry(ledger, toProduct(line))
+  const { dishes } = Object.assign(getEntry(ledger, toProduct(line)), { wasOpenEnded: false })
   dishes[title] = toSums(line, 1, dishes[title])
 }
 
@@ -95,7 +97,7 @@ function takeOffDish(ledger: Ledger, title: string): void {
   for (const [name, entry] of Object.entries(ledger)) {
     const { [title]: share, ...dishes } = entry.dishes
     if (!share || Object.keys(share).some(dimension => (entry.own[dimension] ?? 0) < 0)) continue
-    const rest = { ...entry, dishes }
+    const rest = { ...entry, dishes, wasOpenEnded: false }
     const isEmpty = Object.keys(getTotal(rest)).length === 0 && !entry.isOpenEnded
     if (isEmpty && !entry.isListed && Object.keys(dishes).length === 0) delete ledger[name]
     else if (!isEmpty || !entry.isListed)
@@ -116,6 +118,12 @@ const findOpenRow = async (list: TestList, name: string) => (await getOpenRows(l
 const getVersion = async ({ user, apiPath }: TestList) =>
   ((await user.api.get(apiPath)).json() as { version: number }).version
 
+async function reopen(list: TestList, entry: Entry, name: string): Promise<void> {
+  if (!entry.wasOpenEnded || (await findOpenRow(list, name))?.quantity !== 1) return
+  toSums('1', -1, entry.own)
+  entry.isOpenEnded = true
+}
+
 async function type(list: TestList, { ledger }: World, name: string, amount: string, isPriced: boolean, sets: boolean) {
   await list.type(
     [amount, name, isPriced && (amount === '' || PRODUCTS[name]?.rates) ? PRODUCTS[name]?.price : ''].join(' ').trim()
@@ -132,7 +140,10 @@ async function type(list: TestList, { ledger }: World, name: string, amount: str
   if (isAsked) await list.pressMessageButton(replaces ? /^Make it/ : /^Add up|more$/, page)
   if (replaces) entry.own[dimension] = 0
   toSums(amount, 1, entry.own)
+  // *Make it* is an edit, like a step.
+  entry.wasOpenEnded &&= replaces
   entry.isOpenEnded = false
+  if (replaces) await reopen(list, entry, name)
 }
 
 /** Adds another list's rows by their sum, and merges those that this leaves apart. */
@@ -150,7 +161,8 @@ async function addRows(
     const entry = getEntry(ledger, name)
     if (/^\d+ [a-z]+$/.test(line) && before.find(row => row.name === name)?.unit === '') countAsOne(entry)
     if (title !== undefined) addDish(ledger, title, line)
-    else Object.assign(entry, { own: toSums(line, 1, entry.own), isListed: true, isOpenEnded: false })
+    else
+      Object.assign(entry, { own: toSums(line, 1, entry.own), isListed: true, isOpenEnded: false, wasOpenEnded: false })
   }
   const rows = await getOpenRows(list)
   for (const [name, entry] of Object.entries(ledger)) entry.rows += rows.filter(row => row.name === name).length - 1
@@ -166,8 +178,10 @@ async function step(list: TestList, { ledger }: World, name: string, sign: numbe
   if (quantity <= 0 || quantity > 9999) return
   if (isEdit) await list.edit(name, { quantity })
   else await list.post(`/items/${row.id}/adjust`, { by })
+  entry.wasOpenEnded ||= entry.isOpenEnded
   countAsOne(entry)
   toSums(`${Math.abs(by)} ${row.unit}`, sign, entry.own)
+  await reopen(list, entry, name)
 }
 
 const anyName = fc.constantFrom(...Object.keys(PRODUCTS))

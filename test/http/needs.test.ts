@@ -46,6 +46,7 @@ describe('the amounts of a row', () => {
     [['(2 eggs)', '6 eggs'], '8 eggs'],
     [['1 cabbage', '200 g cabbage'], '1 cabbage (+ 200 g)'],
     [['200 g cabbage', '1 cabbage'], '200 g cabbage (+ 1)'],
+    [['(1 tbsp butter)', '250 g butter', '250 g butter'], '250 g butter (+ 1 tbsp)'],
     [['cabbage', '1 cabbage', '(2 cabbages)'], '3 cabbage'],
     [['6000 g potatoes', '(5000 g potatoes)'], '11 kg potatoes'],
     [['(salt)', '(1 tsp salt)'], '1 tsp salt'],
@@ -61,6 +62,14 @@ describe('the amounts of a row', () => {
     assert.match(await readListText(list, `/receitas/${id}`), /Already on the list: 300 g on top/)
     await cook(list, id)
     assert.match(await readListText(list), /potatoes \+ 300 g for Soup/)
+  })
+
+  test('show a stated 1 beside a further amount, and + and then − state none', async () => {
+    const list = await start('1 cabbage\npotatoes')
+    for (const by of [1, -1]) await list.post(`/items/${(await list.getItem('potatoes')).id}/adjust`, { by })
+    await list.type('200 g cabbage\n2 kg potatoes')
+    assert.deepEqual(await describeRows(list), ['1 cabbage (+ 200 g)', '2 kg potatoes'])
+    assert.match(await list.getPage(), /aria-label="cabbage, 1"/)
   })
 
   test('Make it and a tile set only the household’s share', async () => {

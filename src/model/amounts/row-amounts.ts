@@ -24,7 +24,7 @@ export interface RowAmounts {
 }
 
 export interface StoredAmounts extends AmountWithNote {
-  /** `stated` or `none` for a quantity of 1 without a unit. Otherwise empty, as it also is if nothing was recorded. */
+  /** What a quantity of 1 without a unit means: `stated` or `none`. Empty if nothing was recorded. */
   amountFact?: string
   recipes?: string
 }
@@ -81,6 +81,13 @@ export function formatRowAmounts(
 
 export const findPart = ({ parts }: RowAmounts, unit: string): Amount | undefined =>
   parts.find(part => areUnitsRelated(part.unit, unit))
+
+/** Moves the part that is related to this unit to the front. */
+export function withFirstPart(amounts: RowAmounts, unit: string): RowAmounts {
+  const first = findPart(amounts, unit)
+  if (!first || first === amounts.parts[0]) return amounts
+  return { parts: [first, ...amounts.parts.filter(part => part !== first)] }
+}
 
 export const addRowAmounts = (...summands: RowAmounts[]): RowAmounts =>
   toSum(

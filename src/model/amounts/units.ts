@@ -69,6 +69,14 @@ export const SPOON_OR_CUP = /^(?:tb?sp|cup|c\. |colher|xicara|chavena|cuchar|cdt
 export const isCountUnit = (unit: string): boolean =>
   (findDimension(unit) ?? 'count') === 'count' && !SPOON_OR_CUP.test(toUnitComparisonKey(unit))
 
+const PACKAGES = new Set(
+  `tin can jar bottle carton box packet pack package tub bag lata frasco garrafa caixa pacote embalagem boiao saco
+  bote tarro botella caja paquete bolsa brik`.split(/\s+/)
+)
+
+/** Returns whether a unit counts what a shop sells, even in a recipe. */
+export const isPackageUnit = (unit: string): boolean => PACKAGES.has(toUnitComparisonKey(unit))
+
 /** Returns one name for all spellings of a unit: `lb` for `Pounds`. */
 export const toCanonicalUnit = (unit: string): string => findUnit(unit)?.name ?? toUnitComparisonKey(unit)
 

@@ -11,7 +11,7 @@ import {
   restateAmount
 } from '../amounts/restated-amount.ts'
 import { addRowAmounts, findPart, isQuantityStated, subtractRowAmounts, toAmountFact } from '../amounts/row-amounts.ts'
-import { type Amount, areUnitsRelated, convertQuantity } from '../amounts/units.ts'
+import { type Amount, areUnitsRelated, convertQuantity, isOnePiece } from '../amounts/units.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
 import type { MergeableItem } from '../merging/field-rules.ts'
 import { countAsOne, formatNeeds, getHouseholdAmounts, readNeeds, sumDishAmounts } from '../merging/needs.ts'
@@ -54,11 +54,13 @@ function completeAmounts<I extends Item>(before: Item, after: I, language: Langu
   const needs = readNeeds(before)
   // An ingredient without an amount counts as one piece, like any other row.
   const isCountedNow = needs.total.parts.length === 0 && after.unit === ''
+  // Whoever replaces `2 l` with 1 removes the amount, and + and then − leave `potatoes` without one.
+  const isRelated = areUnitsRelated(before.unit, after.unit)
+  const staysOpenEnded = isRelated && (isOnePiece(before) ? needs.isOpenEnded : before.amountFact === 'none')
   return {
     ...after,
     note: followQuantity(before, after, language),
-    // Whoever replaces `2 l` with 1 removes the amount.
-    amountFact: toAmountFact(after, areUnitsRelated(before.unit, after.unit)),
+    amountFact: staysOpenEnded ? 'none' : toAmountFact(after, isRelated),
     shares: isCountedNow ? serializeShares(countAsOne(needs).shares) : after.shares
   }
 }

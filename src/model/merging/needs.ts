@@ -12,7 +12,8 @@ import {
   type RowAmounts,
   removeAmountLines,
   type StoredAmounts,
-  subtractRowAmounts
+  subtractRowAmounts,
+  withFirstPart
 } from '../amounts/row-amounts.ts'
 import { isOnePiece, ONE_PIECE } from '../amounts/units.ts'
 import { findOwnAmount, hasUnknownShare, isListedByHousehold } from '../recipes/marks.ts'
@@ -64,9 +65,15 @@ export function keepWords({ words, shares }: Needs, kept: readonly Share[] = [])
 /** Adds up two needs. Only an amount from the household takes the place of its need without one. */
 export function addNeeds(a: Needs, b: Needs, words: string): Needs {
   const isOpenEnded = (a.isOpenEnded && !hasHouseholdAmount(b)) || (b.isOpenEnded && !hasHouseholdAmount(a))
+  const total = addRowAmounts(a.total, b.total)
+  // The household's amount is the row's quantity, so that it gets the price, and is not shown as a dish's.
+  const [lead] =
+    hasHouseholdAmount(b) && (a.isOpenEnded || getHouseholdAmounts(a).parts.length === 0)
+      ? getHouseholdAmounts(b).parts
+      : []
   const householdLines = [a, b].flatMap(needs => keepWords(needs).split('\n'))
   return {
-    total: a.isOpenEnded && !isOpenEnded ? addRowAmounts(b.total, a.total) : addRowAmounts(a.total, b.total),
+    total: lead ? withFirstPart(total, lead.unit) : total,
     shares: sumShares([...a.shares, ...b.shares]).map(share => ({
       ...share,
       words: share.words?.filter(line => !householdLines.includes(line))

@@ -1,7 +1,7 @@
 /** Decides when a price is that of a whole pack, and how many packs a row needs. */
 
 import { QUANTITY_SCALE } from '../amounts/quantity.ts'
-import { type Amount, areUnitsRelated, convertQuantity, findDimension, type NamedAmount } from '../amounts/units.ts'
+import { type Amount, areUnitsRelated, convertQuantity, isOnePiece, type NamedAmount } from '../amounts/units.ts'
 import type { PriceBasis } from './basis.ts'
 import { getPricePer } from './price.ts'
 import { isPackPrice, type StatedPrice } from './stated-price.ts'
@@ -28,11 +28,20 @@ export function mayBeSamePack(stated: StatedPrice, amount: Amount): boolean {
   return isCounted !== undefined && hasCount(stated.pricePer, stated.unit) === !isCounted
 }
 
-/** Returns how many packs the household's count is. One in another unit says nothing about them. */
-export function countPacks(pack: StatedPrice, count: NamedAmount, findBasis: PriceBasisFinder): number {
+/**
+ * Returns how many packs the household's count is. One in another unit says nothing about them.
+ * @param forDishes what recipes need besides. They fill at most the first pack.
+ */
+export function countPacks(
+  pack: StatedPrice,
+  count: NamedAmount,
+  forDishes: Amount | undefined,
+  findBasis: PriceBasisFinder
+): number {
   if (!areUnitsRelated(pack.unit, count.unit) || (mayBeSamePack(pack, count) && findBasis(count) === 'all')) return 1
   const size = getPricePer(pack)
   // A dozen is a pack, and not twelve.
-  if (size === QUANTITY_SCALE && findDimension(count.unit)) return count.thousandths / QUANTITY_SCALE
-  return Math.max(1, (convertQuantity(count.thousandths, count.unit, pack.unit) as number) / size)
+  if (isOnePiece({ thousandths: size, unit: pack.unit })) return count.thousandths / QUANTITY_SCALE
+  const toPacks = ({ thousandths, unit }: Amount) => (convertQuantity(thousandths, unit, pack.unit) as number) / size
+  return Math.max(1, toPacks(count) + (forDishes ? Math.min(1, toPacks(forDishes)) : 0))
 }

@@ -1,8 +1,15 @@
 // Works out a row's price from a stated one, whenever the row gets a price or other amounts.
 
 import { findPart, isQuantityStated } from '../amounts/row-amounts.ts'
-import { type Amount, areUnitsRelated, convertQuantity, isCountUnit, isOnePiece } from '../amounts/units.ts'
-import { countAsOne, getHouseholdAmounts, type NeededItem, readNeeds } from '../merging/needs.ts'
+import {
+  type Amount,
+  areUnitsRelated,
+  convertQuantity,
+  isCountUnit,
+  isOnePiece,
+  isPackageUnit
+} from '../amounts/units.ts'
+import { countAsOne, getHouseholdAmounts, type NeededItem, readNeeds, sumDishAmounts } from '../merging/needs.ts'
 import { toPricePer } from './basis.ts'
 import { convertPrice, findShelfUnit, NO_PRICE, type PricedItem } from './conversion.ts'
 import { countPacks, mayBeSamePack, type PriceBasisFinder } from './pack-price.ts'
@@ -29,6 +36,20 @@ export const PRICE_FOR_EACH: PriceBasisFinder = () => 'each'
 const findHouseholdPart = (row: RowWithPrice): Amount | undefined =>
   isQuantityStated(row) ? findPart(getHouseholdAmounts(readNeeds(row)), row.unit) : undefined
 
+/** Returns a row's quantity with the further pieces of its note, as in `lemons`, `+ 2`. */
+function sumQuantity(row: RowWithPrice): number {
+  const { thousandths, unit } = findPart(countAsOne(readNeeds(row)).total, row.unit) ?? row
+  return Math.round(convertQuantity(thousandths, unit, row.unit) as number)
+}
+
+/** Returns what a row costs in packs. */
+function computePackTotal(row: RowWithPrice, pack: StatedPrice, findBasis: PriceBasisFinder): number {
+  const count = findHouseholdPart(row)
+  if (!count) return Number(pack.price)
+  const forDishes = findPart(sumDishAmounts(readNeeds(row).shares), pack.unit)
+  return Math.round(Number(pack.price) * countPacks(pack, { ...count, name: row.name }, forDishes, findBasis))
+}
+
 /** Gives a row this total, with the first of these prices that makes it, or else with one for all. */
 function withTotal<R extends RowWithPrice>(row: R, cents: number, stated: StatedPrice, preferred: ItemPrice[] = []): R {
   const total = Math.round(cents)
@@ -46,9 +67,7 @@ function applyRate<R extends RowWithPrice>(row: R, stated: StatedPrice): R {
     const shelfUnit = findShelfUnit(stated)
     return withPriceFact({ ...priced, ...(shelfUnit && { shelfPrice: stated.price, shelfUnit }) }, '')
   }
-  // In `lemons`, `+ 2`, the further pieces cost the same.
-  const { thousandths, unit } = findPart(countAsOne(readNeeds(row)).total, row.unit) ?? row
-  const all = convertQuantity(thousandths, unit, row.unit) as number
+  const all = sumQuantity(row)
   if (all > row.thousandths) return withTotal(row, (Number(priced.price) * all) / getPricePer(priced), stated)
   // One piece that got a price for each must not look like a price for that piece alone.
   return withPriceFact(priced, priced.pricePer === null && isOnePiece(row) ? stated : stated.kind)
@@ -60,10 +79,9 @@ export function applyStatedPrice<R extends RowWithPrice>(row: R, stated: StatedP
   if (price === null) return withPriceFact({ ...row, ...NO_PRICE }, '')
   if (!isPackPrice(stated)) {
     const isSamePack = mayBeSamePack(stated, row) && findBasis(row) === 'all'
-    return isSamePack ? withTotal(row, price, toPackPrice(price)) : applyRate(row, stated)
+    return isSamePack ? withTotal(row, price, toPackPrice(price, 'total')) : applyRate(row, stated)
   }
-  const count = findHouseholdPart(row)
-  return withTotal(row, price * (count ? countPacks(stated, { ...count, name: row.name }, findBasis) : 1), stated)
+  return withTotal(row, computePackTotal(row, stated, findBasis), stated)
 }
 
 /** Returns whether the price of an earlier purchase can be trusted for an amount. */
@@ -88,8 +106,7 @@ export function followAmounts<R extends RowWithPrice>(before: RowWithPrice, afte
   if (earlier && !count && before.unit === after.unit) return applyStatedPrice(after, stated, findBasis)
   if (count && areUnitsRelated(stated.unit, count.unit)) {
     if (!earlier || isOnePiece(earlier)) return applyStatedPrice(after, stated, findBasis)
-    const packs = countPacks(stated, { ...earlier, name: before.name }, PRICE_FOR_EACH)
-    if (earlierCount && total === Math.round(Number(stated.price) * packs))
+    if (earlierCount && total === computePackTotal(before, stated, PRICE_FOR_EACH))
       return applyStatedPrice(after, stated, PRICE_FOR_EACH)
   }
   // The count is of something else than packs, as in `12 eggs`.
@@ -99,9 +116,9 @@ export function followAmounts<R extends RowWithPrice>(before: RowWithPrice, afte
 }
 
 /** Returns a price that buys all of a row. On a count, it remembers how many that were. */
-const toWholeRowPrice = ({ thousandths, unit }: Amount, cents: number, kind: PriceKind): StatedPrice => ({
+const toWholeRowPrice = (row: RowWithPrice, cents: number, kind: PriceKind): StatedPrice => ({
   ...toPackPrice(cents, kind),
-  ...(isCountUnit(unit) && { pricePer: thousandths, unit })
+  ...(isCountUnit(row.unit) && { pricePer: sumQuantity(row), unit: row.unit })
 })
 
 /** Gives a row a total that was worked out from the prices of the items that went into it. */
@@ -110,12 +127,13 @@ export const applyTotal = <R extends RowWithPrice>(row: R, total: number, stated
 
 /**
  * Records what a price was entered for. One that is the row's total buys a pack, unless the household stated what it
- * buys: a count, or a weight or volume that no recipe has added to.
+ * buys: a count, or a weight or volume that no recipe has added to. A recipe's tins are packs themselves, and scale.
  */
 export function recordEnteredPrice<R extends RowWithPrice>(row: R, mayBePack: boolean): R {
   const own = findHouseholdPart(row)
   const isOwn =
     own && (isCountUnit(row.unit) || convertQuantity(own.thousandths, own.unit, row.unit) === row.thousandths)
-  const isPack = mayBePack && !isOwn && row.price !== null && computeRowTotal(row) === row.price
+  const isPack =
+    mayBePack && !isOwn && !isPackageUnit(row.unit) && row.price !== null && computeRowTotal(row) === row.price
   return withPriceFact(row, isPack ? toWholeRowPrice(row, Number(row.price), 'pack') : 'amount')
 }

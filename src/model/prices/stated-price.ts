@@ -15,7 +15,7 @@ import type { ItemPrice } from './price.ts'
  */
 export type PriceKind = 'amount' | 'pack' | 'total' | ''
 
-/** A pack is one piece, unless its price was entered on a recipe's count, such as 2 tins. */
+/** A pack is one piece, unless its price was entered on a recipe's count, such as 3 onions. */
 export type StatedPrice = PriceInUnit & { kind: PriceKind }
 
 export type PricedRow = StoredAmounts & ItemPrice & { priceFact?: string }

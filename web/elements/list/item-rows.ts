@@ -1,6 +1,6 @@
 // Reads and changes the rows that views/partials/rows.njk renders.
 
-import { formatItemQuantityLabel } from '../../../src/model/amounts/quantity.ts'
+import { formatRowQuantityLabel } from '../../../src/model/amounts/quantity.ts'
 import { formatRecipeTitles } from '../../../src/model/recipes/marks.ts'
 import type { ItemRowTargetState } from '../../outbox/entry.ts'
 import { parseQuantityLabel } from '../../outbox/optimistic-row-states.ts'
@@ -95,7 +95,7 @@ export function setDisplayedRecipes(row: Element, mark: string): void {
 }
 
 export function setDisplayedQuantity(row: Element, thousandths: number, unit = readDisplayedQuantity(row).unit): void {
-  const amount = formatItemQuantityLabel(thousandths, unit, getPageLanguage())
+  const amount = formatRowQuantityLabel({ ...readDisplayedItem(row), thousandths, unit }, getPageLanguage())
   const label = amount ? `${readItemNameFromRow(row)}, ${amount}` : readItemNameFromRow(row)
   const button = findRowQuantityButton(row)
   if (!button) return

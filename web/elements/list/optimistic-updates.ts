@@ -58,11 +58,12 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
     // Only the server knows the icon of another name.
     if (name !== undefined && name !== readItemNameFromRow(row)) row.removeAttribute('data-icon')
     if (name !== undefined) setElementTextIfChanged(row.querySelector(`.${ITEM_ROW_CSS_CLASSES.name}`), name)
+    if (note !== undefined) setDisplayedNote(row, note)
+    updateAttribute(row, 'data-amount-fact', effect.amountFact)
     if (delta !== undefined) setDisplayedQuantity(row, Math.max(readDisplayedQuantity(row).thousandths + delta, 1))
     // This also updates the labels, which contain the name.
-    if (thousandths !== undefined || name !== undefined)
+    if ((thousandths ?? name ?? note) !== undefined)
       setDisplayedQuantity(row, thousandths ?? readDisplayedQuantity(row).thousandths, unit)
-    if (note !== undefined) setDisplayedNote(row, note)
     if (effect.recipes !== undefined) setDisplayedRecipes(row, effect.recipes)
     updateAttribute(row, 'data-shops', shop)
     updateAttribute(row, 'data-aisle', aisle)
@@ -71,7 +72,6 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
     updateAttribute(row, 'data-price-per', pricePer)
     updateAttribute(row, 'data-shelf-price', effect.shelfPrice)
     updateAttribute(row, 'data-shelf-unit', effect.shelfUnit)
-    updateAttribute(row, 'data-amount-fact', effect.amountFact)
     updateAttribute(row, 'data-shares', effect.shares)
     updateAttribute(row, 'data-price-fact', effect.priceFact)
     const box = findItemRowCheckbox(row)

@@ -4,7 +4,7 @@ import type { Item } from '../../../lists/items/service.ts'
 import { findProductIcon } from '../../../model/aisles/icons.ts'
 import { type AisleNames, getAisleId } from '../../../model/aisles/item-aisle.ts'
 import { formatAisle } from '../../../model/aisles/labels.ts'
-import { formatItemQuantityLabel } from '../../../model/amounts/quantity.ts'
+import { formatRowQuantityLabel } from '../../../model/amounts/quantity.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../model/prices/labels.ts'
 import { formatRecipeTitles } from '../../../model/recipes/marks.ts'
 import { readShares } from '../../../model/recipes/shares.ts'
@@ -113,7 +113,7 @@ function formatRow(
   const aisle = getAisleId(item.aisle)
   const { language } = format
   const t = getTranslatorForLanguage(language)
-  const amount = formatItemQuantityLabel(item.thousandths, item.unit, language)
+  const amount = formatRowQuantityLabel(item, language)
   const label = amount ? `${name}, ${amount}` : name
   return {
     id,

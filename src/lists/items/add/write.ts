@@ -3,6 +3,7 @@
 import { findPart } from '../../../model/amounts/row-amounts.ts'
 import { areUnitsRelated } from '../../../model/amounts/units.ts'
 import { getHouseholdAmounts, readNeeds, sumDishAmounts } from '../../../model/merging/needs.ts'
+import { readStatedPrice } from '../../../model/prices/stated-price.ts'
 import type { Db } from '../../../store/db.ts'
 import type { ChangeDraft } from '../../changes/change-log.ts'
 import { type AlreadyListedItem, diffItemContent, type ItemChange } from '../../changes/diff.ts'
@@ -47,9 +48,11 @@ const listDuplicates = ({ lines }: AdditionPlan, changes: Map<MergedRow, ItemCha
 async function writeSideEffects(tx: Db, list: LockedList, plan: AdditionPlan): Promise<SideEffects> {
   const priceBases = []
   for (const [key, basis] of plan.priceBases) priceBases.push(await priceBasisQueries.set(tx, list, key, basis))
-  // A row that gets another kind of unit no longer holds the last price for its former one.
+  // A row that gets another kind of unit, or a total that nobody stated, no longer holds its last price.
   const restated = plan.merged.flatMap(({ item, content }) =>
-    item.price !== null && !areUnitsRelated(item.unit, content.unit) ? item : []
+    item.price !== null && (!areUnitsRelated(item.unit, content.unit) || readStatedPrice(content).kind === 'total')
+      ? item
+      : []
   )
   const lastPrices = restated.length > 0 ? await storeLastPrices(tx, list, restated) : []
   return { priceBases, lastPrices, ...(await writeListCurrency(tx, list, plan.currency)) }
