@@ -38,9 +38,9 @@ const stripBidiControls = (text: string): string => text.replace(BIDI_CONTROLS, 
 
 /** Zero-width characters that belong to no word and only control line breaking. */
 const ZERO_WIDTH = /[\u200b\u2060-\u2064\ufeff]/g
-const INVISIBLE_MARKS = String.raw`\u00ad\u061c\u180e\u200c-\u200f`
-const LEADING_MARKS = new RegExp(`(^|\\s)[${INVISIBLE_MARKS}]+`, 'g')
-const MARK_RUNS = new RegExp(`(\\p{M}?)([${INVISIBLE_MARKS}]+)`, 'gu')
+// Unlike `new RegExp`, a literal is left out of the scripts that do not use it.
+const LEADING_MARKS = /(^|\s)[\u00ad\u061c\u180e\u200c-\u200f]+/g
+const MARK_RUNS = /(\p{M}?)([\u00ad\u061c\u180e\u200c-\u200f]+)/gu
 /**
  * Removes invisible marks at the end of a word. A joiner after a combining mark stays, because Malayalam and Sinhala
  * words end that way.

@@ -112,7 +112,9 @@ describe('a phone with 200% text size', BROWSER_SUITE_OPTIONS, () => {
       await check('guest', 'guest-list:defined')
       await checkHeader('guest')
 
-      await client.postJson('/carrinho/marcar', { done: ids })
+      // Some of the pastes are recipes, of which "Same as last time" offers nothing.
+      await client.addItem({ tipo: 'Wholemeal bread', quantidade: 2 })
+      await client.postJson('/carrinho/marcar', { done: (await client.items()).map(({ id }) => id) })
       await page.goto('/carrinho/')
       await check('basket', '.done')
       await page.locator('.clear').press('Enter')

@@ -130,7 +130,7 @@ describe('prices', BROWSER_SUITE_OPTIONS, () => {
     const editor = await openEditorDetails(page, 'pão')
     for (const [name, value, choices] of [
       ['price', '', []],
-      ['price', '2', ['cada', 'por kg']],
+      ['price', '2', ['no total', 'por kg']],
       ['unit', 'kg', []],
       ['quantity', '2', ['por kg', 'no total']]
     ] as const) {
@@ -158,7 +158,7 @@ describe('prices', BROWSER_SUITE_OPTIONS, () => {
     await expectSum(page, 'Cesto 0,00 € de 5,00 €, 1 sem preço')
   })
 
-  test('for all are preselected where the list remembers that, and follow the editor’s quantity', async t => {
+  test('for all are preselected in the editor, and follow the editor’s quantity', async t => {
     const { page } = await openFamilyList(t, site, ['6 colas @Aldi'])
     await submitQuickEntry(page, '4 Cola 2€ @Lidl')
     await page
@@ -180,8 +180,9 @@ describe('prices', BROWSER_SUITE_OPTIONS, () => {
   test('appear with a partner’s first price, and a clash of two prices is settled on a card', async t => {
     const { page, rui } = await openFamilyList(t, site, ['pão', 'sal'])
     const editor = await openRowEditor(page, 'pão')
-    assert.doesNotMatch(await page.locator('main').innerText(), /preço|€/i)
+    assert.equal(await editor.locator('[name="price"]').count(), 1)
     await clickButton(editor, translateToPortuguese('list.js.cancel'))
+    assert.doesNotMatch(await page.locator('main').innerText(), /preço|€/i)
     await rui.edit('pão', { price: '1' })
     await expectSum(page, 'Cesto 0,00 € de 1,00 €, 1 sem preço')
     await goOffline(page)

@@ -84,12 +84,12 @@ describe('quick-entry hints', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test("show each item's quantity and shop, and the toast offers to set an existing item to the typed quantity", async t => {
-    const { page } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'ovos', quantidade: 1, local: '' }] })
+    const { page } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'ovos', quantidade: 2, local: '' }] })
     await locateQuickEntryField(page).fill('2 leites, 3 pães @Padaria, sal')
     await page.getByText('2 leites · 3 pães @Padaria · sal').waitFor()
     await locateQuickEntryField(page).fill('12 ovos')
     await locateQuickEntryField(page).press('Enter')
-    await page.getByText(translateToPortuguese('flash.againAmount', { type: 'ovos', amount: '1' })).waitFor()
+    await page.getByText(translateToPortuguese('flash.againAmount', { type: 'ovos', amount: '2' })).waitFor()
     await page.getByRole('button', { name: translateToPortuguese('offer.quantity', { amount: '12' }) }).click()
     await page.getByText(translateToPortuguese('list.js.counted', { type: 'ovos', amount: '12' })).waitFor()
     await expectListRows(page, [`12 ovos ${translateToPortuguese('list.anywhere')}`])

@@ -1,6 +1,6 @@
 import { getDecimalSeparator, type Language } from '../../i18n/languages.ts'
 import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
-import { foldCaseAndAccents, hasMoreCodePointsThan, isTextTooLongToClean, stripInvisible } from '../../shared/text.ts'
+import { foldCaseAndAccents, isTextTooLongToClean, stripInvisible } from '../../shared/text.ts'
 
 /** Quantities are integer thousandths, so they are exact on every database, in JSON and in sums. */
 
@@ -10,7 +10,7 @@ export const MAX_UNIT_LENGTH = 12
 /** The maximum number of characters in an entered quantity, such as `9999,999` or `1 ½`. */
 const MAX_QUANTITY_LENGTH = 24
 
-const VULGAR_FRACTIONS: Readonly<Record<string, number>> = {
+export const VULGAR_FRACTIONS: Readonly<Record<string, number>> = {
   '½': 500,
   '¼': 250,
   '¾': 750,
@@ -24,12 +24,6 @@ const VULGAR_FRACTIONS: Readonly<Record<string, number>> = {
   '⅘': 800,
   '⅒': 100
 }
-
-/**
- * Regular expression source for a quantity as users write it, to embed in larger patterns. `parseQuantityToThousandths`
- * parses the match.
- */
-export const QUANTITY_REGEX_SOURCE = String.raw`(?:\d{1,4} ?)?[${Object.keys(VULGAR_FRACTIONS).join('')}]|(?:\d{1,4} )?\d{1,2}[/⁄]\d{1,2}|\d*[.,]\d{1,3}|\d+`
 
 const DECIMAL = /^0*(\d{0,4})(?:[.,](\d{1,3}))?$/
 const FRACTION = /^(?:(\d{1,4}) )?(\d{1,2})[/⁄](\d{1,2})$/
@@ -147,41 +141,6 @@ export const getRowQuantityInThousandths = ({
   thousandths: number | null
 }): number =>
   thousandths !== null && toLegacyQuantity(thousandths) === quantity ? thousandths : quantity * QUANTITY_SCALE
-
-/** Folded aliases of each standard unit. Words for "piece" map to no unit. */
-const UNIT_ALIASES: Readonly<Record<string, string>> = {
-  kg: 'kgs kilo kilos quilo quilos kilogram kilograms kilogramo kilogramos quilograma quilogramas kilogramme kilogrammes',
-  g: 'gr grs grama gramas gram grams gramo gramos gramme grammes',
-  l: 'lt lts ltr litro litros litre litres liter liters',
-  ml: 'mililitro mililitros millilitre millilitres milliliter milliliters',
-  '': 'x un und unid unids unidade unidades unit units ud uds unidad unidades'
-}
-export const UNITS_BY_ALIAS = new Map<string, string>()
-for (const unit of Object.keys(UNIT_ALIASES)) {
-  for (const name of [unit, ...(UNIT_ALIASES[unit] ?? '').split(' ')]) UNITS_BY_ALIAS.set(name, unit)
-}
-
-/**
- * Maps a word such as `Kg`, `quilos`, `litres` or `unid.` to `kg`, `g`, `l`, `ml` or the empty unit. Returns undefined
- * for any other word.
- */
-export const findStandardUnit = (word: string): string | undefined =>
-  UNITS_BY_ALIAS.get(foldCaseAndAccents(word).replace(/\.$/, ''))
-
-/**
- * Parses and validates a unit from a form or JSON value. Standard units are normalised; a custom unit stays as entered.
- */
-export function parseUnitField(raw: unknown): FieldValidationResult<string> {
-  if (raw === undefined || raw === null) return { value: '' }
-  if (Array.isArray(raw)) return createFieldErrorResult('field.repeated')
-  if (typeof raw !== 'string') return createFieldErrorResult('field.invalid')
-  const word = stripInvisible(raw).trim().replace(/ +/g, ' ')
-  const standard = findStandardUnit(word)
-  if (standard !== undefined) return { value: standard }
-  if (hasMoreCodePointsThan(word, MAX_UNIT_LENGTH))
-    return createFieldErrorResult('field.tooLong', { max: MAX_UNIT_LENGTH })
-  return /^\p{L}[\p{L}\p{M}\p{N} .'’/%-]*$/u.test(word) ? { value: word } : createFieldErrorResult('field.unit')
-}
 
 /** Singular and plural forms of the measures in recipes. A word without a slash adds `s`. */
 const RECIPE_UNIT_FORMS =

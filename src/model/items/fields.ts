@@ -20,10 +20,10 @@ import {
   MAX_QUANTITY,
   MAX_UNIT_LENGTH,
   parseQuantityField,
-  parseUnitField,
   QUANTITY_SCALE,
   toThousandths
 } from '../amounts/quantity.ts'
+import { parseUnitField } from '../amounts/standard-units.ts'
 import type { NamedAmount } from '../amounts/units.ts'
 import { MAX_NOTE_LENGTH } from '../limits.ts'
 import {

@@ -1,11 +1,5 @@
-import {
-  findStandardUnit,
-  MAX_QUANTITY,
-  parseThousandthsWithUnitHint,
-  parseUnitField,
-  QUANTITY_REGEX_SOURCE,
-  QUANTITY_SCALE
-} from '../../model/amounts/quantity.ts'
+import { MAX_QUANTITY, parseThousandthsWithUnitHint, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { findStandardUnit, parseUnitField } from '../../model/amounts/standard-units.ts'
 import type { Amount, NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents, hasVisibleCharacters } from '../../shared/text.ts'
 import { AND_WORDS, getFirstWord, ITEM_WORDS, PREPOSITIONS, toPattern, UNIT_WORDS } from '../words/index.ts'
@@ -19,6 +13,7 @@ import {
   parseTrailingAmount
 } from './notations.ts'
 import { isArticle, NUMBERS_BY_WORD, parseNumberWords, toDigits } from './number-words.ts'
+import { QUANTITY_REGEX_SOURCE } from './quantity-pattern.ts'
 import { mayBeTableware, parseRecipeMeasure } from './recipe-measures.ts'
 import { normalizeRecipeAmount } from './recipe-notation.ts'
 import { isSizeUnit, maskSizes, unmaskSizes } from './sizes.ts'

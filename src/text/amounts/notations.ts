@@ -1,11 +1,10 @@
 import {
-  findStandardUnit,
   inflectUnit,
   parseThousandthsWithUnitHint,
-  QUANTITY_REGEX_SOURCE,
   QUANTITY_SCALE,
   toUnitComparisonKey
 } from '../../model/amounts/quantity.ts'
+import { findStandardUnit } from '../../model/amounts/standard-units.ts'
 import type { NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { isDescription } from '../items/descriptions.ts'
@@ -20,6 +19,7 @@ import {
   UNIT_WORDS
 } from '../words/index.ts'
 import { NUMBERS_BY_WORD, toDigits } from './number-words.ts'
+import { QUANTITY_REGEX_SOURCE } from './quantity-pattern.ts'
 import { mayBeTableware, parseRecipeMeasure } from './recipe-measures.ts'
 import { MIN_PACK_SIZE } from './sizes.ts'
 import { ALL_UNIT_WORDS, isContainer, isKitchenMeasure, isWeightOrVolume, UNITS_BY_SHORTHAND } from './units.ts'

@@ -1,10 +1,11 @@
 /** Recognises the measures of recipes. */
 
-import { parseThousandthsWithUnitHint, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { parseThousandthsWithUnitHint, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import type { Amount, NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { isDescriptor } from '../items/descriptions.ts'
 import { AND_WORDS, createLatinRegex, PREPOSITIONS, UNIT_WORDS } from '../words/index.ts'
+import { QUANTITY_REGEX_SOURCE } from './quantity-pattern.ts'
 import { findRecipeUnitKind, toShortUnit } from './units.ts'
 
 /** Matches the folded words that make any unit before them a product: `2 dentes de leão`. */

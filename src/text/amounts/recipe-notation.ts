@@ -1,8 +1,9 @@
 /** Rewrites the many ways in which recipes state an amount to the plain `number unit name (remark)`. */
 
-import { parseQuantityToThousandths, QUANTITY_REGEX_SOURCE, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { parseQuantityToThousandths, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import { convertQuantity } from '../../model/amounts/units.ts'
 import { createLatinRegex } from '../words/index.ts'
+import { QUANTITY_REGEX_SOURCE } from './quantity-pattern.ts'
 import { findRecipeUnitKind, isKnownUnit, isWeightOrVolume, toUnitKey } from './units.ts'
 
 export const NUMBER = `(?:(?:\\d{1,4} ?)?[⅓⅔]|${QUANTITY_REGEX_SOURCE})`

@@ -1,6 +1,7 @@
 /** The words that the parser reads as units. */
 
-import { findStandardUnit, toUnitComparisonKey, UNIT_FORMS, UNITS_BY_ALIAS } from '../../model/amounts/quantity.ts'
+import { toUnitComparisonKey, UNIT_FORMS } from '../../model/amounts/quantity.ts'
+import { findStandardUnit, UNITS_BY_ALIAS } from '../../model/amounts/standard-units.ts'
 import { findDimension, type NamedAmount, SPOON_OR_CUP } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { toMeanings, UNIT_WORDS, type WordSet } from '../words/index.ts'

@@ -1,7 +1,7 @@
-import { QUANTITY_REGEX_SOURCE } from '../../model/amounts/quantity.ts'
 import { splitShopNames } from '../../model/shops/shop-names.ts'
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { parseAmountOnlyText, parseNameAndAmount, startsWithAmount } from '../amounts/amount.ts'
+import { QUANTITY_REGEX_SOURCE } from '../amounts/quantity-pattern.ts'
 import { LEADING_CHECKBOX_REGEX } from '../markup/bullets-and-checkboxes.ts'
 import { AND_WORDS, OUTLINE_WORDS } from '../words/index.ts'
 import type { KnownShopNameMap } from './line-options.ts'

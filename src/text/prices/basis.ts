@@ -1,15 +1,11 @@
 /** Works out which quantity a price buys. */
 
-import {
-  findStandardUnit,
-  isValidQuantity,
-  parseThousandthsWithUnitHint,
-  QUANTITY_REGEX_SOURCE,
-  QUANTITY_SCALE
-} from '../../model/amounts/quantity.ts'
+import { isValidQuantity, parseThousandthsWithUnitHint, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { findStandardUnit } from '../../model/amounts/standard-units.ts'
 import type { Amount } from '../../model/amounts/units.ts'
 import { convertQuantity } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
+import { QUANTITY_REGEX_SOURCE } from '../amounts/quantity-pattern.ts'
 import { isKnownUnit, isWeightOrVolume, toUnitKey } from '../amounts/units.ts'
 import { createLatinRegex, PRICE_WORDS, toPattern } from '../words/index.ts'
 

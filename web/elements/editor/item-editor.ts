@@ -5,9 +5,9 @@ import {
   formatQuantity,
   MAX_QUANTITY,
   MAX_UNIT_LENGTH,
-  parseQuantityField,
-  parseUnitField
+  parseQuantityField
 } from '../../../src/model/amounts/quantity.ts'
+import { parseUnitField } from '../../../src/model/amounts/standard-units.ts'
 import { MAX_NOTE_LENGTH } from '../../../src/model/limits.ts'
 import type { EnteredPrice } from '../../../src/model/prices/entered-price.ts'
 import { buildPriceEditFields, PRICE_CHOICE_FIELD } from '../../../src/model/prices/form-fields.ts'

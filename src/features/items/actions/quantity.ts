@@ -1,7 +1,7 @@
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
 import { formatAmounts, listAmounts } from '../../../model/amounts/further-amounts.ts'
-import { parseUnitField } from '../../../model/amounts/quantity.ts'
+import { parseUnitField } from '../../../model/amounts/standard-units.ts'
 import { areUnitsRelated } from '../../../model/amounts/units.ts'
 import type { RawFormValues } from '../../../shared/form-schema.ts'
 import { readButtonPress } from '../forms/button-press.ts'

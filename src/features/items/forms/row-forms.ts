@@ -1,6 +1,6 @@
 import { formIdempotencyKey } from '../../../http/response/form-actions.ts'
 import { MAX_ITEM_IDS_PER_FORM, parseNumericId, parseNumericIds } from '../../../lists/ids.ts'
-import { parseUnitField } from '../../../model/amounts/quantity.ts'
+import { parseUnitField } from '../../../model/amounts/standard-units.ts'
 import {
   type AnyFormDefinition,
   type FormStateAcrossLogin,

@@ -1,4 +1,5 @@
-import { MAX_UNIT_LENGTH, parseUnitField, QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
+import { MAX_UNIT_LENGTH, QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
+import { parseUnitField } from '../../../model/amounts/standard-units.ts'
 import { hasAnyPrice } from '../../../model/prices/price.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import { parseAmountOnlyText, parseMeasureOnlyText } from '../../../text/amounts/amount.ts'

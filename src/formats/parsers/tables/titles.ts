@@ -1,4 +1,4 @@
-import { findStandardUnit } from '../../../model/amounts/quantity.ts'
+import { findStandardUnit } from '../../../model/amounts/standard-units.ts'
 import { POST_V1_ITEM_FIELD_KEYS } from '../../../model/items/fields.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { CURRENCIES_BY_NAME } from '../../../text/prices/money.ts'

@@ -7,10 +7,10 @@ import {
   MAX_QUANTITY,
   parseQuantityField,
   parseQuantityToThousandths,
-  parseUnitField,
   QUANTITY_SCALE,
   toLegacyQuantity
 } from '../../../../src/model/amounts/quantity.ts'
+import { parseUnitField } from '../../../../src/model/amounts/standard-units.ts'
 import { fc } from '../../../helper/fast-check.ts'
 import { reduceCaseCountInQuickRun } from '../../../helper/quick-run.ts'
 

@@ -3,10 +3,10 @@ import { test } from 'node:test'
 import {
   MAX_UNIT_LENGTH,
   parseQuantityField,
-  parseUnitField,
   toUnitComparisonKey,
   UNIT_FORMS
 } from '../../../../src/model/amounts/quantity.ts'
+import { parseUnitField } from '../../../../src/model/amounts/standard-units.ts'
 import { parseQuickEntryText } from '../../../../src/text/entries.ts'
 import { formatListAsText } from '../../../../src/text/exports/format.ts'
 import {
