@@ -67,8 +67,15 @@ async function pushToServiceWorker(page: Page, data: string): Promise<void> {
     })
   )
   await devtools.send('ServiceWorker.enable')
+  const [worker = assert.fail('no worker')] = page.context().serviceWorkers()
+  await worker.evaluate(`void (self.shown = new Promise(resolve => {
+    registration.showNotification = (...args) =>
+      ServiceWorkerRegistration.prototype.showNotification.apply(registration, args).then(resolve)
+  }))`)
   const { origin } = new URL(page.url())
   await devtools.send('ServiceWorker.deliverPushMessage', { origin, registrationId: await registered, data })
+  // `getNotifications` makes Chromium forget a notification that is stored but not displayed yet.
+  await worker.evaluate('shown')
 }
 
 const expectNotifications = (page: Page, expected: object[]) =>

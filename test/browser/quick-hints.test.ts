@@ -55,7 +55,11 @@ describe('quick-entry hints', BROWSER_SUITE_OPTIONS, () => {
     await page.route('**/sugestoes?*', route => {
       heldRequest = route
     })
+    // The held request must not time out on a slow machine.
+    await page.clock.install()
+    await page.clock.pauseAt(Date.now() + 60_000)
     await locateQuickEntryField(page).press('e')
+    await page.clock.runFor(1_000)
     await suggestion.hover()
     await page.mouse.down()
     // A response renders the preview again.
