@@ -28,8 +28,8 @@ export const hasVisibleCharacters = (text: string): boolean =>
   /[^\p{Z}\p{C}\p{M}\p{Default_Ignorable_Code_Point}]/u.test(text)
 
 /** The characters that a single-line text must not contain, as the inside of a regular expression's character class. */
-export const CONTROL_CHARS_REGEX_CLASS = String.raw`\p{Cc}\p{Cs}\u2028\u2029`
-const CONTROL_PATTERN = new RegExp(`[${CONTROL_CHARS_REGEX_CLASS}]`, 'u')
+export const CONTROL_CHARS_REGEX_CLASS = '\\p{Cc}\\p{Cs}\\u2028\\u2029'
+const CONTROL_PATTERN = /* @__PURE__ */ new RegExp(`[${CONTROL_CHARS_REGEX_CLASS}]`, 'u')
 export const hasControlCharacters = (text: string): boolean => CONTROL_PATTERN.test(text)
 
 const BIDI_CONTROLS = /[\u202a-\u202e\u2066-\u2069]/g
@@ -38,9 +38,10 @@ const stripBidiControls = (text: string): string => text.replace(BIDI_CONTROLS, 
 
 /** Zero-width characters that belong to no word and only control line breaking. */
 const ZERO_WIDTH = /[\u200b\u2060-\u2064\ufeff]/g
-// Unlike `new RegExp`, a literal is left out of the scripts that do not use it.
-const LEADING_MARKS = /(^|\s)[\u00ad\u061c\u180e\u200c-\u200f]+/g
-const MARK_RUNS = /(\p{M}?)([\u00ad\u061c\u180e\u200c-\u200f]+)/gu
+const INVISIBLE_MARKS = '\\u00ad\\u061c\\u180e\\u200c-\\u200f'
+const matchMarksAfter = (before: string): RegExp => new RegExp(`(${before})([${INVISIBLE_MARKS}]+)`, 'gu')
+const LEADING_MARKS = /* @__PURE__ */ matchMarksAfter('^|\\s')
+const MARK_RUNS = /* @__PURE__ */ matchMarksAfter('\\p{M}?')
 /**
  * Removes invisible marks at the end of a word. A joiner after a combining mark stays, because Malayalam and Sinhala
  * words end that way.

@@ -150,6 +150,7 @@ describe('who needs how much, in a browser', BROWSER_SUITE_OPTIONS, () => {
     await tile.click()
     await expectStored(ana, ['1 potatoes (+ 300 g)'])
     await page.locator('.tile.added').first().click()
+    await page.getByText('“potatoes” stays on the list only for a recipe.').waitFor()
     await expectStored(ana, ['300 g potatoes'])
   })
 

@@ -107,6 +107,10 @@ export class TileAdditions {
     return isListed ? 'listed' : 'absent'
   }
 
+  isForRecipe(name: string): boolean {
+    return this.openRows.get(toDistinctFormKey(name))?.some(({ recipes }) => recipes !== '') ?? false
+  }
+
   /**
    * Adds a product through the outbox. Resolves like `ListUserActionHandler.submit`.
    * In a shop's view, it leaves out the usual shop that `text` names.

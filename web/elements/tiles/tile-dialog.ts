@@ -191,8 +191,9 @@ export class TileDialog {
     if (state === 'listed') this.say('flash.again', name)
     else if (state === 'changed') this.say('tiles.js.changed', name)
     else {
+      const undone = additions.isForRecipe(name) ? 'tiles.js.forRecipe' : 'list.js.removed'
       const changing = state === 'added' ? additions.undo(name) : this.add(tile)
-      this.say(state === 'added' ? 'list.js.removed' : 'flash.added', name)
+      this.say(state === 'added' ? undone : 'flash.added', name)
       this.markTiles()
       await changing
     }
