@@ -2,7 +2,14 @@
 
 import { isQuantityStated } from '../amounts/row-amounts.ts'
 import { areUnitsRelated, isCountUnit } from '../amounts/units.ts'
-import { canApplyShelfPrice, findPriceForTotal, findShelfUnit, NO_PRICE, normalizePrice } from '../prices/conversion.ts'
+import {
+  canApplyShelfPrice,
+  convertPrice,
+  findPriceForTotal,
+  findShelfUnit,
+  NO_PRICE,
+  normalizePrice
+} from '../prices/conversion.ts'
 import type { PriceBasisFinder } from '../prices/pack-price.ts'
 import { computeRowTotal } from '../prices/price.ts'
 import { applyStatedPrice, applyTotal, canReusePrice, followAmounts, PRICE_FOR_EACH } from '../prices/row-price.ts'
@@ -15,7 +22,8 @@ import type { IncomingItem } from './targets.ts'
 function withPriceOf<C extends MergeableItem>(source: MergeableItem, row: C, getPriced: (row: C) => C): C {
   const unpriced = { ...row, ...NO_PRICE, priceFact: '', shelfPrice: source.shelfPrice, shelfUnit: source.shelfUnit }
   if (canApplyShelfPrice(source, row.unit)) return withPriceFact(normalizePrice(unpriced), 'amount')
-  return source.price === null ? unpriced : getPriced(unpriced)
+  // A program may have stored what a price is to buy, and no price yet.
+  return source.price === null ? { ...unpriced, ...convertPrice(source, row) } : getPriced(unpriced)
 }
 
 /** Gives a merged row the price that it had as `existing`. */

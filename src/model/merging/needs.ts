@@ -97,7 +97,7 @@ export function countAsOne(needs: Needs): Needs {
 }
 
 /** Returns what the household needed apart from any recipe, or undefined if that is nothing. */
-export function findHouseholdNeeds(item: NeededItem): Needs | undefined {
+function findHouseholdNeeds(item: NeededItem): Needs | undefined {
   const needs = readNeeds(item)
   if (!item.recipes) return needs
   const { total, shares, isOpenEnded } = needs

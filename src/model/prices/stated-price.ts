@@ -30,7 +30,7 @@ export const toPackPrice = (price: number | null, kind: PriceKind = 'pack'): Sta
 })
 
 /** Takes a row's price for the stated one. That of a stated single piece gets a `pricePer`, which tells it from a price for each. */
-export function toStatedPrice(row: PricedRow, kind: PriceKind): StatedPrice {
+function toStatedPrice(row: PricedRow, kind: PriceKind): StatedPrice {
   const { price, pricePer, unit } = row
   const isStated = isQuantityStated(row)
   if (isPackPrice({ kind }) || (kind === '' && !isStated && pricePer === null))

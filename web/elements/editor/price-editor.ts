@@ -101,7 +101,7 @@ export class PriceEditor {
     const converted = own.cents === null || amount.unit === item.unit ? own : toEnteredPrice(predicted)
     const { cents, choice } = own.choice === 'all' ? { ...own, cents: computeRowTotal(predicted) } : converted
     this.input.value = formatPriceInput(cents, this.format.language)
-    this.choice = hasAnyPrice(item) ? choice : 'all'
+    this.choice = hasAnyPrice(item) || item.pricePer !== null ? choice : 'all'
   }
 
   private showChoices(amount: Amount): void {

@@ -44,7 +44,10 @@ function presentPrice(fields: RawFormValues, { errors }: FormErrors, language: L
   const values = toItemPageValues(fields, language)
   const item = readPricedItem(fields, isNew ? '' : 'seen_')
   let selected = rawValue(values, PRICE_CHOICE_FIELD)
-  if (!values.price && !fields[PRICE_CHOICE_FIELD]) selected = isNew ? AUTOMATIC_PRICE_CHOICE : 'all'
+  if (!values.price && !fields[PRICE_CHOICE_FIELD]) {
+    if (isNew) selected = AUTOMATIC_PRICE_CHOICE
+    else if (item.pricePer === null) selected = 'all'
+  }
   const choices = new Set(listPriceChoices(item, item.unit))
   if (isPriceChoice(selected)) choices.add(selected)
   const buttons = [
