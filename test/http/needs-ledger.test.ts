@@ -45,7 +45,7 @@ const TEMPLATE = ['200 g flour\n  > + 3 tbsp', '2 lemons', '1 l milk']
 type Sums = Record<string, number>
 
 interface Entry {
-  /** Negative once somebody has lowered the row below what its dishes need. */
+  /** Negative once a user has lowered the row below what its dishes need. */
   own: Sums
   isListed: boolean
   /** Set while the household wants the product without having said how much. */

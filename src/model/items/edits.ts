@@ -54,7 +54,7 @@ function completeAmounts<I extends Item>(before: Item, after: I, language: Langu
   const needs = readNeeds(before)
   // An ingredient without an amount counts as one piece, like any other row.
   const isCountedNow = needs.total.parts.length === 0 && after.unit === ''
-  // Whoever replaces `2 l` with 1 removes the amount, and + and then − leave `potatoes` without one.
+  // Replacing `2 l` with 1 removes the amount. A step up and a step down leave `potatoes` without one.
   const isRelated = areUnitsRelated(before.unit, after.unit)
   const staysOpenEnded = isRelated && (isOnePiece(before) ? needs.isOpenEnded : before.amountFact === 'none')
   return {

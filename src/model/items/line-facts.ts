@@ -1,5 +1,5 @@
 import { parseRowAmounts, removeAmountLines } from '../amounts/row-amounts.ts'
-import { isOnePiece } from '../amounts/units.ts'
+import { type Amount, isOnePiece } from '../amounts/units.ts'
 import type { MergeableItem } from '../merging/field-rules.ts'
 import { recordEnteredPrice } from '../prices/row-price.ts'
 import { listRecipeTitles } from '../recipes/marks.ts'
@@ -18,6 +18,8 @@ export interface LineDetails extends Partial<ItemFacts> {
   /** Set if a form or a program does not say so. */
   isBasisOmitted?: boolean | undefined
 }
+
+export const hasEnteredAmount = (line: Amount & LineDetails): boolean => line.isCounted === true || !isOnePiece(line)
 
 /** Returns an item to add with the facts that its row is to remember. */
 export function withLineFacts<C extends Omit<MergeableItem, keyof ItemFacts>>(

@@ -1,15 +1,10 @@
 import { isLayoutDoubt } from '../../../http/request/column-choices.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
-import {
-  type AddedItem,
-  type DuplicateItem,
-  listRowChanges,
-  type NewItem,
-  type RowChange
-} from '../../../lists/items/service.ts'
+import { type AddedItem, type DuplicateItem, listRowChanges, type RowChange } from '../../../lists/items/service.ts'
 import { formatAmounts, listAmounts, readFurtherAmounts } from '../../../model/amounts/further-amounts.ts'
 import { formatQuantityWithUnit } from '../../../model/amounts/quantity.ts'
 import { type Amount, areUnitsRelated, convertQuantity, isOnePiece } from '../../../model/amounts/units.ts'
+import { hasEnteredAmount } from '../../../model/items/line-facts.ts'
 import { readNeeds } from '../../../model/merging/needs.ts'
 import { formatRecipeTitles } from '../../../model/recipes/marks.ts'
 import { groupBy } from '../../../shared/group-by.ts'
@@ -28,17 +23,15 @@ const MAX_NAME_LENGTH = 30
 
 type AppliedItem = Extract<AddedItem, { status: 'created' | 'merged' }>
 
-const hasAmount = (item: NewItem): boolean => item.isCounted === true || !isOnePiece(item)
-
 /** Such as `salt to taste`, which never adds up. */
 export const isAmountlessIngredient = ({ completed }: AddedItem): boolean =>
-  Boolean(completed.isIngredient) && !hasAmount(completed)
+  Boolean(completed.isIngredient) && !hasEnteredAmount(completed)
 
 export const truncateName = (name: string): string => truncate(name, MAX_NAME_LENGTH)
 
 /** Whether the item's amount should have become a further one of its row, which had no room for it. */
 const isWithoutRoom = ({ completed, listed }: DuplicateItem): boolean =>
-  !areUnitsRelated(completed.unit, listed.unit) && hasAmount(completed)
+  !areUnitsRelated(completed.unit, listed.unit) && hasEnteredAmount(completed)
 
 /** What the household enters is compared with its own share. */
 export const getComparedAmount = ({ completed, listed }: DuplicateItem): Amount =>

@@ -2,7 +2,7 @@
 
 import type { NewItem } from '../../../lists/items/service.ts'
 import { isRecipeId, parseIngredients, parseServings, recipeForm } from '../../../lists/recipes/schema.ts'
-import { isOnePiece } from '../../../model/amounts/units.ts'
+import { hasEnteredAmount } from '../../../model/items/line-facts.ts'
 import { MAX_PREVIEWED_RECIPE_BYTES } from '../../../model/limits.ts'
 import { toIngredientFields } from '../../../model/recipes/adding.ts'
 import type { OpenedRecipe, Recipe, RecipeUse } from '../../../model/recipes/recipe.ts'
@@ -66,7 +66,7 @@ export function parseConfirmedRecipes(
     for (const index of requireArray(raw.items)) {
       const item = typeof index === 'number' && chosen[index]
       if (!item) throw badRequestError()
-      items[index] = { ...item, ...toIngredientFields(title, item.isCounted || !isOnePiece(item), true) }
+      items[index] = { ...item, ...toIngredientFields(title, hasEnteredAmount(item), true) }
     }
     const recipe = raw.recipe === undefined ? undefined : parseRecipe(raw.recipe)
     if (recipe?.title === '') throw badRequestError()
