@@ -1,5 +1,5 @@
-import { isAisleNumber } from '../../model/aisles/headings.ts'
 import type { LineRemark } from '../remarks.ts'
+import { isAisleNumber } from './aisle-names.ts'
 import { createKnownShopCheck, type Heading, isExplicit, labelToNote } from './headings.ts'
 
 export interface TrackedHeading extends Heading {

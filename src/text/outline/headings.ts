@@ -1,18 +1,18 @@
 /** Decides what one heading names, in a text or a table. */
 
-import {
-  createNamedAisleFinder,
-  findAisleByHeading,
-  findAislesByHeading,
-  isAisleNumber,
-  pickOnlyAisle
-} from '../../model/aisles/headings.ts'
 import type { AisleNames } from '../../model/aisles/item-aisle.ts'
 import { joinShopNames } from '../../model/shops/shop-names.ts'
 import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from '../markup/bullets-and-checkboxes.ts'
 import type { HeadingKind } from '../remarks.ts'
 import { OUTLINE_WORDS, toPattern } from '../words/index.ts'
+import {
+  createNamedAisleFinder,
+  findAisleByHeading,
+  findAislesByHeading,
+  isAisleNumber,
+  pickOnlyAisle
+} from './aisle-names.ts'
 
 /** The level of a heading without hashes. */
 const PLAIN_HEADING_LEVEL = 7

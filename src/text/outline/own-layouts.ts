@@ -1,9 +1,9 @@
 /** Recognises the texts that we write by their layout, as they have no marker. In them, `# Padaria` is no aisle. */
 
-import { createNamedAisleFinder } from '../../model/aisles/headings.ts'
 import type { TextLine } from '../markup/text-lines.ts'
 import { endsInServings } from '../recipes/servings.ts'
 import { OUTLINE_WORDS } from '../words/index.ts'
+import { createNamedAisleFinder } from './aisle-names.ts'
 import {
   classifyHeading,
   createKnownShopCheck,

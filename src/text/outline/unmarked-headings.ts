@@ -3,10 +3,10 @@
  * the layout must repeat, or the name must be one that nobody would buy.
  */
 
-import { isAisleNumber } from '../../model/aisles/headings.ts'
 import { parseAmountOnlyText } from '../amounts/amount.ts'
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from '../markup/bullets-and-checkboxes.ts'
 import { stripPrice } from '../prices/prices.ts'
+import { isAisleNumber } from './aisle-names.ts'
 import { classifyHeading, isOnlyAisle, type KnownPlaces, namesAisle, toUnmarkedHeading } from './headings.ts'
 import { type ClassifiedLine, isCapitalised, isInCapitals, isListEntry, isPlainLine } from './line-roles.ts'
 

@@ -1,7 +1,7 @@
-import { findAisleByHeading } from '../../../model/aisles/headings.ts'
 import { POST_V1_ITEM_FIELD_KEYS } from '../../../model/items/fields.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { looksLikePrice, parseAmountOnlyText } from '../../../text/amounts/amount.ts'
+import { findAisleByHeading } from '../../../text/outline/aisle-names.ts'
 import { classifyPlace, type KnownPlaces } from '../../../text/outline/headings.ts'
 import { isCapitalised } from '../../../text/outline/line-roles.ts'
 import { FIELD_WORDS } from '../../../text/words/index.ts'

@@ -1,7 +1,7 @@
-import { findAisleByHeading } from '../../../model/aisles/headings.ts'
 import { V1_ITEM_FIELD_KEYS } from '../../../model/items/fields.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { SAMPLE_ROWS } from '../../../text/markup/table-hint.ts'
+import { findAisleByHeading } from '../../../text/outline/aisle-names.ts'
 import {
   classifyPlace,
   isListTitle,

@@ -1,7 +1,7 @@
 import { PARSER_LANGUAGES } from '../../../i18n/languages.ts'
 import type { Aisle } from '../../../model/aisles/aisle.ts'
 import { guessAisle } from '../../../model/aisles/guess.ts'
-import { findAisleByHeading } from '../../../model/aisles/headings.ts'
+import { findAisleByHeading } from '../../../text/outline/aisle-names.ts'
 import {
   classifyHeading,
   createKnownPlaces,

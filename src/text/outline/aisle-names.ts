@@ -1,9 +1,9 @@
 // Recognises the names of aisles in headings and category columns.
 
+import { AISLES, type Aisle } from '../../model/aisles/aisle.ts'
+import type { AisleNames } from '../../model/aisles/item-aisle.ts'
+import { stemItemName } from '../../model/names/stems.ts'
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import { stemItemName } from '../names/stems.ts'
-import { AISLES, type Aisle } from './aisle.ts'
-import type { AisleNames } from './item-aisle.ts'
 
 /** The folded names of each aisle besides its key, in singular or plural. A heading may combine several with "and". */
 const NAMES: Readonly<Record<Aisle, string>> = {

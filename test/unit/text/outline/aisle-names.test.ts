@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { PARSER_LANGUAGES } from '../../../../src/i18n/languages.ts'
 import { AISLES } from '../../../../src/model/aisles/aisle.ts'
-import { findAisleByHeading, findAislesByHeading } from '../../../../src/model/aisles/headings.ts'
 import { formatAisle } from '../../../../src/model/aisles/labels.ts'
+import { findAisleByHeading, findAislesByHeading } from '../../../../src/text/outline/aisle-names.ts'
 
 test('each aisle’s key, and its label in every language, names that aisle alone', () => {
   for (const aisle of AISLES) {
