@@ -18,6 +18,7 @@ const STANDALONE_BENCHMARKS = new Map<string, (scope: TestCleanupScope, args: st
   ['live', runLiveBenchmark],
   ['aisles', async (_, args) => (await import('./aisles.ts')).benchmarkAisles(args)],
   ['recipes', async () => (await import('./recipes.ts')).benchmarkRecipeLines()],
+  ['recipe-weeks', async (_, [file = '']) => (await import('./recipe-weeks.ts')).benchmarkRecipeWeeks(file)],
   ['flags', async () => (await import('./flags.ts')).benchmarkRuntimeFlags()],
   ['before', async (scope, args) => (await import('./compare-builds.ts')).benchmarkAgainstOlderBuild(scope, args)]
 ])

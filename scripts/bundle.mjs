@@ -55,6 +55,18 @@ const hashedImportsPlugin = (hashedNames, language) => ({
   }
 })
 
+/** Gives a script only the further words of `vocabulary`, or none. */
+const furtherWordsPlugin = vocabulary => ({
+  name: 'further-words',
+  setup(build) {
+    build.onLoad({ filter: /further-languages\.ts$/ }, () => ({
+      contents: vocabulary
+        ? `import * as words from './${vocabulary}.ts'; export const FURTHER_WORDS = { ${vocabulary}: words }`
+        : 'export const FURTHER_WORDS = {}'
+    }))
+  }
+})
+
 /** Returns `SCRIPT_BUILDS`, for the translations as they are now. */
 async function listScriptBuilds(root) {
   const { outputFiles } = await build({
@@ -178,19 +190,19 @@ export async function bundleBrowserAssets(root, toDir, { isDevelopment = false }
   const sourcemap = isDevelopment && 'inline'
   await bundleEntries(otherScripts, {
     sourcemap,
+    plugins: [furtherWordsPlugin()],
     define: { ICON_URL: JSON.stringify(`${PUBLIC_PATH}/${hashedNames['icon.png']}`) }
   })
-  for (const { script, language, texts } of builds) {
-    const name = language ? `${script}.${language}` : script
+  for (const { script, language, inputLanguage, vocabulary, texts } of builds) {
     // Release 1.2 has `app.pt.js`, but only one `hints.js`. It can stand in only for a URL with the same plain name.
-    const out = script === 'app' ? name : script
+    const out = script === 'app' && language ? `${script}.${language}` : script
     await bundleEntries([{ ...scripts.find(entry => entry.out === script), out }], {
-      manifestName: `${name}.js`,
+      manifestName: inputLanguage ? `${script}.${inputLanguage}.js` : `${script}.js`,
       sourcemap,
-      plugins: [hashedImportsPlugin(hashedNames, language)],
+      plugins: [hashedImportsPlugin(hashedNames, inputLanguage), furtherWordsPlugin(vocabulary)],
       define: {
         BUNDLED_TEXTS: JSON.stringify(texts),
-        HINTS_URL: JSON.stringify(getScriptUrl('hints', hashedNames, language))
+        HINTS_URL: JSON.stringify(getScriptUrl('hints', hashedNames, inputLanguage))
       }
     })
   }

@@ -77,7 +77,7 @@ export interface ImportParseOptions extends PlaceNames {
   decimal?: DecimalSeparator
   /** The currency of the target list, or else of the user's locale. It decides between the meanings of `$`. */
   expectedCurrency?: string | undefined
-  /** The user's language, in which the aisles that the file lacks will be guessed. */
+  /** The user's input language, in which the file is read, and the aisles that it lacks will be guessed. */
   language?: Language
 }
 

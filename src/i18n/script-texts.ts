@@ -1,6 +1,8 @@
 // The build bundles these texts with the scripts (scripts/bundle.mjs), so that no list page has to carry them.
 
 import { selectBrowserTexts } from './browser-texts.ts'
+import { findFurtherLanguage } from './input-language.ts'
+import { FURTHER_INPUT_LANGUAGES, withFurtherLanguage } from './input-negotiation.ts'
 import { type Language, PARSER_LANGUAGES } from './languages.ts'
 import { SUPPORTED_LANGUAGES } from './locale-files.ts'
 
@@ -61,11 +63,23 @@ const PREFIXES_BY_SCRIPT = {
 const selectTexts = (languages: readonly Language[], prefixes: readonly string[]) =>
   Object.fromEntries(languages.map(language => [language, selectBrowserTexts(language, prefixes)]))
 
+const listInputLanguages = (page: Language): Language[] => [
+  ...new Set([page, ...FURTHER_INPUT_LANGUAGES.map(further => withFurtherLanguage(page, further))])
+]
+
 /**
- * The builds of each script, with their texts by language and message key. The build without a language is for the
+ * The builds of each script for each input language, with their texts by language and message key. The build without a language is for the
  * pages of other releases.
  */
 export const SCRIPT_BUILDS = Object.entries(PREFIXES_BY_SCRIPT).flatMap(([script, prefixes]) => [
-  { script, language: undefined, texts: selectTexts(PARSER_LANGUAGES, prefixes) },
-  ...SUPPORTED_LANGUAGES.map(language => ({ script, language, texts: selectTexts([language], prefixes) }))
+  { script, texts: selectTexts(PARSER_LANGUAGES, prefixes) },
+  ...SUPPORTED_LANGUAGES.flatMap(language =>
+    listInputLanguages(language).map(inputLanguage => ({
+      script,
+      language,
+      inputLanguage,
+      vocabulary: FURTHER_INPUT_LANGUAGES.find(further => further === findFurtherLanguage(inputLanguage)),
+      texts: selectTexts([language], prefixes)
+    }))
+  )
 ])

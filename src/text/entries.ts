@@ -20,6 +20,7 @@ import { findOwnLayout } from './outline/own-layouts.ts'
 import { readText, type TextReading, type TextReadOptions } from './reader.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
 import { OUTLINE_WORDS } from './words/index.ts'
+import { withVocabulary } from './words/vocabulary.ts'
 
 export const MAX_QUICK_ENTRY_LINES = 200
 /** A recipe's title, servings and heading may come on top of that. */
@@ -82,14 +83,22 @@ export function findNoteError(note: string): FieldError | undefined {
 const isIgnored = ({ kind, text, aisle, isUsed }: TrackedHeading): boolean =>
   !isUsed || (kind === 'aisle' && (!aisle || OUTLINE_WORDS.staples.has(foldCaseAndAccents(text))))
 
+type TableReader = (text: string) => TextReading | 'tooManyRows' | undefined
+
 /**
  * Parses typed or pasted text into items. If a line that may name an item is invalid, returns the errors and no items.
  * @param readTable returns the reading of a text that is a table, which only the server can provide
  */
-export function parseQuickEntryText(
+export const parseQuickEntryText = (
   source: string,
-  { maxLines = MAX_QUICK_ENTRY_LINES, ...options }: QuickEntryParseOptions = {},
-  readTable?: (text: string) => TextReading | 'tooManyRows' | undefined
+  options: QuickEntryParseOptions = {},
+  readTable?: TableReader
+): QuickEntryParseResult => withVocabulary(options.language, () => parseText(source, options, readTable))
+
+function parseText(
+  source: string,
+  { maxLines = MAX_QUICK_ENTRY_LINES, ...options }: QuickEntryParseOptions,
+  readTable: TableReader | undefined
 ): QuickEntryParseResult {
   const tooMany: FieldError = { key: 'quick.tooManyLines', params: { max: maxLines } }
   const { text, removed } = stripMarkup(source)

@@ -24,14 +24,17 @@ import { classifyLines } from './outline/outline.ts'
 import { findOwnLayout } from './outline/own-layouts.ts'
 import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from './prices/doubts.ts'
 import { extractPrice } from './prices/prices.ts'
-import { moveMeasuresToNote, readRecipeMeasures } from './recipes/bracketed-measures.ts'
+import { moveMeasuresToNote } from './recipes/bracketed-measures.ts'
+import { dropSettledAmountDoubts, readAsIngredients } from './recipes/product.ts'
 import { looksLikeRecipe, moveRecipeSizesToNotes } from './recipes/sizes.ts'
 import { isInRecipe, splitByRecipe, type TextRecipe } from './recipes/splitting.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
+import { ITEM_WORDS, toPattern } from './words/index.ts'
+import { cacheByVocabulary } from './words/vocabulary.ts'
 
 export type TextReadOptions = PlaceNames &
   Pick<LineParseOptions, 'readsPrices' | 'expectedCurrency'> & {
-    /** Decides the decimal separator of the amounts that go into notes. */
+    /** The input language. It decides the vocabulary, and the decimal separator of the amounts that go into notes. */
     language?: Language
   }
 
@@ -60,6 +63,7 @@ export const joinItemNotes = (...notes: string[]): string => notes.filter(hasVis
 
 /** Splitting is slow, so a line among others with more separators only gets a doubt. */
 const MAX_SEPARATORS = 4
+const getSeparatorRegex = cacheByVocabulary(() => new RegExp(`[,;]\\D| ${toPattern(ITEM_WORDS.and)} `, 'gi'))
 
 /**
  * Reads a line as one item or as several, and returns the other interpretation too.
@@ -72,7 +76,7 @@ export function readLine(
 ): FieldValidationResult<{ items: ParsedQuickEntryItem[]; others: ParsedQuickEntryItem[] }> {
   const whole = parseItemLine(content, options)
   const { text } = stripMarkersAndNumbering(content, options.isNumbered ?? false)
-  const separatorCount = options.isOwnFormat ? 0 : (text.match(/[,;]\D| (?:e|y|and) /gi)?.length ?? 0)
+  const separatorCount = options.isOwnFormat ? 0 : (text.match(getSeparatorRegex())?.length ?? 0)
   const isLong = !maySplit && separatorCount > MAX_SEPARATORS
   const { items, isCertain, mayBeOne } =
     maySplit || (separatorCount > 0 && !isLong) ? parseMultiItemLine(text, options) : EMPTY_MULTI_ITEM_RESULT
@@ -104,7 +108,13 @@ export function readText(
   // If every line has a check mark, the marks are bullets.
   const isBulleted = itemTexts.length > 1 && itemTexts.every(text => stripMarkersAndNumbering(text, isNumbered).hasTick)
   const knownShops = new Map(shops.filter(Boolean).map(shop => [foldCaseAndAccents(shop), shop]))
-  const lineOptions = { ...options, knownShops, isNumbered, isOwnFormat: ownShops.length > 0 }
+  const lineOptions = {
+    ...options,
+    knownShops,
+    isNumbered,
+    isOwnFormat: ownShops.length > 0,
+    isInOwnText: ownLayout?.isCertain
+  }
   const { headings, begin, end, applyToItem } = createHeadingTracker()
   const asides = [...decoded.asides]
   const reading: TextReading = {
@@ -116,6 +126,8 @@ export function readText(
     doubts: [],
     invalidLines: []
   }
+
+  let hasInlineNotes = false
 
   function readItems(line: ClassifiedLine, index: number): ReturnType<typeof readLine> | undefined {
     if (line.item) return line.item.error ? line.item : { value: { items: [line.item.value], others: [] } }
@@ -151,6 +163,7 @@ export function readText(
     for (const item of value.items) {
       reading.entries.push(toEntry(item))
       reading.texts.push(item.text)
+      hasInlineNotes ||= !classified.item && Boolean(item.note)
       const why = mayBeHeading && !heading ? ({ key: 'doubt.js.mayBeHeading' } as const) : item.doubt
       if (why) reading.doubts.push({ line, text: content, why })
       // Others write prices as we do, so only our layout shows that such a price is for each.
@@ -169,13 +182,21 @@ export function readText(
     const ingredients = reading.entries.filter(entry => isInRecipe(entry, recipe))
     return (isRecipe && ingredients.length > 0) || looksLikeRecipe(ingredients) ? recipe : []
   })
+  // A sent list has its names as they are stored, and its notes on lines of their own.
+  const isSettled = (entry: ParsedLine, text: string) =>
+    isFile || text === '' || (ownLayout && !hasInlineNotes && text.endsWith(entry.name))
+  const isIngredient = (entry: ParsedLine) => recipes.some(recipe => isInRecipe(entry, recipe))
   const entries = moveRecipeSizesToNotes(reading, lines, ownLayout !== undefined).map((entry, index) => {
     const text = reading.texts[index] ?? ''
-    // A sent list has its names as they are stored. Outside a recipe, `6 yoghurts (125 g)` gives a size.
-    const isSettled = isFile || text === '' || (ownLayout && text.endsWith(entry.name))
-    if (isSettled) return entry
-    if (recipes.some(recipe => isInRecipe(entry, recipe))) return readRecipeMeasures(entry, text, language)
-    return isDivisible(entry.unit) ? moveMeasuresToNote(entry, text, language) : entry
+    // Outside a recipe, `6 yoghurts (125 g)` gives a size.
+    const isMeasured = isDivisible(entry.unit) && !isIngredient(entry) && !isSettled(entry, text)
+    return isMeasured ? moveMeasuresToNote(entry, text, language) : entry
   })
-  return { ...reading, entries, recipes }
+  const items = readAsIngredients(
+    { ...reading, entries },
+    language,
+    (entry, text) => isIngredient(entry) && !isSettled(entry, text)
+  )
+  const doubts = dropSettledAmountDoubts(reading.doubts, items.entries.filter(isIngredient))
+  return { ...reading, ...items, doubts, recipes }
 }

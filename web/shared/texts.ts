@@ -13,6 +13,9 @@ export function getPageLanguage(): Language {
   return language ?? lang.slice(0, 2)
 }
 
+/** See src/i18n/input-language.ts. */
+export const getInputLanguage = (): Language => document.body.dataset.input ?? getPageLanguage()
+
 export const getPageLocale = (): string => getLocale(getPageLanguage())
 
 export const getPageMoneyLocale = (): string => document.body.dataset.money ?? getDefaultMoneyLocale(getPageLanguage())

@@ -12,7 +12,7 @@ import { toListJson } from '../../http/api/resources/list.ts'
 import { toRemarkListJson } from '../../http/api/resources/remark.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { checkListAccess, parseListId } from '../../http/auth/list-access.ts'
-import { getRequestCurrency, getRequestLanguage } from '../../http/request/language.ts'
+import { getInputLanguage, getRequestCurrency } from '../../http/request/language.ts'
 import { type ReceivedUpload, registerRawUploads, type UploadLimiter } from '../../http/request/uploads.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
@@ -124,7 +124,7 @@ export function registerImportExportApiRoutes(
         const target = to === undefined ? undefined : await loadTarget(request, to)
         if (preview === 'true') {
           const parsed = await parseRequest(request, target)
-          const lists = await withGuessedAisles(parsed.lists, getRequestLanguage(request))
+          const lists = await withGuessedAisles(parsed.lists, getInputLanguage(request))
           return reply.send({ lists: lists.map(toListExportJson), ...toRemarksJson(request, parsed) })
         }
 
@@ -152,7 +152,7 @@ export function registerImportExportApiRoutes(
       shops: knownShops,
       aisleNames: target && (await itemService.getAisleNames(request.db, target.access)),
       expectedCurrency: target?.currency || getRequestCurrency(request),
-      language: getRequestLanguage(request)
+      language: getInputLanguage(request)
     }).finally(() => request.db.resetDeadline())
   }
 
@@ -223,7 +223,7 @@ export function registerImportExportApiRoutes(
       accountId,
       namedLists,
       getIdempotencyKey(request),
-      getRequestLanguage(request),
+      getInputLanguage(request),
       getRequestCurrency(request),
       textDigest
     )

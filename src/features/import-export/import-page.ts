@@ -7,7 +7,7 @@ import { checkListAccess } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { parseColumnChoices } from '../../http/request/column-choices.ts'
-import { getRequestCurrency, getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
+import { getInputLanguage, getRequestCurrency, getRequestTranslator } from '../../http/request/language.ts'
 import {
   isNonEmptyUpload,
   registerMultipartUploads,
@@ -125,7 +125,7 @@ export async function registerImportRoutes(
         aisleNames: input.aisleNames,
         columns: input.choices.roles,
         expectedCurrency: getExpectedCurrency(request, input.targets, input.to),
-        language: getRequestLanguage(request)
+        language: getInputLanguage(request)
       }
       const source = hasFile ? upload.bytes : input.text
       const sourceField = hasFile ? FILE_FIELD : TEXT_FIELD
@@ -169,7 +169,7 @@ export async function registerImportRoutes(
         accountId,
         lists,
         importRequest.key,
-        getRequestLanguage(request),
+        getInputLanguage(request),
         getRequestCurrency(request),
         importRequest.textDigest
       )

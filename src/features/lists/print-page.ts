@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { listDisplayName } from '../../http/auth/list-access.ts'
-import { getRequestLanguage } from '../../http/request/language.ts'
+import { getInputLanguage, getRequestLanguage } from '../../http/request/language.ts'
 import { getPriceFormat } from '../../http/response/price-format.ts'
 import { sendPage } from '../../http/response/respond.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
@@ -76,7 +76,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
     const { base, name, uniqueItems, format } = await loadOpenItems(request)
     const chunks = iterateListText(
       uniqueItems.map(item => ({ ...item, currency: format.currency, done: false })),
-      getRequestLanguage(request)
+      getInputLanguage(request)
     )
     const text = String(await joinWithoutBlocking(chunks))
     if (request.headers.accept?.startsWith('text/plain')) {

@@ -1,6 +1,6 @@
 import type { FastifyReply } from 'fastify'
 import { listDisplayName } from '../../http/auth/list-access.ts'
-import { getRequestLanguage } from '../../http/request/language.ts'
+import { getInputLanguage } from '../../http/request/language.ts'
 import { searchForm } from '../../http/request/search-form.ts'
 import { toShopQuery } from '../../http/request/shop-query.ts'
 import type { FormErrors } from '../../http/response/respond.ts'
@@ -83,7 +83,7 @@ export async function renderTileSheet(
   const { db, list } = request
   const view = await itemService.findListView(db, list)
   if (!view) throw notFoundError()
-  const language = getRequestLanguage(request)
+  const language = getInputLanguage(request)
   const sheet = await tileService.buildSheet(db, list, view, { ...state, language })
   const { regulars } = sheet
   const recipes = (await keptRecipeService.findAll(db, list)).map(recipe => ({

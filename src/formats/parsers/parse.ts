@@ -1,6 +1,7 @@
 import type { MessageKey } from '../../i18n/index.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES } from '../../model/limits.ts'
 import { stripMarkup } from '../../text/markup/markup.ts'
+import { withVocabulary } from '../../text/words/vocabulary.ts'
 import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
 import { findExceededLimit, rejectFile, sanitizeListName, toExcerpt } from './collector.ts'
 import { parseJsonImport } from './json/json.ts'
@@ -16,7 +17,8 @@ export function parseImportText(text: string, options: ImportParseOptions = {}):
   const tooLarge = checkImportSize(text, text.length)
   if (tooLarge) return tooLarge
   const source = normalizeLineEndings(text.replace(/^\ufeff/, ''))
-  const parsed = parseOwnExport(source, options) ?? parseOtherText(source, options)
+  const parsed =
+    parseOwnExport(source, options) ?? withVocabulary(options.language, () => parseOtherText(source, options))
   const result = parsed.status === 'rejected' ? parsed : (rejectIfNoItemIsReadable(parsed) ?? parsed)
   if (result.status === 'parsed') return withSheetRemarks(result, options.sheetNotes)
   return NO_ITEMS.includes(result.why.key) && options.sheetNotes?.some(isLeftOut) ? NOTHING_VISIBLE_FAILURE : result

@@ -6,6 +6,7 @@ import {
   negotiateLanguage,
   type TranslateFunction
 } from '../../i18n/index.ts'
+import { negotiateInputLanguage } from '../../i18n/input-negotiation.ts'
 import { negotiateMoneyLocale } from '../../i18n/negotiation.ts'
 import { getLocaleCurrency } from '../../model/prices/locale-currency.ts'
 import { cookieValues, trustedCookieValues } from './cookies.ts'
@@ -22,6 +23,10 @@ export function getRequestLanguage(request: FastifyRequest): Language {
   return chosen ?? negotiateLanguage(request.headers['accept-language'])
 }
 
+/** Returns the language in which the user's text is read. See ../../i18n/input-language.ts. */
+export const getInputLanguage = (request: FastifyRequest): Language =>
+  negotiateInputLanguage(getRequestLanguage(request), request.headers['accept-language'])
+
 /** Returns the currency of the browser's locale. The language cookie plays no part. */
 export const getRequestCurrency = (request: FastifyRequest): string =>
   getLocaleCurrency(request.headers['accept-language'])
@@ -31,7 +36,7 @@ export const getRequestMoneyLocale = (request: FastifyRequest): string =>
 
 /** Returns what a list's services need to know about the user's locale. */
 export const getActorLocale = (request: FastifyRequest): { language: Language; localeCurrency: string } => ({
-  language: getRequestLanguage(request),
+  language: getInputLanguage(request),
   localeCurrency: getRequestCurrency(request)
 })
 

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import { loadLexicons } from '../../model/aisles/lexicon-files.ts'
-import { getRequestLanguage } from './language.ts'
+import { getInputLanguage } from './language.ts'
 
 /** Reads the lexicon of a request's language, and that of its API token, before the handler guesses an aisle. */
 export function registerLexiconLoading(app: FastifyInstance): void {
@@ -9,7 +9,7 @@ export function registerLexiconLoading(app: FastifyInstance): void {
 
   app.addHook('preHandler', (request, _reply, done) => {
     const tokenLanguage = request.caller?.language
-    const loading = loadLexicons(getRequestLanguage(request), logFailure)
+    const loading = loadLexicons(getInputLanguage(request), logFailure)
     const loadingForToken = tokenLanguage && loadLexicons(tokenLanguage, logFailure)
     if (loading || loadingForToken) void Promise.all([loading, loadingForToken]).then(() => done())
     else done()

@@ -8,7 +8,7 @@ import { type TranslateFunction, translateMessage } from '../../i18n/index.ts'
 import { getDefaultMoneyLocale } from '../../i18n/languages.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { resolveFromPackageRoot } from '../../shared/release.ts'
-import { getRequestLanguage, getRequestMoneyLocale } from '../request/language.ts'
+import { getInputLanguage, getRequestLanguage, getRequestMoneyLocale } from '../request/language.ts'
 import { findFormPagePath, toSafeLocalPath } from '../request/local-path.ts'
 import type { AssetManifest } from './assets.ts'
 import { consumeFlashMessage, type FlashMessage, getFlashButtons, translateFlashButton } from './flash.ts'
@@ -131,6 +131,7 @@ export async function registerViews(
     this.header('cache-control', 'no-store').headers(headers)
     return this.viewAsync(name, {
       lang,
+      inputLanguage: getInputLanguage(request),
       inlineCss,
       t,
       time,

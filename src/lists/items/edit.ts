@@ -105,7 +105,7 @@ export async function editLockedItem(
   const priceBases = fields.pricePer ? await rememberPriceBasis(tx, list, before, after) : []
   if (diff) await listWriter.update(tx, list, item.id, after)
   const mayHaveTwin = after.name !== before.name || after.unit !== before.unit || after.shop !== before.shop
-  const canMerge = mayHaveTwin && (await findMergeableIds(tx, list, [item.id])).length > 0
+  const canMerge = mayHaveTwin && (await findMergeableIds(tx, list, [item.id], language)).length > 0
   return {
     kind: 'edit',
     detail: {

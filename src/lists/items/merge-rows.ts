@@ -1,7 +1,6 @@
 // Merges stored rows of one product, as an edit, a move or an import may leave them. Only the user decides to do so.
 
 import type { Language } from '../../i18n/index.ts'
-import { toProductKey } from '../../model/aisles/product-key.ts'
 import { createMergeCandidates } from '../../model/merging/candidates.ts'
 import { groupBy } from '../../shared/group-by.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
@@ -15,6 +14,7 @@ import type { ListStore } from '../store.ts'
 import { type ButtonConflict, type ButtonGuard, type ButtonPress, guardButton } from './buttons/guard.ts'
 import { inferMergeOffer } from './buttons/unversioned.ts'
 import { type MergedRow, mergeRows } from './merge.ts'
+import { getMergeKey } from './merge-key.ts'
 import { readNamesakes } from './namesakes.ts'
 import { copyExtrasOnMerge } from './todo-extras.ts'
 
@@ -35,7 +35,7 @@ function planMerges(
   language?: Language
 ): RowMerges {
   // Of equally good rows, the first is chosen.
-  const candidates = createMergeCandidates(toRowsOldestFirst(others), lookupCount, toProductKey)
+  const candidates = createMergeCandidates(toRowsOldestFirst(others), lookupCount, getMergeKey(language))
   const targets: RowMerges = new Map()
   for (const source of toRowsOldestFirst(sources)) {
     for (const row of candidates.find(source.content)) {
@@ -58,22 +58,29 @@ async function planRowMerges(
 ): Promise<RowMerges> {
   const sources = await listWriter.findByIds(tx, list, ids)
   const names = [...sources.values()].map(({ name }) => name)
-  const others = (await readNamesakes(tx, list, names)).items.filter(({ id }) => !sources.has(id))
+  const others = (await readNamesakes(tx, list, names, undefined, language)).items.filter(({ id }) => !sources.has(id))
   return planMerges([...sources.values()], others, sources.size, language)
 }
 
 /** Plans the merges among these items, as many as one tap may apply. */
-export function planMergesAmong(items: readonly Item[]): RowMerges {
-  const products = [...groupBy(items, ({ name }) => toProductKey(name)).values()]
+export function planMergesAmong(items: readonly Item[], language?: Language): RowMerges {
+  const products = [...groupBy(items, getMergeKey(language)).values()]
   const repeated = products.filter(rows => rows.length > 1).flat()
   // This runs for every page view, so it gets a tenth of the candidates that a write may try.
-  return new Map([...planMerges(repeated, [], 10 * repeated.length)].slice(0, MAX_MERGED_ROWS))
+  return new Map([...planMerges(repeated, [], 10 * repeated.length, language)].slice(0, MAX_MERGED_ROWS))
 }
 
 /** Returns the ids of those items that can be merged into a row that is not among them; none if they are too many. */
-export async function findMergeableIds(tx: Db, list: LockedList, ids: readonly number[]): Promise<number[]> {
+export async function findMergeableIds(
+  tx: Db,
+  list: LockedList,
+  ids: readonly number[],
+  language: Language | undefined
+): Promise<number[]> {
   if (ids.length > MAX_MERGED_ROWS) return []
-  return [...(await planRowMerges(tx, list, ids))].flatMap(([{ id }, { item }]) => (ids.includes(item.id) ? [] : id))
+  return [...(await planRowMerges(tx, list, ids, language))].flatMap(([{ id }, { item }]) =>
+    ids.includes(item.id) ? [] : id
+  )
 }
 
 /** The fields of which a merge keeps only one row's value. */

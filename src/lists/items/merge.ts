@@ -8,12 +8,12 @@ import { type Amount, areUnitsRelated, toCanonicalUnit } from '../../model/amoun
 import { getItemFieldSpec, ITEM_FIELD_KEYS } from '../../model/items/fields.ts'
 import { joinPictureHashes, parsePictureHashes } from '../../model/items/picture-hashes.ts'
 import { MAX_PICTURES_PER_ITEM } from '../../model/limits.ts'
-import { mergeNotes } from '../../model/merging/field-rules.ts'
 import { mergePrices } from '../../model/merging/merged-price.ts'
 import {
   addNeeds,
   countAsOne,
   formatNeeds,
+  mergeWords,
   type Needs,
   readNeeds,
   type StoredNeeds
@@ -32,6 +32,7 @@ import { mergeRecipeMarks } from '../../model/recipes/marks.ts'
 import { guessPriceBasis } from '../../text/prices/packs.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { type Item, toItemContent } from '../changes/list-writer.ts'
+import { getMergeKey } from './merge-key.ts'
 
 export type MergedRow = MergeRow<ItemContent, Item>
 export type ItemTarget = MergeTarget<ItemContent, Item>
@@ -74,7 +75,7 @@ function sumAmounts(existing: ItemContent, added: ItemContent, language: Languag
     Needs,
     Needs
   ]
-  const words = mergeNotes(a.words, b.words)
+  const words = mergeWords(a, b)
   const sum = words === undefined ? undefined : formatNeeds(addNeeds(a, b, words), language)
   const isSameUnit = toCanonicalUnit(existing.unit) === toCanonicalUnit(added.unit)
   return sum && (isSameUnit || isValidQuantity(sum.thousandths)) ? sum : undefined
@@ -123,7 +124,7 @@ export function mergeAdditions(
 ): ItemTarget[] {
   const rows = listed.map(item => ({ item, content: toItemContent(item) }))
   return findMergeTargets(rows, lines, {
-    toKey: toProductKey,
+    toKey: keepsOneRow ? getMergeKey(options.language) : ({ name }) => toProductKey(name),
     merge: (row, line) => (keepsOneRow ? mergeEntered : mergeBySum)(row, line, options),
     keepsOneRow
   })

@@ -99,7 +99,7 @@ export function createItemMoveCopyOperations(store: ListStore) {
             kind: 'move',
             detail: { items: departed, pair: { listId: target.id, version: target.version } },
             sideEffects: { lastPrices },
-            report: { mergeableIds: await findMergeableIds(tx, target, movedIds) }
+            report: { mergeableIds: await findMergeableIds(tx, target, movedIds, list.language) }
           })
         }
       )

@@ -2,13 +2,15 @@
 // so all other items are read by name alone. SQL cannot compute product keys, and older releases would not store them.
 
 import { and, eq, inArray, sql } from 'drizzle-orm'
-import { listStoredProductKeys, toProductKey } from '../../model/aisles/product-key.ts'
+import type { Language } from '../../i18n/languages.ts'
+import { listStoredProductKeys } from '../../model/aisles/product-key.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { createArrayPlaceholders, definePrebuiltSqlUnion, type UnionPart } from '../../store/prebuilt-statements.ts'
 import { aisleCorrections, items } from '../../store/tables.ts'
 import { type AisleCorrections, aisleCorrectionQueries, correctedAisleSql } from '../aisles/corrections.ts'
 import { type Item, isOnLockedListSql, type LockedList, listWriter } from '../changes/list-writer.ts'
 import { buildRememberedPart, type SuggestionRow } from '../suggestions/queries.ts'
+import { getMergeKey } from './merge-key.ts'
 
 export interface Namesakes {
   /** The list's items that are one of the named products, newest first. They are locked. */
@@ -70,15 +72,17 @@ export async function readNamesakes(
   tx: Db,
   list: LockedList,
   names: readonly string[],
-  lookup?: RememberedLookup
+  lookup?: RememberedLookup,
+  language?: Language
 ): Promise<Namesakes> {
-  const wanted = new Set(names.map(toProductKey))
+  const toKey = getMergeKey(language)
+  const wanted = new Set(names.map(name => toKey({ name })))
   const [firstChunk = [], ...otherChunks] = chunkSqlParams([...new Set(names.flatMap(listStoredProductKeys))])
   const stems = padSqlParamsToPowerOfTwo(firstChunk)
   const { listed, corrected, remembered } = await selectNames(tx, list, stems, lookup)
   const corrections = await aisleCorrectionQueries.findByStems(tx, list.id, otherChunks.flat())
   for (const { stem, aisle } of corrected) corrections.set(stem, aisle)
-  const ids = listed.filter(({ name }) => wanted.has(toProductKey(name))).map(({ id }) => id)
+  const ids = listed.filter(({ name }) => wanted.has(toKey({ name }))).map(({ id }) => id)
   const found = await listWriter.findByIds(tx, list, ids)
   return {
     items: [...found.values()].sort((a, b) => b.id - a.id),

@@ -2,7 +2,7 @@
 
 import { and, eq, getTableColumns, inArray, sql } from 'drizzle-orm'
 import { listStoredProductKeys, toProductKey } from '../../model/aisles/product-key.ts'
-import { QUANTITY_SCALE, toUnitComparisonKey } from '../../model/amounts/quantity.ts'
+import { FURTHER_UNIT_FORMS, QUANTITY_SCALE, toUnitComparisonKey } from '../../model/amounts/quantity.ts'
 import { isCountUnit, listRelatedUnits, toCanonicalUnit } from '../../model/amounts/units.ts'
 import { MAX_LAST_PRICES_PER_LIST } from '../../model/limits.ts'
 import {
@@ -17,6 +17,7 @@ import { type PriceKind, readStatedPrice } from '../../model/prices/stated-price
 import { toShopsComparisonKey } from '../../model/shops/shop-names.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
 import { groupBy } from '../../shared/group-by.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { createArrayPlaceholders, definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import { lastPrices } from '../../store/tables.ts'
@@ -34,10 +35,16 @@ const { listId, ...columns } = getTableColumns(lastPrices)
 const toItemKey = ({ name, unit, shop }: ProductAtShop): string =>
   computeSha256Digest(toProductKey(name), toCanonicalUnit(unit), toShopsComparisonKey(shop))
 
-/** Returns the keys of the rows that may serve an item. Release 1.1 stored `pound` apart from `lb`. */
+/**
+ * Returns the keys of the rows that may serve an item. Release 1.1 stored `pound` apart from `lb`, and
+ * 1.3 `Flaschen` apart from `Flasche`.
+ */
 function listItemKeys({ name, unit, shop }: ProductAtShop): string[] {
   const fallbackUnits = unit === '' ? [...SHELF_UNITS, 'g', 'ml'] : ['']
-  const units = [...new Set([toUnitComparisonKey(unit), ...listRelatedUnits(unit), ...fallbackUnits])]
+  const plural = FURTHER_UNIT_FORMS.find(forms => forms.includes(unit))?.[1] ?? toUnitComparisonKey(unit)
+  const units = [
+    ...new Set([toUnitComparisonKey(unit), foldCaseAndAccents(plural), ...listRelatedUnits(unit), ...fallbackUnits])
+  ]
   const shopKey = toShopsComparisonKey(shop)
   return listStoredProductKeys(name).flatMap(key => units.map(unitKey => computeSha256Digest(key, unitKey, shopKey)))
 }

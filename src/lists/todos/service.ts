@@ -137,7 +137,7 @@ export function createTodoService(store: ListStore, shopDeps: KnownShopDeps) {
       preconditions: TodoPreconditions
     ): Promise<ChangeApplied<{ isCreated: boolean }> | ChangeRejected | PutRejection> {
       const { actorId, language, localeCurrency } = access
-      const needsShops = mayNameKnownShop(submitted.summary.slice(0, MAX_QUICK_ENTRY_LINE_LENGTH))
+      const needsShops = mayNameKnownShop(submitted.summary.slice(0, MAX_QUICK_ENTRY_LINE_LENGTH), language)
       const shops = needsShops ? await loadKnownShops(shopDeps, db, access) : []
       const knownShops = new Map(shops.filter(Boolean).map(shop => [foldCaseAndAccents(shop), shop]))
       const request = createChangeRequest(actorId, undefined, 'put to-do', access.id, submitted.name)

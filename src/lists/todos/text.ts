@@ -23,6 +23,7 @@ import {
 import { parseItemLine } from '../../text/items/line.ts'
 import type { KnownShopNameMap } from '../../text/items/line-options.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../text/markup/text-lines.ts'
+import { withVocabulary } from '../../text/words/vocabulary.ts'
 import type { NewItem } from '../items/add/types.ts'
 
 export interface SummaryOptions {
@@ -64,12 +65,15 @@ function toLiteralItem(text: string): NewItem {
 }
 
 /** Reads a cleaned summary as one typed item. A price in another currency than the list's stays in the name. */
-export function parseSummary(summary: string, { knownShops, currency }: SummaryOptions): NewItem {
+export function parseSummary(summary: string, { knownShops, currency, language }: SummaryOptions): NewItem {
   if (summary.length > MAX_QUICK_ENTRY_LINE_LENGTH) return toLiteralItem(summary)
-  const options = { knownShops, expectedCurrency: currency || undefined }
-  let parsed = parseItemLine(summary, options).value
-  if (parsed?.currency && currency && resolveCurrency(parsed.currency, currency) !== currency)
-    parsed = parseItemLine(summary, { ...options, readsPrices: false }).value
+  const parse = (readsPrices: boolean) =>
+    withVocabulary(
+      language,
+      () => parseItemLine(summary, { knownShops, expectedCurrency: currency || undefined, readsPrices }).value
+    )
+  let parsed = parse(true)
+  if (parsed?.currency && currency && resolveCurrency(parsed.currency, currency) !== currency) parsed = parse(false)
   if (!parsed || !isValidQuantity(parsed.thousandths)) return toLiteralItem(summary)
   const { text, note = '', explicit: _explicit, doubt: _doubt, done: _done, ...fields } = parsed
   return { ...fields, note, written: text }

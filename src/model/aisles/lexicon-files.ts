@@ -3,6 +3,7 @@
 import { readdirSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { findFurtherLanguage } from '../../i18n/input-language.ts'
 import {
   cacheByLanguage,
   isParserLanguage,
@@ -59,12 +60,13 @@ const listCandidates = cacheByLanguage(language => {
   const fallbacks = listFallbackLanguages(language)
   // The nearest parser language is followed by the others in their own order.
   const nearest = fallbacks.slice(0, fallbacks.findIndex(isParserLanguage) + 1)
-  return [...new Set([...nearest, ...PARSER_LANGUAGES])].filter(other => namesByLanguage.has(other))
+  const further = findFurtherLanguage(language) ?? []
+  return [...new Set(nearest.concat(further, PARSER_LANGUAGES))].filter(other => namesByLanguage.has(other))
 })
 
 /**
- * Returns the lexicons by which a user's names are read: their own, if there is one, and those of the parser languages.
- * So a further lexicon changes nothing for the users of another language.
+ * Returns the lexicons by which a user's names are read: their own, if there is one, that of a further language in
+ * their input language, and those of the parser languages. So a further lexicon changes nothing for the users of another language.
  */
 export function listLexiconLanguages(language: Language): readonly [Language, ...Language[]] {
   const candidates = listCandidates(language)

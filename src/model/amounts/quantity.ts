@@ -153,23 +153,34 @@ const RECIPE_UNIT_FORMS =
   'drizzle dollop scoop glug glass/glasses leaf/leaves drop strip sheet rib package pot container envelope sachet punnet ' +
   'block head bulb ear cube ball'
 
-/** Singular and plural forms of custom units in all three languages, so that `2 caixas` merges with `1 caixa`. */
-export const UNIT_FORMS = (
-  'caixa/caixas pacote/pacotes lata/latas garrafa/garrafas garrafão/garrafões frasco/frascos boião/boiões saco/sacos ' +
-  'embalagem/embalagens pack/packs cuvete/cuvetes grade/grades maço/maços molho/molhos dúzia/dúzias par/pares ' +
-  'fatia/fatias barra/barras rolo/rolos tablete/tabletes saqueta/saquetas tubo/tubos copo/copos peça/peças ' +
-  'caja/cajas paquete/paquetes botella/botellas bote/botes tarro/tarros manojo/manojos docena/docenas ' +
-  'bolsa/bolsas loncha/lonchas rebanada/rebanadas tableta/tabletas rollo/rollos sobre/sobres bandeja/bandejas pieza/piezas ' +
-  'box/boxes packet/packets can/cans tin/tins bottle/bottles jar/jars carton/cartons tub/tubs bunch/bunches dozen/dozens ' +
-  'bag/bags pair/pairs slice/slices bar/bars roll/rolls tube/tubes cup/cups piece/pieces lb/lbs pound/pounds pint/pints loaf/loaves ' +
-  RECIPE_UNIT_FORMS
+const parseUnitForms = (list: string) =>
+  list
+    .split(' ')
+    .map(forms => (forms.includes('/') ? forms.split('/') : [forms, `${forms}s`]) as [singular: string, plural: string])
+
+/** Singular and plural forms of custom units in the parser languages, so that `2 caixas` merges with `1 caixa`. */
+export const UNIT_FORMS = parseUnitForms(
+  'caixa pacote lata garrafa garrafão/garrafões frasco boião/boiões saco embalagem/embalagens pack cuvete grade ' +
+    'maço molho dúzia par/pares fatia barra rolo tablete saqueta tubo copo peça caja paquete botella bote tarro ' +
+    'manojo docena bolsa loncha rebanada tableta rollo sobre bandeja pieza box/boxes packet can tin bottle jar ' +
+    'carton tub bunch/bunches dozen bag pair slice bar roll tube cup piece lb pound pint loaf/loaves ' +
+    RECIPE_UNIT_FORMS
 )
-  .split(' ')
-  .map(forms => (forms.includes('/') ? forms.split('/') : [forms, `${forms}s`]) as [singular: string, plural: string])
 
-const pairsByForm = new Map(UNIT_FORMS.flatMap(pair => pair.map(form => [foldCaseAndAccents(form), pair] as const)))
+/** German units. Only some users' text is read with them, but every member of a list sees and adds them. */
+export const FURTHER_UNIT_FORMS = parseUnitForms(
+  'Dose/Dosen Flasche/Flaschen Packung/Packungen Paket/Pakete Glas/Gläser Kasten/Kästen Kiste/Kisten Tüte/Tüten ' +
+    'Netz/Netze Schale/Schalen Tube/Tuben Tafel/Tafeln Rolle/Rollen Karton Sack/Säcke Schachtel/Schachteln Bund/Bund ' +
+    'Becher/Becher Beutel/Beutel Päckchen/Päckchen Knolle/Knollen Kopf/Köpfe Kugel/Kugeln Tasse/Tassen Prise/Prisen ' +
+    'Zehe/Zehen Scheibe/Scheiben Stange/Stangen Zweig/Zweige Stiel/Stiele Blatt/Blätter'
+)
 
-const findUnitForms = (unit: string) => pairsByForm.get(foldCaseAndAccents(unit))
+const pairsByForm = new Map(
+  [...FURTHER_UNIT_FORMS, ...UNIT_FORMS].flatMap(pair => pair.map(form => [foldCaseAndAccents(form), pair] as const))
+)
+
+/** The capital letter tells the German `Dose` from the Portuguese `dose`, whose plural is `doses`. */
+const findUnitForms = (unit: string) => pairsByForm.get(unit === 'Dose' ? 'dosen' : foldCaseAndAccents(unit))
 
 export const hasUnitForms = (unit: string): boolean => findUnitForms(unit) !== undefined
 

@@ -37,6 +37,7 @@ const UNITS: readonly Unit[] = [
   { name: 'kg', dimension: 'weight', factor: 1000, isMetric: true },
   { name: 'oz', dimension: 'weight', factor: 28.349523125, aliases: ['ounce', 'ounces', 'onza', 'onzas'] },
   { name: 'lb', dimension: 'weight', factor: 453.59237, aliases: ['pound', 'libra'] },
+  { name: 'pfund', dimension: 'weight', factor: 500, isMetric: true },
   { name: 'ml', dimension: 'volume', factor: 1, isMetric: true },
   { name: 'cl', dimension: 'volume', factor: 10, isMetric: true },
   { name: 'dl', dimension: 'volume', factor: 100, isMetric: true },
@@ -45,9 +46,9 @@ const UNITS: readonly Unit[] = [
   { name: 'quart', dimension: 'pints', factor: 2, aliases: ['qt'] },
   { name: 'gallon', dimension: 'pints', factor: 8, aliases: ['gal'] },
   { name: 'fl oz', dimension: 'fluidOunces', factor: 1 },
-  { name: 'tsp', dimension: 'spoons', factor: 1, aliases: ['teaspoon', 'c. cha', 'cucharadita', 'cdta'] },
+  { name: 'tsp', dimension: 'spoons', factor: 1, aliases: ['teaspoon', 'c. cha', 'cucharadita', 'cdta', 'tl'] },
   { name: 'dsp', dimension: 'spoons', factor: 2, aliases: ['c. sobremesa', 'c. postre'] },
-  { name: 'tbsp', dimension: 'spoons', factor: 3, aliases: ['tablespoon', 'c. sopa', 'cucharada', 'cda'] }
+  { name: 'tbsp', dimension: 'spoons', factor: 3, aliases: ['tablespoon', 'c. sopa', 'cucharada', 'cda', 'el'] }
 ]
 
 /** The unit that is a thousand of a small one. */
@@ -63,7 +64,7 @@ const findUnit = (unit: string): Unit | undefined => unitsByName.get(unit) ?? un
 export const findDimension = (unit: string): Dimension | undefined => findUnit(unit)?.dimension
 
 /** Matches the folded singular of a spoon or a cup. */
-export const SPOON_OR_CUP = /^(?:tb?sp|cup|c\. |colher|xicara|chavena|cuchar|cdt?a|taza)/
+export const SPOON_OR_CUP = /^(?:tb?sp|cup|c\. |colher|xicara|chavena|cuchar|cdt?a|taza|tasse|[et]l$)/
 
 /** Returns whether a unit counts things, as opposed to weighing or measuring them. */
 export const isCountUnit = (unit: string): boolean =>
@@ -71,7 +72,8 @@ export const isCountUnit = (unit: string): boolean =>
 
 const PACKAGES = new Set(
   `tin can jar bottle carton box packet pack package tub bag lata frasco garrafa caixa pacote embalagem boiao saco
-  bote tarro botella caja paquete bolsa brik`.split(/\s+/)
+  bote tarro botella caja paquete bolsa brik
+  dose flasche packung packchen paket becher glas kasten kiste tute beutel tube karton schachtel`.split(/\s+/)
 )
 
 /** Returns whether a unit counts what a shop sells, even in a recipe. */

@@ -114,23 +114,23 @@ export interface MergeCandidates<R> {
 /**
  * @param rows the newest first
  * @param itemCount how many items will be looked up
- * @param toKey returns a key that is equal for the names of one product
+ * @param toKey returns a key that is equal for the items of one product
  */
 export function createMergeCandidates<R extends Row>(
   rows: readonly R[],
   itemCount: number,
-  toKey: (name: string) => string
+  toKey: (item: MergeableItem) => string
 ): MergeCandidates<R> {
   const rowsPerKey = Math.min(MAX_ROWS_PER_KEY, Math.ceil(MAX_ROWS_PER_REQUEST / itemCount))
   const products = new Map<string, ProductIndex<R>>()
 
   function put(row: R): void {
-    const key = toKey(row.content.name)
+    const key = toKey(row.content)
     const product = products.get(key) ?? new ProductIndex<R>()
     products.set(key, product)
     product.pending.push(row)
   }
 
   for (const row of [...rows].reverse()) put(row)
-  return { put, find: item => products.get(toKey(item.name))?.find(item, rowsPerKey) ?? [] }
+  return { put, find: item => products.get(toKey(item))?.find(item, rowsPerKey) ?? [] }
 }

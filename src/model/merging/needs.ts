@@ -18,6 +18,7 @@ import {
 import { isOnePiece, ONE_PIECE } from '../amounts/units.ts'
 import { findOwnAmount, hasUnknownShare, isListedByHousehold } from '../recipes/marks.ts'
 import { readShares, type Share, serializeShares, sumShares } from '../recipes/shares.ts'
+import { mergeNotes } from './field-rules.ts'
 
 export type NeededItem = StoredAmounts & { shares?: string }
 export type StoredNeeds = AmountWithNote & Record<'amountFact' | 'shares', string>
@@ -60,6 +61,24 @@ export function keepWords({ words, shares }: Needs, kept: readonly Share[] = [])
   const isOf = (line: string) => (share: Share) => share.words?.includes(line)
   const lines = words.split('\n').filter(line => !shares.some(isOf(line)) || kept.some(isOf(line)))
   return lines.join('\n').trim()
+}
+
+/** The lines of a note by which a dish says that it can do without an ingredient. */
+export const OPTIONAL_NOTES: readonly string[] = ['optional', 'opcional', 'facultativo']
+
+/** Joins the notes of two needs. A dish's `optional` stays only if it holds for both. Undefined if they do not fit. */
+export function mergeWords(a: Pick<Needs, 'words' | 'shares'>, b: Pick<Needs, 'words' | 'shares'>): string | undefined {
+  const isOptional = ({ words }: typeof a) => words.split('\n').some(line => OPTIONAL_NOTES.includes(line))
+  if (isOptional(a) === isOptional(b)) return mergeNotes(a.words, b.words)
+  const withoutOptional = ({ words, shares }: typeof a) => {
+    const isOfDish = (line: string) =>
+      OPTIONAL_NOTES.includes(line) && shares.some(share => share.words?.includes(line))
+    return words
+      .split('\n')
+      .filter(line => !isOfDish(line))
+      .join('\n')
+  }
+  return mergeNotes(withoutOptional(a), withoutOptional(b))
 }
 
 /** Adds up two needs. Only an amount from the household takes the place of its need without one. */

@@ -23,6 +23,7 @@ import {
   formatNeeds,
   getHouseholdAmounts,
   keepWords,
+  mergeWords,
   type Needs,
   readNeeds,
   type StoredNeeds,
@@ -93,7 +94,7 @@ function mayRepeat(row: MergeRow, line: IncomingItem): boolean {
 /** Leaves a line's amounts out. Its dish is remembered, for the button that adds them. */
 function keepAmounts(existing: MergeableItem, added: Needs): MergedAmounts | undefined {
   const { thousandths, unit } = existing
-  const note = mergeNotes(existing.note, added.words)
+  const note = mergeWords({ ...readNeeds(existing), words: existing.note }, added)
   if (note === undefined) return undefined
   const offers = added.shares.map(share => ({ ...share, amounts: [], offered: share.amounts[0] }))
   const shares = serializeShares(addNeeds(readNeeds(existing), { ...added, shares: offers }, note).shares)
@@ -115,7 +116,7 @@ function mergeAmounts(row: PlannedRow, line: IncomingItem, options: OneRowOption
   if (!options.addsUp && !line.addsUp && mayRepeat(row, line)) return report()
   if (line.isIngredient && !hasAmount(line)) return keepAmounts(existing, added)
 
-  const words = mergeNotes(listed.words, added.words)
+  const words = mergeWords(listed, added)
   if (words === undefined) return undefined
   // `milk` twice in one text is two, as it is after *One more*.
   const isRepeated = listed.isListed && added.isOpenEnded && !row.hasNewAmount

@@ -43,7 +43,7 @@ export interface MergeTarget<C, I> {
 }
 
 interface MergeRule<C> {
-  toKey(name: string): string
+  toKey(item: MergeableItem): string
   /** Returns undefined if the two must stay separate. */
   merge(row: PlannedRow<C>, line: IncomingItem<C>): MergeResult<C> | undefined
   /** If set, a row that is to buy comes before any in the basket, and a second one is reported. */
@@ -74,7 +74,7 @@ export function findMergeTargets<C extends MergeableItem, I extends C>(
   { toKey, merge, keepsOneRow }: MergeRule<C>
 ): MergeTarget<C, I>[] {
   const candidates = createMergeCandidates(listed, lines.length, toKey)
-  const listedShops = new Map(listed.filter(isOpen).map(({ content }) => [toKey(content.name), content.shop]))
+  const listedShops = new Map(listed.filter(isOpen).map(({ content }) => [toKey(content), content.shop]))
   // Pasted text may contain an item twice, ticked and unticked. The second line must not untick the first.
   const tickedRows = new Set<MergeRow>()
   const rowsWithNewAmount = new Set<MergeRow>()
@@ -101,7 +101,7 @@ export function findMergeTargets<C extends MergeableItem, I extends C>(
     if (!isOpen(line)) tickedRows.add(row)
     if (!line.isIngredient && hasAmount(line)) rowsWithNewAmount.add(row)
     const isNewToBuy = isOpen(row) && row.item?.doneAt !== null
-    const otherShop = keepsOneRow && isNewToBuy && listedShops.get(toKey(row.content.name))
+    const otherShop = keepsOneRow && isNewToBuy && listedShops.get(toKey(row.content))
     return otherShop && mergeShops(otherShop, row.content.shop) === undefined ? { ...target, otherShop } : target
   })
 }

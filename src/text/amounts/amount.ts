@@ -1,8 +1,8 @@
 import { MAX_QUANTITY, parseThousandthsWithUnitHint, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
-import { findStandardUnit, parseUnitField } from '../../model/amounts/standard-units.ts'
 import type { Amount, NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents, hasVisibleCharacters } from '../../shared/text.ts'
-import { AND_WORDS, getFirstWord, ITEM_WORDS, PREPOSITIONS, toPattern, UNIT_WORDS } from '../words/index.ts'
+import { getFirstWord, ITEM_WORDS, toPattern, UNIT_WORDS } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 import {
   type AmountContext,
   hasEarlierCount,
@@ -12,12 +12,12 @@ import {
   parseLeadingUnit,
   parseTrailingAmount
 } from './notations.ts'
-import { isArticle, NUMBERS_BY_WORD, parseNumberWords, toDigits } from './number-words.ts'
+import { getNumbersByWord, isArticle, parseNumberWords, toDigits } from './number-words.ts'
 import { QUANTITY_REGEX_SOURCE } from './quantity-pattern.ts'
 import { mayBeTableware, parseRecipeMeasure } from './recipe-measures.ts'
 import { normalizeRecipeAmount } from './recipe-notation.ts'
 import { isSizeUnit, maskSizes, unmaskSizes } from './sizes.ts'
-import { ALL_UNIT_WORDS, isContainer } from './units.ts'
+import { findUnitByAlias, getAllUnitWords, isContainer, parseUnit } from './units.ts'
 
 /** Splits a text into an amount and a name, by trying each notation in turn. */
 
@@ -42,7 +42,7 @@ function withDigits(text: string, context: AmountContext, mayBeMeasure = true): 
   if (!number) {
     // `caixa de ovos` and `unidade de disco` are names.
     const parsed = CERTAIN_UNIT.test(text) && !/^uni/i.test(text) && parseLeadingUnit(`1 ${text}`, context)
-    return parsed && findStandardUnit(parsed.unit) !== undefined ? `1 ${text}` : text
+    return parsed && findUnitByAlias(parsed.unit) !== undefined ? `1 ${text}` : text
   }
   const plain = `${number.value} ${number.rest.replace(/^((?:or|ou|o|to) )(.+)/, (_, or, end) => or + toDigits(end))}`
   if (!context.isOwnFormat || (mayBeMeasure && parseRecipeMeasure(plain))) return plain
@@ -75,7 +75,7 @@ function parseCount(text: string, context: AmountContext): NamedAmount | undefin
   const { value, rest = '' } = parseNumber(text, context) ?? {}
   if (value === undefined) return parseLeadingCount(text, context)
   const word = getFirstWord(rest)
-  const isLowerCase = /^\p{Ll}/u.test(rest)
+  const isLowerCase = /^\p{Ll}/u.test(rest) || ITEM_WORDS.numbersBeforeCapital.has(getFirstWord(text))
   const isHalf =
     value === 0.5 && (/^half (?:of )?an? /i.test(text) || ITEM_WORDS.cutAtHome.has(word) || ITEM_WORDS.halved.has(word))
   const isCount = context.isOwnFormat
@@ -86,7 +86,8 @@ function parseCount(text: string, context: AmountContext): NamedAmount | undefin
     ITEM_WORDS.afterNumberWord.has(word) &&
     (context.isOwnFormat || value === 3 || value === 4 || !/^(?:que|chee)/.test(word))
   const isExcluded =
-    isContainer(word, true) || [AND_WORDS, PREPOSITIONS, UNIT_WORDS.dozens].some(words => words.has(word))
+    isContainer(word, true) ||
+    [ITEM_WORDS.and, ITEM_WORDS.prepositions, UNIT_WORDS.dozens].some(words => words.has(word))
   return isCount && !isName && !isExcluded ? parseLeadingCount(`${value} ${rest}`, context) : undefined
 }
 
@@ -99,7 +100,7 @@ const BRACKETED_AMOUNT = new RegExp(
 function parseBracketedAmount(text: string, context: AmountContext): NamedAmount | undefined {
   const [, name = '', number = '', word = ''] = BRACKETED_AMOUNT.exec(text) ?? []
   if (name === '') return undefined
-  const unit = parseUnitField(word).value ?? parseMeasureOnlyText(`1 ${word}`)?.unit
+  const unit = parseUnit(word) ?? parseMeasureOnlyText(`1 ${word}`)?.unit
   const thousandths = parseThousandthsWithUnitHint(number, unit)
   // In `2 latas de atum (120 g)`, the quantity is 2.
   const hasAmount = parseCertainAmount(name, { ...context, readsPrices: true }) ?? parseRecipeMeasure(text)
@@ -185,9 +186,12 @@ function parseSeparatedAmount(text: string, context: AmountContext): NamedAmount
 
 const PARSERS = [parseBracketedAmount, parseCertainAmount, parseCount, parseSeparatedAmount, parseTrailingAmount]
 
-const AMOUNT_WORD = new RegExp(`\\d|\\b${toPattern([...NUMBERS_BY_WORD.keys(), ...ALL_UNIT_WORDS, 'couple'])}\\b`)
+const getAmountWordRegex = cacheByVocabulary(
+  () => new RegExp(`\\d|\\b${toPattern([...getNumbersByWord().keys(), ...getAllUnitWords(), 'couple'])}\\b`)
+)
 /** A quick test that spares most names all the notations. */
-export const mayHaveAmount = (text: string): boolean => /\d/.test(text) || AMOUNT_WORD.test(foldCaseAndAccents(text))
+export const mayHaveAmount = (text: string): boolean =>
+  /\d/.test(text) || getAmountWordRegex().test(foldCaseAndAccents(text))
 
 /** Splits a text into an item name and an amount. Returns undefined if the whole text is a name. */
 export function parseNameAndAmount(text: string, context: AmountContext = {}): NamedAmount | undefined {

@@ -4,25 +4,24 @@ import {
   QUANTITY_SCALE,
   toUnitComparisonKey
 } from '../../model/amounts/quantity.ts'
-import { findStandardUnit } from '../../model/amounts/standard-units.ts'
 import type { NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { isDescription } from '../items/descriptions.ts'
 import type { LineParseOptions } from '../items/line-options.ts'
-import {
-  AND_WORDS,
-  getFirstWord,
-  getLastWord,
-  ITEM_WORDS,
-  PREPOSITIONS,
-  toPattern,
-  UNIT_WORDS
-} from '../words/index.ts'
-import { NUMBERS_BY_WORD, toDigits } from './number-words.ts'
+import { getFirstWord, getLastWord, ITEM_WORDS, toPattern, UNIT_WORDS } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { getNumbersByWord, toDigits } from './number-words.ts'
 import { QUANTITY_REGEX_SOURCE } from './quantity-pattern.ts'
 import { mayBeTableware, parseRecipeMeasure } from './recipe-measures.ts'
 import { MIN_PACK_SIZE } from './sizes.ts'
-import { ALL_UNIT_WORDS, isContainer, isKitchenMeasure, isWeightOrVolume, UNITS_BY_SHORTHAND } from './units.ts'
+import {
+  findUnitByAlias,
+  getAllUnitWords,
+  getUnitsByShorthand,
+  isContainer,
+  isKitchenMeasure,
+  isWeightOrVolume
+} from './units.ts'
 
 /** The notations for an amount. Each parser looks for the quantity and unit in one position; the rest is the name. */
 
@@ -43,7 +42,7 @@ const LEADING_COUNT = new RegExp(`^${NUMBER}( ?)(.+)$`, 'u')
 
 export const isYear = (text: string): boolean => /^(19|20)\d\d$/.test(text)
 const endsIncomplete = (name: string): boolean =>
-  /[\d+×*/-]$|\dx$|\d (?:a|o|ou|or)$/i.test(name) || PREPOSITIONS.has(getLastWord(name))
+  /[\d+×*/-]$|\dx$|\d (?:a|o|ou|or)$/i.test(name) || ITEM_WORDS.prepositions.has(getLastWord(name))
 
 /**
  * Returns whether a name contains another item's count, as in `leite (2), pão (3)`, where the last count does not apply
@@ -56,7 +55,7 @@ export const hasEarlierCount = (name: string): boolean =>
 function findUnitAfterNumber(word: string, numberText: string): string | undefined {
   const number = Number.parseFloat(numberText) || 0
   if (word === 'G' && (number < 50 || Number.isInteger(Math.log2(number)))) return undefined
-  return word === 'x' || word === 'X' ? undefined : findStandardUnit(word)
+  return word === 'x' || word === 'X' ? undefined : findUnitByAlias(word)
 }
 
 export function parseLeadingMultiplier(text: string): NamedAmount | undefined {
@@ -65,7 +64,7 @@ export function parseLeadingMultiplier(text: string): NamedAmount | undefined {
   if (thousandths === undefined) return undefined
   // `10 x 15 fotos` is a size; `2 x 500 g massa` is not.
   const [, size, unit = ''] = LEADING_UNIT.exec(name) ?? []
-  if (/^\d/.test(name) && (size === undefined || findStandardUnit(unit) === undefined)) return undefined
+  if (/^\d/.test(name) && (size === undefined || findUnitByAlias(unit) === undefined)) return undefined
   return { name, thousandths, unit: '' }
 }
 
@@ -84,7 +83,7 @@ const AFTER_UNIT = /^((?:e mei|y medi)[oa](?: |$))?((?:de|of)(?: |$))?(.*)$/i
 
 /** Returns the unit that an abbreviation stands for before a name. In `2 PC games` and `2 DOC Douro`, it is none. */
 function expandShorthand(word: string, name: string): string | undefined {
-  const unit = UNITS_BY_SHORTHAND.get(foldCaseAndAccents(word).replace('.', ''))
+  const unit = getUnitsByShorthand().get(foldCaseAndAccents(word).replace('.', ''))
   if (unit === undefined || /^(?:PC|DOC)$/.test(word)) return undefined
   const folded = foldCaseAndAccents(name)
   return UNIT_WORDS.productsAfterOf.has(folded.split(' ')[0] ?? '') || isDescription(folded) ? undefined : unit
@@ -136,15 +135,18 @@ function parseTrailingCount(text: string): NamedAmount | undefined {
 }
 
 /** A quick test that spares `leite meio gordo` the notations. */
-const UNIT_WORD = new RegExp(`[\\d ]${toPattern([...ALL_UNIT_WORDS, ...UNITS_BY_SHORTHAND.keys(), 'c', 'couple'])}\\b`)
+const getUnitWordRegex = cacheByVocabulary(
+  () => new RegExp(`[\\d ]${toPattern([...getAllUnitWords(), ...getUnitsByShorthand().keys(), 'c', 'couple'])}\\b`)
+)
 
 /** Parses a number with any unit, unless it is more likely a size: `33cl`, `6 tazas`, `12 rolos`, `80 bags`. */
 function parseAnyUnit(text: string): Omit<NamedAmount, 'name'> | undefined {
-  if (!UNIT_WORD.test(foldCaseAndAccents(text)) || /^\d+ ?[ct]$/i.test(text)) return undefined
+  if (!getUnitWordRegex().test(foldCaseAndAccents(text)) || /^\d+ ?[ct]$/i.test(text)) return undefined
   const plain = `${text} de produto`
   const known = parseLeadingUnit(plain) ?? parseRecipeMeasure(plain)
   const [, number = '', word = ''] = /^(\d+) (\p{L}{3,})$/u.exec(text) ?? []
-  const unit = known?.name === 'produto' ? known.unit : ALL_UNIT_WORDS.has(foldCaseAndAccents(word)) ? word : undefined
+  const unit =
+    known?.name === 'produto' ? known.unit : getAllUnitWords().has(foldCaseAndAccents(word)) ? word : undefined
   const thousandths = known?.thousandths ?? parseThousandthsWithUnitHint(number, unit)
   if (unit === undefined || unit === 'cl' || thousandths === undefined) return undefined
   const max = UNIT_WORDS.contents.has(toUnitComparisonKey(unit)) ? MIN_PACK_SIZE - 1 : MAX_TRAILING_COUNT
@@ -160,7 +162,7 @@ function parseTrailingPhrase(text: string): NamedAmount | undefined {
   const words = text.split(' ')
   for (let index = Math.max(1, words.length - MAX_AMOUNT_WORDS); index < words.length; index += 1) {
     const [previous = '', first = ''] = words.slice(index - 1, index + 1).map(foldCaseAndAccents)
-    if (!NUMBERS_BY_WORD.has(first) && !/^\d/.test(first)) continue
+    if (!getNumbersByWord().has(first) && !/^\d/.test(first)) continue
     const [name, phrase] = [words.slice(0, index).join(' '), toDigits(words.slice(index).join(' '))]
     // `Capital Ten` and `all in one` are names.
     if (/^(?!1$)\d+$/.test(phrase))
@@ -168,7 +170,7 @@ function parseTrailingPhrase(text: string): NamedAmount | undefined {
     const amount = parseAnyUnit(phrase)
     // So are `pasta dos dentes` and `wine in a box`.
     if (!amount || (first === 'dos' && isKitchenMeasure(amount.unit)) || (first === 'a' && amount.unit !== '')) continue
-    const isJoined = previous.endsWith(',') || AND_WORDS.has(previous) || ITEM_WORDS.qualifiers.has(previous)
+    const isJoined = previous.endsWith(',') || ITEM_WORDS.and.has(previous) || ITEM_WORDS.qualifiers.has(previous)
     return isJoined || endsIncomplete(name) ? undefined : { ...amount, name }
   }
   return undefined
@@ -196,6 +198,6 @@ export function parseLeadingCount(text: string, { placeholder }: AmountContext):
   const isNumbered = /^0\d/.test(number) || isYear(number) || thousandths >= 1000 * QUANTITY_SCALE
   const word = getFirstWord(name)
   const isMeasure =
-    ITEM_WORDS.afterNumber.has(word) || UNITS_ONLY_BEFORE_NAME.includes(word) || findStandardUnit(word) !== undefined
+    ITEM_WORDS.afterNumber.has(word) || UNITS_ONLY_BEFORE_NAME.includes(word) || findUnitByAlias(word) !== undefined
   return space && !isNumbered && !isMeasure ? { name, thousandths, unit: '' } : undefined
 }

@@ -1,10 +1,14 @@
 /** Reads numbers as dictation writes them. */
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { AND_WORDS, ITEM_WORDS } from '../words/index.ts'
+import { ITEM_WORDS } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 
-export const NUMBERS_BY_WORD: ReadonlyMap<string, number> = new Map(
-  Array.from(ITEM_WORDS.numbers, entry => entry.split(' ')).map(([word = '', value]) => [word, Number(value)])
+export const getNumbersByWord = cacheByVocabulary(
+  () =>
+    new Map(
+      Array.from(ITEM_WORDS.numbers, entry => entry.split(' ')).map(([word = '', value]) => [word, Number(value)])
+    )
 )
 const MAX_NUMBER_WORDS = 10
 export const isArticle = (word = ''): boolean => /^an?$/i.test(word)
@@ -13,10 +17,10 @@ export const isArticle = (word = ''): boolean => /^an?$/i.test(word)
 function addUp(words: readonly string[]): { value: number; length: number } {
   let [value, length, limit] = [0, 0, Number.POSITIVE_INFINITY]
   for (;;) {
-    const hasAnd = length > 0 && AND_WORDS.has(words[length] ?? '')
+    const hasAnd = length > 0 && ITEM_WORDS.and.has(words[length] ?? '')
     const hasPoint = length > 0 && /^(?:point|virgula|coma|punto)$/.test(words[length] ?? '')
     const index = length + Number(hasAnd || hasPoint) + Number(hasAnd && isArticle(words[length + 1]))
-    const next = NUMBERS_BY_WORD.get(words[index] ?? '')
+    const next = getNumbersByWord().get(words[index] ?? '')
     if (next === undefined || (length > 0 && isArticle(words[index]))) return { value, length }
     if (hasPoint) return { value: Number(`${value}.${next}`), length: index + 1 }
     // `two hundred`, `three quarters` and `a half` multiply, but not `two half chickens`.
@@ -33,7 +37,7 @@ function addUp(words: readonly string[]): { value: number; length: number } {
 /** Parses the spelled-out number that a text starts with: `two hundred and fifty`, `vinte e um`, `a quarter of a`. */
 export function parseNumberWords(text: string): { value: number; rest: string } | undefined {
   const [first] = /^[^\d -]+(?=$|[ -])/.exec(text) ?? []
-  if (!first || !NUMBERS_BY_WORD.has(foldCaseAndAccents(first))) return undefined
+  if (!first || !getNumbersByWord().has(foldCaseAndAccents(first))) return undefined
   const words = text.split(/[ -]/, MAX_NUMBER_WORDS)
   const folded = words.map(foldCaseAndAccents)
   const { value, length } = addUp(folded)

@@ -1,10 +1,15 @@
 /** Recognises the measures of recipes. */
 
-import { parseThousandthsWithUnitHint, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import {
+  hasUnitForms,
+  inflectUnit,
+  parseThousandthsWithUnitHint,
+  QUANTITY_SCALE
+} from '../../model/amounts/quantity.ts'
 import type { Amount, NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { isDescriptor } from '../items/descriptions.ts'
-import { AND_WORDS, createLatinRegex, PREPOSITIONS, UNIT_WORDS } from '../words/index.ts'
+import { createLatinRegex, ITEM_WORDS, UNIT_WORDS } from '../words/index.ts'
 import { QUANTITY_REGEX_SOURCE } from './quantity-pattern.ts'
 import { findRecipeUnitKind, toShortUnit } from './units.ts'
 
@@ -80,7 +85,7 @@ function isUnitBefore(name: string, unit: string, thousandths: number, hasOfWord
   const isTableware = TABLEWARE.test(foldedUnit)
   const isProduct =
     NO_INGREDIENT.test(first) ||
-    [PREPOSITIONS, AND_WORDS].some(productWords => productWords.has(first)) ||
+    [ITEM_WORDS.prepositions, ITEM_WORDS.and].some(productWords => productWords.has(first)) ||
     (hasOfWord
       ? (kind !== 'measure' || unit.startsWith('c. ')) && UNIT_WORDS.productsAfterOf.has(first)
       : (kind !== 'measure' || second === undefined) && UNIT_WORDS.products.has(first.replace(/s$/, ''))) ||
@@ -94,7 +99,8 @@ function isUnitBefore(name: string, unit: string, thousandths: number, hasOfWord
   // Terse recipes leave out the preposition: `1 taza harina`.
   if (kind.endsWith('BeforeOf'))
     return /^(?:colher|chavena|taza)/.test(foldedUnit) && thousandths < 4 * QUANTITY_SCALE && /^\p{Ll}/u.test(name)
-  return thousandths <= QUANTITY_SCALE || foldedUnit.endsWith('s') || foldedUnit === 'package'
+  const isPlural = foldedUnit.endsWith('s') || (hasUnitForms(unit) && inflectUnit(thousandths, unit) === unit)
+  return thousandths <= QUANTITY_SCALE || isPlural || foldedUnit === 'package'
 }
 
 /** Returns whether an amount without a name is more likely an item: `6 cups`, but not `2 tbsp` or `1 taza`. */

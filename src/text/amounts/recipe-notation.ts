@@ -2,16 +2,18 @@
 
 import { parseQuantityToThousandths, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import { convertQuantity } from '../../model/amounts/units.ts'
-import { createLatinRegex } from '../words/index.ts'
+import { createLatinRegex, ITEM_WORDS, toPattern, UNIT_WORDS } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { QUANTITY_REGEX_SOURCE } from './quantity-pattern.ts'
 import { findRecipeUnitKind, isKnownUnit, isWeightOrVolume, toUnitKey } from './units.ts'
 
 export const NUMBER = `(?:(?:\\d{1,4} ?)?[⅓⅔]|${QUANTITY_REGEX_SOURCE})`
 const FRACTION = String.raw`(?:[¼-¾⅐-⅞]|\d[/⁄]\d{1,2})`
-export const RANGE_WORD = '(?: ?[-–—] ?| (?:to|or|a|à|ou|o|u) )'
+export const buildRangePattern = (): string => `(?: ?[-–—] ?| ${toPattern(ITEM_WORDS.range)} )`
 const UNIT = String.raw`(?:fl\.? ?oz|fluid ounces?|\p{L}+)\.?`
 /** A weight or volume that restates an amount, or gives a container's size: `7oz`, `14-ounce`, `2lb 4oz`. */
-const SIZE = `${NUMBER}(?:${RANGE_WORD}${NUMBER})?[ -]?${UNIT}(?: ${NUMBER} ?(?:fl )?oz)?`
+const buildSizePattern = (): string =>
+  `${NUMBER}(?:${buildRangePattern()}${NUMBER})?[ -]?${UNIT}(?: ${NUMBER} ?(?:fl )?oz)?`
 const LENGTH = /[\d¼-¾ -](?:cm|mm|in|inch)$/
 const SPOON_SIZE = String.raw` ?(?:\( ?(?:de )?|de )(?:sopa|ch[aá]|caf[eé]|sobremesa|postre)(?: \p{L}+(?=\)))?(?: ?\))?`
 const SIZE_WORD =
@@ -43,9 +45,9 @@ function pickUpperEnd(from: string, to: string): string | undefined {
 }
 
 /** Moves a remark between the unit and the name: `1 cup (240 ml) water`, `1 cup plus 2 tbsp flour`, `1 lb 4 oz beef`. */
-const MOVE_REMARK: Rewrite = [
+const buildRemarkRewrite = (): Rewrite => [
   `(${NUMBER} ?(${UNIT})(?:${SPOON_SIZE})?) ?(?:(?!${SPOON_SIZE})\\(([^()]+)\\),? ?|` +
-    `((?:plus|minus|and|mais|más|\\+) ${NUMBER} ?${UNIT}(?:${SPOON_SIZE})?(?: ?/ ?${SIZE})?|${NUMBER} ?(?:oz|ounces?)) )([^ ].*)`,
+    `((?:plus|minus|and|mais|más|\\+) ${NUMBER} ?${UNIT}(?:${SPOON_SIZE})?(?: ?/ ?${buildSizePattern()})?|${NUMBER} ?(?:oz|ounces?)) )([^ ].*)`,
   (amount, unit, remark, addition, name) =>
     isKnownUnit(unit.replace('.', '')) || /^[ct]\.?$/i.test(unit)
       ? `${amount} ${name} (${remark || addition.replace(/^(?=\d)/, '+ ')})`
@@ -53,16 +55,10 @@ const MOVE_REMARK: Rewrite = [
 ]
 
 /** Each rewrite is tried once, in this order, on the start of the line. `…` is the rest of the line. */
-const REWRITES: readonly Rewrite[] = [
-  [
-    `(?:about|around|approx(?:imately|\\.)?|(?:a )?(?:scant|generous)|cerca de|de(?= \\d+ a \\d)|aprox(?:imadamente|\\.)?|u[nm][ao]?s) ?(?=${NUMBER})`,
-    () => ''
-  ],
+const listRewrites = (): Rewrite[] => [
+  [`(?:${toPattern(ITEM_WORDS.about)}|de(?= \\d+ a \\d)|u[nm][ao]?s) ?(?=${NUMBER})`, () => ''],
   [`(?:an? )?(?=${SIZE_WORD} (?:pinch|handful|knob|bunch|sprig|splash|dash) )`, () => '1 '],
-  [
-    '(?=(?:pinch|handful|knob of|(?:bunch|sprig|splash|dash|drizzle) of|(?:pitada|pizca|punhado|puñado|chorrito) de) )',
-    () => '1 '
-  ],
+  [`(?=${toPattern(UNIT_WORDS.impliesOne)} )`, () => '1 '],
   ["(\\d+)['’´](\\d{1,2} ?(?:kg|kilos?|l|litros?) )", (whole, rest) => `${whole},${rest}`],
   [`(${NUMBER}) ?k\\.? (?=de )`, number => `${number} kg `],
   // `1 e 1/2`, `1-1/2`, `1 e meia`
@@ -74,7 +70,7 @@ const REWRITES: readonly Rewrite[] = [
   ['0(1(?= \\p{L})|[2-9](?= \\p{L}+s\\b))', count => count],
   // `2 x 400g cans`, `1 14-oz can`, `8 6-inch tortillas`
   [
-    `([1-9]\\d?|½(?= ?[x×]))(?: ?[x×] ?| ?[-–] ?(?=\\d+ ?-?\\p{L}+\\.? (?:can|tin|jar|pack))| (?!\\d[/⁄]))(${SIZE})(?: ?/ ?(${SIZE}))? (…)`,
+    `([1-9]\\d?|½(?= ?[x×]))(?: ?[x×] ?| ?[-–] ?(?=\\d+ ?-?\\p{L}+\\.? (?:can|tin|jar|pack))| (?!\\d[/⁄]))(${buildSizePattern()})(?: ?/ ?(${buildSizePattern()}))? (…)`,
     (count, size, restated, rest) => {
       const isContainer = findRecipeUnitKind(rest.split(' ')[0] ?? '') === 'piece'
       const isMarked = isContainer || restated !== '' || /-\p{L}/u.test(size)
@@ -85,11 +81,11 @@ const REWRITES: readonly Rewrite[] = [
   ],
   // `2-inch piece of ginger`
   [
-    `(?:an? )?(${SIZE}|thumb[ -]sized?)(?: ?/ ?${NUMBER} ?(?:in|inch|cm))? ((?:piece|knob) …)`,
+    `(?:an? )?(${buildSizePattern()}|thumb[ -]sized?)(?: ?/ ?${NUMBER} ?(?:in|inch|cm))? ((?:piece|knob) …)`,
     (size, rest) => (LENGTH.test(size) || /^thumb/i.test(size) ? `1 ${rest} (${size})` : undefined)
   ],
   [
-    `(${NUMBER})(?: ?(\\p{L}+))?${RANGE_WORD}(${NUMBER})(?= |\\p{L})( ?\\p{L}*)`,
+    `(${NUMBER})(?: ?(\\p{L}+))?${buildRangePattern()}(${NUMBER})(?= |\\p{L})( ?\\p{L}*)`,
     (from, unit, to, next) => {
       const end =
         unit === '' || convertQuantity(1, toUnitKey(unit), toUnitKey(next.trim())) === 1
@@ -103,7 +99,7 @@ const REWRITES: readonly Rewrite[] = [
   ['(?:(\\d{1,3})(?: |(?=[⅓⅔⅙⅚])))?([⅓⅔⅙⅚]|\\d[/⁄](?:3|6|16)(?!\\d))', roundFraction],
   // `200g/7oz`
   [
-    `(${NUMBER} ?${UNIT})((?: ?/ ?${SIZE}){1,2})(?= )`,
+    `(${NUMBER} ?${UNIT})((?: ?/ ?${buildSizePattern()}){1,2})(?= )`,
     (amount, restated) => (hasOnlyUnits(restated) ? amount : undefined)
   ],
   [`(${NUMBER}) ?(?:fl\\.? ?oz|fluid ounces?)\\.? `, number => `${number} floz `],
@@ -119,9 +115,17 @@ const REWRITES: readonly Rewrite[] = [
     `(${NUMBER}) (\\p{L}+) (${SIZE_WORD_AFTER}) (de …)`,
     (number, unit, size, name) => (isKnownUnit(unit) ? `${number} ${unit} ${name} (${size})` : undefined)
   ],
+  // `1 gr. Dose`, `2 EL, gehäuft`
+  [
+    `(${NUMBER}) (?:(${toPattern(UNIT_WORDS.sizes)}) (\\p{L}+\\.?)|(\\p{L}+), (${toPattern(UNIT_WORDS.sizes)})) (…)`,
+    (number, size, unit, earlyUnit, lateSize, name) =>
+      findRecipeUnitKind((unit || earlyUnit).replace('.', ''))
+        ? `${number} ${unit || earlyUnit} ${name} (${size || lateSize})`
+        : undefined
+  ],
   // A measure may have two remarks: `½ cup (1 stick) plus 2 tbsp butter`.
-  MOVE_REMARK,
-  MOVE_REMARK,
+  buildRemarkRewrite(),
+  buildRemarkRewrite(),
   [`(${NUMBER})-(pound|ounce|lb|oz)\\.? `, (number, unit) => `${number} ${unit} `],
   // `400g tin tomatoes`, `14-ounce can tomatoes`
   [
@@ -131,8 +135,10 @@ const REWRITES: readonly Rewrite[] = [
   ]
 ]
 
-const rewrites = REWRITES.map(
-  ([pattern, replace]) => [createLatinRegex(`^${pattern.replace('…', '[^\\s(].*')}`), replace] as const
+const getRewrites = cacheByVocabulary(() =>
+  listRewrites().map(
+    ([pattern, replace]) => [createLatinRegex(`^${pattern.replace('…', '[^\\s(].*')}`), replace] as const
+  )
 )
 
 /**
@@ -140,7 +146,7 @@ const rewrites = REWRITES.map(
  * size or remark moves behind the name.
  */
 export const normalizeRecipeAmount = (text: string): string =>
-  rewrites.reduce((line, [pattern, replace]) => {
+  getRewrites().reduce((line, [pattern, replace]) => {
     const match = pattern.exec(line)
     const replacement = match ? replace(...match.slice(1).map(group => group ?? '')) : undefined
     return match && replacement !== undefined ? replacement + line.slice(match[0].length) : line

@@ -3,19 +3,28 @@
 import { areUnitsRelated } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { ITEM_WORDS, toPattern } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { toDigits } from './number-words.ts'
 import { isWeightOrVolume, toUnitKey } from './units.ts'
 
-const { numberedNames, packs, sizedByVolume, sizedByWeight } = ITEM_WORDS
-
 /** A word of no language. No notation reads the number after it as an amount. */
 const MASK = 'ʬʬ'
-const NUMBERED_NAME = new RegExp(`^${toPattern(numberedNames).replace(/#/g, '(?!1 )\\d+')}\\b`)
-const BY_VOLUME = new RegExp(`\\b${toPattern(sizedByVolume)}\\b`)
-const BY_WEIGHT = new RegExp(`\\b${toPattern(sizedByWeight)}\\b`)
+const getNumberedNameRegex = cacheByVocabulary(
+  () => new RegExp(`^${toPattern(ITEM_WORDS.numberedNames).replace(/#/g, '(?!1 )\\d+')}\\b`)
+)
+const getByVolumeRegex = cacheByVocabulary(() => new RegExp(`\\b${toPattern(ITEM_WORDS.sizedByVolume)}\\b`))
+const getByWeightRegex = cacheByVocabulary(() => new RegExp(`\\b${toPattern(ITEM_WORDS.sizedByWeight)}\\b`))
 /** A quick test for a word that any of the rules needs. */
-const KEYWORD = new RegExp(
-  toPattern([...numberedNames, ...packs, ...sizedByVolume, ...sizedByWeight]).replace(/[#\d]+ /g, '')
+const getKeywordRegex = cacheByVocabulary(
+  () =>
+    new RegExp(
+      toPattern([
+        ...ITEM_WORDS.numberedNames,
+        ...ITEM_WORDS.packs,
+        ...ITEM_WORDS.sizedByVolume,
+        ...ITEM_WORDS.sizedByWeight
+      ]).replace(/[#\d]+ /g, '')
+    )
 )
 /** A lower number after `box` or before `rolls` is a count. */
 export const MIN_PACK_SIZE = 4
@@ -26,19 +35,19 @@ function isSize(previous: string, phrase: string, product: string): boolean {
   if (number === undefined) return false
   if (isWeightOrVolume(word)) {
     const isVolume = ['l', 'gallon'].some(unit => areUnitsRelated(toUnitKey(word), unit))
-    const isSized = isVolume ? BY_VOLUME.test(product) : word !== 'g' && BY_WEIGHT.test(product)
+    const isSized = isVolume ? getByVolumeRegex().test(product) : word !== 'g' && getByWeightRegex().test(product)
     return isSized && !/^\S+ (?:de|of) /.test(rest)
   }
   // `1 little gem`, `2 pack de leite`, `5 spice jars` and `3 cheese` are counted.
   const isCount = /^(?:1 |12 frutos|[23] pack de |\d (?:spice|bean|seed|cheese) \w+s\b|\d cheese$)/.test(phrase)
-  const isPackSize = packs.has(previous) && Number(number) >= MIN_PACK_SIZE && word !== 'x'
-  return isPackSize || (NUMBERED_NAME.test(`${number} ${rest}`) && !isCount)
+  const isPackSize = ITEM_WORDS.packs.has(previous) && Number(number) >= MIN_PACK_SIZE && word !== 'x'
+  return isPackSize || (getNumberedNameRegex().test(`${number} ${rest}`) && !isCount)
 }
 
 /** Hides the numbers that are part of the name, until `unmaskSizes`. */
 export function maskSizes(text: string): string {
   const line = foldCaseAndAccents(text)
-  if (!KEYWORD.test(line) || text.includes(MASK)) return text
+  if (!getKeywordRegex().test(line) || text.includes(MASK)) return text
   const words = text.split(' ')
   const folded = words.map(word => foldCaseAndAccents(word).replace(/^[([]/, ''))
   // In `500 ml water from the kettle`, the product is the water.

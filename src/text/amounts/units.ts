@@ -1,33 +1,53 @@
 /** The words that the parser reads as units. */
 
-import { toUnitComparisonKey, UNIT_FORMS } from '../../model/amounts/quantity.ts'
-import { findStandardUnit, UNITS_BY_ALIAS } from '../../model/amounts/standard-units.ts'
+import { FURTHER_UNIT_FORMS, toUnitComparisonKey, UNIT_FORMS } from '../../model/amounts/quantity.ts'
+import { parseUnitField, UNITS_BY_ALIAS } from '../../model/amounts/standard-units.ts'
 import { findDimension, type NamedAmount, SPOON_OR_CUP } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { toMeanings, UNIT_WORDS, type WordSet } from '../words/index.ts'
+import { toMeanings, UNIT_WORDS } from '../words/index.ts'
+import { COMMON_VOCABULARY, cacheByVocabulary } from '../words/vocabulary.ts'
 
-export const UNITS_BY_SHORTHAND = toMeanings(UNIT_WORDS.shorthand)
+export const getUnitsByShorthand = cacheByVocabulary(() => toMeanings(UNIT_WORDS.shorthand))
 
-const shortFormsBySpelling = new Map(toMeanings(UNIT_WORDS.spellings))
-for (const unit of [...shortFormsBySpelling.values()]) shortFormsBySpelling.set(unit, unit)
+const getShortForms = cacheByVocabulary(() => {
+  const shortForms = toMeanings(UNIT_WORDS.spellings)
+  return new Map([...shortForms, ...Array.from(shortForms.values(), unit => [unit, unit] as const)])
+})
+
+const getUnitsByAlias = cacheByVocabulary(() => new Map([...UNITS_BY_ALIAS, ...toMeanings(UNIT_WORDS.standard)]))
+
+/** Like `findStandardUnit`, with the words of the current vocabulary. */
+export const findUnitByAlias = (word: string): string | undefined =>
+  getUnitsByAlias().get(foldCaseAndAccents(word).replace(/\.$/, ''))
+
+/** Like `parseUnitField`, with the words of the current vocabulary. Returns undefined for an invalid unit. */
+export const parseUnit = (text: string): string | undefined => findUnitByAlias(text) ?? parseUnitField(text).value
 
 /** Returns the form in which a recipe's unit is stored: `tbsp` for `Tablespoons`. Any other word stays as it is. */
-export const toShortUnit = (word: string): string => shortFormsBySpelling.get(foldCaseAndAccents(word)) ?? word
+export const toShortUnit = (word: string): string => getShortForms().get(foldCaseAndAccents(word)) ?? word
 
 /** The folded singular of each form and spelling of a unit. */
-const keysByWord = new Map(UNIT_FORMS.flat().map(form => [foldCaseAndAccents(form), toUnitComparisonKey(form)]))
-for (const [word, unit] of shortFormsBySpelling) keysByWord.set(foldCaseAndAccents(word), foldCaseAndAccents(unit))
+const getKeysByWord = cacheByVocabulary(vocabulary => {
+  const further = vocabulary === COMMON_VOCABULARY ? [] : FURTHER_UNIT_FORMS
+  const forms = [...UNIT_FORMS, ...further].flat().map(form => [form, toUnitComparisonKey(form)] as const)
+  return new Map(
+    [...forms, ...getShortForms()].map(([word, unit]) => [foldCaseAndAccents(word), foldCaseAndAccents(unit)])
+  )
+})
 
 /** Returns the folded singular of the unit that a written word means: `kg` for `Quilos`. */
 export function toUnitKey(unit: string): string {
   const folded = foldCaseAndAccents(unit)
-  return keysByWord.get(folded) ?? UNITS_BY_ALIAS.get(folded.replace(/\.$/, '')) ?? folded
+  return getKeysByWord().get(folded) ?? findUnitByAlias(folded) ?? folded
 }
 
 /** The folded words that can be a unit, even those that more often start a name, such as `sacos`. */
-export const ALL_UNIT_WORDS: WordSet = new Set([...keysByWord.keys(), ...UNITS_BY_ALIAS.keys()].filter(Boolean))
+export const getAllUnitWords = cacheByVocabulary(
+  () => new Set([...getKeysByWord().keys(), ...getUnitsByAlias().keys()].filter(Boolean))
+)
 
-const RECIPE_UNIT_KINDS = ['measure', 'measureBeforeOf', 'measureOrName', 'piece', 'pieceBeforeOf'] as const
+/** `piece` comes first, because the German `Dose` is a tin, and the Portuguese `dose` a measure. */
+const RECIPE_UNIT_KINDS = ['piece', 'measure', 'measureBeforeOf', 'measureOrName', 'pieceBeforeOf'] as const
 
 export function findRecipeUnitKind(word: string): (typeof RECIPE_UNIT_KINDS)[number] | undefined {
   const key = toUnitKey(word)
@@ -56,7 +76,7 @@ export const isKitchenMeasure = (unit: string): boolean => isMeasureUnit(unit) &
 export const isSpoonOrCup = (unit: string): boolean => SPOON_OR_CUP.test(toUnitKey(unit))
 
 export const isKnownUnit = (word: string): boolean =>
-  findStandardUnit(word) !== undefined || findRecipeUnitKind(word) !== undefined || isContainer(word, true)
+  findUnitByAlias(word) !== undefined || findRecipeUnitKind(word) !== undefined || isContainer(word, true)
 
 /** Returns whether a recipe can use any part of a unit. */
 export const isDivisible = (unit: string): boolean =>
@@ -64,8 +84,7 @@ export const isDivisible = (unit: string): boolean =>
 
 /** Unlike a pot or a sachet, a head of broccoli has no fixed size. */
 const isPackaging = (unit: string): boolean =>
-  findRecipeUnitKind(unit)?.startsWith('piece') === true &&
-  !/^(?:head|bulb|piece|cabe[cz]a|pieza)$/.test(toUnitKey(unit))
+  findRecipeUnitKind(unit)?.startsWith('piece') === true && !UNIT_WORDS.unpackaged.has(toUnitKey(unit))
 
 /** Returns whether an item is counted in containers, which its unit or its name may say: `1 tomato can`. */
 export const isInContainer = ({ name, unit }: Pick<NamedAmount, 'name' | 'unit'>): boolean =>

@@ -15,6 +15,7 @@ import { looksLikeNumberedLine } from '../markup/bullets-and-checkboxes.ts'
 import { parseHeadingMarks } from '../outline/headings.ts'
 import { isLikelyShop } from '../outline/own-layouts.ts'
 import { containsPrice } from '../prices/prices.ts'
+import { COMMON_VOCABULARY, findVocabulary, VOCABULARIES, withVocabulary } from '../words/vocabulary.ts'
 import { parsePlainLine } from './plain-line.ts'
 import { EXPORT_WORDS } from './words.ts'
 
@@ -62,7 +63,8 @@ function formatMoneyAsText(cents: number, { currency }: LineFields, language: La
 function formatPriceBasis(item: LineFields, language: Language, statesEach: boolean): string {
   const { pricePer = null, thousandths, unit } = item
   const per = getPricePer({ pricePer, unit })
-  if (per === (isMeasureUnit(unit) ? thousandths : QUANTITY_SCALE))
+  const isImplied = () => per === (isMeasureUnit(unit) ? thousandths : QUANTITY_SCALE)
+  if (VOCABULARIES.every(vocabulary => withVocabulary(vocabulary, isImplied)))
     return statesEach && per !== thousandths ? ` ${EXPORT_WORDS[toParserLanguage(language)].each}` : ''
   if (pricePer === null && (unit === 'g' || unit === 'ml')) return unit === 'g' ? '/kg' : '/l'
   // A bare number is in the item's own unit, whatever that is.
@@ -106,7 +108,10 @@ function formatNameAndAmount(
   const candidates =
     thousandths === QUANTITY_SCALE && unit === '' ? [name] : [`${amount} ${name}`, `${name} (${amount})`]
   const lines = candidates.flatMap(text => prices.map(suffix => text + suffix))
-  const plain = containsPrice(name) ? undefined : lines.find(roundTrips)
+  // The text may be read by its writer, or by a user with only the common words.
+  const vocabularies = [...new Set([COMMON_VOCABULARY, findVocabulary(language)])]
+  const isSafe = (line: string) => vocabularies.every(other => withVocabulary(other, () => roundTrips(line)))
+  const plain = containsPrice(name) ? undefined : lines.find(isSafe)
   return plain ?? `"${name.replace(/"/g, '""')}" (${amount})${price}`
 }
 

@@ -5,7 +5,7 @@ import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { parseNameAndAmount } from '../amounts/amount.ts'
 import { normalizeRecipeAmount } from '../amounts/recipe-notation.ts'
 import { maskSizes } from '../amounts/sizes.ts'
-import { UNITS_BY_SHORTHAND } from '../amounts/units.ts'
+import { getUnitsByShorthand } from '../amounts/units.ts'
 import { splitOffPreparation } from '../items/notes.ts'
 import { containsPrice } from '../prices/prices.ts'
 
@@ -26,7 +26,7 @@ export function parsePlainLine(text: string): NamedAmount | undefined {
   if (!word || containsPrice(text)) return undefined
   // These are all the rules by which those options change how a leading amount is read.
   const dependsOnOptions =
-    UNITS_BY_SHORTHAND.has(foldCaseAndAccents(word)) ||
+    getUnitsByShorthand().has(foldCaseAndAccents(word)) ||
     text.includes(' and a half ') ||
     maskSizes(text) !== text ||
     normalizeRecipeAmount(text) !== text

@@ -1,36 +1,47 @@
-import { AND_WORDS, ITEM_WORDS, PREPOSITIONS, toPattern } from '../words/index.ts'
+import { ITEM_WORDS, toPattern } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 
 /** Recognises folded text that describes an item without naming one. */
-
-const { adverbs, closingRemarks, particles, preparations, qualifiers, remarks, varieties } = ITEM_WORDS
 
 /** These endings do not match `seed`, `jelly` and `semente`. */
 const ENGLISH_PARTICIPLE = /[^e]ed$/
 const ADVERB = /(?:[^l]|al|ul)ly$|..[ael]mente$/
-const CITRUS_PART = toPattern(ITEM_WORDS.citrusParts)
-const REMARK = new RegExp(
-  [
-    `^${toPattern([...remarks, ...closingRemarks])}(?:$|[ /])`,
-    ` ${toPattern(ITEM_WORDS.partHandling)}\\b`,
-    `^(?:in|em|en|a|as|aos) ${toPattern(ITEM_WORDS.cuts)}`,
-    `^${toPattern(ITEM_WORDS.foodParts)} (?:on|off|in|and|\\w+ly|\\w+ed|cut|torn)\\b`,
-    `^(?:(?:o|a|el|la|the) )?${CITRUS_PART} (?:(?:and|e|y) (?:\\w+ )?${CITRUS_PART}|of(?:$| \\d| half))`,
-    '^(?:for \\w+ing|para \\w+[aei]r|(?:\\w+mente |bem |bien )?batid[oa]s?\\b(?! de )|[\\d/⁄ .]+-?(?:inch|cm) \\w+)\\b',
-    '^\\w+s (?:cut|torn|\\w+[^e]ed) (?:from|into|off|out)\\b',
-    '^(?:um pouco|un poco|a little|a few|raspas?|ralladura|leaves|pinch of)$',
-    '^(?:one|two|three|the other|the rest)(?:-(?:half|third|quarter)| \\w+ly \\w+$| \\w+ed$| cut in)'
-  ].join('|')
+const getRemarkRegex = cacheByVocabulary(
+  () =>
+    new RegExp(
+      [
+        `^${toPattern([...ITEM_WORDS.remarks, ...ITEM_WORDS.closingRemarks])}(?:$|[ /])`,
+        ` ${toPattern(ITEM_WORDS.partHandling)}\\b`,
+        `^(?:in|em|en|a|as|aos) ${toPattern(ITEM_WORDS.cuts)}`,
+        `^${toPattern(ITEM_WORDS.foodParts)} (?:on|off|in|and|\\w+ly|\\w+ed|cut|torn)\\b`,
+        `^(?:(?:o|a|el|la|the) )?${toPattern(ITEM_WORDS.citrusParts)} (?:(?:and|e|y) (?:\\w+ )?${toPattern(ITEM_WORDS.citrusParts)}|of(?:$| \\d| half))`,
+        '^(?:for \\w+ing|para \\w+[aei]r|(?:\\w+mente |bem |bien )?batid[oa]s?\\b(?! de )|[\\d/⁄ .]+-?(?:inch|cm) \\w+)\\b',
+        '^\\w+s (?:cut|torn|\\w+[^e]ed) (?:from|into|off|out)\\b',
+        '^(?:um pouco|un poco|a little|a few|raspas?|ralladura|leaves|pinch of)$',
+        '^(?:one|two|three|the other|the rest)(?:-(?:half|third|quarter)| \\w+ly \\w+$| \\w+ed$| cut in)'
+      ].join('|')
+    )
 )
 const VARIETY = /^(?:\(|full fat$|\d+[ -]?(?:pack|pk|ct|count)$|[\d/⁄ .]+-?(?:inch|cm)\b)/
 
-const isAdverb = (word: string): boolean => adverbs.has(word) || ADVERB.test(word)
+/** Returns whether a text is a remark that no name starts with: `or thyme`, `stems removed`, `to taste`. */
+export const isRemark = (text: string): boolean => getRemarkRegex().test(stripPunctuation(text))
+
+export const isAdverb = (word: string): boolean => ITEM_WORDS.adverbs.has(word) || ADVERB.test(word)
 export const isDescriptor = (word: string): boolean =>
-  varieties.has(word) || preparations.has(word) || isAdverb(word) || ENGLISH_PARTICIPLE.test(word)
+  ITEM_WORDS.varieties.has(word) || ITEM_WORDS.preparations.has(word) || isAdverb(word) || ENGLISH_PARTICIPLE.test(word)
 const continuesDescription = (word: string | undefined): boolean =>
   word === undefined ||
   isDescriptor(word) ||
   /^[\d(¼-¾]/.test(word) ||
-  [PREPOSITIONS, AND_WORDS, particles, qualifiers, remarks, closingRemarks].some(words => words.has(word))
+  [
+    ITEM_WORDS.prepositions,
+    ITEM_WORDS.and,
+    ITEM_WORDS.particles,
+    ITEM_WORDS.qualifiers,
+    ITEM_WORDS.remarks,
+    ITEM_WORDS.closingRemarks
+  ].some(words => words.has(word))
 
 /** Returns whether words only describe an item: `fatiado fino` and `fresco do dia`, but not `white bread`. */
 export const areOnlyDescriptorWords = ([first = '', second]: readonly string[]): boolean =>
@@ -45,8 +56,8 @@ const splitWords = (text: string): string[] => stripPunctuation(text).split(/ |\
 export function isDescription(text: string): boolean {
   const words = splitWords(text)
   const [first = ''] = words
-  const isQualified = PREPOSITIONS.has(first) || qualifiers.has(first) || VARIETY.test(text)
-  return isQualified || REMARK.test(stripPunctuation(text)) || areOnlyDescriptorWords(words)
+  const isQualified = ITEM_WORDS.prepositions.has(first) || ITEM_WORDS.qualifiers.has(first) || VARIETY.test(text)
+  return isQualified || isRemark(text) || areOnlyDescriptorWords(words)
 }
 
 /**
@@ -54,10 +65,10 @@ export function isDescription(text: string): boolean {
  * recipe's, the more unknown participles count.
  */
 export function isPreparation(text: string, hasAmount = false, hasKitchenMeasure = false): boolean {
-  if (REMARK.test(stripPunctuation(text)) || /^(?:\w+ly ground|recien molid.|moid. na hora)$/.test(text)) return true
+  if (isRemark(text) || /^(?:\w+ly ground|recien molid.|moid. na hora)$/.test(text)) return true
   const [first = '', second] = splitWords(text).filter(word => !isAdverb(word))
-  if (varieties.has(first) || ITEM_WORDS.likeParticiples.has(first.replace(/s$/, ''))) return false
+  if (ITEM_WORDS.varieties.has(first) || ITEM_WORDS.likeParticiples.has(first.replace(/s$/, ''))) return false
   const isParticiple =
     (hasAmount && ENGLISH_PARTICIPLE.test(first)) || (hasKitchenMeasure && /..[ai]d[oa]s?$/.test(first))
-  return (preparations.has(first) || isParticiple) && continuesDescription(second)
+  return (ITEM_WORDS.preparations.has(first) || isParticiple) && continuesDescription(second)
 }

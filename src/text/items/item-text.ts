@@ -1,15 +1,17 @@
 /** Reads an item's text, without its shop and price, as a name, an amount and a note. */
 
+import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import type { Amount } from '../../model/amounts/units.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { looksLikePrice, mayHaveAmount, parseNameAndAmount } from '../amounts/amount.ts'
 import { type AmountContext, MAX_TRAILING_COUNT } from '../amounts/notations.ts'
-import { isArticle, NUMBERS_BY_WORD, toDigits } from '../amounts/number-words.ts'
+import { getNumbersByWord, isArticle, toDigits } from '../amounts/number-words.ts'
 import { maskSizes } from '../amounts/sizes.ts'
-import { ALL_UNIT_WORDS } from '../amounts/units.ts'
+import { getAllUnitWords } from '../amounts/units.ts'
 import { containsPrice } from '../prices/prices.ts'
-import { AND_WORDS, ITEM_WORDS, PREPOSITIONS } from '../words/index.ts'
+import { ITEM_WORDS, toPattern } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { isEveryWordDescriptor } from './descriptions.ts'
 import { splitOffExcess, splitOffPreparation } from './notes.ts'
 
@@ -27,7 +29,7 @@ function findDoubt({ name, amount, text }: ItemText): FieldError | undefined {
   if (!mayHaveAmount(name)) return undefined
   const words = foldCaseAndAccents(maskSizes(name).replace(/ ?\([^()]*\)/g, '')).split(' ')
   const phrases = words.map((word, index) =>
-    /^\d/.test(word) || (NUMBERS_BY_WORD.has(word) && !isArticle(word))
+    /^\d/.test(word) || (getNumbersByWord().has(word) && !isArticle(word))
       ? toDigits(words.slice(index, index + 4).join(' '))
       : ''
   )
@@ -39,20 +41,21 @@ function findDoubt({ name, amount, text }: ItemText): FieldError | undefined {
     const [match, next = ''] = /^(?!0|(?:19|20)\d\d\b)\d[\d.,-]*(?:$| (\S+))/.exec(phrase) ?? []
     const previous = words[index - 1] ?? ''
     const isExplained = [ITEM_WORDS.afterNumber, ITEM_WORDS.afterNumberWord].some(list => list.has(next))
-    if (!match || isExplained || PREPOSITIONS.has(previous)) return false
-    if (AND_WORDS.has(previous) || previous.endsWith(',')) return true
+    if (!match || isExplained || ITEM_WORDS.prepositions.has(previous)) return false
+    if (ITEM_WORDS.and.has(previous) || previous.endsWith(',')) return true
     // `pasta dos dentes` and `Purina One` have no number.
     if (index > 0 && /^(?:dos|one|u[mn]a?)$/.test(words[index] ?? '')) return false
     // A second count follows a leading one: `two milks six eggs`.
-    const isCount = next.endsWith('s') && !ALL_UNIT_WORDS.has(next) && Number.parseFloat(phrase) <= MAX_TRAILING_COUNT
+    const isCount =
+      next.endsWith('s') && !getAllUnitWords().has(next) && Number.parseFloat(phrase) <= MAX_TRAILING_COUNT
     if (amount) return isCount && text.endsWith(name)
     const isInRange = /^\d/.test(words[index - 2] ?? '') && ITEM_WORDS.afterNumber.has(previous)
-    return isInRange ? ALL_UNIT_WORDS.has(next) : index === 0 || next === '' || isCount
+    return isInRange ? getAllUnitWords().has(next) : index === 0 || next === '' || isCount
   })
   return hasAmount ? { key: 'doubt.js.amountInName' } : undefined
 }
 
-export function parseItemText(body: string, context: AmountContext): ItemText {
+function parseBody(body: string, context: AmountContext): ItemText {
   const parse = (text: string): ItemText => {
     const amount = parseNameAndAmount(text, context)
     return { name: amount?.name ?? text, amount, text }
@@ -76,4 +79,18 @@ export function parseItemText(body: string, context: AmountContext): ItemText {
   }
   const doubt = findDoubt(item)
   return doubt ? { ...item, doubt } : item
+}
+
+const getPluralMarkRegex = cacheByVocabulary(() => {
+  const ending = `(${toPattern(ITEM_WORDS.pluralMarks)})`
+  return new RegExp(String.raw`(\p{L}{2}) ?(?:\(${ending}\)|/${ending})(?=$|[ ,])`, 'gu')
+})
+
+/** A name such as `Zwiebel(n)` gets the number that fits its amount. */
+export function parseItemText(body: string, context: AmountContext): ItemText {
+  const plural = body.replace(getPluralMarkRegex(), '$1$2$3')
+  const item = parseBody(plural, context)
+  if (plural === body || !item.amount || item.amount.thousandths > QUANTITY_SCALE) return item
+  const singular = parseBody(body.replace(getPluralMarkRegex(), '$1'), context)
+  return item.amount.unit === '' ? singular : { ...item, amount: singular.amount }
 }

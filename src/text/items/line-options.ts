@@ -12,7 +12,9 @@ export interface LineParseOptions {
   readsPrices?: boolean
   /** Set for a line of an export or a sent list, which must give the item that its release wrote. */
   isOwnFormat?: boolean
-  /** Set if the line has our bullet, and no price in another form than ours. Any unit can then stand in brackets. */
+  /** See `OwnLayout.isCertain`. */
+  isInOwnText?: boolean | undefined
+  /** Set if the line has our bullet, and our price or a text that we wrote. Any unit can then stand in brackets. */
   mayBeOwnLine?: boolean
   /** Set if the line has a price as we write it. Without a basis, that is the price of each, even for eggs. */
   hasOwnPrice?: boolean

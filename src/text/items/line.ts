@@ -18,9 +18,10 @@ import {
   stripMarkdownEmphasis
 } from '../markup/bullets-and-checkboxes.ts'
 import { type PriceFields, toPriceFields } from '../prices/fields.ts'
-import { joinPrintedThousands } from '../prices/money.ts'
+import { fillInCents, joinPrintedThousands } from '../prices/money.ts'
 import { extractPrice } from '../prices/prices.ts'
-import { ITEM_WORDS, PREPOSITIONS } from '../words/index.ts'
+import { ITEM_WORDS } from '../words/index.ts'
+import { COMMON_VOCABULARY, withVocabulary } from '../words/vocabulary.ts'
 import { parseItemText } from './item-text.ts'
 import type { LineParseOptions } from './line-options.ts'
 import { type MultiItemLineSplit, splitLineIntoItems } from './multi-item.ts'
@@ -70,7 +71,7 @@ const isShop = (text: string): boolean => hasVisibleCharacters(text) && !ONLY_CH
 /** Strips a leading verb: `comprar café` becomes `café`. */
 function stripLeadingVerb(text: string): string {
   const [match = '', verb = '', next = ''] = /^(\p{L}+) (?=(\S+))/u.exec(text) ?? []
-  return ITEM_WORDS.verbs.has(foldCaseAndAccents(verb)) && !PREPOSITIONS.has(foldCaseAndAccents(next))
+  return ITEM_WORDS.verbs.has(foldCaseAndAccents(verb)) && !ITEM_WORDS.prepositions.has(foldCaseAndAccents(next))
     ? text.slice(match.length)
     : text
 }
@@ -86,6 +87,8 @@ function normalizeLine(line: string, { isOwnFormat }: LineParseOptions): Normali
   )
     .replace(/\s+/g, ' ')
     .trim()
+    // The comma in `14,- Euro` would separate two items.
+    .replace(/\d+[.,][-–—]+(?= ?(?:€|eur|chf))/gi, fillInCents)
     // Drops a comma or semicolon at the end.
     .replace(/([^\s,;@]) ?[,;]$/, '$1')
   // Dictation ends a line with a full stop. That of a shop may belong to its name.
@@ -169,11 +172,12 @@ export function parseItemLine(content: string, options: LineParseOptions = {}): 
   if (ONLY_LIST_MARKERS_REGEX.test(content)) return createFieldErrorResult('field.required')
   const { text, done } = stripMarkersAndNumbering(content, options.isNumbered ?? false)
   const hasOwnPrice = LINE_WITH_OWN_PRICE.test(content)
-  const parsed = parsePart(normalizeLine(text, options), {
-    ...options,
-    hasOwnPrice,
-    mayBeOwnLine: content.startsWith('- ')
-  })
+  const mayBeOwnLine =
+    content.startsWith('- ') && (options.isInOwnText || options.isOwnFormat || OWN_MONEY.test(content))
+  // Our own lines are read alike for every user.
+  const parsed = withVocabulary(options.isOwnFormat ? COMMON_VOCABULARY : undefined, () =>
+    parsePart(normalizeLine(text, options), { ...options, hasOwnPrice, mayBeOwnLine })
+  )
   return parsed.value && done ? { value: { ...parsed.value, done } } : parsed
 }
 

@@ -1,18 +1,21 @@
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH, stripInvisible } from '../../shared/text.ts'
 import { parseAmountOnlyText, parseMeasureOnlyText, parseNameAndAmount, startsWithAmount } from '../amounts/amount.ts'
-import { NUMBERS_BY_WORD, toDigits } from '../amounts/number-words.ts'
+import { getNumbersByWord, toDigits } from '../amounts/number-words.ts'
 import { mayBeTableware } from '../amounts/recipe-measures.ts'
-import { ALL_UNIT_WORDS, isKitchenMeasure, isMeasureUnit, isSpoonOrCup } from '../amounts/units.ts'
+import { getAllUnitWords, isKitchenMeasure, isMeasureUnit, isSpoonOrCup } from '../amounts/units.ts'
 import { containsPrice, stripPrice } from '../prices/prices.ts'
-import { AND_WORDS, getLastWord, ITEM_WORDS, PREPOSITIONS } from '../words/index.ts'
+import { getLastWord, hasCapitalisedNouns, ITEM_WORDS, UNIT_WORDS } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { areOnlyDescriptorWords, isDescription, isEveryWordDescriptor, isPreparation } from './descriptions.ts'
 import type { LineParseOptions } from './line-options.ts'
 import { SHOP_MARKER, splitOffShops } from './shops.ts'
 
 /** Matches a comma or semicolon between items, but not a decimal comma or one inside brackets. */
 const ITEM_SEPARATOR = /[,;](?:\s+|(?=[^\s\d]))(?![^()]*\))/
-const AND_SEPARATOR = new RegExp(` (${[...AND_WORDS].join('|')}) (?![^()]*\\))`, 'i')
-const LEADING_AND = new RegExp(`^(?:${[...AND_WORDS].join('|')}) `, 'i')
+const getAndSeparatorRegex = cacheByVocabulary(
+  () => new RegExp(` (${[...ITEM_WORDS.and].join('|')}) (?![^()]*\\))`, 'i')
+)
+const getLeadingAndRegex = cacheByVocabulary(() => new RegExp(`^(?:${[...ITEM_WORDS.and].join('|')}) `, 'i'))
 /** Matches the start of a list of examples or seasonings. */
 const ENUMERATION = /\b(?:such as|e\.g\.|like|por exemplo|por ejemplo|como) |^\d.*(?:[ai]d[oa]s? co[mn]|ed with) /i
 /** Matches a line that lists alternatives for one item: `2 oz spinach, kale, or chard`. */
@@ -38,9 +41,10 @@ function isItem(part: string, currency: string): boolean {
   if (startsWithAmount(itemText)) return !NO_PRODUCT.test(words.join(' '))
   const [first = '', second = ''] = /^a /i.test(itemText) ? foldCaseAndAccents(itemText).split(' ') : words
   // `half a melon`, `a melon` and `o pão` are items; `meio gordo`, `a gosto` and `o azul` are descriptions.
-  const hasArticle = NUMBERS_BY_WORD.get(first) === 0.5 || first === 'a' || first === 'o'
+  const hasArticle = getNumbersByWord().get(first) === 0.5 || first === 'a' || first === 'o'
   if (!hasArticle) return !ITEM_WORDS.afterNumber.has(first) && !isDescription(words.join(' '))
-  if (second === '' || [PREPOSITIONS, AND_WORDS, ITEM_WORDS.afterHalf].some(list => list.has(second))) return false
+  if (second === '' || [ITEM_WORDS.prepositions, ITEM_WORDS.and, ITEM_WORDS.afterHalf].some(list => list.has(second)))
+    return false
   return !areOnlyDescriptorWords(first === 'a' && words[0] !== 'a' ? words : [second])
 }
 
@@ -58,15 +62,16 @@ const appendDescription = (part: string, description: string): string =>
 
 /** Splits a text at each "and" that is not inside an amount: `vinte e um`, `quilo e meio`, `1 cup and 2 tbsp water`. */
 function splitAtEachAnd(text: string): string[] {
-  const [first = '', ...rest] = text.split(AND_SEPARATOR)
+  const [first = '', ...rest] = text.split(getAndSeparatorRegex())
   const pieces = [first]
   for (let index = 0; index < rest.length; index += 2) {
     const [before = '', and, after = ''] = [pieces.pop(), rest[index], rest[index + 1]]
     const last = getLastWord(before)
     const joined = `${before} ${and} ${after}`
+    const [number = '', next = ''] = getNumbersByWord().has(last) ? toDigits(`${last} ${and} ${after}`).split(' ') : []
     const isInAmount =
-      /^\d[\d.]*(?:$| (?!(?:e|y|and) ))/i.test(NUMBERS_BY_WORD.has(last) ? toDigits(`${last} ${and} ${after}`) : '') ||
-      (ALL_UNIT_WORDS.has(last) && /^0\.5\b/.test(toDigits(after)) && !startsWithAmount(after)) ||
+      (/^\d[\d.]*$/.test(number) && !ITEM_WORDS.and.has(next.toLowerCase())) ||
+      (getAllUnitWords().has(last) && /^0\.5\b/.test(toDigits(after)) && !startsWithAmount(after)) ||
       (parseMeasureOnlyText(before) !== undefined && startsWithAmount(joined))
     pieces.push(...(isInAmount ? [joined] : [before, after]))
   }
@@ -103,15 +108,16 @@ const isShort = (part: string, currency: string): boolean => {
   const { name } = parseNameAndAmount(itemText) ?? { name: itemText }
   const words = foldCaseAndAccents(name.replace(/ ?\([^()]*\)/g, ''))
     .split(' ')
-    .filter(word => !PREPOSITIONS.has(word) && !NUMBERS_BY_WORD.has(word))
+    .filter(word => !ITEM_WORDS.prepositions.has(word) && !getNumbersByWord().has(word))
   return !/^\d/.test(name) && words.length <= 2
 }
 
 /**
  * Returns whether a part that could be an item completes the one before it: `1 pound boneless, skinless thighs`, `sal,
- * uma pitada`, `1 limão, sumo`.
+ * uma pitada`, `1 limão, sumo`, `2 EL, gehäuft Mehl`.
  */
 function completes(previous: string, part: string): boolean {
+  if (UNIT_WORDS.sizes.has(part.split(' ')[0] ?? '') && parseMeasureOnlyText(previous)) return true
   const amount = parseNameAndAmount(previous)
   if (amount && isPreparation(foldCaseAndAccents(part), true, isKitchenMeasure(amount.unit))) return true
   const name = foldCaseAndAccents(amount?.name ?? '')
@@ -156,7 +162,7 @@ export function splitLineIntoItems(text: string, options: LineParseOptions): Mul
   const segments = text
     .replace(/(\p{L}{3})\.$/u, '$1')
     .split(ITEM_SEPARATOR)
-    .map(segment => segment.trim().replace(LEADING_AND, ''))
+    .map(segment => segment.trim().replace(getLeadingAndRegex(), ''))
     .filter(segment => stripInvisible(segment) !== '')
   const pieces = segments.flatMap((segment, index) => splitAtAnd(segment, index === segments.length - 1, options))
   const [start = '', ...others] = pieces
@@ -174,8 +180,8 @@ export function splitLineIntoItems(text: string, options: LineParseOptions): Mul
   const [first = '', second = ''] = parts
   const isPair = parts.length === 2
   // A capitalised second part may be a brand or variety: `leite, Mimosa`.
-  const areShort =
-    segments.length > 1 && isShort(first, currency) && isShort(second, currency) && !/^\p{Lu}/u.test(second)
+  const mayBeBrand = /^\p{Lu}/u.test(second) && !(hasCapitalisedNouns() && /^\P{L}*\p{Lu}/u.test(first))
+  const areShort = segments.length > 1 && isShort(first, currency) && isShort(second, currency) && !mayBeBrand
   const areSeveral =
     parts.length > 2 ||
     (isPair && (areShort || hasLeadingCount(second) || parts.every(part => containsPrice(part, currency))))

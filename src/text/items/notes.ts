@@ -3,7 +3,8 @@
 import { MAX_NOTE_LENGTH } from '../../model/limits.ts'
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { isKitchenMeasure, isMeasureUnit } from '../amounts/units.ts'
-import { AND_WORDS, getLastWord, ITEM_WORDS, PREPOSITIONS, toPattern } from '../words/index.ts'
+import { getFirstWord, getLastWord, ITEM_WORDS, toPattern } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { areOnlyDescriptorWords, isEveryWordDescriptor, isPreparation, stripPunctuation } from './descriptions.ts'
 
 /** @param unit undefined for an item without an amount */
@@ -11,8 +12,8 @@ type NoteSplitter = (text: string, unit?: string) => { name: string; note: strin
 
 /** Matches the punctuation or space before a word, outside brackets. A bracket counts if it ends its clause. */
 const BOUNDARY = /(?: ?,(?: |(?=\D))| [-–—] | (?=(\(\D[^()]*\)(?:$|,)))| )(?![^()]*\))/g
-const MAY_HAVE_NOTE = new RegExp(
-  `[,(]| - | q\\. | ${toPattern(ITEM_WORDS.closingRemarks)}|${toPattern(ITEM_WORDS.cutAtHome)}s? `
+const getNoteHintRegex = cacheByVocabulary(
+  () => new RegExp(`[,(]| - | q\\. | ${toPattern(ITEM_WORDS.closingRemarks)}|${toPattern(ITEM_WORDS.cutAtHome)}s? `)
 )
 
 /** Splits a text at each boundary, from the first on, where the rest fits into a note. */
@@ -27,13 +28,13 @@ const findSplits = (text: string) =>
 export const splitOffPreparation: NoteSplitter = (text, unit) => {
   const [, leading, rest = ''] = /^(q\.? ?b\.?) (?:de )?(.+)/i.exec(text) ?? []
   if (leading) return { name: rest, note: leading }
-  if (!MAY_HAVE_NOTE.test(foldCaseAndAccents(text))) return undefined
+  if (!getNoteHintRegex().test(foldCaseAndAccents(text))) return undefined
   const hasAmount = unit !== undefined
   const isMeasured = hasAmount && unit !== 'kg' && isMeasureUnit(unit)
   const split = findSplits(text).find(({ name, note, isPunctuated }) => {
     const last = getLastWord(name)
     const clause = foldCaseAndAccents(/^\(?([^,;()]*)/.exec(note)?.[1] ?? '')
-    if (PREPOSITIONS.has(last) || AND_WORDS.has(last)) return false
+    if (ITEM_WORDS.prepositions.has(last) || ITEM_WORDS.and.has(last)) return false
     if (ITEM_WORDS.closingRemarks.has(stripPunctuation(clause))) return isPunctuated || !note.startsWith('(')
     const isIngredient = (isMeasured || unit === '') && ITEM_WORDS.cutAtHome.has(last.replace(/s$/, ''))
     if (!isPunctuated)
@@ -42,7 +43,7 @@ export const splitOffPreparation: NoteSplitter = (text, unit) => {
       )
     if (/^(?:lim|lemon|[ln]aranja)/.test(last) && ITEM_WORDS.citrusParts.has(clause)) return hasAmount
     // `presente, para a Ana` is another item than `presente`.
-    if (isMeasured && /^(?:for|para) /.test(clause)) return true
+    if (isMeasured && clause.includes(' ') && ITEM_WORDS.purposes.has(getFirstWord(clause))) return true
     const isVariety = !isMeasured && ITEM_WORDS.soldPrepared.has(last) && ITEM_WORDS.preparations.has(clause)
     return !isVariety && isPreparation(clause, hasAmount, isMeasured && isKitchenMeasure(unit))
   })

@@ -3,7 +3,8 @@ import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { parseAmountOnlyText, parseNameAndAmount, startsWithAmount } from '../amounts/amount.ts'
 import { QUANTITY_REGEX_SOURCE } from '../amounts/quantity-pattern.ts'
 import { LEADING_CHECKBOX_REGEX } from '../markup/bullets-and-checkboxes.ts'
-import { AND_WORDS, OUTLINE_WORDS } from '../words/index.ts'
+import { ITEM_WORDS, OUTLINE_WORDS } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 import type { KnownShopNameMap } from './line-options.ts'
 
 /** Finds shop names in quick-entry text, within a line. */
@@ -17,14 +18,16 @@ const SHOP_WITH_COLON = /^([^:]*[^:\s])\s*:\s*(\S.*)$/
 
 type ItemAndShops = { item: string; shops: string[] }
 
-const SHOP_PREPOSITIONS = OUTLINE_WORDS.shopPrepositions
 /**
  * Matches text that may name a shop without an at sign, or several things after one, so that parsing needs the known
  * shops.
  */
-export const POSSIBLE_SHOP_MENTION_REGEX = new RegExp(
-  String.raw`\s(?:${[...SHOP_PREPOSITIONS].join('|')})\s|[:：(#\t|;\n\r]|[-=*_~–—]{2}|@[^@\n]*(?:[,;€$£]|euro|\s(?:${[...AND_WORDS].join('|')})\s)`,
-  'i'
+export const getShopMentionRegex = cacheByVocabulary(
+  () =>
+    new RegExp(
+      String.raw`\s(?:${[...OUTLINE_WORDS.shopPrepositions].join('|')})\s|[:：(#\t|;\n\r]|[-=*_~–—]{2}|@[^@\n]*(?:[,;€$£]|euro|\s(?:${[...ITEM_WORDS.and].join('|')})\s)`,
+      'i'
+    )
 )
 
 /** Rewrites mentions of a known shop, such as `pão no Lidl`, `Lidl: pão` and `pão (Lidl)`, to the `@Lidl` form. */
@@ -40,7 +43,7 @@ export function normalizeShopMentions(text: string, knownShops?: KnownShopNameMa
   if (shopAfter) return `${item} @${shopAfter}`
   const words = text.split(' ')
   for (const [index, word] of words.entries()) {
-    if (index === 0 || !SHOP_PREPOSITIONS.has(word.toLowerCase())) continue
+    if (index === 0 || !OUTLINE_WORDS.shopPrepositions.has(word.toLowerCase())) continue
     const shopText = words.slice(/^(?:el|la)$/i.test(words[index + 1] ?? '') ? index + 2 : index + 1).join(' ')
     if (shopText.length > MAX_TEXT_FIELD_LENGTH) continue
     const [, name = shopText, amount = ''] = findShop(shopText) ? [] : (AMOUNT_AFTER_SHOP.exec(shopText) ?? [])

@@ -4,6 +4,8 @@ import { AISLES, type Aisle } from '../../model/aisles/aisle.ts'
 import type { AisleNames } from '../../model/aisles/item-aisle.ts'
 import { stemItemName } from '../../model/names/stems.ts'
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
+import { ITEM_WORDS, OUTLINE_WORDS, toMeanings, toPattern } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 
 /** The folded names of each aisle besides its key, in singular or plural. A heading may combine several with "and". */
 const NAMES: Readonly<Record<Aisle, string>> = {
@@ -37,12 +39,16 @@ const NAMES: Readonly<Record<Aisle, string>> = {
 /** Folded words that add nothing to an aisle's name: `Aisle 5`, `Produtos de limpeza`, `Frozen foods`. */
 const FILLER_WORDS =
   /\b(?:aisles?|section|department|counter|corredor|seccao|secao|pasillo|seccion|fresh|fresc[oa]s?|foods?|goods|items|supplies|essentials|basics|alternatives|products|(?:produtos?|productos?|artigos|articulos|alimentos|material)(?: d[eoa]| para)?)\b/g
-const CONJUNCTION = /[,&/+]|\b(?:and|e|y)\b/
+const getConjunctionRegex = cacheByVocabulary(() => new RegExp(`[,&/+]|\\b${toPattern(ITEM_WORDS.and)}\\b`))
 
 const toLookupKey = (name: string): string => stemItemName(name.replace(FILLER_WORDS, '').replace(/[^\p{L}]/gu, ' '))
 
-const aislesByName = new Map(
-  AISLES.flatMap(aisle => [aisle, ...NAMES[aisle].split('|')].map(name => [toLookupKey(name), aisle] as const))
+const getAislesByName = cacheByVocabulary(
+  () =>
+    new Map([
+      ...AISLES.flatMap(aisle => [aisle, ...NAMES[aisle].split('|')].map(name => [toLookupKey(name), aisle] as const)),
+      ...Array.from(toMeanings(OUTLINE_WORDS.aisles), ([name, aisle]) => [toLookupKey(name), aisle as Aisle] as const)
+    ])
 )
 
 /** Matches what surrounds the name: an aisle's number, and a remark in brackets. */
@@ -55,8 +61,8 @@ const DECORATION = /^\P{L}*(?:(?:aisle|corredor|pasillo) ?\d+)?|\([^()]*\)|\b(?:
 export function findAislesByHeading(text: string): Aisle[] {
   if (text.length > MAX_TEXT_FIELD_LENGTH) return []
   const names = foldCaseAndAccents(text).replace(DECORATION, '')
-  const keys = names.split(CONJUNCTION).map(toLookupKey).filter(Boolean)
-  const aisles = keys.flatMap(key => aislesByName.get(key) ?? [])
+  const keys = names.split(getConjunctionRegex()).map(toLookupKey).filter(Boolean)
+  const aisles = keys.flatMap(key => getAislesByName().get(key) ?? [])
   return aisles.length < keys.length || /\d/.test(names) || /[@"]/.test(text) ? [] : Array.from(new Set(aisles))
 }
 

@@ -5,7 +5,8 @@ import { joinShopNames } from '../../model/shops/shop-names.ts'
 import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from '../markup/bullets-and-checkboxes.ts'
 import type { HeadingKind } from '../remarks.ts'
-import { OUTLINE_WORDS, toPattern } from '../words/index.ts'
+import { ITEM_WORDS, OUTLINE_WORDS, toPattern } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 import {
   createNamedAisleFinder,
   findAisleByHeading,
@@ -103,14 +104,19 @@ export const formatExplicitShopHeading = (shop: string): string | undefined =>
 export const toHeadingWords = (text: string): string =>
   foldCaseAndAccents(text.replace(/\([^()]*\)|[^\p{L}\p{M}\s]/gu, ''))
 
-const { forThe, recipeParts, servingParts, ingredients, method, listTitles, listTitleStarts } = OUTLINE_WORDS
-const RECIPE_SECTION = new RegExp(
-  `^(?:${toPattern(forThe)} .+|(?:for )?${toPattern(recipeParts)}|(?:\\w+ )?${toPattern(ingredients)}(?: .+)?|` +
-    `${toPattern([...servingParts, ...method])})$`
+const getRecipeSectionRegex = cacheByVocabulary(
+  () =>
+    new RegExp(
+      `^(?:${toPattern(OUTLINE_WORDS.forThe)} .+|(?:for )?${toPattern(OUTLINE_WORDS.recipeParts)}|(?:\\w+ )?${toPattern(OUTLINE_WORDS.ingredients)}(?: .+)?|` +
+        `${toPattern([...OUTLINE_WORDS.servingParts, ...OUTLINE_WORDS.method])})$`
+    )
 )
-const LIST_TITLE = new RegExp(`^${toPattern(listTitles)}$|^${toPattern(listTitleStarts)} `)
+const getListTitleRegex = cacheByVocabulary(
+  () => new RegExp(`^${toPattern(OUTLINE_WORDS.listTitles)}$|^${toPattern(OUTLINE_WORDS.listTitleStarts)} `)
+)
 
-export const isListTitle = (text: string): boolean => LIST_TITLE.test(toHeadingWords(text)) && !/^\d|["@:,;]/.test(text)
+export const isListTitle = (text: string): boolean =>
+  getListTitleRegex().test(toHeadingWords(text)) && !/^\d|["@:,;]/.test(text)
 export const isNameHeader = (text: string): boolean => OUTLINE_WORDS.nameHeaders.has(foldCaseAndAccents(text))
 
 /**
@@ -123,7 +129,8 @@ export function classifyHeading(heading: MarkedHeading, places = createKnownPlac
   const aisle = places.findNamedAisle(text)
   if (aisle) return { ...heading, kind: 'aisle', aisle }
   // The recipe's `Molho` and `Massa` come before the aisles `Molhos` and `Massas`, whose stems they share.
-  if (RECIPE_SECTION.test(toHeadingWords(text)) && !/["@]|[:：]./.test(text)) return { ...heading, kind: 'section' }
+  if (getRecipeSectionRegex().test(toHeadingWords(text)) && !/["@]|[:：]./.test(text))
+    return { ...heading, kind: 'section' }
   const aisles = findAislesByHeading(text)
   if (aisles.length > 0 || isAisleNumber(text)) return { ...heading, kind: 'aisle', aisle: pickOnlyAisle(aisles) }
   return { ...heading, kind: acceptsNewShop && isExplicit(heading) ? 'shop' : 'label' }
@@ -141,7 +148,8 @@ export function classifyPlace(
   const words = foldCaseAndAccents(text).split(/\P{L}+/u)
   if (words.some(word => OUTLINE_WORDS.departments.has(word))) return 'aisle'
   if (words.some(word => OUTLINE_WORDS.smallShops.has(word))) return 'aisleOrShop'
-  const isCombined = /[&/]| (?:e|y|and) /i.test(text) && !words.some(word => OUTLINE_WORDS.staples.has(word))
+  const hasAnd = /[&/]/.test(text) || words.slice(1, -1).some(word => ITEM_WORDS.and.has(word))
+  const isCombined = hasAnd && !words.some(word => OUTLINE_WORDS.staples.has(word))
   return isCombined ? 'aisle' : 'aisleOrProduct'
 }
 

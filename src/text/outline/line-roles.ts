@@ -9,6 +9,8 @@ export interface ClassifiedLine extends TextLine {
   /** The items that follow a heading on its line: `Dairy: milk, eggs`. */
   inlineItems?: string | undefined
   isAside?: boolean
+  /** Set for an aside that is part of a recipe's method. */
+  isStep?: boolean
   /** The item of a table's row that has more than a name. */
   item?: FieldValidationResult<ParsedQuickEntryItem>
   /** Set for an item that could also be a title or a heading. */

@@ -1,6 +1,6 @@
 /** Classifies the lines of a text. What a line is can depend on the lines around it. */
 
-import { stripMarkdownEmphasis } from '../markup/bullets-and-checkboxes.ts'
+import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from '../markup/bullets-and-checkboxes.ts'
 import type { TextLine } from '../markup/text-lines.ts'
 import { classifyRecipeLines } from '../recipes/outline.ts'
 import {
@@ -109,8 +109,30 @@ function classifyBareHeadings(lines: Lines, { places, isFile }: OutlineOptions):
   }
 }
 
+const CHECKBOX_ENTRY = /^(?:[-*+] )?(?:\[[ xX]\]|[☐☑])/
+
+/** Finds the headings that are underlined, and the plain bullets that stand above indented checkboxes. */
+function classifyLaidOutHeadings(lines: Lines, { places }: OutlineOptions): void {
+  for (const [index, line] of lines.entries()) {
+    const next = lines[index + 1]
+    if (!next || !isPlainLine(line) || CHECKBOX_ENTRY.test(line.content)) continue
+    const text = stripMarkdownEmphasis(stripBulletsAndCheckboxes(line.content).text)
+    // A rule below the last of several items only divides them.
+    const startsGroup =
+      line.startsParagraph || (lines[0]?.isUnderlined && lines[0].heading && !lines[index - 1]?.heading)
+    const isUnderlined =
+      line.isUnderlined && startsGroup && !next.isUnderlined && !isListEntry(line) && isCapitalised(text)
+    const isParent = isListEntry(line) && next.indent > line.indent && CHECKBOX_ENTRY.test(next.content)
+    if ((isUnderlined || isParent) && !/^\d|["@]/.test(text))
+      line.heading = classifyHeading(toUnmarkedHeading(text), places)
+  }
+}
+
+const IMAGE = /^(?:[-*+] )?\[?!\[[^\]]*\]\([^()]*\)(?:\]\([^()]*\))?$/
+
 export function classifyLines(textLines: readonly TextLine[], options: OutlineOptions): ClassifiedLine[] {
   const lines: ClassifiedLine[] = textLines.map(line => ({ ...line }))
+  for (const line of lines) if (!options.ownLayout && isPlainLine(line) && IMAGE.test(line.content)) markAsAside(line)
   classifyMarkedHeadings(lines, options)
   if (!options.isFile && (options.ownLayout || lines.length === 1)) {
     // An export names its currency in italics.
@@ -122,5 +144,6 @@ export function classifyLines(textLines: readonly TextLine[], options: OutlineOp
   classifyUnmarkedAisles(lines, options.places)
   classifyFirstLine(lines, options)
   classifyBareHeadings(lines, options)
+  classifyLaidOutHeadings(lines, options)
   return lines
 }

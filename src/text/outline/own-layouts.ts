@@ -17,6 +17,8 @@ export interface OwnLayout {
   kind: 'sentList' | 'export'
   /** Empty if all headings are like `# Dairy`, as the text then is more likely someone's list by aisle. */
   shops: string[]
+  /** Set if the text has more of our marks than its bullets, which users write too. */
+  isCertain: boolean
 }
 
 export const isLikelyShop = (name: string): boolean =>
@@ -37,6 +39,8 @@ function isLineOfExport({ content }: TextLine, index: number, lines: readonly Te
   return isHeading && (lines[index + 1]?.startsParagraph ?? index > 0)
 }
 
+const QUOTED_ITEM = /^- (?:\[x\] )?".+" \(\d/
+
 export function findOwnLayout(
   lines: readonly TextLine[],
   { shops: knownShops = [], aisleNames }: PlaceNames = {}
@@ -49,5 +53,7 @@ export function findOwnLayout(
   const findNamedAisle = createNamedAisleFinder(aisleNames)
   const isKnownShop = createKnownShopCheck(headings.some(findNamedAisle) ? knownShops : [])
   const shops = headings.filter(name => !findNamedAisle(name) || isKnownShop(name))
-  return { kind, shops: shops.some(name => findNamedAisle(name) || isLikelyShop(name)) ? shops : [] }
+  const isCertain =
+    kind === 'export' || lines.some(({ content, notes }) => notes.length > 0 || QUOTED_ITEM.test(content))
+  return { kind, isCertain, shops: shops.some(name => findNamedAisle(name) || isLikelyShop(name)) ? shops : [] }
 }

@@ -1,13 +1,13 @@
 /** Works out which quantity a price buys. */
 
 import { isValidQuantity, parseThousandthsWithUnitHint, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
-import { findStandardUnit } from '../../model/amounts/standard-units.ts'
 import type { Amount } from '../../model/amounts/units.ts'
 import { convertQuantity } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { QUANTITY_REGEX_SOURCE } from '../amounts/quantity-pattern.ts'
-import { isKnownUnit, isWeightOrVolume, toUnitKey } from '../amounts/units.ts'
+import { findUnitByAlias, isKnownUnit, isWeightOrVolume, toUnitKey } from '../amounts/units.ts'
 import { createLatinRegex, PRICE_WORDS, toPattern } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 
 /**
  * What a line says that its price buys. A missing unit is the item's own. `mayBeSize` is set for the bare letter in
@@ -17,22 +17,26 @@ export type WrittenBasis = 'each' | 'total' | { number: string; unit: string | u
 
 const END = '(?=$|[ ,;)\\]])'
 const UNIT = String.raw`((?:fl |c\. )?\p{L}+)\.?`
-const AMOUNT = createLatinRegex(
-  String.raw`^(?:( ?/ ?| ${toPattern(PRICE_WORDS.per)} )| ${toPattern(PRICE_WORDS.article)} | (?=\p{L}+(?:$|[,;)]| @)))` +
-    `(?:(${QUANTITY_REGEX_SOURCE})(?: ?${UNIT})?|${UNIT})${END}`
+const getAmountRegex = cacheByVocabulary(() =>
+  createLatinRegex(
+    String.raw`^(?:( ?/ ?| ${toPattern(PRICE_WORDS.per)} )| ${toPattern(PRICE_WORDS.article)} | (?=\p{L}+(?:$|[,;)]| @)))` +
+      `(?:(${QUANTITY_REGEX_SOURCE})(?: ?${UNIT})?|${UNIT})${END}`
+  )
 )
-const EACH = new RegExp(`^(?: ?/ ?| )${toPattern(PRICE_WORDS.each)}${END}`, 'i')
-const TOTAL = new RegExp(`^ (?:${toPattern(PRICE_WORDS.total)}|total(?=$|[,;)]| @))${END}`, 'i')
-export const DOZEN_WORD = new RegExp(String.raw`\b${toPattern(PRICE_WORDS.dozen)}\b`)
+const getEachRegex = cacheByVocabulary(() => new RegExp(`^(?: ?/ ?| )${toPattern(PRICE_WORDS.each)}${END}`, 'i'))
+const getTotalRegex = cacheByVocabulary(
+  () => new RegExp(`^ (?:${toPattern(PRICE_WORDS.total)}|total(?=$|[,;)]| @))${END}`, 'i')
+)
+export const getDozenWordRegex = cacheByVocabulary(() => new RegExp(String.raw`\b${toPattern(PRICE_WORDS.dozen)}\b`))
 
 /** Parses what follows a price: `/kg`, `/100 g`, `per lb`, `o quilo`, `cada`, `in total`. */
 export function parsePriceBasis(text: string): { basis?: WrittenBasis; rest: string } {
-  const [amount = '', per, number = '1', counted, unit = counted] = AMOUNT.exec(text) ?? []
+  const [amount = '', per, number = '1', counted, unit = counted] = getAmountRegex().exec(text) ?? []
   const hasUnit =
     unit !== undefined &&
-    (isKnownUnit(unit) || PRICE_WORDS.piece.has(unit) || DOZEN_WORD.test(foldCaseAndAccents(unit)))
-  const [each] = EACH.exec(text) ?? []
-  const [total] = TOTAL.exec(text) ?? []
+    (isKnownUnit(unit) || PRICE_WORDS.piece.has(unit) || getDozenWordRegex().test(foldCaseAndAccents(unit)))
+  const [each] = getEachRegex().exec(text) ?? []
+  const [total] = getTotalRegex().exec(text) ?? []
   if (total) return { basis: 'total', rest: text.slice(total.length) }
   // `cada 100 g` is an amount, and `cada` before a name is not.
   if (each && !hasUnit) return { basis: 'each', rest: text.slice(each.length) }
@@ -50,13 +54,15 @@ export function parsePriceBasis(text: string): { basis?: WrittenBasis; rest: str
 export function findPricePer(basis: WrittenBasis, { thousandths, unit }: Amount): number | undefined {
   if (basis === 'total') return thousandths
   const word = basis === 'each' ? '' : foldCaseAndAccents(basis.unit ?? unit)
-  const basisUnit = PRICE_WORDS.piece.has(word) ? '' : (findStandardUnit(word) ?? word)
+  const basisUnit = PRICE_WORDS.piece.has(word) ? '' : (findUnitByAlias(word) ?? word)
   const count = basis === 'each' ? QUANTITY_SCALE : parseThousandthsWithUnitHint(basis.number, basisUnit)
   if (count === undefined) return undefined
   // `2 l leite 0,89€ cada` are two litres, but the size of a piece in `500 g` or `1,5 l` is unknown.
   const isCounted = !isWeightOrVolume(unit) || (/^(?:kg|l)$/.test(unit) && thousandths % QUANTITY_SCALE === 0)
   const converted =
-    unit === '' && DOZEN_WORD.test(word) ? count * 12 : convertQuantity(count, toUnitKey(basisUnit), toUnitKey(unit))
+    unit === '' && getDozenWordRegex().test(word)
+      ? count * 12
+      : convertQuantity(count, toUnitKey(basisUnit), toUnitKey(unit))
   const pricePer = basisUnit === '' && isCounted ? count : converted
   return pricePer !== undefined && isValidQuantity(pricePer) ? pricePer : undefined
 }

@@ -1,10 +1,10 @@
 /** Finds the prices that may be for a whole pack, but were multiplied by its count. */
 
-import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { hasUnitForms, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import type { Amount } from '../../model/amounts/units.ts'
 import { getPricePer, type PricedAmount } from '../../model/prices/price.ts'
 import { MIN_PACK_SIZE } from '../amounts/sizes.ts'
-import { ALL_UNIT_WORDS, toUnitKey, UNITS_BY_SHORTHAND } from '../amounts/units.ts'
+import { getAllUnitWords, getUnitsByShorthand, toUnitKey } from '../amounts/units.ts'
 import type { ParsedLine } from '../items/line.ts'
 import type { LineRemark } from '../remarks.ts'
 
@@ -17,7 +17,8 @@ export function isPriceForEachDoubtful(entry: Amount & Partial<PricedAmount> & {
   if (!isBasisAssumed || !price || getPricePer({ pricePer, unit }) !== QUANTITY_SCALE) return false
   const key = toUnitKey(unit)
   // An unknown unit may not count anything: `foil (5 m)`, `lasagne (4 servings)`.
-  if (key !== '' && !ALL_UNIT_WORDS.has(key) && !UNITS_BY_SHORTHAND.has(key)) return thousandths !== QUANTITY_SCALE
+  if (key !== '' && !hasUnitForms(unit) && !getAllUnitWords().has(key) && !getUnitsByShorthand().has(key))
+    return thousandths !== QUANTITY_SCALE
   return thousandths >= (unit === 'pack' ? MIN_PACK_SIZE : MIN_DOUBTFUL_COUNT) * QUANTITY_SCALE
 }
 

@@ -11,8 +11,8 @@ import {
 import { convertPrice } from '../../model/prices/conversion.ts'
 import { CENTS_PER_UNIT, getDefaultPricePer, getPricePer, MAX_PRICE, SHELF_UNITS } from '../../model/prices/price.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { isMeasureUnit, toUnitKey, UNITS_BY_SHORTHAND } from '../amounts/units.ts'
-import { DOZEN_WORD, findPricePer, type WrittenBasis } from './basis.ts'
+import { getUnitsByShorthand, isMeasureUnit, toUnitKey } from '../amounts/units.ts'
+import { findPricePer, getDozenWordRegex, type WrittenBasis } from './basis.ts'
 import { isOnePack } from './packs.ts'
 import type { WrittenPrice } from './prices.ts'
 
@@ -63,13 +63,13 @@ export function applyPriceBasis(cents: number, basis: WrittenBasis, amount: Amou
 /** Finds `2dz` and `2 doc`. */
 function hasDozenShorthand(text: string): boolean {
   const [, word = ''] = /\d ?([a-z]+)/.exec(foldCaseAndAccents(text)) ?? []
-  return DOZEN_WORD.test(foldCaseAndAccents(UNITS_BY_SHORTHAND.get(word) ?? ''))
+  return getDozenWordRegex().test(foldCaseAndAccents(getUnitsByShorthand().get(word) ?? ''))
 }
 
 /** @param isSettled whether a counted item's price is certainly for each */
 function assumePriceBasis(cents: number, item: NamedAmount, text: string, isSettled: boolean): PriceFields {
   const { name, thousandths, unit } = item
-  const isInDozens = DOZEN_WORD.test(foldCaseAndAccents(text)) || hasDozenShorthand(text.replace(name, ''))
+  const isInDozens = getDozenWordRegex().test(foldCaseAndAccents(text)) || hasDozenShorthand(text.replace(name, ''))
   if (unit === '' && isInDozens) return toFields(cents, Math.min(thousandths, DOZEN), item)
   const isForAll = isMeasureUnit(unit) || (!isSettled && isOnePack(item, text))
   const fields = toFields(cents, isForAll ? thousandths : QUANTITY_SCALE, item)

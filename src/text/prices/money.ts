@@ -10,6 +10,7 @@ import {
 import { centsToDecimal, isWrittenWithoutDecimals } from '../../model/prices/price.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { PRICE_WORDS, toMeanings, toPattern } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 
 interface WrittenMoney {
   start: number
@@ -20,27 +21,31 @@ interface WrittenMoney {
   currency: string
 }
 
-export const CURRENCIES_BY_NAME = toMeanings(PRICE_WORDS.currencies)
-const DOLLAR_NAMES = [...CURRENCIES_BY_NAME.keys()].filter(name => CURRENCIES_BY_NAME.get(name)?.endsWith('$'))
+export const getCurrenciesByName = cacheByVocabulary(() => toMeanings(PRICE_WORDS.currencies))
+const listDollarNames = (): string[] =>
+  [...getCurrenciesByName().keys()].filter(name => getCurrenciesByName().get(name)?.endsWith('$'))
 
 const SIGN = toPattern([...CURRENCY_SIGNS, 'r$'])
 const MARK = `${SIGN}|${toPattern(WORDLIKE_SIGNS)}|[A-Z]{3}`
 /** A space separates thousands only where the first digits are an unlikely quantity: `1 299`, but not `4 120`. */
-const NUMBER = String.raw`(?:\d{1,3}(?: \d{3}){2,5}|\d{1,3} 0\d\d|1 \d{3})(?:[.,]\d+)?|[.,]?\d(?:[\d.,'’´]*\d)?`
+const PLAIN_NUMBER = String.raw`(?:\d{1,3}(?: \d{3}){2,5}|\d{1,3} 0\d\d|1 \d{3})(?:[.,]\d+)?|[.,]?\d(?:[\d.,'’´]*\d)?`
 /** One number only in a currency without decimals: `12 500 COP`, but not `iPhone 15 999 €`. */
 const SPACED_THOUSANDS = /\d{2,3} [1-9]\d\d/
-/** The cents in `2€50` and `2 euros e 50`. */
-const SPOKEN_CENTS = String.raw`(?:(?: ${toPattern(PRICE_WORDS.and)} | (?=\d\d c[eêé]nt))?(\d\d|\d(?= c))(?: c[eêé]nt[a-z]*|(?=$|[,;] | @)))?`
-/** A code may say which currency a sign means: `$1.990 CLP`. */
-const CURRENCY_BEFORE = `(${MARK}) ?([-−]?)(${NUMBER})(?: (${toPattern([...COMMON_CODES, ...DOLLAR_NAMES])})(?! ?\\d))?`
-/** In `leite 2 € 1,29`, `size 4 £10` and `leche 2 PEN 4.50`, the currency belongs to the second number. */
-const COUNT_BEFORE_MONEY = String.raw`\d+ (?:${SIGN} ?\d|(?:${MARK}) \d+[.,]\d\d)[\d.,]*(?:$| @|/| [·\p{L}])`
-const CURRENCY_AFTER = String.raw`(?!${COUNT_BEFORE_MONEY})(${NUMBER}|${SPACED_THOUSANDS.source}) ?(${MARK}|[¢pc]|\p{L}{3,8})${SPOKEN_CENTS}`
-const MONEY = new RegExp(
-  String.raw`(^|[ ([@:=;]|\p{L}[,–—-])([-−]?)(?:${CURRENCY_BEFORE}|${CURRENCY_AFTER})(?=$|[ /)\];]|[,.!](?!\d))`,
-  'gu'
-)
-/** Rules out most texts, and is much faster than MONEY. */
+const getMoneyRegex = cacheByVocabulary(() => {
+  const number = String.raw`\d+[.,]${toPattern(PRICE_WORDS.noCents)}|${PLAIN_NUMBER}`
+  // The cents in `2€50` and `2 euros e 50`.
+  const spokenCents = String.raw`(?:(?: ${toPattern(PRICE_WORDS.and)} | (?=\d\d c[eêé]nt))?(\d\d|\d(?= c))(?: c[eêé]nt[a-z]*|(?=$|[,;] | @)))?`
+  // A code may say which currency a sign means: `$1.990 CLP`.
+  const currencyBefore = `(${MARK}) ?([-−]?)(${number})(?: (${toPattern([...COMMON_CODES, ...listDollarNames()])})(?! ?\\d))?`
+  // In `leite 2 € 1,29`, `size 4 £10` and `leche 2 PEN 4.50`, the currency belongs to the second number.
+  const countBeforeMoney = String.raw`\d+ (?:${SIGN} ?\d|(?:${MARK}) \d+[.,]\d\d)[\d.,]*(?:$| @|/| [·\p{L}])`
+  const currencyAfter = String.raw`(?!${countBeforeMoney})(${number}|${SPACED_THOUSANDS.source}) ?(${MARK}|[¢pc]|\p{L}{3,8})${spokenCents}`
+  return new RegExp(
+    String.raw`(^|[ ([@:=;]|\p{L}[,–—-])([-−]?)(?:${currencyBefore}|${currencyAfter})(?=$|[ /)\];]|[,.!](?!\d))`,
+    'gu'
+  )
+})
+/** Rules out most texts, and is much faster than the full pattern. */
 const MAY_HAVE_MONEY = new RegExp(String.raw`${MARK}|\d ?(?:[¢pc]|[A-Za-zÀ-ÿ]{3})`)
 const NO_BREAK_THOUSANDS = new RegExp(
   String.raw`(\d)[\u00a0\u202f](?=\d{3}(?:\s\d{3})?(?:,\d+)?\s(?:${MARK}|F\sCFA))`,
@@ -51,7 +56,9 @@ const NO_BREAK_THOUSANDS = new RegExp(
 export const joinPrintedThousands = (text: string): string => text.replace(NO_BREAK_THOUSANDS, '$1')
 
 const findCertainCurrency = (word: string): string | undefined =>
-  CURRENCY_SIGNS.includes(word) || COMMON_CODES.includes(word) ? word : CURRENCIES_BY_NAME.get(foldCaseAndAccents(word))
+  CURRENCY_SIGNS.includes(word) || COMMON_CODES.includes(word)
+    ? word
+    : getCurrenciesByName().get(foldCaseAndAccents(word))
 
 /** Returns the sign or code that a word can stand for, including those with other meanings: `CUP`, `GEL`, `S/`. */
 export const findCurrency = (word: string): string | undefined =>
@@ -67,9 +74,14 @@ function findCurrencyOfCents(written: string, expected: string): string | undefi
   return PRICE_WORDS.cents.has(foldCaseAndAccents(word)) ? '' : undefined
 }
 
+/** Turns `14,-` into `14,00`. */
+export const fillInCents = (number: string): string =>
+  number.replace(/^(\d+[.,])(\D+)$/, (whole, units, dash) => (PRICE_WORDS.noCents.has(dash) ? `${units}00` : whole))
+
 function toMoney(match: RegExpExecArray, expected: string, isCell: boolean): WrittenMoney | undefined {
   const [whole, lead = '', minus = '', before = '', innerMinus = '', first = '', code] = match
-  const [number = first, word = code ?? before, cents] = match.slice(7)
+  const [written = first, word = code ?? before, cents] = match.slice(7)
+  const number = fillInCents(written)
   const [start, end] = [match.index + lead.length, match.index + whole.length]
   const currency = findCurrency(word)
   if (currency === undefined) {
@@ -99,11 +111,12 @@ function toMoney(match: RegExpExecArray, expected: string, isCell: boolean): Wri
 export function findMoney(text: string, expected = '', isCell = false, accepts = (_: string) => true): WrittenMoney[] {
   const found: WrittenMoney[] = []
   if (!/\d/.test(text) || !MAY_HAVE_MONEY.test(text)) return found
-  for (let match = MONEY.exec(text); match; match = MONEY.exec(text)) {
+  const regex = getMoneyRegex()
+  for (let match = regex.exec(text); match; match = regex.exec(text)) {
     const money = toMoney(match, expected, isCell)
     if (money && accepts(text.slice(money.start, money.end))) found.push(money)
     // A part of the match may start the next amount: `UHT 1,29 €`.
-    else MONEY.lastIndex = match.index + (match[1]?.length ?? 0) + 1
+    else regex.lastIndex = match.index + (match[1]?.length ?? 0) + 1
   }
   return found
 }

@@ -5,23 +5,23 @@ import type { NamedAmount } from '../../model/amounts/units.ts'
 import type { PriceBasis } from '../../model/prices/basis.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { MIN_PACK_SIZE } from '../amounts/sizes.ts'
-import { ALL_UNIT_WORDS, isContainer, toUnitKey } from '../amounts/units.ts'
-import { ITEM_WORDS, PREPOSITIONS, PRICE_WORDS, toPattern } from '../words/index.ts'
+import { getAllUnitWords, isContainer, toUnitKey } from '../amounts/units.ts'
+import { ITEM_WORDS, PRICE_WORDS, toPattern } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 
-const PACK_WORDS = new Set([...ITEM_WORDS.packs, ...PRICE_WORDS.packs])
-const PACK = toPattern(PACK_WORDS)
+const getPackWords = cacheByVocabulary(() => new Set([...ITEM_WORDS.packs, ...PRICE_WORDS.packs]))
 
 /** In these patterns, `#` is the item's count. */
 const PACK_OF_ANY_SIZE = /\b(?:multi)?pack #/
-const PACK_NOTATIONS = [
-  String.raw`\b${PACK}\.? #`,
+const listPackNotations = (): string[] => [
+  String.raw`\b${toPattern(getPackWords())}\.? #`,
   String.raw`\b${toPattern(ITEM_WORDS.packs)} [x×] ?#`,
-  String.raw`# (?:${toPattern(ALL_UNIT_WORDS)} )?(?:pack|pck|pak|case)\b`,
+  String.raw`# (?:${toPattern(getAllUnitWords())} )?(?:pack|pck|pak|case)\b`,
   String.raw`# .*(?:\(pack\)|\b${toPattern(PRICE_WORDS.inOnePack)}\b)`,
   String.raw`\b(?:pape[rl]|toilet|loo|kitchen)\b[^(]{0,40}\(# roll?o?s\)`,
   String.raw`# (?:roll?o?s? .*\bpape[rl]|(?:toilet|loo) rolls)\b`
 ]
-const PACK_NOTATION = new RegExp(PACK_NOTATIONS.join('|'))
+const getPackNotationRegex = cacheByVocabulary(() => new RegExp(listPackNotations().join('|')))
 
 /** Returns whether a name has a count of its own, as in `2 x 12 eggs`, but not in `eggs size 6` or `eggs 63 g`. */
 const hasPackSize = (words: readonly string[]): boolean =>
@@ -34,11 +34,13 @@ const hasPackSize = (words: readonly string[]): boolean =>
 
 function areEggs(words: readonly string[]): boolean {
   if (words.some(word => PRICE_WORDS.notEggs.has(word))) return false
-  if (PRICE_WORDS.leadingEggs.has(words[0] ?? '')) return true
+  if (PRICE_WORDS.leadingEggs.has(words[0] ?? '') || words.some(word => PRICE_WORDS.eggs.has(word))) return true
   // English qualifiers come first, and a singular before another word is one itself: `egg noodles`.
   const index = words[words.length - 1] === 'egg' ? words.length - 1 : words.indexOf('eggs')
   const isQualifier = (word: string) =>
-    (word === 'x' || !PREPOSITIONS.has(word)) && !isContainer(word, true) && !PACK_WORDS.has(word.replace(/s$/, ''))
+    (word === 'x' || !ITEM_WORDS.prepositions.has(word)) &&
+    !isContainer(word, true) &&
+    !getPackWords().has(word.replace(/s$/, ''))
   return index >= 0 && words.slice(0, index).every(isQualifier)
 }
 
@@ -46,13 +48,13 @@ function areEggs(words: readonly string[]): boolean {
 export function isOnePack({ name, thousandths, unit }: NamedAmount, text: string): boolean {
   const words = foldCaseAndAccents(name).match(/\p{L}+|\d+|%/gu) ?? []
   const unitKey = toUnitKey(unit)
-  if (PACK_WORDS.has(unitKey) || hasPackSize(words)) return false
+  if (getPackWords().has(unitKey) || hasPackSize(words)) return false
   if ((unit === '' || PRICE_WORDS.piece.has(unitKey)) && areEggs(words)) return true
   const count = thousandths / QUANTITY_SCALE
   const marked = foldCaseAndAccents(text).replace(/\d+/g, digits => (Number(digits) === count ? '#' : digits))
   // In `3 atum pack 3`, the count is that of the packs.
   if (words.some(word => Number(word) === count)) return false
-  return PACK_OF_ANY_SIZE.test(marked) || (count >= MIN_PACK_SIZE && PACK_NOTATION.test(marked))
+  return PACK_OF_ANY_SIZE.test(marked) || (count >= MIN_PACK_SIZE && getPackNotationRegex().test(marked))
 }
 
 export const guessPriceBasis = (item: NamedAmount): PriceBasis => (isOnePack(item, item.name) ? 'all' : 'each')

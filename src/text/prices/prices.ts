@@ -5,9 +5,10 @@ import { parsePriceNumber } from '../../model/prices/price.ts'
 import type { FieldValidationResult } from '../../shared/field-error.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { LineParseOptions } from '../items/line-options.ts'
-import { getLastWord, PREPOSITIONS, PRICE_WORDS, toPattern } from '../words/index.ts'
+import { getLastWord, ITEM_WORDS, PRICE_WORDS, toPattern } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { parsePriceBasis, type WrittenBasis } from './basis.ts'
-import { CURRENCIES_BY_NAME, findMoney } from './money.ts'
+import { findMoney, getCurrenciesByName } from './money.ts'
 
 export interface WrittenPrice {
   cents: number
@@ -26,9 +27,13 @@ type PriceResult = FieldValidationResult<{ price: WrittenPrice; rest: string } |
 /** Matches leading shops, and a quoted name's placeholder with its amount, whose unit may be `euros`. */
 const PREFIX_WITHOUT_PRICE = /^(?:@[^:]*: ?)?(?:\p{Co} \([\d.,]+ \p{L}[^()$]*\))?/u
 /** Matches the punctuation and the word that lead to a price: `leite - 1€`, `3 iogurtes a 0,35€`, `3 for $5`. */
-const LEAD_IN = new RegExp(`(?:(?:^| )(${toPattern([...PRICE_WORDS.at, ...PRICE_WORDS.for])}))?[ ,;:=@|~→–—-]*$`)
+const getLeadInRegex = cacheByVocabulary(
+  () => new RegExp(`(?:(?:^| )(${toPattern([...PRICE_WORDS.at, ...PRICE_WORDS.for])}))?[ ,;:=@|~→–—-]*$`)
+)
 /** Matches what a row's label has between its total and its price: `4,00 € · 3 por 2,00 €`. */
-const LABEL_SEPARATOR = new RegExp(String.raw`^ · (?:([\d.,]+) ${toPattern(PRICE_WORDS.for)} )?$`)
+const getLabelSeparatorRegex = cacheByVocabulary(
+  () => new RegExp(String.raw`^ · (?:([\d.,]+) ${toPattern(PRICE_WORDS.for)} )?$`)
+)
 /** Matches the price by weight or volume at the end of a row's label. */
 const LABEL_END = / · ([^·@/]+\/(?:kg|lb|l))(?=$| @)/
 
@@ -39,7 +44,7 @@ const CURRENCIES_OF_RELEASE_1_1 =
 /** Returns whether release 1.1 read money as a price. It exported `cucumber 89p` and `voucher A$50` as unquoted names. */
 function isPriceInExports(money: string): boolean {
   const [mark = ''] = /[^\d .,'’−-]+/.exec(money) ?? []
-  const isName = CURRENCIES_BY_NAME.has(foldCaseAndAccents(mark))
+  const isName = getCurrenciesByName().has(foldCaseAndAccents(mark))
   return isName || CURRENCIES_OF_RELEASE_1_1.includes(mark) || /^[\d .,]*[.,]\d\d ?[A-Z]{3}$/.test(money)
 }
 
@@ -70,13 +75,13 @@ function extractOnePrice(
   // Beside a price with a sign, `arnica 30c` is a name.
   const signed = prices.filter(({ start, end }) => !/^\d+[pc]$/.test(text.slice(start, end)))
   const [found, second, third] = signed.length > 0 ? signed : prices
-  const label = second && LABEL_SEPARATOR.exec(text.slice(found?.end, second.start))
+  const label = second && getLabelSeparatorRegex().exec(text.slice(found?.end, second.start))
   if (!found || third || (second && !label)) return { value: undefined }
-  const { 0: leadIn, 1: leadWord = '', index } = LEAD_IN.exec(text.slice(0, found.start)) as RegExpExecArray
+  const { 0: leadIn, 1: leadWord = '', index } = getLeadInRegex().exec(text.slice(0, found.start)) as RegExpExecArray
   let before = text.slice(0, index)
   const lastWord = getLastWord(before)
   if (leadWord === 'a' && lastWord.startsWith('vitamin')) before += ' a'
-  else if (PREPOSITIONS.has(lastWord) || PRICE_WORDS.limit.has(lastWord)) return { value: undefined }
+  else if (ITEM_WORDS.prepositions.has(lastWord) || PRICE_WORDS.limit.has(lastWord)) return { value: undefined }
   const { cents, currency, end } = second ?? found
   const after = (label?.[1] ? `/${label[1]}` : '') + text.slice(end)
   const { basis = PRICE_WORDS.for.has(leadWord) ? 'total' : undefined, rest } = parsePriceBasis(after)

@@ -53,7 +53,7 @@ export function moveMeasuresToNote<E extends ParsedLine>(entry: E, written: stri
     else restated ??= measure
     return ''
   }
-  const name = entry.name.replace(BRACKET, take)
+  const name = entry.name.replace(BRACKET, take).trim()
   const words = entry.note.replace(ESTIMATE, (match, text) => take(match, undefined, text)).replace(/^, /, '')
   const { thousandths, unit } = entry
   const [amount, ...further] = sumByUnitGroup([{ thousandths, unit }, ...extensions]).values()

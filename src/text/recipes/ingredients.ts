@@ -10,8 +10,8 @@ import { ONLY_LIST_MARKERS_REGEX } from '../markup/bullets-and-checkboxes.ts'
 import { decodeTextLines } from '../markup/text-lines.ts'
 import { parseHeadingMarks } from '../outline/headings.ts'
 import type { TextReading } from '../reader.ts'
-import { readRecipeMeasures } from './bracketed-measures.ts'
-import { moveSizeToNote } from './sizes.ts'
+import { withVocabulary } from '../words/vocabulary.ts'
+import { dropSettledAmountDoubts, readAsIngredients } from './product.ts'
 import { isInRecipe, type TextRecipe } from './splitting.ts'
 
 export type IngredientReading = Pick<TextReading, 'entries' | 'texts' | 'doubts' | 'asides'>
@@ -41,13 +41,7 @@ function toLiteralItem(line: string): ParsedQuickEntryItem {
   }
 }
 
-/** Takes the sizes and measures out of an item's name. A quoted name has no `written` text, and stays. */
-export function readAsIngredient<E extends ParsedLine>(entry: E, written: string, language: Language): E {
-  const isMeasured = written !== '' && entry.explicit.quantity && entry.price === undefined
-  return isMeasured ? readRecipeMeasures(moveSizeToNote(entry), written, language) : entry
-}
-
-/** Reads one item from each line. `firstLine` is the number that the first ingredient gets. */
+/** Reads each line as an ingredient. `firstLine` is the number that the first one gets. */
 export function readIngredients(ingredients: readonly string[], language: Language, firstLine = 0): IngredientReading {
   const reading: IngredientReading = { entries: [], texts: [], doubts: [], asides: [] }
   for (const [index, written] of ingredients.entries()) {
@@ -55,21 +49,22 @@ export function readIngredients(ingredients: readonly string[], language: Langua
     const heading = findSectionHeading(ingredients, index)
     if (heading) reading.asides.push({ line, text: heading.text, kind: 'section' })
     if (heading || !hasVisibleCharacters(written) || ONLY_LIST_MARKERS_REGEX.test(written)) continue
-    const { text, doubt, ...item } = parseItemLine(written.replace(/:$/, '')).value ?? toLiteralItem(written)
-    const entry = { note: '', ...item, done: false, line }
-    reading.entries.push(readAsIngredient(entry, text, language))
+    const { value } = withVocabulary(language, () => parseItemLine(written.replace(/:$/, '')))
+    const { text, doubt, ...item } = value ?? toLiteralItem(written)
+    reading.entries.push({ note: '', ...item, done: false, line })
     reading.texts.push(text)
     if (doubt) reading.doubts.push({ line, text: written, why: doubt })
   }
-  return reading
+  const items = readAsIngredients(reading, language)
+  return { ...reading, ...items, doubts: dropSettledAmountDoubts(reading.doubts, items.entries) }
 }
 
 /** Returns the first text in `written` that, parsed alone, gives this item. If none does, formats the item anew. */
 function toIngredient(entry: ParsedLine, written: string[], language: Language): string {
   const plain = formatItemAsQuickEntry({ ...entry, done: false }, language)
   const readsBack = (line: string) => {
-    const [item] = readIngredients([line], language).entries
-    return item?.name === entry.name && item.thousandths === entry.thousandths && item.unit === entry.unit
+    const [item, second] = readIngredients([line], language).entries
+    return !second && item?.name === entry.name && item.thousandths === entry.thousandths && item.unit === entry.unit
   }
   return written.map(line => line.replace(/\s+/g, ' ')).find(readsBack) ?? plain
 }

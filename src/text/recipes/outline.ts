@@ -12,32 +12,55 @@ import {
   isPlainLine,
   markAsAside
 } from '../outline/line-roles.ts'
-import { OUTLINE_WORDS, toPattern } from '../words/index.ts'
+import { hasCapitalisedNouns, OUTLINE_WORDS, toPattern } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { findServings } from './servings.ts'
 
-const { factLabels, factLeads, factUnits, forThe, ingredients, method, recipeParts, servingParts, step } = OUTLINE_WORDS
-const LEAD = `(?:${toPattern(factLeads)} )?`
-const LABELLED_FACT = new RegExp(`^${toPattern(factLabels)}(?: ?(:)| ${LEAD}(\\w+))`)
-const COUNTED_FACT = new RegExp(
-  `^${LEAD}(\\d+|\\w+ )(?: ?(?:-|to|a) ?\\d+)? ?${toPattern(factUnits)}(?:\\W*$| [|·•\\d])`
+const buildLead = (): string => `(?:${toPattern(OUTLINE_WORDS.factLeads)} )?`
+const getLabelledFactRegex = cacheByVocabulary(
+  () => new RegExp(`^${toPattern(OUTLINE_WORDS.factLabels)}(?: ?(:)| ${buildLead()}(\\w+))`)
 )
-const INGREDIENTS = new RegExp(
-  `^${toPattern(ingredients)}(?: ${LEAD}(?:\\w+ )?${toPattern([...factUnits, ...factLeads])})?$`
+const getCountedFactRegex = cacheByVocabulary(
+  () =>
+    new RegExp(
+      `^${buildLead()}(\\d+|\\w+ )(?: ?(?:-|to|a) ?\\d+)? ?${toPattern(OUTLINE_WORDS.factUnits)}(?:\\W*$| [|·•\\d])`
+    )
 )
-const UNMARKED_SECTION = new RegExp(`^(?:${toPattern(forThe)} ${toPattern(recipeParts)}|${toPattern(servingParts)})$`)
-const SECTION_IN_RECIPE = new RegExp(`^${toPattern(forThe)}(?: \\w+){1,3}$|^(?:\\w+ )?${toPattern(ingredients)}\\b`)
-const NUMBERED_STEP = new RegExp(`^(?:\\d+[.)º]|${toPattern(step)} \\d)`, 'i')
+const getIngredientsRegex = cacheByVocabulary(
+  () =>
+    new RegExp(
+      `^${toPattern(OUTLINE_WORDS.ingredients)}(?: ${buildLead()}(?:\\w+ )?${toPattern([...OUTLINE_WORDS.factUnits, ...OUTLINE_WORDS.factLeads])})?$`
+    )
+)
+const getUnmarkedSectionRegex = cacheByVocabulary(
+  () =>
+    new RegExp(
+      `^(?:${toPattern(OUTLINE_WORDS.forThe)} ${toPattern(OUTLINE_WORDS.recipeParts)}|${toPattern(OUTLINE_WORDS.servingParts)})$`
+    )
+)
+const getSectionInRecipeRegex = cacheByVocabulary(
+  () =>
+    new RegExp(
+      `^${toPattern(OUTLINE_WORDS.forThe)}(?: \\w+){1,3}$|^(?:\\w+ )?${toPattern(OUTLINE_WORDS.ingredients)}\\b`
+    )
+)
+const getNumberedStepRegex = cacheByVocabulary(
+  () => new RegExp(`^(?:\\d+[.)º]|${toPattern(OUTLINE_WORDS.step)} \\d)`, 'i')
+)
 
 /** Returns whether a line is a fact such as `Serves 4`, `Para 4 pessoas` or `Dificultad: fácil`. */
 export function isRecipeFact(content: string): boolean {
   const text = foldCaseAndAccents(content.replace(/^[^\p{L}\d"]+|[*_]/gu, ''))
-  const [, colon, number = COUNTED_FACT.exec(text)?.[1]] = LABELLED_FACT.exec(text) ?? []
+  const [, colon, number = getCountedFactRegex().exec(text)?.[1]] = getLabelledFactRegex().exec(text) ?? []
   return Boolean(colon || (number && (/^\d/.test(number) || parseAmountOnlyText(number.trim()))))
 }
 
-const hasAmount = (text: string): boolean => /^\W*[\d¼-¾](?:\S*[^\s.)])? \p{Ll}/u.test(text)
+const hasAmount = (text: string): boolean =>
+  /^\W*[\d¼-¾](?:\S*[^\s.)])? \p{Ll}/u.test(hasCapitalisedNouns() && !/[.!?]$/.test(text) ? text.toLowerCase() : text)
 const isSentence = (text: string): boolean => (/[.!?]$/.test(text) || text.split(' ').length > 7) && !hasAmount(text)
-const isStep = (text = ''): boolean => NUMBERED_STEP.test(text) || isSentence(text)
+const isStep = (text = ''): boolean => getNumberedStepRegex().test(text) || isSentence(text)
+
+const markAsStep = (line: ClassifiedLine) => Object.assign(markAsAside(line), { isStep: true })
 
 type Lines = readonly ClassifiedLine[]
 
@@ -80,9 +103,11 @@ function classifySteps(lines: Lines, start: number): void {
     const line = lines[index] as ClassifiedLine
     const next = lines[index + 1]?.content ?? ''
     const startsOther = line.heading ? line.heading.kind !== 'section' : line.startsParagraph && index > start
-    const isOther = (startsOther && !isStep(next)) || hasAmount(line.content) || hasAmount(next)
-    if (line.item || (isOther && !isStep(line.content)) || INGREDIENTS.test(getSectionWords(line))) return
-    markAsAside(line)
+    // After a full stop, a step would start with a capital letter.
+    const isTyped = /[.!]$/.test(lines[index - 1]?.content ?? '') && /^\p{Ll}/u.test(line.content)
+    const isOther = ((startsOther || isTyped) && !isStep(next)) || hasAmount(line.content) || hasAmount(next)
+    if (line.item || (isOther && !isStep(line.content)) || getIngredientsRegex().test(getSectionWords(line))) return
+    markAsStep(line)
   }
 }
 
@@ -97,12 +122,12 @@ export function classifyRecipeLines(lines: Lines, places: KnownPlaces): void {
     const { content } = line
     const [previous, next, words] = [lines[index - 1], lines[index + 1]?.content ?? '', getSectionWords(line)]
     if (line.item || line.isAside || line.heading?.aisle) continue
-    if (method.has(words) && !/\d/.test(content) && !isRecipeFact(next) && (isRecipe || isStep(next))) {
+    if (OUTLINE_WORDS.method.has(words) && !/\d/.test(content) && !isRecipeFact(next) && (isRecipe || isStep(next))) {
       markSection(line)
       classifySteps(lines, index + 1)
     } else if (
       isRecipeFact(content) ||
-      (factLabels.has(words) && /^\d/.test(next)) ||
+      (OUTLINE_WORDS.factLabels.has(words) && /^\d/.test(next)) ||
       (previous?.isAside && /^[\d-]+$/.test(content))
     ) {
       markAsAside(line)
@@ -110,15 +135,17 @@ export function classifyRecipeLines(lines: Lines, places: KnownPlaces): void {
       if (mayFollowTitle && next) classifyIntroduction(lines, index + 1, places)
       isRecipe = true
     } else if (
-      INGREDIENTS.test(hasAmount(next) ? words.replace(/ d[aeo]l? .*/, '') : words) ||
+      getIngredientsRegex().test(hasAmount(next) ? words.replace(/ d[aeo]l? .*/, '') : words) ||
       (line.heading?.kind === 'section' && previous?.heading)
     ) {
       markSection(line)
       classifyIntroduction(lines, index, places)
       isRecipe = true
-    } else if (UNMARKED_SECTION.test(words) || (isRecipe && SECTION_IN_RECIPE.test(words))) markSection(line)
-    else if (isRecipe && NUMBERED_STEP.test(content) && /^\S+ \p{Lu}.* .*\.$/u.test(content)) markAsAside(line)
-    else if (isRecipe && recipeParts.has(words) && isCapitalised(content) && hasAmount(next)) possibleParts.push(line)
+    } else if (getUnmarkedSectionRegex().test(words) || (isRecipe && getSectionInRecipeRegex().test(words)))
+      markSection(line)
+    else if (isRecipe && getNumberedStepRegex().test(content) && /^\S+ \p{Lu}.* .*\.$/u.test(content)) markAsStep(line)
+    else if (isRecipe && OUTLINE_WORDS.recipeParts.has(words) && isCapitalised(content) && hasAmount(next))
+      possibleParts.push(line)
     // `Pancakes (serves 4)`
     else if (index === 0 && words && isRecipeFact(/[(–—] ?(\p{L}.+)/u.exec(content)?.[1] ?? ''))
       line.heading = toTitle(toUnmarkedHeading(content))

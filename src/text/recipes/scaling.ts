@@ -10,11 +10,12 @@ import {
 } from '../../model/amounts/row-amounts.ts'
 import type { Amount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { NUMBER, RANGE_WORD } from '../amounts/recipe-notation.ts'
+import { buildRangePattern, NUMBER } from '../amounts/recipe-notation.ts'
 import { isContainer, isDivisible, isInContainer } from '../amounts/units.ts'
 import type { ParsedLine } from '../items/line.ts'
 import type { LineRemark } from '../remarks.ts'
 import { createLatinRegex, ITEM_WORDS } from '../words/index.ts'
+import { cacheByVocabulary, withVocabulary } from '../words/vocabulary.ts'
 import { parseMeasure } from './bracketed-measures.ts'
 
 /** A third is read as 0.333, so its multiples are off by a few thousandths. */
@@ -36,23 +37,28 @@ export function scaleAmount({ thousandths, unit }: Amount, factor: number): Amou
 export const formatAmount = ({ thousandths, unit }: Amount, language: Language): string =>
   formatRoundTripQuantity(thousandths, unit, language)
 
-const AMOUNT = `${NUMBER}(?:${RANGE_WORD}${NUMBER})?`
+const buildAmountPattern = (): string => `${NUMBER}(?:${buildRangePattern()}${NUMBER})?`
 /** Matches what may be a measure, with a multiplier before it and the word after it. */
-const MEASURE = new RegExp(createLatinRegex(`(\\d+ ?[x×] ?)?${AMOUNT} ?(?:fl\\.? )?\\p{L}+(?=\\W*(\\p{L}*))`), 'gi')
-const FRUIT_COUNT = createLatinRegex(`^(\\D+ (?:of|from|de) )(${AMOUNT})(?= )`)
+const getMeasureRegex = cacheByVocabulary(
+  () =>
+    new RegExp(createLatinRegex(`(\\d+ ?[x×] ?)?${buildAmountPattern()} ?(?:fl\\.? )?\\p{L}+(?=\\W*(\\p{L}*))`), 'gi')
+)
+const getFruitCountRegex = cacheByVocabulary(() =>
+  createLatinRegex(`^(\\D+ (?:of|from|de) )(${buildAmountPattern()})(?= )`)
+)
 
 /** Scales the measures in a text: `water (240 ml)`, but not `tomatoes (two 14 oz cans)`. */
 export function scaleMeasures(text: string, factor: number, language: Language): string {
-  return text.replace(MEASURE, (written, times: string | undefined, next: string) => {
+  return text.replace(getMeasureRegex(), (written, times: string | undefined, next: string) => {
     const isSize = times || isContainer(next, true) || /^(?:each|cada)$/.test(next)
     const measure = isSize ? undefined : parseMeasure(written)
     return measure && isDivisible(measure.unit) ? formatAmount(scaleAmount(measure, factor), language) : written
   })
 }
 
-/** Scales the count in `juice of 2 limes`, which the reader leaves in the name. */
+/** Scales the count in `juice of 2 limes`, as long as that is a text or a name. */
 export function scaleFruitCount(text: string, factor: number, language: Language): string {
-  return text.replace(FRUIT_COUNT, (whole, start: string, written: string) => {
+  return text.replace(getFruitCountRegex(), (whole, start: string, written: string) => {
     const count = parseMeasure(written)
     const words = foldCaseAndAccents(start).split(' ')
     if (!count || !words.some(word => ITEM_WORDS.citrusParts.has(word))) return whole
@@ -60,9 +66,7 @@ export function scaleFruitCount(text: string, factor: number, language: Language
   })
 }
 
-/** Returns an ingredient for other servings. One without an amount stays as it is. */
-export function scaleIngredient<E extends ParsedLine>(entry: E, factor: number, language: Language): E {
-  if (factor === 1) return entry
+function scaleEntry<E extends ParsedLine>(entry: E, factor: number, language: Language): E {
   if (!entry.explicit.quantity) return { ...entry, name: scaleFruitCount(entry.name, factor, language) }
   // After a count, a measure may be the size of one piece.
   const scale = (text: string) => (isDivisible(entry.unit) ? scaleMeasures(text, factor, language) : text)
@@ -76,18 +80,23 @@ export function scaleIngredient<E extends ParsedLine>(entry: E, factor: number, 
   return { ...entry, thousandths, unit: inflectUnit(thousandths, unit), name: scale(entry.name), note }
 }
 
+/** Returns an ingredient for other servings. One without an amount stays as it is. */
+export const scaleIngredient = <E extends ParsedLine>(entry: E, factor: number, language: Language): E =>
+  factor === 1 ? entry : withVocabulary(language, () => scaleEntry(entry, factor, language))
+
 /** Matches a count after the name: `1 lb onions (2 large)`, `500 g potatoes, about 3`, `3 eggs + 1 yolk`. */
 const SECOND_COUNT = /(?:[(\n]|[,+] )(?:about |cerca de |un[oa]s )?\d+(?:[-–]\d+)?(?=$|[),]| (?!cm|mm|inch))[^,()]*/g
 
-/** Returns a doubt for an ingredient with a second amount that `scaleIngredient` leaves alone, unless that is a size. */
-export function listScalingDoubts(entry: ParsedLine, factor: number): LineRemark[] {
-  const { name, unit, note, line, explicit } = entry
-  if (factor === 1) return []
+function hasUnscaledAmount(entry: ParsedLine): boolean | undefined {
+  const { name, unit, note, explicit } = entry
   const text = `${name}\n${removeAmountLines(note)}`
   const hasMeasure = (part: string) => scaleMeasures(part, 2, 'en') !== part
   const hasCount = text.match(SECOND_COUNT)?.some(clause => !hasMeasure(clause) && !/each|cada/.test(clause))
-  const isStale = isDivisible(unit)
-    ? hasCount
-    : (hasCount || hasMeasure(text)) && !(explicit.quantity && isInContainer(entry))
-  return isStale ? [{ line, text: name, why: { key: 'doubt.js.notScaled' } }] : []
+  return isDivisible(unit) ? hasCount : (hasCount || hasMeasure(text)) && !(explicit.quantity && isInContainer(entry))
 }
+
+/** Returns a doubt for an ingredient with a second amount that `scaleIngredient` leaves alone, unless that is a size. */
+export const listScalingDoubts = (entry: ParsedLine, factor: number, language?: Language): LineRemark[] =>
+  factor !== 1 && withVocabulary(language, () => hasUnscaledAmount(entry))
+    ? [{ line: entry.line, text: entry.name, why: { key: 'doubt.js.notScaled' } }]
+    : []

@@ -18,7 +18,9 @@ export function findServings(content: string): Servings | undefined {
   for (const { 0: written, index = 0 } of content.matchAll(COUNT)) {
     const [before, after] = [content.slice(0, index), content.slice(index + written.length)]
     const neighbours = [/(\p{L}+)[:* ]*$/u.exec(before)?.[1], /^ ?(\p{L}+)(?!:.|\p{L}| \d)/u.exec(after)?.[1]]
-    const isBareCount = /\b(?:for|para) $/i.test(before) && /^[):* ]*$/.test(after)
+    const isBareCount =
+      OUTLINE_WORDS.servingsLeads.has(foldCaseAndAccents(/(\p{L}+) $/u.exec(before)?.[1] ?? '')) &&
+      /^[):* ]*$/.test(after)
     if (isBareCount || neighbours.some(isServingsWord)) return { count: Number.parseInt(written, 10), before, after }
   }
   return undefined

@@ -6,29 +6,39 @@ import type { ParsedLine } from '../items/line.ts'
 import { splitOffPreparation } from '../items/notes.ts'
 import { toHeadingWords } from '../outline/headings.ts'
 import type { ClassifiedLine } from '../outline/line-roles.ts'
-import { ITEM_WORDS, OUTLINE_WORDS, toPattern, type WordSet } from '../words/index.ts'
+import { ITEM_WORDS, OUTLINE_WORDS, PRODUCT_WORDS, toPattern, type WordSet } from '../words/index.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { isRecipeFact } from './outline.ts'
 
 type Entry = ParsedLine & { label?: string }
 
 const ENGLISH_SIZE = '(?:(?:very|extra|x)[ -])?(?:small|medium|large|big|jumbo|med|lg)(?:[ -]sized?)?'
-const SIZE_BEFORE = `${ENGLISH_SIZE}(?:(?:-|[ -](?:to|or)[ -])${ENGLISH_SIZE})?`
+const buildSizeBefore = (): string =>
+  `${ENGLISH_SIZE}(?:(?:-|[ -](?:to|or)[ -])${ENGLISH_SIZE})?|${toPattern(PRODUCT_WORDS.sizes)}`
 const SIZE_AFTER =
   '(?:(?:de )?(?:tama(?:nh|ñ)o|talla) |muito |muy |bi?e[mn] |extra[ -]?)?(?:grandes?|(?:peque[nñ]|médi|median|medi(?!o ))[oa]s?|x?l|m)'
-/** Splits a name around a size word. Only an English one may start the name, because `media crema` is a product. */
-const SIZED_NAME = new RegExp(`^([^\\d(]*? )??\\(?((?!^)${SIZE_AFTER}|${SIZE_BEFORE})(?:\\)|,|(?= |$))(.*)`, 'i')
-const SIZE_IN_NOTE = new RegExp(`^(?:${SIZE_AFTER}|${SIZE_BEFORE})(?=$|[,\n])`, 'i')
-const INGREDIENTS = new RegExp(toPattern(OUTLINE_WORDS.ingredients))
-const RECIPE_PART = new RegExp(`\\b${toPattern([...OUTLINE_WORDS.method, ...OUTLINE_WORDS.recipeParts])}$`)
+/** Splits a name around a size word. No Portuguese or Spanish one may start the name, because `media crema` is a product. */
+const getSizedNameRegex = cacheByVocabulary(
+  () => new RegExp(`^([^\\d(]*? )??\\(?((?!^)${SIZE_AFTER}|${buildSizeBefore()})(?:\\)|,|(?= |$))(.*)`, 'i')
+)
+const getSizeInNoteRegex = cacheByVocabulary(
+  () => new RegExp(`^(?:${SIZE_AFTER}|${buildSizeBefore()})(?=$|[,\n])`, 'i')
+)
+const getIngredientsRegex = cacheByVocabulary(() => new RegExp(toPattern(OUTLINE_WORDS.ingredients)))
+const getRecipePartRegex = cacheByVocabulary(
+  () => new RegExp(`\\b${toPattern([...OUTLINE_WORDS.method, ...OUTLINE_WORDS.recipeParts])}$`)
+)
 
 const hasWord = (text: string, words: WordSet): boolean =>
   foldCaseAndAccents(text)
     .split(/[, ]/)
     .some(word => words.has(word))
 
+export const isSizeWord = (text: string): boolean => getSizeInNoteRegex().test(text)
+
 /** Returns an ingredient with its size in the note. Before the name of a measured one, `medium` is a variety. */
 export function moveSizeToNote<E extends Entry>(entry: E): E {
-  const [, before = '', size, after = ''] = SIZED_NAME.exec(entry.name) ?? []
+  const [, before = '', size, after = ''] = getSizedNameRegex().exec(entry.name) ?? []
   const rest = (before.replace(/,? $/, '') + after.replace(/^ (?:e|y|and) /, ' ')).trim()
   const isVariety = entry.unit !== '' && /\bmedium |m[eé]di[oa]$/i.test(entry.name)
   const isOtherSize =
@@ -43,7 +53,7 @@ export function moveSizeToNote<E extends Entry>(entry: E): E {
 
 /** Returns the names that an ingredient may have had with its size. If `large eggs` are listed, it means those. */
 export function listNamesWithSize({ name, note }: { name: string; note: string }): string[] {
-  const [size] = SIZE_IN_NOTE.exec(note) ?? []
+  const [size] = getSizeInNoteRegex().exec(note) ?? []
   return size ? [`${size} ${name}`, `${name} ${size}`] : []
 }
 
@@ -61,7 +71,7 @@ export function looksLikeRecipe(entries: readonly Entry[]): boolean {
 }
 
 export const introducesIngredients = ({ heading, isAside, content }: ClassifiedLine): boolean =>
-  isAside ? isRecipeFact(content) : heading?.kind === 'section' && INGREDIENTS.test(toHeadingWords(content))
+  isAside ? isRecipeFact(content) : heading?.kind === 'section' && getIngredientsRegex().test(toHeadingWords(content))
 
 /**
  * Returns the entries with their sizes in the notes, as far as they are a recipe's.
@@ -77,7 +87,7 @@ export function moveRecipeSizesToNotes(
     (!mayBeOwn && hasRecipeMeasure(entry)) || (!annotated.has(entry.line) && hasPreparation(entry))
   const start = lines.find(introducesIngredients)?.line ?? 0
   const hasSections = lines.some(
-    ({ heading }) => heading?.kind === 'section' && RECIPE_PART.test(toHeadingWords(heading.text))
+    ({ heading }) => heading?.kind === 'section' && getRecipePartRegex().test(toHeadingWords(heading.text))
   )
   if (!start && !hasSections && !(entries.length > 1 && entries.some(isIngredient))) return entries
   // What stands above a recipe is no part of it, but its servings may also come last.

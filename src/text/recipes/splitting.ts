@@ -72,6 +72,14 @@ function findNextStart(part: OpenPart, line: ClassifiedLine, isAboveItsItems: bo
   if (lastItem < 0) return undefined
   const isClosed = servingsIndex > lastItem && line.startsParagraph && !line.isAside && !isMethod(line)
   if (isClosed || (isRecipe && line.heading?.kind === 'shop')) return lines.length
+  // What follows the method is other shopping, unless it is a further part of the recipe.
+  if (
+    lines[lines.length - 1]?.isStep &&
+    !line.isAside &&
+    line.heading?.kind !== 'section' &&
+    !SOURCE_LINK.test(line.content)
+  )
+    return lines.length
   const hasOtherServings = servingsIndex >= 0 && readServings(line)
   if (!hasOtherServings && (isRecipe || !introducesIngredients(line))) return undefined
   if (isAboveItsItems) return lastItem + 1

@@ -1,14 +1,23 @@
-/** The words of an item’s line. A `*` stands for the endings `o`, `a`, `os` and `as`. */
+/** The words of an item’s line. */
 export const itemWords = {
   and: 'and',
   /** An amount after these is part of the name: `bag of 5 kg`. */
   prepositions: 'of, for, with, to, up, from, x',
+  /** After a measured item and a comma, these start a note: `2 tbsp oil, for the pan`. */
+  purposes: 'for',
   /** These are dropped before a name. */
   verbs: 'buy',
   numbers: `half 0.5, a 1, an 1, one 1, two 2, three 3, four 4, five 5, six 6, seven 7, eight 8, nine 9, ten 10,
     eleven 11, twelve 12, thirteen 13, fourteen 14, fifteen 15, sixteen 16, seventeen 17, eighteen 18, nineteen 19,
     twenty 20, thirty 30, forty 40, fifty 50, sixty 60, seventy 70, eighty 80, ninety 90, hundred 100, thousand 1000,
     quarter 0.25, quarters 0.25`,
+  /** These are numbers even before a capital letter, because their language gives every noun one. */
+  numbersBeforeCapital: '',
+  /** Before a number, and between those of a range. Both lists are as written, not folded. */
+  about: 'about, around, approximately, approx., approx, scant, a scant, generous, a generous',
+  range: 'to, or',
+  /** The plural endings that are written as a choice: `Zwiebel(n)`, `Dose/n`. */
+  pluralMarks: '',
   /** These are numbers in another language. */
   falseNumbers: 'once, quince',
   /** The number before these is part of the name. */
@@ -89,6 +98,8 @@ export const itemWords = {
 
 /** The units other than the metric ones, in the singular, each of one kind. */
 export const unitWords = {
+  /** More words for `kg`, `g`, `l`, `ml` and, before the colon alone, a piece. See `findStandardUnit`. */
+  standard: '',
   /** Units wherever they follow a number. */
   container: 'pack',
   /** Units before any ingredient. */
@@ -101,6 +112,8 @@ export const unitWords = {
   measureOrName: 'slice, stick, drop, strip, sheet, rib',
   piece: `can, tin, jar, bottle, box, carton, tub, packet, package, bag, pot, container, envelope, sachet, punnet,
     block, bunch, head, bulb, loaf, piece, cube, ball`,
+  /** The pieces that have no fixed size. */
+  unpackaged: 'head, bulb, piece',
   /** Many of these after a name are the size of its pack: `toilet paper 9 rolls`. */
   contents: 'roll, sheet, piece, sachet, bag, cube, stick, strip, bar',
   dozens: 'dozen',
@@ -110,15 +123,99 @@ export const unitWords = {
     fl oz: floz, quart: qt qts, gallon: gal, package: pkg pkgs, packet: pkt`,
   /** More spellings, which need no `of`. Releases up to 1.1 exported them as part of a name. */
   shorthand: 'dozen: dz dzs doz dozens, unit: pc pcs, bottle: btl btls, pack: pks, packet: pkts',
+  /** As written: these start a line without their 1, and those give a unit's size, before it or after a comma. */
+  impliesOne: 'pinch, handful, knob of, bunch of, sprig of, splash of, dash of, drizzle of',
+  sizes: '',
   /** After a unit, with or without `of`, these make it a product: `6 colheres de pau`, `1 can opener`. */
   productsAfterOf: 'metal',
   products: `cake, holder, opener, foil, cap, lid, brush, grater, cutter, blender, torch, lamp, pan, mask, tray, eye,
     roast, plug, bud, clip, pump, set, note, deodorant, neck, shirt, battery, batterie, bone, vitamin`
 }
 
+/** The words that lead from a recipe's line to what is bought. Products are in the singular. */
+export const productWords = {
+  /** As written: more sizes of a piece than ../recipes/sizes.ts has. */
+  sizes: '',
+  /** Before a name, these stand for an amount. */
+  vagueAmounts: 'a little, a few, some, a bit of, additional',
+  optional: 'optional, optionally, if desired, if you like, if using',
+  fresh: 'fresh',
+  /** A preparation after these is done at home. */
+  freshly: 'freshly',
+  /** After those, these are part of a product: `freshly ground pepper`. */
+  ground: 'ground, cracked',
+  /** Nothing is sold with these preparations. Besides `itemWords.preparations`, those follow a name. */
+  kitchenOnly: `melted, softened, beaten, sifted, packed, lukewarm, boiling, chilled, cooled, room temperature, squeezed,
+    heaped, heaping, level, divided`,
+  /** These start a remark that is for the kitchen. `…ing` stands for any word with that ending. */
+  kitchenRemarks: `for the, for …ing, for garnish, plus more, plus extra, plus additional, plus a little, more to,
+    more for, extra for, or to taste, or more, or as needed, adjust, see, note, at room,
+    room temp, cut in, cut into, torn into, broken into, to top, to coat, to grease, to fry, to dust, to brush, to sprinkle, to drizzle`,
+  /** So are these, but only as a clause of their own. */
+  kitchenClauses: `seeded, deseeded, de-seeded, cored, stemmed, hulled, julienned, thawed, defrosted, cleaned, scrubbed,
+    smashed, whisked, warmed, crumbled, snipped, bruised, pressed, soft, ground to taste, fresh ground, s, es`,
+  /** These go from the name into the note. */
+  qualities: 'ripe, very ripe, overripe, organic, free-range, good, good-quality, good quality, high-quality, unwaxed',
+  /** Any preparation of these is done at home, unless `soldPrepared` has it. */
+  preparedAtHome: `onion, shallot, scallion, garlic, clove, carrot, leek, celery, ginger, potato, tomato, pepper, capsicum,
+    chili, chilli, chile, jalapeno, cucumber, zucchini, courgette, eggplant, aubergine, mushroom, cabbage, kale, spinach,
+    lettuce, romaine, broccoli, cauliflower, fennel, radish, squash, asparagus, avocado, apple, pear, banana, mango,
+    strawberry, lemon, lime, orange, zest, parsley, cilantro, coriander, basil, mint, dill, chive, thyme, rosemary, sage,
+    oregano, tarragon, herb, leaf, egg, butter, water, milk, cream, stock, broth, walnut, pecan, hazelnut, pistachio,
+    cashew, peanut, date, nutmeg, parmesan, feta, bacon`,
+  /** These are fresh unless a recipe says otherwise. */
+  soldFresh: `parsley, cilantro, basil, mint, dill, chive, ginger, garlic, spinach, baby spinach, mushroom, tomato,
+    lemon juice, lime juice`,
+  /** The lexicon's products that the lists above would take for a preparation. A test compares the two. */
+  soldPrepared: `chopped tomato, diced tomato, crushed tomato, peeled tomato, crushed chilli, crushed chili,
+    crushed red pepper, diced green chile, grated parmesan, hot pepper, mashed potato, minced onion, minced beef,
+    minced lamb, minced pork, minced chicken, minced turkey, minced meat, sliced almond, sliced bread, sliced ham,
+    sliced beef, sliced chicken, sliced turkey, sliced meat, grated cheese, shredded cheese, shredded coconut`,
+  /** After a name, this makes it another product: `beef, minced`. */
+  minced: 'minced',
+  tins: 'tin, can',
+  /** In a tin, these are another product. */
+  freshOrTinned: 'tomato, pineapple, peach, pear, pumpkin, mushroom, potato, carrot, salmon, chicken',
+  /** The units that follow these products: `garlic cloves`. */
+  parts: `clove: garlic, bulb: garlic, head: garlic, stalk: celery lemongrass, stick: celery, rib: celery, rasher: bacon,
+    slice: bacon, sprig: thyme rosemary parsley mint dill oregano cilantro, leaf: basil mint sage parsley cilantro thyme`,
+  /** A length before these is an amount, and not a size. */
+  soldByLength: 'ginger, galangal, turmeric, cinnamon, horseradish, cucumber',
+  /** A part that is not sold alone, and the name of what is. */
+  boughtAs: `egg yolk > eggs, yolk > eggs, lemon zest > lemon, lemon rind > lemon,
+    lime zest > lime, orange zest > orange`,
+  citrus: 'lemon, lime, orange, grapefruit',
+  /** Hardly anybody buys these for a recipe. */
+  water: 'water, tap water, ice water, iced water, ice cold water, pasta water',
+  seasonings: `salt, table salt, fine salt, kosher salt, sea salt, fine sea salt, cooking salt, pepper, black pepper,
+    ground pepper, ground black pepper, cracked black pepper, cracked pepper`,
+  /** Names of one product, which share a row. */
+  synonyms: `pepper = black pepper = ground pepper = ground black pepper = cracked black pepper,
+    salt = table salt = fine salt = cooking salt, sugar = white sugar = granulated sugar = granulated white sugar,
+    flour = plain flour = all purpose flour, onion = yellow onion = brown onion, spring onion = scallion = green onion,
+    icing sugar = powdered sugar = confectioners sugar = confectioners' sugar, cornflour = cornstarch = corn starch,
+    baking soda = bicarbonate of soda, parmesan = parmesan cheese,
+    cheddar = cheddar cheese, feta = feta cheese, mozzarella = mozzarella cheese, heavy cream = heavy whipping cream,
+    chicken stock = chicken broth, beef stock = beef broth, vegetable stock = vegetable broth, courgette = zucchini,
+    aubergine = eggplant, beef mince = minced beef = ground beef, parsley = flat leaf parsley = italian parsley,
+    grated parmesan = grated parmesan cheese = grated parmigiano reggiano, vanilla extract = pure vanilla extract = vanilla = vanilla essence,
+    brown sugar = light brown sugar = soft brown sugar = light brown soft sugar, oil = cooking oil,
+    chopped tomato = diced tomato, cinnamon = ground cinnamon = cinnamon powder, cumin = ground cumin = cumin powder,
+    nutmeg = ground nutmeg, turmeric = ground turmeric = turmeric powder, paprika = ground paprika = paprika powder,
+    cayenne = cayenne pepper, ginger = ginger root = root ginger, bay leaf = dried bay leaf,
+    breadcrumb = bread crumb, panko = panko breadcrumb = panko bread crumb, yogurt = yoghurt, chilli = chili = chile,
+    red pepper flake = crushed red pepper flake = crushed red pepper, cocoa powder = unsweetened cocoa powder,
+    toilet roll = loo roll = toilet paper = loo paper, kitchen roll = kitchen towel = paper towel`,
+  /** A singular's ending, and then those of its plural that `stemWord` lacks. The next list has the exceptions. */
+  plurals: '',
+  notPlurals: ''
+}
+
 export const priceWords = {
   /** The names of each currency, as dictation writes them. `pounds`, `libras` and `soles` have other meanings. */
   currencies: '€: eur euro euros, $: dollar dollars, GBP: gbp quid, USD: usd, CHF: chf',
+  /** These stand for the cents of a whole amount: `14,- €`. */
+  noCents: '',
   /** Hundredths of a pound, and of any currency. */
   pence: 'p, pence',
   cents: 'c, cent, cents',
@@ -139,6 +236,8 @@ export const priceWords = {
   packs: 'case, tray, crate, flat, pk, pkg',
   /** So has the count before these. */
   inOnePack: 'multipack, in a pack',
+  /** Eggs, wherever they stand in a name. */
+  eggs: '',
   /** Eggs, in the languages whose qualifiers follow the noun. */
   leadingEggs: '',
   /** Eggs with these words are sweets, dishes or toys, which have a price each. */
@@ -162,6 +261,8 @@ export const outlineWords = {
   smallShops: 'bakery, butcher, butchers, deli, fishmonger, fishmongers, greengrocer, greengrocers',
   /** Names of aisles that are more often products. */
   staples: 'bread, cake, milk, eggs, cheese, rice, wine, beer',
+  /** Each aisle's names, for a language that ../outline/aisle-names.ts lacks. */
+  aisles: '',
 
   ingredients: `ingredients, ingredient list, you will need, youll need, you need, what you need, what youll need`,
   method: 'method, instructions, directions, preparation, steps',
@@ -182,6 +283,8 @@ export const outlineWords = {
   factLeads: 'for, about, around, up to, recipe for, time:',
   /** The words beside a number that make a fact the servings. */
   servings: 'serves, servings, serving, feeds, portions, people, persons',
+  /** So do these, before a number that ends its line. */
+  servingsLeads: 'for',
 
   /** Words that mark a total even without an amount. */
   sums: 'total, totals, subtotal, subtotals, sum',

@@ -9,7 +9,7 @@ export const itemWords = {
     setecient* 700, ochocient* 800, novecient* 900, veintiun 21, veintiuna 21, veintidos 22, veintitres 23,
     veinticuatro 24, veinticinco 25, veintiseis 26, veintisiete 27, veintiocho 28, veintinueve 29, cuarto 0.25,
     cuartos 0.25`,
-  falseNumbers: '',
+  range: 'o, u',
   afterNumber: 'en, estrella, estrellas, grados',
   afterNumberWord: 'queso, quesos, estaciones, cuarto, cuartos, tercio, tercios',
   beforeNumber: 'dodot, panal, panales, talla, etapa',
@@ -43,7 +43,6 @@ export const itemWords = {
   closingRemarks: `al gusto, a gusto, c/n, c.n, c.s, c/s, cantidad necesaria, cantidad suficiente, para adornar,
     para espolvorear, para engrasar, para acompanar`,
   cuts: 'dados, trozos, rodajas, laminas, cubitos, cuartos, gajos, aros',
-  foodParts: '',
   partHandling: 'retirad*',
   citrusParts: 'zumo, jugo, ralladura, piel',
   staples: 'pimienta, negra, aceite, de, oliva, mantequilla, azucar, harina, leche, perejil, y'
@@ -55,15 +54,31 @@ export const unitWords = {
   measureBeforeOf: `taza, tacita, vaso, vasito, copa, cuchara, cucharilla, cucharon, libra, hoja, rama, ramita,
     ramillete, tallo, loncha, lonja, feta, rebanada, rodaja, trozo, trocito, chorro, chorrito, pellizco`,
   pieceBeforeOf: 'sobre, sobrecito, tarrina, brik, brick, pastilla, cubito, cabeza, lamina, atado, pieza',
-  measureOrName: '',
-  piece: '',
+  unpackaged: 'cabeza, pieza',
   contents: 'rollo, hoja, pastilla, pieza, sobre, lamina',
   dozens: 'docena, docenas',
   spellings: 'oz: onza onzas, cdta: cdita cditas cta ctas cdt',
   shorthand: `docena: doc dna, unidad: pz pza pzas, paquete: paq pqt, botella: bot, brick: brick bricks,
     brik: brik briks, tarrina: tarrina tarrinas, cartones: cartones, bandeja: bandeja bandejas`,
-  productsAfterOf: 'madera, carton, vidrio, hielo, avena, afeitar',
-  products: ''
+  impliesOne: 'pizca de, puñado de, chorrito de',
+  productsAfterOf: 'madera, carton, vidrio, hielo, avena, afeitar'
+}
+
+export const productWords = {
+  vagueAmounts: 'un poco de, unas, unos',
+  freshly: 'recien',
+  kitchenOnly: 'fundid*, ablandad*, tamizad*, tibi*, templad*',
+  kitchenRemarks: 'para el, para la, recien molida, recien molido',
+  preparedAtHome: `cebolla, cebolleta, ajo, zanahoria, puerro, perejil, pimiento, patata, papa, jengibre, limon, naranja,
+    manzana, huevo, mantequilla, leche, albahaca`,
+  soldFresh: 'perejil, jengibre, albahaca',
+  soldPrepared: 'tomate troceado, huevo cocido, pimiento asado, leche asada',
+  freshOrTinned: 'champinon, pina, melocoton',
+  soldByLength: 'jengibre',
+  boughtAs: 'yema > huevos, yema de huevo > huevos, ralladura de limon > limón',
+  citrus: 'limon, naranja',
+  seasonings: 'pimienta, pimienta negra, pimienta molida, pimienta negra molida',
+  synonyms: 'pimienta = pimienta negra = pimienta molida = pimienta negra molida, harina = harina de trigo'
 }
 
 export const priceWords = {

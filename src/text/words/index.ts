@@ -1,33 +1,56 @@
 /**
  * The reader's words are data, in one file for each language; the English one explains each list. A list has folded words
- * or phrases between commas, and `picad*` stands for its four endings. The languages are merged, because users mix them.
+ * or phrases between commas. The languages are merged, because users mix them.
  */
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import * as en from './en.ts'
 import * as es from './es.ts'
+import { FURTHER_WORDS } from './further-languages.ts'
 import * as pt from './pt.ts'
+import { cacheByVocabulary } from './vocabulary.ts'
 
 export type WordSet = ReadonlySet<string>
+/** A language leaves out the lists that it does not need. */
+export type LanguageWords = { [Group in keyof typeof en]: Partial<(typeof en)[Group]> }
+type Lists = Partial<Record<string, string>>
 
-function mergeWordLists<Name extends string>(...languages: Record<Name, string>[]): Record<Name, WordSet> {
-  const inflect = (list: string) => list.replace(/\b(\w+)\*([^,]*)/g, '$1o$2, $1a$2, $1os$2, $1as$2')
-  const split = (list: string) => list.split(',').flatMap(word => word.trim().replace(/\s+/g, ' ') || [])
-  const names = Object.keys(languages[0] ?? {}) as Name[]
+/** `picad*` stands for the endings `o`, `a`, `os` and `as`, and `gehackt~` for none, `e`, `er`, `es` and `en`. */
+const inflect = (list: string): string =>
+  list
+    .replace(/\b(\w+)\*([^,]*)/g, '$1o$2, $1a$2, $1os$2, $1as$2')
+    .replace(/([\p{L}.-]+)~([^,]*)/gu, '$1$2, $1e$2, $1er$2, $1es$2, $1en$2')
+
+function mergeLists(lists: readonly (string | undefined)[]): WordSet {
+  const split = (list = '') =>
+    inflect(list)
+      .split(',')
+      .flatMap(word => word.trim().replace(/\s+/g, ' ') || [])
+  const words = lists.map(split)
   // The first words of all languages come first, because in JSON an earlier word wins.
-  const merge = (lists: string[][]) => new Set([...lists.flatMap(words => words.slice(0, 1)), ...lists.flat()])
-  const merged = names.map(name => [name, merge(languages.map(lists => split(inflect(lists[name]))))])
-  return Object.fromEntries(merged)
+  return new Set([...words.flatMap(list => list.slice(0, 1)), ...words.flat()])
 }
 
-export const ITEM_WORDS = mergeWordLists(pt.itemWords, en.itemWords, es.itemWords)
-export const UNIT_WORDS = mergeWordLists(pt.unitWords, en.unitWords, es.unitWords)
-export const PRICE_WORDS = mergeWordLists(pt.priceWords, en.priceWords, es.priceWords)
-export const OUTLINE_WORDS = mergeWordLists(pt.outlineWords, en.outlineWords, es.outlineWords)
+/** Returns an object whose properties are the lists of the current vocabulary. */
+function mergeGroup<Group extends keyof LanguageWords>(group: Group, ...common: Lists[]) {
+  const names = new Set(common.flatMap(Object.keys))
+  const properties = Array.from(names, name => {
+    const merge = (further?: Lists) => mergeLists([...common, further].map(lists => lists?.[name]))
+    return [name, { get: cacheByVocabulary(language => merge(FURTHER_WORDS[language]?.[group])), enumerable: true }]
+  })
+  return Object.defineProperties({}, Object.fromEntries(properties)) as Record<keyof LanguageWords[Group], WordSet>
+}
+
+export const ITEM_WORDS = mergeGroup('itemWords', pt.itemWords, en.itemWords, es.itemWords)
+export const UNIT_WORDS = mergeGroup('unitWords', pt.unitWords, en.unitWords, es.unitWords)
+export const PRICE_WORDS = mergeGroup('priceWords', pt.priceWords, en.priceWords, es.priceWords)
+export const OUTLINE_WORDS = mergeGroup('outlineWords', pt.outlineWords, en.outlineWords, es.outlineWords)
+export const PRODUCT_WORDS = mergeGroup('productWords', pt.productWords, en.productWords, es.productWords)
 /** The words of tables and JSON. The annotation keeps them out of the browser's bundle. */
-export const FIELD_WORDS = /* @__PURE__ */ mergeWordLists(en.fieldWords, pt.fieldWords, es.fieldWords)
-export const AND_WORDS = ITEM_WORDS.and
-export const PREPOSITIONS = ITEM_WORDS.prepositions
+export const FIELD_WORDS = /* @__PURE__ */ mergeGroup('fieldWords', en.fieldWords, pt.fieldWords, es.fieldWords)
+
+/** Returns whether a capital letter says nothing about a word, because a language of the vocabulary gives nouns one. */
+export const hasCapitalisedNouns = (): boolean => ITEM_WORDS.numbersBeforeCapital.size > 0
 
 /** These return a word folded, as the lists have it. */
 export const getFirstWord = (text: string): string => foldCaseAndAccents(/^\p{L}[\p{L}\p{M}'’]+/u.exec(text)?.[0] ?? '')
@@ -48,5 +71,6 @@ export const createLatinRegex = (source: string): RegExp => new RegExp(source.re
 /** Returns the source of a regular expression that matches any of the words, the longest first. */
 export function toPattern(words: Iterable<string>): string {
   const sorted = Array.from(words).sort((a, b) => b.length - a.length)
+  if (sorted.length === 0) return '(?!)'
   return `(?:${sorted.map(word => word.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|')})`
 }

@@ -1,12 +1,15 @@
 export const itemWords = {
   and: 'e',
   prepositions: 'de, do, da, com, para, por, sem, ate',
+  purposes: 'para',
   verbs: 'comprar, trazer',
   numbers: `meio 0.5, meia 0.5, um 1, uma 1, dois 2, duas 2, tres 3, quatro 4, cinco 5, seis 6, sete 7, oito 8, nove 9,
     dez 10, onze 11, doze 12, treze 13, catorze 14, quatorze 14, quinze 15, dezasseis 16, dezesseis 16, dezassete 17,
     dezessete 17, dezoito 18, dezanove 19, dezenove 19, vinte 20, trinta 30, quarenta 40, cinquenta 50, sessenta 60,
     setenta 70, oitenta 80, noventa 90, cem 100, cento 100, duzent* 200, trezent* 300, quatrocent* 400, quinhent* 500,
     seiscent* 600, setecent* 700, oitocent* 800, novecent* 900, mil 1000, quarto 0.25, quartos 0.25`,
+  about: 'cerca de, aproximadamente, aprox., aprox',
+  range: 'a, à, ou',
   falseNumbers: 'doce',
   afterNumber: 'em, por, a, o, ou, estrela, estrelas, ano, anos, dia, dias, mes, meses, hora, horas, ui, graus',
   afterNumberWord: 'queijo, queijos, estacoes, quarto, quartos, terco, tercos',
@@ -45,7 +48,6 @@ export const itemWords = {
     para servir, para decorar, para polvilhar, para untar a forma, para pincelar, para acompanhar,
     a temperatura ambiente, em temperatura ambiente`,
   cuts: 'rodelas, tiras, fatias, lascas, cubos, cubinhos, pedacos, quartos, gomos, juliana, palitos, meias-luas',
-  foodParts: '',
   partHandling: 'separad*, removid*',
   citrusParts: 'sumo, suco, raspa, raspas, casca',
   staples: 'sal, grosso, pimenta, preta, azeite, oleo, manteiga, agua, acucar, farinha, leite, salsa, vinagre, e'
@@ -57,22 +59,42 @@ export const unitWords = {
   measureBeforeOf: `colher, colherinha, taca, dose, pedacinho, chavena, copo, calice, caneca, concha, folha, ramo,
     raminho, galho, haste, talo, fatia, rodela, tira, pedaco, gota`,
   pieceBeforeOf: 'caixinha, pacotinho, latinha, pote, vidro, sache, saqueta, tablete, cubo, cabeca',
-  measureOrName: '',
-  piece: '',
+  unpackaged: 'cabeca',
   contents: 'rolo, xicara, folha, dose, saqueta, peca, cubo',
   dozens: 'duzia, duzias',
   spellings: `cl: centilitro centilitros, dl: decilitro decilitros dcl, pacote: pct pcte, xícara: xic xics,
     chávena: chav, colher: colh, c. sopa: cs csp`,
   shorthand: `dúzia: duz, unidade: uni, caixa: cx cxs, pacote: pct pcts pcte pac, embalagem: emb, garrafa: gf grf,
     pote: pote potes, caixinha: caixinha caixinhas`,
+  impliesOne: 'pitada de, punhado de',
   productsAfterOf: `pau, madeira, plastico, papel, cartao, cartolina, inox, vidro, cristal, porcelana, barro, aluminio,
     gelo, flores, barbear`,
   products: 'vitamina'
 }
 
+export const productWords = {
+  vagueAmounts: 'um pouco de, 1 q.b.',
+  optional: 'opcional, facultativo',
+  fresh: 'fresc*',
+  kitchenOnly: 'derretid*, amolecid*, peneirad*, morn*, batid*',
+  kitchenRemarks: 'para o, para a, para …ar, para …er, para …ir, a ferver, mais um pouco, moid* na hora',
+  qualities: 'madur*, biologic*, organic*',
+  preparedAtHome: `cebola, alho, cenoura, salsa, salsinha, cebolinha, coentro, pimento, pimentao, tomate, batata, gengibre,
+    hortela, manjericao, limao, laranja, maca, banana, ovo, manteiga, agua, leite`,
+  soldFresh: 'salsa, salsinha, coentro, cebolinha, hortela, gengibre',
+  soldPrepared: 'tomate pelado, tomate triturado, alho triturado, cenoura ralada, ovo cozido, pimento assado',
+  tins: 'lata',
+  freshOrTinned: 'tomate, cogumelo, ananas, pessego',
+  soldByLength: 'gengibre',
+  boughtAs: 'gema > ovos, gema de ovo > ovos, raspa de limao > limão',
+  citrus: 'limao, lima, laranja',
+  water: 'agua',
+  seasonings: 'sal, sal fino, pimenta, pimenta preta, pimenta do reino, pimenta moida',
+  synonyms: 'pimenta preta = pimenta do reino, farinha = farinha de trigo, azeite = azeite de oliva'
+}
+
 export const priceWords = {
   currencies: '€: euro euros, $: dolar dolares, R$: r$ reais, BRL: brl',
-  pence: '',
   cents: 'centimo, centimos, centavo, centavos',
   at: 'a',
   for: 'por',
@@ -118,6 +140,7 @@ export const outlineWords = {
   factUnits: 'pessoas, pessoa, doses, porcoes, porcao, minutos, hora, horas',
   factLeads: 'para, cerca de, ate, receita para, tempo:',
   servings: 'serve, doses, porcoes, porcao, pessoas, pessoa',
+  servingsLeads: 'para',
 
   sums: 'totais, subtotais, soma, somatorio',
   costs: 'custo, orcamento, pagar',

@@ -63,6 +63,11 @@ describe('the stored exports', () => {
       testExport(`list.${language}.${format}`, PINNED_LIST, format, language)
   }
   for (const format of ['md', 'txt'] as const) testExport(`plain.en.${format}`, PLAIN_LIST, format, 'en')
+  // Release 1.3 did not quote a name before a unit such as `g bag`.
+  for (const format of ['md', 'txt']) {
+    testReading(`1.3/list.en.${format}`, PINNED_LIST)
+    testReading(`1.3/plain.en.${format}`, PLAIN_LIST)
+  }
   // Release 1.2 did not break up tags in Markdown, and 1.1 also quoted fewer names.
   testReading('1.2/list.en.md', PINNED_LIST)
   testReading('1.2/plain.en.md', PLAIN_LIST)

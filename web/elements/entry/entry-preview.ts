@@ -15,7 +15,7 @@ import { applyKnownNames, readEntryText, toOptimisticRows } from './entry-readin
 import { knownToAccount } from './known-to-account.ts'
 import { applyChoices, type Choice } from './preview-choices.ts'
 import { type OffPageItems, type PreviewEntry, type PreviewItem, toPreviewItems, withKeys } from './preview-items.ts'
-import { confirmRecipe, type PreviewRecipe, PreviewRecipes, toOpenedLineKey } from './preview-recipes.ts'
+import { confirmRecipe, isOpenedLine, type PreviewRecipe, PreviewRecipes } from './preview-recipes.ts'
 import { fetchPreview } from './preview-request.ts'
 import { createErrorRows, createPreviewRows, findDoubtLine } from './preview-rows.ts'
 import { type PreviewSubmission, toSubmission } from './preview-submission.ts'
@@ -92,7 +92,7 @@ class EntryPreview extends HTMLElement {
 
   /** Shows a recipe below the items of the field's text. */
   openRecipe(recipe: OpenedRecipe, takesFocus = true): void {
-    for (const key of this.recipes.open(recipe)) this.uncheckedKeys.add(key)
+    this.recipes.open(recipe)
     this.onInput()
     // The field would open a phone's keyboard over the preview.
     if (takesFocus) this.querySelector('h2')?.focus({ preventScroll: true })
@@ -168,7 +168,7 @@ class EntryPreview extends HTMLElement {
   /** @param columnChoice the value of the column chooser's button that was pressed */
   private async askServer(columnChoice = ''): Promise<void> {
     const ownRequestId = ++this.requestId
-    const names = this.unscaled.entries.flatMap(({ name, line }) => (toOpenedLineKey(line) ? name : [])).join('\n')
+    const names = this.unscaled.entries.flatMap(({ name, line }) => (isOpenedLine(line) ? name : [])).join('\n')
     const fields = { entry: this.field.value, columns: this.columns, do: columnChoice, ...(names && { names }) }
     const response = await fetchPreview(this.getAttribute('src') ?? '', fields)
     if (ownRequestId !== this.requestId) return
@@ -201,7 +201,8 @@ class EntryPreview extends HTMLElement {
     const parsed = this.read()
     const { reading, choices } = applyChoices(recipes.appendTo(parsed?.ok ? parsed : EMPTY_READING), this.chosenByKey)
     this.unscaled = reading
-    const entries = withKeys(reading.entries, toOpenedLineKey)
+    const entries = withKeys(reading.entries, isOpenedLine)
+    for (const key of recipes.listUncheckedKeys(entries)) this.uncheckedKeys.add(key)
     this.items = toPreviewItems(
       entries.map(entry => recipes.toIngredient(entry)),
       this.uncheckedKeys,

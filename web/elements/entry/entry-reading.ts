@@ -13,7 +13,7 @@ import { dropSettledPriceDoubts } from '../../../src/text/prices/doubts.ts'
 import { listNamesWithSize } from '../../../src/text/recipes/sizes.ts'
 import type { EnteredNameAndAmount } from '../../outbox/entry.ts'
 import { querySelectorOrThrow } from '../../shared/dom.ts'
-import { getPageLanguage } from '../../shared/texts.ts'
+import { getInputLanguage, getPageLanguage } from '../../shared/texts.ts'
 import { readAisleNames } from '../list/list-aisles.ts'
 import { readExpectedCurrency } from '../list/price-rows.ts'
 import { knownToAccount } from './known-to-account.ts'
@@ -58,7 +58,7 @@ export function readEntryText(text: string): QuickEntryParseResult {
     shops,
     aisleNames: readAisleNames(),
     expectedCurrency,
-    language: getPageLanguage()
+    language: getInputLanguage()
   })
   const known = applyKnownNames(parsed)
   if (!parsed.ok || !known.ok) return parsed

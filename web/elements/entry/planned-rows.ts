@@ -15,8 +15,9 @@ import { isListedByHousehold } from '../../../src/model/recipes/marks.ts'
 import type { ParsedLine } from '../../../src/text/items/line.ts'
 import type { PreviewResponse } from '../../../src/text/preview-format.ts'
 import { guessPriceBasis } from '../../../src/text/prices/packs.ts'
+import { createMergeKey } from '../../../src/text/product-names.ts'
 import type { ExpectedResult } from '../../outbox/entry.ts'
-import { getPageLanguage, t } from '../../shared/texts.ts'
+import { getInputLanguage, getPageLanguage, t } from '../../shared/texts.ts'
 import { readDisplayedItem } from '../list/item-rows.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'
 import { knownToAccount } from './known-to-account.ts'
@@ -75,7 +76,7 @@ export function planItems(items: readonly EnteredItem[], listed: readonly Listed
   }))
   const rows = listed.map(item => ({ item, content: item }))
   const targets = findMergeTargets<MergeableItem, ListedRow>(rows, lines, {
-    toKey: toDistinctFormKey,
+    toKey: createMergeKey(toDistinctFormKey, getInputLanguage()),
     merge: (row, line) => mergeIntoOneRow(row, line, { language: getPageLanguage(), findPriceBasis }),
     keepsOneRow: true
   })

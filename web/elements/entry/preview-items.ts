@@ -23,16 +23,13 @@ export interface PreviewItem {
 /** What only the server knows. Here, `listed` has only the items without a row on this page. */
 export type OffPageItems = Pick<PreviewResponse, 'listed' | 'remembered'>
 
-export function withKeys(
-  entries: readonly ParsedLine[],
-  findKey: (line: number) => string | undefined
-): PreviewEntry[] {
+export function withKeys(entries: readonly ParsedLine[], hasFixedLine: (line: number) => boolean): PreviewEntry[] {
   const counts = new Map<string, number>()
   return entries.map(entry => {
-    const name = foldCaseAndAccents(entry.name)
+    const name = hasFixedLine(entry.line) ? `#${entry.line}` : foldCaseAndAccents(entry.name)
     const count = (counts.get(name) ?? 0) + 1
     counts.set(name, count)
-    return { ...entry, key: findKey(entry.line) ?? `${count} ${name}` }
+    return { ...entry, key: `${count} ${name}` }
   })
 }
 

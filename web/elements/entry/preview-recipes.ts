@@ -12,10 +12,12 @@ import {
 } from '../../../src/model/recipes/recipe.ts'
 import type { QuickEntryParseResult } from '../../../src/text/entries.ts'
 import { stripMarkup } from '../../../src/text/markup/markup.ts'
-import { readAsIngredient, readIngredients, toRecipe } from '../../../src/text/recipes/ingredients.ts'
+import { readIngredients, toRecipe } from '../../../src/text/recipes/ingredients.ts'
+import { readAsIngredients } from '../../../src/text/recipes/product.ts'
 import { listScalingDoubts, scaleIngredient } from '../../../src/text/recipes/scaling.ts'
 import { isInRecipe, type TextRecipe } from '../../../src/text/recipes/splitting.ts'
-import { getPageLanguage } from '../../shared/texts.ts'
+import { isInEveryKitchen } from '../../../src/text/recipes/staples.ts'
+import { getInputLanguage } from '../../shared/texts.ts'
 import type { PreviewEntry } from './preview-items.ts'
 
 type Reading = QuickEntryParseResult & { ok: true }
@@ -38,7 +40,7 @@ export interface PreviewRecipe extends TextRecipe {
 /** The lines of each opened recipe are numbered from a multiple of this, so that they follow those of the text. */
 const LINES_PER_RECIPE = 1_000_000
 
-export const toOpenedLineKey = (line: number): string | undefined => (line >= LINES_PER_RECIPE ? `#${line}` : undefined)
+export const isOpenedLine = (line: number): boolean => line >= LINES_PER_RECIPE
 
 export const fitsList = ({ ingredients }: Recipe): boolean => measureIngredients(ingredients) <= MAX_KEPT_RECIPE_BYTES
 
@@ -50,15 +52,16 @@ export class PreviewRecipes {
   private opened: PreviewRecipe[] = []
   private openedCount = 0
   private readonly settingsByKey = new Map<string, RecipeSettings>()
+  private readonly seenKeys = new Set<string>()
 
   get hasOpened(): boolean {
     return this.opened.length > 0
   }
 
-  /** Opens a recipe with last time's choices, unless it is open. Returns the keys of the ingredients to leave out. */
-  open(recipe: OpenedRecipe): string[] {
+  /** Opens a recipe with last time's choices, unless it is open. */
+  open(recipe: OpenedRecipe): void {
     const { id, title, url, servings, chosenServings, ingredients } = recipe
-    if (this.opened.some(other => (id ? other.opened?.id === id : other.url === url))) return []
+    if (this.opened.some(other => (id ? other.opened?.id === id : other.url === url))) return
     const firstLine = ++this.openedCount * LINES_PER_RECIPE
     this.opened.push({
       key: String(firstLine),
@@ -70,7 +73,6 @@ export class PreviewRecipes {
       settings: { chosenServings: chosenServings ?? undefined, keeps: title !== '' && fitsList(recipe), name: title },
       opened: recipe
     })
-    return Array.from(findUncheckedIndexes(recipe), index => toOpenedLineKey(firstLine + 1 + index) ?? '')
   }
 
   close(key: string): void {
@@ -82,6 +84,7 @@ export class PreviewRecipes {
     this.shown = []
     this.isOwnDish = false
     this.settingsByKey.clear()
+    this.seenKeys.clear()
   }
 
   /** Returns the text's reading, followed by the ingredients of the opened recipes. */
@@ -91,7 +94,7 @@ export class PreviewRecipes {
     const inText = reading.recipes ?? []
     this.shown = [...inText.map((recipe, index) => this.withSettings(recipe, index)), ...this.opened]
     const others = this.opened.map(({ opened, firstLine }) =>
-      readIngredients(opened?.ingredients ?? [], getPageLanguage(), firstLine + 1)
+      readIngredients(opened?.ingredients ?? [], getInputLanguage(), firstLine + 1)
     )
     const all = [reading, ...others]
     return {
@@ -108,12 +111,30 @@ export class PreviewRecipes {
     const recipe = this.shown.find(range => isInRecipe(entry, range))
     if (!recipe) return entry
     const fields = toIngredientFields(getTitle(recipe), entry.explicit.quantity, true)
-    return { ...scaleIngredient(entry, getFactor(recipe), getPageLanguage()), ...fields }
+    return { ...scaleIngredient(entry, getFactor(recipe), getInputLanguage()), ...fields }
+  }
+
+  /**
+   * Returns the keys of the ingredients that appear for the first time and start unchecked: in a kept recipe those that were
+   * left out last time, and in a new one those that every kitchen has.
+   */
+  listUncheckedKeys(entries: readonly PreviewEntry[]): string[] {
+    return this.shown.flatMap(recipe => {
+      const { opened, firstLine } = recipe
+      const leftOut = opened?.id ? findUncheckedIndexes(opened) : undefined
+      const added = entries.filter(entry => isInRecipe(entry, recipe) && !this.seenKeys.has(entry.key))
+      for (const { key } of added) this.seenKeys.add(key)
+      return added
+        .filter(entry => leftOut?.has(entry.line - firstLine - 1) ?? isInEveryKitchen(entry, getInputLanguage()))
+        .map(({ key }) => key)
+    })
   }
 
   listDoubts(entries: readonly PreviewEntry[]): Reading['doubts'] {
     return this.shown.flatMap(recipe =>
-      entries.flatMap(entry => (isInRecipe(entry, recipe) ? listScalingDoubts(entry, getFactor(recipe)) : []))
+      entries.flatMap(entry =>
+        isInRecipe(entry, recipe) ? listScalingDoubts(entry, getFactor(recipe), getInputLanguage()) : []
+      )
     )
   }
 
@@ -132,13 +153,13 @@ export class PreviewRecipes {
 
 /** The whole text is the dish. A heading above it is likely its name. */
 function readAsDish(reading: Reading): Reading {
-  const { entries, texts, outline } = reading
+  const { entries, outline } = reading
   const [first] = outline
   const isNamed = first && (first.kind === 'title' || first.kind === 'label') && first.line < (entries[0]?.line ?? 0)
   const title = isNamed ? first.text : ''
   return {
     ...reading,
-    entries: entries.map((entry, index) => readAsIngredient(entry, texts[index] ?? '', getPageLanguage())),
+    ...readAsIngredients(reading, getInputLanguage()),
     recipes: [{ title, url: '', servings: undefined, firstLine: 1, lastLine: LINES_PER_RECIPE - 1 }]
   }
 }
@@ -152,7 +173,7 @@ export const getTitle = ({ title, settings }: PreviewRecipe): string =>
 /** @param reading the entries with their original amounts */
 function toValue(recipe: PreviewRecipe, text: string, reading: Pick<Reading, 'entries' | 'texts'>): Recipe {
   const { url, servings, ingredients } =
-    recipe.opened ?? toRecipe(stripMarkup(text).text, reading, recipe, getPageLanguage())
+    recipe.opened ?? toRecipe(stripMarkup(text).text, reading, recipe, getInputLanguage())
   return { title: getTitle(recipe), url, servings, ingredients }
 }
 
@@ -172,11 +193,11 @@ export function confirmRecipe(
   if (!opened?.id && !settings.keeps) return confirmed
   if (value.title === '') return 'recipe.needsName'
   if (!fitsList(value)) return 'recipe.tooLong'
-  const unchecked = reading.entries
-    .flatMap((entry, index) => (isInRecipe(entry, recipe) ? { entry, index } : []))
-    .flatMap(({ entry, index }, position) =>
-      isChecked(index) ? [] : (value.ingredients[opened ? entry.line - firstLine - 1 : position] ?? [])
-    )
+  const ingredients = reading.entries.flatMap((entry, index) => (isInRecipe(entry, recipe) ? { entry, index } : []))
+  const positions = ingredients.map(({ entry }, position) => (opened ? entry.line - firstLine - 1 : position))
+  // `salt and pepper` is one ingredient with two items.
+  const added = positions.filter((_, position) => isChecked(ingredients[position]?.index ?? 0))
+  const unchecked = value.ingredients.filter((_, position) => positions.includes(position) && !added.includes(position))
   const chosenServings = settings.chosenServings === servings?.count ? null : (settings.chosenServings ?? null)
   return { ...confirmed, chosenServings, unchecked, ...(opened?.id ? { id: opened.id } : { recipe: value }) }
 }

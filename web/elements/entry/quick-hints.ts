@@ -9,7 +9,7 @@ import { type EnteredNameAndAmount, listExpectedRemarks } from '../../outbox/ent
 import { readAccountIdFromPage } from '../../shared/account.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../../shared/dom.ts'
 import { fetchOwnAppResponse, parseOwnAppJsonResponse } from '../../shared/request.ts'
-import { getPageLanguage, t } from '../../shared/texts.ts'
+import { getInputLanguage, t } from '../../shared/texts.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'
 import { findCachedRecipes } from './cached-recipes.ts'
 import { isShownAtEntryField, onEntryErrorChange } from './entry-error.ts'
@@ -45,12 +45,12 @@ async function suggestCachedRecipes(text: string): Promise<KeptRecipe[]> {
 /** Formats an item with its note: on one line if that is read back the same, and otherwise with the note below it. */
 function formatItemWithNote(item: Omit<ParsedLine, 'explicit'>): string {
   const { name, note } = item
-  const line = formatItemAsQuickEntry(item, getPageLanguage())
+  const line = formatItemAsQuickEntry(item, getInputLanguage())
   if (note === '') return line
   const readsBack = (text: string) => {
     const parsed = readEntryText(text)
     const [entry, second] = parsed.ok ? parsed.entries : []
-    return !second && entry?.note === note && formatItemAsQuickEntry(entry, getPageLanguage()) === line
+    return !second && entry?.note === note && formatItemAsQuickEntry(entry, getInputLanguage()) === line
   }
   const candidates = [`${name}, ${note}`, `${name} (${note})`].map(text => line.replace(name, () => text))
   return candidates.find(readsBack) ?? [line, ...note.split('\n')].join('\n  > ')
@@ -120,7 +120,7 @@ class QuickHints extends HTMLElement {
     ].map(text => createElement('p', 'hint', text))
     if (parsed.entries.length > 1) {
       const labels = parsed.entries.map(({ name, thousandths, unit, shop, note }) => {
-        const amount = formatItemQuantityLabel(thousandths, unit, getPageLanguage())
+        const amount = formatItemQuantityLabel(thousandths, unit, getInputLanguage())
         return [amount, name, note && `(${note})`, shop && `@${shop}`].filter(Boolean).join(' ')
       })
       const line = createElement('p', 'understood', joinParts(...labels, total))
@@ -131,7 +131,7 @@ class QuickHints extends HTMLElement {
     if (!entry || !(entry.explicit.quantity || entry.explicit.shop || entry.done || entry.note || total)) return remarks
     const line = createElement('p', 'understood')
     line.setAttribute('translate', 'no')
-    const amount = formatItemQuantityLabel(entry.thousandths, entry.unit, getPageLanguage())
+    const amount = formatItemQuantityLabel(entry.thousandths, entry.unit, getInputLanguage())
     line.append(createElement('b', '', entry.name))
     for (const part of [amount, entry.note && `${t('file.column.note')}: ${entry.note}`, total])
       if (part) line.append(' ', createElement('span', '', part))
@@ -198,7 +198,7 @@ class QuickHints extends HTMLElement {
       (entered.price !== undefined && unit !== entered.unit) ||
       (explicit.quantity && !foldCaseAndAccents(name).startsWith(foldCaseAndAccents(text) || ' '))
     const item = { ...entered, name, shop, ...(hasOwnQuantity ? {} : { thousandths: quantity * QUANTITY_SCALE, unit }) }
-    const amount = formatItemQuantityLabel(item.thousandths, item.unit, getPageLanguage())
+    const amount = formatItemQuantityLabel(item.thousandths, item.unit, getInputLanguage())
     const button = createNonSubmitButton('chip', name, () => this.applySuggestion(button.value))
     button.value = formatItemWithNote(item)
     const details = [amount, shop].filter(Boolean).join(' · ')

@@ -1,6 +1,6 @@
 import type { FastifyRequest } from 'fastify'
 import { parsePastedText } from '../../../formats/parsers/pasted-text.ts'
-import { getRequestCurrency, getRequestLanguage } from '../../../http/request/language.ts'
+import { getInputLanguage, getRequestCurrency } from '../../../http/request/language.ts'
 import type { TranslateFunction } from '../../../i18n/index.ts'
 import { type ItemService, type NewItem, toNewItem } from '../../../lists/items/service.ts'
 import { loadKnownShops, mayNameKnownShop } from '../../../lists/shops/known-shops.ts'
@@ -13,6 +13,7 @@ import { LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../text/markup/te
 import { dropSettledPriceDoubts, isPriceForEachDoubtful } from '../../../text/prices/doubts.ts'
 import { findMoney } from '../../../text/prices/money.ts'
 import { isInRecipe } from '../../../text/recipes/splitting.ts'
+import { withVocabulary } from '../../../text/words/vocabulary.ts'
 
 export interface EntryTextDeps {
   itemService: ItemService
@@ -30,14 +31,15 @@ const mayHavePrice = (text: string): boolean =>
 export async function loadParseOptions(request: FastifyRequest, deps: EntryTextDeps, text: string) {
   const hasLines = LINE_BREAK.test(text.trim())
   const isPasted = hasLines || mayBeTable(text)
-  const needsShops = isPasted || mayNameKnownShop(text)
-  const needsCurrency = isPasted ? /\d/.test(text) : mayHavePrice(text.trim())
+  const language = getInputLanguage(request)
+  const needsShops = isPasted || mayNameKnownShop(text, language)
+  const needsCurrency = isPasted ? /\d/.test(text) : withVocabulary(language, () => mayHavePrice(text.trim()))
   const currency = needsCurrency ? await deps.itemService.getCurrency(request.db, request.list) : ''
   return {
     shops: needsShops ? await loadKnownShops(deps, request.db, request.list) : [],
     aisleNames: hasLines ? await deps.itemService.getAisleNames(request.db, request.list) : undefined,
     expectedCurrency: currency || getRequestCurrency(request),
-    language: getRequestLanguage(request)
+    language
   }
 }
 

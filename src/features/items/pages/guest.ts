@@ -4,7 +4,7 @@ import { requireGuestAccess } from '../../../http/auth/list-access.ts'
 import { registerPublicLinkGuards } from '../../../http/auth/public-links.ts'
 import { type AccountRateLimits, registerAccountRateLimits } from '../../../http/request/account-limits.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
-import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
+import { getInputLanguage, getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
 import { sendConfirmation } from '../../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../../http/response/form-actions.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
@@ -78,7 +78,7 @@ export async function registerGuestLinkRoutes(
       name: view.list.name || getRequestTranslator(request)('guest.title'),
       isNamed: view.list.name !== '',
       mayWrite: list.role === 'writer',
-      ...presentListRows(pageView, format),
+      ...presentListRows(pageView, format, { inputLanguage: getInputLanguage(request) }),
       priceSum: presentPriceSum(view, pageView, format),
       pageNumber: page,
       older: page < pages ? buildPageUrl(request, page + 1) : null,

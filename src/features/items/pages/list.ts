@@ -1,6 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { getRequestLanguage } from '../../../http/request/language.ts'
+import { getInputLanguage, getRequestLanguage } from '../../../http/request/language.ts'
 import { NO_ERRORS, sendPage } from '../../../http/response/respond.ts'
+import type { Language } from '../../../i18n/languages.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
 import { itemFieldsForm } from '../../../model/items/schema.ts'
@@ -31,8 +32,8 @@ interface ListPageDeps extends ListPageRendererDeps, RecipeLinkDeps {
 }
 
 /** Describes the buttons that the text of the add field gets without scripts. */
-function presentRecipeButtons(entry: string, readsLinks: boolean) {
-  const parsed = entry === '' ? undefined : parseQuickEntryText(entry)
+function presentRecipeButtons(entry: string, readsLinks: boolean, language: Language) {
+  const parsed = entry === '' ? undefined : parseQuickEntryText(entry, { language })
   const recipes = (parsed?.ok && parsed.recipes) || []
   const linkButton = readsLinks && findRecipeLink(entry) ? 'recipe.get' : ''
   return {
@@ -66,7 +67,10 @@ export function registerListPageRoutes(scope: FastifyInstance, deps: ListPageDep
   /** Renders the list's page, or the new-item page if its form is in use. */
   const renderList: ListPageRenderer = (request, reply, formState, formErrors) => {
     if (!formState.isQuick) return renderNewItemPage(itemService, request, reply, formState, formErrors)
-    const withRecipe = { ...formState, recipe: presentRecipeButtons(formState.entry, recipeLinks) }
+    const withRecipe = {
+      ...formState,
+      recipe: presentRecipeButtons(formState.entry, recipeLinks, getInputLanguage(request))
+    }
     return renderRows(request, reply, withRecipe, formErrors)
   }
 

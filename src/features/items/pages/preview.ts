@@ -10,7 +10,7 @@ import {
   presentColumnChooser
 } from '../../../http/request/column-choices.ts'
 import { getRequestTranslator } from '../../../http/request/language.ts'
-import { toProductKey } from '../../../model/aisles/product-key.ts'
+import { getMergeKey } from '../../../lists/items/merge-key.ts'
 import { quickEntryForm } from '../../../model/items/schema.ts'
 import { MAX_INGREDIENTS } from '../../../model/limits.ts'
 import { hasBasisChoice } from '../../../model/prices/basis.ts'
@@ -71,7 +71,8 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
       ...getPossibleNames(parsed),
       ...others.filter(name => name && !hasMoreCodePointsThan(name, MAX_TEXT_FIELD_LENGTH))
     ]
-    const productKeys = new Set(names.map(toProductKey))
+    const toKey = (name: string) => getMergeKey(parseOptions.language)({ name })
+    const productKeys = new Set(names.map(toKey))
     const priceBases = await itemService.findPriceBases(
       db,
       list,
@@ -85,7 +86,7 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
         offeredShops: listShopChoices('', await itemService.findOfferedShops(db, list))
       }),
       listed: view.items
-        .filter(({ name, doneAt }) => doneAt === null && productKeys.has(toProductKey(name)))
+        .filter(({ name, doneAt }) => doneAt === null && productKeys.has(toKey(name)))
         .map(({ id, name, thousandths, unit, shop, note, recipes, amountFact, shares }) => ({
           id,
           name,

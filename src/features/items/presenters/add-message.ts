@@ -13,6 +13,7 @@ import type { QuickEntryParseResult } from '../../../text/entries.ts'
 import { isRecipeFact } from '../../../text/recipes/outline.ts'
 import { isInRecipe } from '../../../text/recipes/splitting.ts'
 import type { LineRemark } from '../../../text/remarks.ts'
+import { VOCABULARIES, withVocabulary } from '../../../text/words/vocabulary.ts'
 
 /**
  * The maximum number of items that a flash message names. Long names are also shortened, because the message has to fit
@@ -90,10 +91,11 @@ export function buildItemsAddedMessage(
 
 /** Returns the ignored texts, without the title, headings, facts and link that make a text a recipe. */
 function listLeftOut({ ignored, outline, recipes = [] }: QuickEntryParseResult & { ok: true }): string[] {
+  const isFact = (text: string) => VOCABULARIES.some(language => withVocabulary(language, () => isRecipeFact(text)))
   const ofRecipes = outline.filter(line => {
     const recipe = recipes.find(range => isInRecipe(line, range))
     const isLink = recipe?.url && line.text.endsWith(recipe.url)
-    return recipe && (line.kind === 'title' || line.kind === 'section' || isRecipeFact(line.text) || isLink)
+    return recipe && (line.kind === 'title' || line.kind === 'section' || isFact(line.text) || isLink)
   })
   return ignored.filter(text => !ofRecipes.some(line => line.text === text))
 }

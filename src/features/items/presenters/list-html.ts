@@ -2,6 +2,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify'
 import { isPageViewByUser } from '../../../http/auth/last-list.ts'
 import { listDisplayName } from '../../../http/auth/list-access.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
+import { getInputLanguage } from '../../../http/request/language.ts'
 import { toShopQuery } from '../../../http/request/shop-query.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import type { FormErrors } from '../../../http/response/respond.ts'
@@ -68,6 +69,7 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
     const tickedBy =
       view.isShared && done.length > 0 ? await itemService.findTickAuthors(request.db, list, view.list.id) : undefined
     const ownIds = done.flatMap(({ item }) => (tickedBy?.has(item.id) ? [] : item.id))
+    const inputLanguage = getInputLanguage(request)
     const mayWrite = list.role !== 'reader'
     const shopQuery = toShopQuery(filter.shop)
     const src = buildFilteredListUrl(list, { ...filter, page })
@@ -94,8 +96,12 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       })),
       authors: await serializeChangeAuthors(historyService, request, view.list),
       quickFields: quickEntryForm.fields,
-      ...presentListRows(pageView, format, { member: { base, mayWrite }, tickedBy }),
-      mergeOffer: mayWrite && presentMergeOffer(base, view.items, pageView),
+      ...presentListRows(pageView, format, {
+        member: { base, mayWrite },
+        tickedBy,
+        inputLanguage
+      }),
+      mergeOffer: mayWrite && presentMergeOffer(base, view.items, pageView, inputLanguage),
       priceSum: presentPriceSum(view, pageView, format, mayWrite ? tickedBy : undefined),
       // A partner in another shop may still have to pay for what this view shows.
       ownTicks: filter.shop !== undefined && ownIds.length < done.length ? ownIds.join() : '',

@@ -1,5 +1,6 @@
 import { toShopQuery } from '../../../http/request/shop-query.ts'
 import { getTranslatorForLanguage } from '../../../i18n/index.ts'
+import type { Language } from '../../../i18n/languages.ts'
 import type { Item } from '../../../lists/items/service.ts'
 import { findProductIcon } from '../../../model/aisles/icons.ts'
 import { type AisleNames, getAisleId } from '../../../model/aisles/item-aisle.ts'
@@ -51,6 +52,8 @@ interface ItemView {
 }
 
 interface ListRowsOptions {
+  /** Decides the lexicons that give the icons. */
+  inputLanguage: Language
   /** Omitted for a guest, whose rows lead to no other page. */
   member?: { base: string; mayWrite: boolean }
   tickedBy?: ReadonlyMap<number, string | null>
@@ -107,7 +110,7 @@ function formatRow(
   { item, row, startsAisle }: ListPageItemRow,
   context: RowContext,
   format: PriceFormat,
-  { member, tickedBy }: ListRowsOptions
+  { member, tickedBy, inputLanguage }: ListRowsOptions
 ): ItemView {
   const { id, name } = item
   const aisle = getAisleId(item.aisle)
@@ -123,7 +126,7 @@ function formatRow(
     aisle,
     heading: startsAisle ? formatAisle(aisle, language, context.aisleNames) : '',
     isHeadingByUser: context.aisleNames?.has(aisle) ?? false,
-    icon: escapeHtmlToLatin1(findProductIcon(item, language) ?? ''),
+    icon: escapeHtmlToLatin1(findProductIcon(item, inputLanguage) ?? ''),
     amount,
     label,
     editLabel: member?.mayWrite ? t('list.editItem', { name: label }) : '',
@@ -139,7 +142,7 @@ function formatRow(
 export function presentListRows(
   { groups, done, left, leftElsewhere, isByAisle, isOneShop, aisleNames }: ListPageView,
   format: PriceFormat,
-  options: ListRowsOptions = {}
+  options: ListRowsOptions
 ) {
   const present = (rows: readonly ListPageItemRow[], context: RowContext) =>
     rows.map(row => formatRow(row, context, format, options))

@@ -1,8 +1,9 @@
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import { buildMergeButton } from '../../../http/response/merge-button.ts'
+import type { Language } from '../../../i18n/languages.ts'
+import { getMergeKey } from '../../../lists/items/merge-key.ts'
 import { planMergesAmong } from '../../../lists/items/merge-rows.ts'
 import type { Item } from '../../../lists/items/service.ts'
-import { toProductKey } from '../../../model/aisles/product-key.ts'
 import { joinFirstFew } from './add-message.ts'
 import type { ListPageView } from './list-view.ts'
 
@@ -10,17 +11,17 @@ import type { ListPageView } from './list-view.ts'
 export function presentMergeOffer(
   base: string,
   items: readonly Item[],
-  { groups, isOneShop }: ListPageView
+  { groups, isOneShop }: ListPageView,
+  inputLanguage: Language
 ): (FlashActionButton & { names: string }) | undefined {
   const shown = new Set(groups.flatMap(({ rows }) => rows.map(({ item }) => item)))
-  let merges = [...planMergesAmong([...shown])]
+  let merges = [...planMergesAmong([...shown], inputLanguage)]
   if (isOneShop && merges.length > 0) {
     // A row for any shop might otherwise be merged into a row that this shop's view hides.
     const hidden = items.filter(item => item.doneAt === null && !shown.has(item))
-    const hiddenProducts = new Set(hidden.map(({ name }) => toProductKey(name)))
-    merges = merges.filter(
-      ([{ name, shop }, { item }]) => shop === item.shop || !hiddenProducts.has(toProductKey(name))
-    )
+    const toKey = getMergeKey(inputLanguage)
+    const hiddenProducts = new Set(hidden.map(toKey))
+    merges = merges.filter(([source, { item }]) => source.shop === item.shop || !hiddenProducts.has(toKey(source)))
   }
   if (merges.length === 0) return undefined
   const ids = merges.map(([{ id }]) => id)

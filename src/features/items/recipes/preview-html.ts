@@ -1,7 +1,7 @@
 // Renders a recipe's ingredients as a page, for browsers without scripts and for members who may only read the list.
 
 import type { FastifyReply } from 'fastify'
-import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
+import { getInputLanguage, getRequestTranslator } from '../../../http/request/language.ts'
 import type { FormErrors } from '../../../http/response/respond.ts'
 import type { Language } from '../../../i18n/index.ts'
 import { hasRole } from '../../../lists/access.ts'
@@ -19,6 +19,7 @@ import type { OpenedRecipe } from '../../../model/recipes/recipe.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import type { FieldError } from '../../../shared/field-error.ts'
+import { groupBy } from '../../../shared/group-by.ts'
 import { guessPriceBasis } from '../../../text/prices/packs.ts'
 import { readIngredients } from '../../../text/recipes/ingredients.ts'
 import { listScalingDoubts, scaleIngredient } from '../../../text/recipes/scaling.ts'
@@ -58,7 +59,7 @@ export function listIngredients(state: RecipePreviewState, language: Language): 
       ...toIngredientFields(title, entry.explicit.quantity, true)
     },
     isChecked: !unchecked.has(entry.line),
-    doubts: [...doubts.filter(({ line }) => line === entry.line), ...listScalingDoubts(entry, factor)].map(
+    doubts: [...doubts.filter(({ line }) => line === entry.line), ...listScalingDoubts(entry, factor, language)].map(
       ({ why }) => why
     )
   }))
@@ -74,7 +75,7 @@ export async function renderRecipePreview(
   const { db, list } = request
   const view = await itemService.findListView(db, list)
   if (!view) throw notFoundError()
-  const [language, t] = [getRequestLanguage(request), getRequestTranslator(request)]
+  const [language, t] = [getInputLanguage(request), getRequestTranslator(request)]
   const ingredients = listIngredients(state, language)
 
   const describe = (part: readonly Ingredient[]) => {
@@ -102,11 +103,13 @@ export async function renderRecipePreview(
     listUrl: buildFilteredListUrl(list, { page: 1, shop: state.viewedShop }),
     mayWrite: hasRole(list.role, 'writer'),
     recipeJson: JSON.stringify({ id, title, url, servings, ingredients: lines }),
-    rows: ingredients.map(ingredient => {
-      const { name, thousandths, unit, note, shop } = ingredient.item
+    // A line has one checkbox, even if it names two products.
+    rows: Array.from(groupBy(ingredients, ({ index }) => index).values(), group => {
+      const ingredient = group[0] as Ingredient
+      const { thousandths, unit, note, shop } = ingredient.item
       return {
         ...ingredient,
-        name,
+        name: group.map(({ item }) => item.name).join(', '),
         amount: formatItemQuantityLabel(thousandths, unit, language),
         details: [...note.split('\n'), shop && `@${shop}`].filter(Boolean).join(' · '),
         remark: remarks.get(ingredient) ?? '',

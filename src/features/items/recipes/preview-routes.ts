@@ -1,10 +1,11 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { requireExistingList } from '../../../http/auth/list-access.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
-import { getRequestLanguage, getRequestTranslator } from '../../../http/request/language.ts'
+import { getInputLanguage, getRequestTranslator } from '../../../http/request/language.ts'
 import { sendConfirmation } from '../../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectForm } from '../../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRejection } from '../../../http/response/respond.ts'
+import type { Language } from '../../../i18n/languages.ts'
 import { parseServings, recipeForm, validateRecipe } from '../../../lists/recipes/schema.ts'
 import { MAX_PREVIEWED_RECIPE_BYTES } from '../../../model/limits.ts'
 import { findUncheckedIndexes, measureIngredients, type OpenedRecipe } from '../../../model/recipes/recipe.ts'
@@ -13,8 +14,9 @@ import { type AnyFormDefinition, type FieldErrors, type RawFormValues, rawValue 
 import { findRecipeLink } from '../../../shared/share-target.ts'
 import { stripMarkup } from '../../../text/markup/markup.ts'
 import { LINE_BREAK } from '../../../text/markup/text-lines.ts'
-import { toRecipe } from '../../../text/recipes/ingredients.ts'
+import { readIngredients, toRecipe } from '../../../text/recipes/ingredients.ts'
 import { isInRecipe } from '../../../text/recipes/splitting.ts'
+import { isInEveryKitchen } from '../../../text/recipes/staples.ts'
 import { parseAddText } from '../forms/add-form.ts'
 import { saveTicksSentWithOtherAction } from '../forms/checkboxes.ts'
 import { type EntryTextDeps, parseEntryText } from '../forms/entry-text.ts'
@@ -35,11 +37,22 @@ const previewForm: AnyFormDefinition = {
   repeated: ['picked']
 }
 
-/** A recipe opens with last time's choices. */
-const toInitialState = (recipe: OpenedRecipe, entry: string, viewedShop: string | undefined): RecipePreviewState => ({
+/** Returns the indexes of the ingredients that every kitchen has. */
+function findStapleIndexes({ ingredients }: OpenedRecipe, language: Language): Set<number> {
+  const { entries } = readIngredients(ingredients, language)
+  return new Set(entries.flatMap(entry => (isInEveryKitchen(entry, language) ? entry.line : [])))
+}
+
+/** A kept recipe opens with last time's choices. */
+const toInitialState = (
+  request: FastifyRequest,
+  recipe: OpenedRecipe,
+  entry: string,
+  viewedShop: string | undefined
+): RecipePreviewState => ({
   recipe,
   servings: recipe.chosenServings ?? recipe.servings,
-  unchecked: findUncheckedIndexes(recipe),
+  unchecked: recipe.id ? findUncheckedIndexes(recipe) : findStapleIndexes(recipe, getInputLanguage(request)),
   keeps: recipe.title !== '',
   title: recipe.title,
   entry,
@@ -68,7 +81,7 @@ async function openPastedRecipe(request: FastifyRequest, deps: EntryTextDeps) {
   const parsed = await parseEntryText(request, deps, text)
   const range = parsed.ok ? parsed.recipes?.[0] : undefined
   if (!parsed.ok || !range) return { status: 'noPastedRecipe' } as const
-  const recipe = toRecipe(text, parsed, range, getRequestLanguage(request))
+  const recipe = toRecipe(text, parsed, range, getInputLanguage(request))
   if (measureIngredients(recipe.ingredients) > MAX_PREVIEWED_RECIPE_BYTES) return { status: 'recipeTooLong' } as const
   const otherLines = text.split(LINE_BREAK).filter((_, index) => !isInRecipe({ line: index + 1 }, range))
   return { status: 'done', recipe, otherText: otherLines.join('\n').trim() } as const
@@ -93,7 +106,7 @@ export function registerRecipePreviewRoutes(scope: FastifyInstance, deps: Recipe
   scope.get<{ Params: { recipe: string } }>('/receitas/:recipe', async (request, reply) => {
     const recipe = await keptRecipeService.find(request.db, request.list, request.params.recipe)
     if (!recipe) throw notFoundError()
-    return render(reply, toInitialState(recipe, '', parsePageAndShopFilter(request.query).shop))
+    return render(reply, toInitialState(request, recipe, '', parsePageAndShopFilter(request.query).shop))
   })
 
   scope.post('/receitas/abrir', withForm(recipeButtonsForm), async (request, reply) => {
@@ -104,7 +117,7 @@ export function registerRecipePreviewRoutes(scope: FastifyInstance, deps: Recipe
     const isLink = !pasted || (pasted.status === 'noPastedRecipe' && findRecipeLink(rawValue(fields, 'entry')))
     const result = isLink ? await openRecipeLink(reply, deps) : pasted
     if (result.status !== 'done') return rejectRecipe(reply, renderList, result.status)
-    return render(reply, toInitialState(result.recipe, result.otherText, parseViewedShop(fields)))
+    return render(reply, toInitialState(request, result.recipe, result.otherText, parseViewedShop(fields)))
   })
 
   scope.post('/receitas/rever', withForm(previewForm), (request, reply) =>
@@ -119,7 +132,7 @@ export function registerRecipePreviewRoutes(scope: FastifyInstance, deps: Recipe
     const page = (errors: FormErrors) => render(reply, state, errors)
     const other = entry.trim() === '' ? undefined : await parseAddText(request, deps, entry)
     const errors = { ...findKeepErrors(state), ...(other && !other.ok && other.errors) }
-    const picked = listIngredients(state, getRequestLanguage(request)).filter(({ isChecked }) => isChecked)
+    const picked = listIngredients(state, getInputLanguage(request)).filter(({ isChecked }) => isChecked)
     const message = picked.length === 0 ? getRequestTranslator(request)('preview.js.nothing') : undefined
     if (message || Object.keys(errors).length > 0)
       return sendRejection(reply, { status: 400, error: 'invalid', errors, message, page })
@@ -134,7 +147,7 @@ export function registerRecipePreviewRoutes(scope: FastifyInstance, deps: Recipe
     const addition = { items, ifListed: 'report', viewedShop, recipes } as const
     // The user may go back to the page, and add it with other choices.
     const key = formIdempotencyKey(fields, 'add recipe', JSON.stringify([use, keeps, entry]))
-    const result = await itemService.add(db, list, addition, { key })
+    const result = await itemService.add(db, list, addition, { key, isKeyOfContent: true })
     switch (result.status) {
       case 'applied':
       case 'replayed':

@@ -1,10 +1,9 @@
 import { MAX_UNIT_LENGTH, QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
-import { parseUnitField } from '../../../model/amounts/standard-units.ts'
 import { hasAnyPrice } from '../../../model/prices/price.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import { parseAmountOnlyText, parseMeasureOnlyText } from '../../../text/amounts/amount.ts'
 import { isSizeUnit } from '../../../text/amounts/sizes.ts'
-import { ALL_UNIT_WORDS } from '../../../text/amounts/units.ts'
+import { getAllUnitWords, parseUnit } from '../../../text/amounts/units.ts'
 import { type ParsedQuickEntryItem, parseItemLine } from '../../../text/items/line.ts'
 import type { LineParseOptions } from '../../../text/items/line-options.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../text/markup/text-lines.ts'
@@ -15,14 +14,14 @@ import { type DecimalNotation, extractLeadingNumber, type ParsedNumber, parseQua
 /** Reads an item whose name, quantity and unit are apart, in a table's cells or in members of JSON. */
 
 export const isUnitWord = (text: string): boolean =>
-  text.length <= MAX_UNIT_LENGTH && ALL_UNIT_WORDS.has(foldCaseAndAccents(text).replace(/\.$/, ''))
+  text.length <= MAX_UNIT_LENGTH && getAllUnitWords().has(foldCaseAndAccents(text).replace(/\.$/, ''))
 
 /** Splits a quantity into the number as written and its unit. The unit is undefined if it is invalid. */
 export function splitQuantityCell(quantity: string, unit: string): { number: string; unit: string | undefined } {
   const number = extractLeadingNumber(quantity)
   const suffix = quantity.slice(number.length).trim()
   // A second number, as in the range `2 a 3`, is not a unit.
-  return { number, unit: /\d/.test(suffix) ? undefined : parseUnitField(suffix || unit).value }
+  return { number, unit: /\d/.test(suffix) ? undefined : parseUnit(suffix || unit) }
 }
 
 type ItemCells = Record<'name' | 'quantity' | 'unit', string>
@@ -70,6 +69,6 @@ export function parseItemCells(cells: ItemCells, { notation, hasPrice, ...option
     explicit: { quantity: Boolean(amount ?? line?.explicit.quantity), unit: itemUnit !== '', shop: false }
   }
   if (quantity !== '' && !amount) return { item, warning: 'file.quantity', unused: ['quantity', 'unit'] }
-  const isUnitUsed = combined || cells.unit === '' || parseUnitField(cells.unit).value === itemUnit
+  const isUnitUsed = combined || cells.unit === '' || parseUnit(cells.unit) === itemUnit
   return { ...parsed, item, unused: isUnitUsed ? [] : ['unit'] }
 }

@@ -1,24 +1,27 @@
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { stripBulletsAndCheckboxes } from '../../../text/markup/bullets-and-checkboxes.ts'
 import { FIELD_WORDS } from '../../../text/words/index.ts'
+import { cacheByVocabulary } from '../../../text/words/vocabulary.ts'
 
 /** Programs write `needs_action` and `notStarted`. */
 const toKey = (text: string): string => foldCaseAndAccents(text).replace(/[_ ]/g, '')
-const TICKED_WORDS = new Set([...FIELD_WORDS.ticked, ...FIELD_WORDS.done, ...FIELD_WORDS.have].map(toKey))
-const UNTICKED_WORDS = new Set([...FIELD_WORDS.unticked, ...FIELD_WORDS.pending].map(toKey))
+const getTickedWords = cacheByVocabulary(
+  () => new Set([...FIELD_WORDS.ticked, ...FIELD_WORDS.done, ...FIELD_WORDS.have].map(toKey))
+)
+const getUntickedWords = cacheByVocabulary(() => new Set([...FIELD_WORDS.unticked, ...FIELD_WORDS.pending].map(toKey)))
 /** Matches a date, which in a column of ticks means that the item was bought. */
 const DATE = /^\d{1,4}[./-]\d{1,2}[./-]\d{1,4}\b/
 
 /** Returns whether a cell means ticked or unticked, or undefined if it means neither. */
 export function parseBoughtCell(cell: string): boolean | undefined {
   const word = toKey(cell)
-  if (word === '' || UNTICKED_WORDS.has(word)) return false
-  if (TICKED_WORDS.has(word) || DATE.test(cell)) return true
+  if (word === '' || getUntickedWords().has(word)) return false
+  if (getTickedWords().has(word) || DATE.test(cell)) return true
   const { text, done } = stripBulletsAndCheckboxes(cell)
   if (text === '') return done
   // `✅ Comprado`, `☐ To buy`.
   const rest = toKey(text)
-  return TICKED_WORDS.has(rest) || (UNTICKED_WORDS.has(rest) ? false : undefined)
+  return getTickedWords().has(rest) || (getUntickedWords().has(rest) ? false : undefined)
 }
 
 const isCross = (cell: string): boolean => /^[x×]$/i.test(cell)

@@ -3,7 +3,7 @@
 import { resolveCurrency } from '../../../model/prices/currency.ts'
 import { parsePriceNumber } from '../../../model/prices/price.ts'
 import { parsePriceBasis, type WrittenBasis } from '../../../text/prices/basis.ts'
-import { findCurrency, findMoney } from '../../../text/prices/money.ts'
+import { fillInCents, findCurrency, findMoney } from '../../../text/prices/money.ts'
 import type { WrittenPrice } from '../../../text/prices/prices.ts'
 import type { DecimalSeparator } from '../../types.ts'
 
@@ -19,7 +19,7 @@ interface PriceCell {
 /** Splits a cell such as `1,29`, `$2.50 each` or `8,99 €/kg`. Returns undefined if it is no price. */
 export function splitPriceCell(cell: string, expectedCurrency = ''): PriceCell | undefined {
   if (cell.length > MAX_PRICE_CELL_LENGTH || !/\d/.test(cell)) return undefined
-  if (/^[\d.,]+$/.test(cell)) return { number: cell, currency: undefined, basis: undefined }
+  if (/^[\d.,]+$/.test(fillInCents(cell))) return { number: fillInCents(cell), currency: undefined, basis: undefined }
   const text = cell
     .replace(/\s+/g, ' ')
     .replace(/^[~≈] ?|^\$ ?(?=\S+ [A-Z]{3}$)|(?<=\d) (?=\d{3}(?!\d))/g, '')

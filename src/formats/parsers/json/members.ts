@@ -2,11 +2,12 @@ import { CURRENCY_SIGNS } from '../../../model/prices/currency.ts'
 import { isCurrencyCode } from '../../../model/prices/locale-currency.ts'
 import { memoize } from '../../../shared/memoize.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { CURRENCIES_BY_NAME } from '../../../text/prices/money.ts'
+import { getCurrenciesByName } from '../../../text/prices/money.ts'
 import { FIELD_WORDS as words } from '../../../text/words/index.ts'
+import { cacheByVocabulary } from '../../../text/words/vocabulary.ts'
 import { MAX_IMPORT_VALUE_LENGTH } from '../collector.ts'
 
-/** Recognises the members of imported JSON objects by their names, in the three languages and any spelling style. */
+/** Recognises the members of imported JSON objects by their names, in any language of the vocabulary and any spelling style. */
 
 export type JsonObject = Record<string, unknown>
 
@@ -16,7 +17,7 @@ export const filterJsonObjects = (value: unknown): JsonObject[] =>
   Array.isArray(value) ? value.filter(isJsonObject) : []
 
 /** The names of the members with each meaning. If an object has several, the first wins. */
-const MEMBER_NAMES = {
+const listMemberNames = () => ({
   name: [...words.name, ...words.product, ...words.title],
   /** Names an item that has no `name`. The Flask application and our account export do so. */
   type: words.type,
@@ -53,44 +54,43 @@ const MEMBER_NAMES = {
   doneItems: words.doneItems,
   envelope: words.envelope,
   unrelated: words.unrelated
-}
+})
 
-export type JsonMemberKind = keyof typeof MEMBER_NAMES
+export type JsonMemberKind = keyof ReturnType<typeof listMemberNames>
 
 const splitName = (name: string): string[] =>
   foldCaseAndAccents(name.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2'))
     .split(/[^a-z0-9]+/)
     .filter(word => word !== '' && !words.links.has(word))
 
-const MEMBERS_BY_NAME = new Map(
-  Object.entries(MEMBER_NAMES).flatMap(([kind, names]) =>
-    Array.from(names, (name, rank) => [splitName(name).join(''), { kind: kind as JsonMemberKind, rank }] as const)
-  )
+const getMembersByName = cacheByVocabulary(
+  () =>
+    new Map(
+      Object.entries(listMemberNames()).flatMap(([kind, names]) =>
+        Array.from(names, (name, rank) => [splitName(name).join(''), { kind: kind as JsonMemberKind, rank }] as const)
+      )
+    )
 )
 /** Words that qualify a member without changing its meaning: `estimated_price`, `Nome do mercado`. */
-const QUALIFIERS = new Set([
-  ...words.qualifiers,
-  ...words.name,
-  ...words.product,
-  ...words.need,
-  ...CURRENCIES_BY_NAME.keys()
-])
+const getQualifiers = cacheByVocabulary(
+  () => new Set([...words.qualifiers, ...words.name, ...words.product, ...words.need, ...getCurrenciesByName().keys()])
+)
 const MAX_NAME_LENGTH = 60
 
 function parseMemberName(key: string): { kind: JsonMemberKind; rank: number } | undefined {
   const parts = splitName(key)
-  const core = parts.filter(word => !QUALIFIERS.has(word))
+  const core = parts.filter(word => !getQualifiers().has(word))
   // Any `…_section` is a category.
-  const last = MEMBERS_BY_NAME.get(core.at(-1) ?? '')
-  const qualified = MEMBERS_BY_NAME.get(core.join('')) ?? (last?.kind === 'category' ? last : undefined)
-  return MEMBERS_BY_NAME.get(parts.join('')) ?? (qualified && { ...qualified, rank: MEMBERS_BY_NAME.size })
+  const last = getMembersByName().get(core.at(-1) ?? '')
+  const qualified = getMembersByName().get(core.join('')) ?? (last?.kind === 'category' ? last : undefined)
+  return getMembersByName().get(parts.join('')) ?? (qualified && { ...qualified, rank: getMembersByName().size })
 }
 
 const MAX_CACHED_MEMBERS = 1000
 /** Cached, because a file's items repeat the same few names. */
-const parseMemberNameOnce = memoize(parseMemberName, MAX_CACHED_MEMBERS)
+const getMemberNameParser = cacheByVocabulary(() => memoize(parseMemberName, MAX_CACHED_MEMBERS))
 
-const findMember = (key: string) => (key.length <= MAX_NAME_LENGTH ? parseMemberNameOnce(key) : undefined)
+const findMember = (key: string) => (key.length <= MAX_NAME_LENGTH ? getMemberNameParser()(key) : undefined)
 
 export const findJsonMemberKind = (key: string): JsonMemberKind | undefined => findMember(key)?.kind
 

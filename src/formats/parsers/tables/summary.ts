@@ -1,5 +1,6 @@
 import { stripMarkup } from '../../../text/markup/markup.ts'
 import { SAMPLE_ROWS } from '../../../text/markup/table-hint.ts'
+import { withVocabulary } from '../../../text/words/vocabulary.ts'
 import { COLUMN_ROLES, type ColumnRole, type ImportParseOptions } from '../../types.ts'
 import { normalizeLineEndings } from '../line-endings.ts'
 import { splitTextIntoWorksheets } from '../workbooks/sheets.ts'
@@ -48,7 +49,10 @@ const summarizeSection = ({ id, blocks }: TableSection): ColumnSummary[] =>
     })
 
 /** Returns the columns of the first tables that have different headers. Our own exports need no choice and have none. */
-export function summarizeImportTables(text: string, options: ImportParseOptions): ColumnSummary[][] {
+export const summarizeImportTables = (text: string, options: ImportParseOptions): ColumnSummary[][] =>
+  withVocabulary(options.language, () => summarizeTables(text, options))
+
+function summarizeTables(text: string, options: ImportParseOptions): ColumnSummary[][] {
   const summaries = new Map<string, ColumnSummary[]>()
   let remaining = MAX_EXAMINED_LENGTH
   for (const sheet of splitTextIntoWorksheets(text)) {

@@ -1,8 +1,9 @@
-import { findStandardUnit } from '../../../model/amounts/standard-units.ts'
 import { POST_V1_ITEM_FIELD_KEYS } from '../../../model/items/fields.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { CURRENCIES_BY_NAME } from '../../../text/prices/money.ts'
+import { findUnitByAlias } from '../../../text/amounts/units.ts'
+import { getCurrenciesByName } from '../../../text/prices/money.ts'
 import { FIELD_WORDS } from '../../../text/words/index.ts'
+import { cacheByVocabulary } from '../../../text/words/vocabulary.ts'
 import { COLUMN_TITLES } from '../../column-titles.ts'
 import { isUnitWord } from '../cells/amounts.ts'
 import { findCurrencyInTitle } from './prices.ts'
@@ -31,7 +32,9 @@ const TITLE_WORDS = {
   count: ['number', 'weight', 'pieces'],
   group: ['type', 'group', 'label', 'area']
 } as const
-const TITLE_FILLERS = (['fillers', 'qualifiers', 'links', 'each'] as const).flatMap(list => [...FIELD_WORDS[list]])
+const getTitleFillers = cacheByVocabulary(() =>
+  (['fillers', 'qualifiers', 'links', 'each'] as const).flatMap(list => [...FIELD_WORDS[list]])
+)
 
 const MAX_TITLE_LENGTH = 60
 const MAX_TITLE_WORDS = 6
@@ -41,31 +44,37 @@ export const splitTitleIntoWords = (title: string): string[] =>
   foldCaseAndAccents(title.replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')).match(/\p{L}+/gu) ?? []
 
 /** Titles whose meaning does not follow from their words: those of our exports, and Koffan's. */
-const KINDS_BY_PHRASE = new Map(
-  [
-    ...Array.from(FIELD_WORDS.listName, title => [title, 'list'] as const),
-    ['buy at', 'shop'] as const,
-    ['item description', 'note'] as const,
-    ['item uncertain', 'unsure'] as const,
-    ['list icon', 'nothing'] as const,
-    ...Object.values(COLUMN_TITLES).flatMap(titles =>
-      (['list', 'template', 'number', ...POST_V1_ITEM_FIELD_KEYS] as const).map(
-        column => [titles[column], column] as const
-      )
+const getKindsByPhrase = cacheByVocabulary(
+  () =>
+    new Map(
+      [
+        ...Array.from(FIELD_WORDS.listName, title => [title, 'list'] as const),
+        ['buy at', 'shop'] as const,
+        ['item description', 'note'] as const,
+        ['item uncertain', 'unsure'] as const,
+        ['list icon', 'nothing'] as const,
+        ...Object.values(COLUMN_TITLES).flatMap(titles =>
+          (['list', 'template', 'number', ...POST_V1_ITEM_FIELD_KEYS] as const).map(
+            column => [titles[column], column] as const
+          )
+        )
+      ].map(([title, kind]): [string, ImportColumnKind] => [splitTitleIntoWords(title).join(' '), kind])
     )
-  ].map(([title, kind]): [string, ImportColumnKind] => [splitTitleIntoWords(title).join(' '), kind])
 )
 
 const WORD_KINDS = Object.keys(TITLE_WORDS) as (keyof typeof TITLE_WORDS)[]
-const KINDS_BY_WORD = new Map(
-  WORD_KINDS.flatMap(kind =>
-    TITLE_WORDS[kind].flatMap(list => [...FIELD_WORDS[list]]).map(word => [word, kind] as const)
-  )
+const getKindsByWord = cacheByVocabulary(
+  () =>
+    new Map(
+      WORD_KINDS.flatMap(kind =>
+        TITLE_WORDS[kind].flatMap(list => [...FIELD_WORDS[list]]).map(word => [word, kind] as const)
+      )
+    )
 )
 
 /** Returns the meaning of a title's words, of which `unit` is the one that names a unit. */
 function combineWords(words: readonly string[], unit?: string, currency?: string): ColumnTitle['kind'] | undefined {
-  const kinds = new Set(words.map(word => KINDS_BY_WORD.get(word)))
+  const kinds = new Set(words.map(word => getKindsByWord().get(word)))
   const kind = WORD_KINDS.find(candidate => kinds.has(candidate))
   const isMoney = kind === 'price' || (currency !== undefined && [undefined, 'unit', 'total'].includes(kind))
   if (isMoney) {
@@ -83,7 +92,7 @@ function combineWords(words: readonly string[], unit?: string, currency?: string
 
 /** Returns the currency that a title's word names. `Pesos` may be a column of weights. */
 const findCurrencyByWord = (word: string): string | undefined =>
-  word === 'pesos' ? undefined : CURRENCIES_BY_NAME.get(word)
+  word === 'pesos' ? undefined : getCurrenciesByName().get(word)
 
 /** Returns what a title means, or undefined if none of its words is known. */
 export function parseColumnTitle(title: string): ColumnTitle | undefined {
@@ -93,24 +102,24 @@ export function parseColumnTitle(title: string): ColumnTitle | undefined {
   const words = (currency ? splitTitleIntoWords(title.replace(currency, ' ')) : allWords).filter(
     word => !findCurrencyByWord(word)
   )
-  const phraseKind = KINDS_BY_PHRASE.get(words.join(' '))
+  const phraseKind = getKindsByPhrase().get(words.join(' '))
   if (phraseKind) return { kind: phraseKind, isCertain: true, currency }
   if (words.length > MAX_TITLE_WORDS) return undefined
   if (words.length === 0 || title.length === 1) {
     const kind = currency ? 'price' : title === '#' ? 'count' : /^[x✓✔✅☑]\ufe0f?$/i.test(title) ? 'done' : undefined
     return kind && { kind, isCertain: !/\d/.test(title), currency }
   }
-  const units = words.filter(word => !KINDS_BY_WORD.has(word) && isUnitWord(word))
+  const units = words.filter(word => !getKindsByWord().has(word) && isUnitWord(word))
   // `Quantidade (kg/un)` leaves the unit open.
   const hasOneUnit =
-    units.length === 1 && !(title.includes('/') && words.some(word => KINDS_BY_WORD.get(word) === 'unit'))
+    units.length === 1 && !(title.includes('/') && words.some(word => getKindsByWord().get(word) === 'unit'))
   const unit = hasOneUnit ? findUnitInTitle(title, units[0] as string) : undefined
   const kind = combineWords(words, unit, currency)
   if (!kind) return undefined
   const remark = new Set(splitTitleIntoWords(/[([].*/.exec(title)?.[0] ?? ''))
   const isKnown = (word: string) =>
-    KINDS_BY_WORD.has(word) || TITLE_FILLERS.includes(word) || units.includes(word) || remark.has(word)
-  const hasOwnWord = words.some(word => KINDS_BY_WORD.has(word) && !remark.has(word))
+    getKindsByWord().has(word) || getTitleFillers().includes(word) || units.includes(word) || remark.has(word)
+  const hasOwnWord = words.some(word => getKindsByWord().has(word) && !remark.has(word))
   return { kind, isCertain: hasOwnWord && words.every(isKnown) && !/^\d/.test(title), unit, currency }
 }
 
@@ -118,6 +127,6 @@ export function parseColumnTitle(title: string): ColumnTitle | undefined {
 function findUnitInTitle(title: string, folded: string): string {
   const [, number, word = folded] =
     [...title.matchAll(/(\d+)? ?(\p{L}+)/gu)].find(([, , text = '']) => foldCaseAndAccents(text) === folded) ?? []
-  const unit = findStandardUnit(word) ?? word.toLowerCase()
+  const unit = findUnitByAlias(word) ?? word.toLowerCase()
   return number ? `${number} ${unit}` : unit
 }

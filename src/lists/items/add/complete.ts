@@ -9,9 +9,10 @@ import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { findKnownNameWithNumber, findParsesWithNumberInName } from '../../../text/amounts/numbered-names.ts'
 import { listNamesWithSize } from '../../../text/recipes/sizes.ts'
 import type { ItemContent } from '../../changes/diff.ts'
-import type { Addition, ListState, NewItem } from './types.ts'
+import { getMergeKey } from '../merge-key.ts'
+import type { Addition, AdditionContext, ListState, NewItem } from './types.ts'
 
-type KnownItems = Pick<ListState, 'listed' | 'replaced'>
+type KnownItems = Pick<ListState, 'listed' | 'replaced'> & Pick<AdditionContext, 'language'>
 
 /** Completes an item with the defaults. `at` is the time of the tick, if the item is ticked. */
 export const toContent = (item: NewItem, at = 0): ItemContent =>
@@ -49,12 +50,13 @@ export function applyKnownNames(items: readonly NewItem[], known: readonly { nam
 /** Creates a check whether an item is to get its usual shop. A product that has a row, or a line with a shop, does not. */
 function createShopCheck(
   { items, ifListed, shop, viewedShop }: Addition,
-  { listed, replaced }: KnownItems
+  { listed, replaced, language }: KnownItems
 ): (item: NewItem) => boolean {
   if (ifListed !== 'report' || shop !== undefined || viewedShop !== undefined) return () => false
   const placed = [...listed, ...replaced, ...items.filter(item => item.shop !== '')]
-  const products = new Set(placed.map(({ name }) => toProductKey(name)))
-  return item => item.shop === '' && !products.has(toProductKey(item.name))
+  const toKey = getMergeKey(language)
+  const products = new Set(placed.map(toKey))
+  return item => item.shop === '' && !products.has(toKey(item))
 }
 
 /** Returns the names that must be looked up among those that the user has bought. */

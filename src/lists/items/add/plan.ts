@@ -61,7 +61,9 @@ function applyChoices(
 export function planAddition(addition: Addition, state: ListState, context: AdditionContext): AdditionPlan {
   const { ifListed, source } = addition
   const currency = chooseListCurrency(state.currency, addition.items, context.assumedCurrency)
-  const items = completeItems(addition, state).map(item => applyChoices(item, addition, state))
+  const items = completeItems(addition, { ...state, language: context.language }).map(item =>
+    applyChoices(item, addition, state)
+  )
   const lines = items.map(item => ({ ...item, content: toContent(item, context.at) }))
   const findPriceBasis: PriceBasisFinder = isFromApiFields(addition)
     ? PRICE_FOR_EACH

@@ -21,13 +21,18 @@ const mayGetLastPrice = (list: LockedList, { source }: Addition, { price }: NewI
   list.currency !== '' && (price === undefined || source === 'template')
 
 /** Reads the list's names only if an item may be merged with another, or get its price. */
-async function readListedProducts(tx: Db, list: LockedList, addition: Addition, actorId: number): Promise<Namesakes> {
+async function readListedProducts(
+  tx: Db,
+  list: LockedList,
+  addition: Addition,
+  { actorId, language }: AdditionContext
+): Promise<Namesakes> {
   const { items, ifListed } = addition
   const names = items.flatMap(item => [item.name, ...listNumberedNames(item), ...listNamesWithSize(item)])
   if (ifListed !== 'separate' || items.some(item => mayGetLastPrice(list, addition, item))) {
     // A listed item only ever makes a name unnecessary, so these are all that the addition can need.
     const forms = listFoldedForms(listNamesToLookUp(addition, { listed: [], replaced: [] }))
-    return readNamesakes(tx, list, names, { accountId: actorId, names: forms })
+    return readNamesakes(tx, list, names, { accountId: actorId, names: forms }, language)
   }
   const corrections = await readAisleCorrections(tx, list.id, names)
   return { items: [], corrections, itemCount: await listWriter.count(tx, list) }
@@ -38,24 +43,25 @@ export async function readListState(
   tx: Db,
   list: LockedList,
   addition: Addition,
-  { actorId }: AdditionContext
+  context: AdditionContext
 ): Promise<ListState> {
+  const { actorId, language } = context
   const {
     items: namesakes,
     corrections,
     itemCount,
     rememberedRows
-  } = await readListedProducts(tx, list, addition, actorId)
+  } = await readListedProducts(tx, list, addition, context)
   const aisles = [...addition.items.map(({ aisle }) => aisle), ...corrections.values()]
   const aisleNames = await readNamesToResolve(tx, list, aisles)
   const replacedById = await listWriter.findByIds(tx, list, addition.insteadOf ?? [])
   const replaced = [...replacedById.values()]
   const listed = namesakes.filter(({ id }) => !replacedById.has(id))
-  const names = listNamesToLookUp(addition, { listed, replaced })
+  const names = listNamesToLookUp(addition, { listed, replaced, language })
   const remembered = await findRememberedNames(store, tx, { actorId, list }, names, rememberedRows)
 
   // Prices depend on the name and shop that an item ends up with.
-  const items = list.currency === '' ? [] : completeItems(addition, { listed, replaced, remembered })
+  const items = list.currency === '' ? [] : completeItems(addition, { listed, replaced, remembered, language })
   const listedPrices = listItemPrices(listed)
   const findListedPrices = createLastPriceFinder(listedPrices)
   const unpriced = items.filter(

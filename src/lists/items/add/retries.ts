@@ -2,7 +2,8 @@
 //  1. its items have the recorded digest, or
 //  2. they have the digest that release 0.2.0 computed for its form, or
 //  3. its text has the recorded digest, although another release or other known shops parse it differently, or
-//  4. no text digest was recorded, and the recorded items consist of the text's words.
+//  4. no text digest was recorded, and the recorded items consist of the text's words, or
+//  5. the key is derived from all that was sent.
 
 import { QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
 import type { SubmittedItemFields } from '../../../model/items/fields.ts'
@@ -31,6 +32,8 @@ export interface AdditionRequest {
   typed?: TypedRequest | undefined
   /** For any other request, its digest as it was sent. */
   textDigest?: string
+  /** Set if another request cannot have this key, although another release may read its items differently. */
+  isKeyOfContent?: boolean
 }
 
 /** Returns the digest of a typed addition's text, as it was sent. */
@@ -111,16 +114,16 @@ export function createRetryRecognizer({ changes, items }: ListStore) {
   async function findTextRetry(
     db: DbSession,
     list: ListAccess,
-    { key, typed }: AdditionRequest,
+    { key, typed, isKeyOfContent }: AdditionRequest,
     parsed: readonly SubmittedItemFields[]
   ): Promise<ChangeApplied<AddItemsResult> | undefined> {
-    if (key === undefined || !typed) return undefined
+    if (key === undefined || !(typed || isKeyOfContent)) return undefined
     const change = await changes.findByKey(db, list.actorId, key)
     if (change?.kind !== 'add') return undefined
-    if (change.textDigest !== null && change.textDigest !== computeTextDigest(list, typed)) return undefined
+    if (typed && change.textDigest !== null && change.textDigest !== computeTextDigest(list, typed)) return undefined
     if (change.listId !== (isFirstListId(list.id) ? (await items.findList(db, list))?.id : list.id)) return undefined
     const lines = await readRecordedLines(db, list, change)
-    if (change.textDigest === null && !wasParsedFromText(lines, typed.text, parsed)) return undefined
+    if (typed && change.textDigest === null && !wasParsedFromText(lines, typed.text, parsed)) return undefined
     await db.awaitDurability()
     const { listId, version } = change
     return { status: 'replayed', listId, version, ...toAddItemsResult(change, lines) }

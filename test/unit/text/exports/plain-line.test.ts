@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
-import { ALL_UNIT_WORDS } from '../../../../src/text/amounts/units.ts'
+import { getAllUnitWords } from '../../../../src/text/amounts/units.ts'
 import { parsePlainLine } from '../../../../src/text/exports/plain-line.ts'
 import { parseItemLine } from '../../../../src/text/items/line.ts'
 import type { LineParseOptions } from '../../../../src/text/items/line-options.ts'
@@ -69,7 +69,7 @@ describe('parsing a plain line', () => {
     )
     const word = fc.oneof(
       { weight: 4, arbitrary: fc.constantFrom(...wordLists).chain(list => fc.constantFrom('leite', ...list)) },
-      fc.constantFrom(...ALL_UNIT_WORDS),
+      fc.constantFrom(...getAllUnitWords()),
       fc.constantFrom('kg', 'g', 'l', 'de', 'of', 'x', 'e meio', 'and a half', 'pão', 'EUR'),
       fc.constantFrom(...sourceWords),
       fc.constantFrom(...examples),

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseQuickEntryText } from '../../../../src/text/entries.ts'
 import { formatListAsText } from '../../../../src/text/exports/format.ts'
-import { POSSIBLE_SHOP_MENTION_REGEX } from '../../../../src/text/items/shops.ts'
+import { getShopMentionRegex } from '../../../../src/text/items/shops.ts'
 import { assertParsesWithKnownShops, getQuickEntryErrorsOrFail, parseQuickEntryOrFail } from '../entry-helpers.ts'
 
 test('a shop on the line overrides the heading', () => {
@@ -92,7 +92,7 @@ test('a heading is a known shop first, then a part of a recipe, then an aisle, a
       .join('\n')
     assert.equal(parsePlaces(text), 'x#bakery x#dairy x x>Frutaria da Esquina (Molho)')
     assert.match(parsePlaces(text, ['padaria']), /^x@Padaria x#dairy /)
-    assert.match(text, POSSIBLE_SHOP_MENTION_REGEX)
+    assert.match(text, getShopMentionRegex())
   }
 })
 
@@ -123,7 +123,7 @@ test('an aisle’s name above bullets needs no colon, unless it may be an item',
   assert.equal(parsePlaces('Dairy\n• milk\n\nAisle 5 - Frozen\n• peas'), 'milk#dairy peas#frozen')
   assert.equal(parsePlaces('**Dairy**\n- milk'), 'milk#dairy')
   assert.equal(parsePlaces('TALHO\n- bife', ['Talho']), 'bife@TALHO')
-  assert.match('TALHO\n- bife', POSSIBLE_SHOP_MENTION_REGEX)
+  assert.match('TALHO\n- bife', getShopMentionRegex())
   assert.equal(parsePlaces('leite\n- pão\n- ovos'), 'leite pão ovos')
   assert.equal(parsePlaces('FRUTA\nleite'), 'FRUTA leite')
 })

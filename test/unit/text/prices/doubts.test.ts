@@ -77,9 +77,16 @@ describe('a size with its container', () => {
       'beer (2 crates)': '2 crates|beer'
     }))
 
+  test('stays in the name after a dash', () => {
+    for (const text of ['- crisps (150 g bag)', '- crisps (150 g bag)\n- milk', 'Party\n- crisps (150 g bag)']) {
+      const crisps = parseQuickEntryOrFail(text).find(({ name }) => name.startsWith('crisps'))
+      assert.deepEqual([crisps?.name, crisps?.thousandths, crisps?.unit], ['crisps (150 g bag)', 1000, ''], text)
+    }
+  })
+
   test('is still a unit in the lines that we write', () => {
     for (const line of [
-      '- crisps (150 g bag)',
+      '- "crisps" (150 g bag)',
       '- crisps (150 g bag) 1.50 GBP',
       '- crisps (150 g bag) 1.50 GBP/150',
       '- crisps (150 g bag) 1.50 GBP each · 9.00 GBP/kg'

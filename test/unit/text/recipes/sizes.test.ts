@@ -8,13 +8,13 @@ const read = (text: string): string[] => parseQuickEntryOrFail(text).map(({ name
 
 const SIZED = {
   '1 large onion': 'onion|large',
-  '2 medium onions, chopped': 'onions|medium, chopped',
+  '2 medium onions, chopped': 'onions|medium',
   '3 extra-large eggs': 'eggs|extra-large',
   '1 small to medium red onion': 'red onion|small to medium',
   '2 large cloves garlic': 'garlic|large',
   '1 cebola grande': 'cebola|grande',
-  '1 cebola média picada': 'cebola|média, picada',
-  '2 tomates grandes e maduros': 'tomates maduros|grandes',
+  '1 cebola média picada': 'cebola|média',
+  '2 tomates grandes e maduros': 'tomates|maduros, grandes',
   '3 ovos L': 'ovos|L',
   '2 huevos medianos': 'huevos|medianos',
   '1 cebolla de tamaño mediano': 'cebolla|de tamaño mediano'

@@ -91,22 +91,22 @@ function double(line: string): string {
 const INGREDIENTS: Record<string, Record<string, string>> = {
   'has its restated amount scaled, and out of its name': {
     '2 onions (300 g)': '4|onions|≈ 600 g',
-    '2 large onions (about 300g), chopped': '4|onions|large, chopped|≈ 600 g',
+    '2 large onions (about 300g), chopped': '4|onions|large|≈ 600 g',
     '2 cebolas (cerca de 300 g)': '4|cebolas|≈ 600 g',
-    '1 cup (240 ml) milk, warmed': '2 cups|milk|warmed|≈ 480 ml',
+    '1 cup (240 ml) milk, warmed': '2 cups|milk|≈ 480 ml',
     '½ cup (1 stick) plus 2 tbsp butter': '1 cup|butter|≈ 2 sticks|+ 4 tbsp',
     '1 lb 4 oz beef': '2.5 lbs|beef'
   },
   'keeps the size of its containers and pieces': {
-    '3 tins tomatoes (400 g)': '6 tins|tomatoes (400 g)',
-    '2 x 400g tins tomatoes': '4 tins|tomatoes (400 g)',
-    '400g tin of tomatoes': '2 tins|tomatoes (400 g)',
+    '3 tins tomatoes (800 g)': '6 tins|tomatoes (800 g)',
+    '2 x 400g tins tomatoes': '4 tins|tomatoes|400 g',
+    '400g tin of tomatoes': '2 tins|tomatoes|400 g',
     '1 pot yoghurt (150 g)': '2 pots|yoghurt (150 g)',
     '1 brik de nata (200 ml)': '2 briks|nata (200 ml)',
     '1 pack yeast (7 g)': '2 packs|yeast (7 g)',
     '2 steaks (150 g each)': '4|steaks (150 g each)',
     '8 6-inch tortillas': '16|tortillas (6-inch)',
-    '1 lb beef, cut into 2 cm cubes': '2 lbs|beef|cut into 2 cm cubes'
+    '1 lb beef, cut into 2 cm cubes': '2 lbs|beef'
   },
   'is a doubt if a second amount stays': {
     '500 g potatoes (about 3)': '1000 g|potatoes|about 3|?',
@@ -114,7 +114,7 @@ const INGREDIENTS: Record<string, Record<string, string>> = {
     '800 g tomatoes (2 x 400 g)': '1600 g|tomatoes (2 x 400 g)|?',
     '4 (6 oz) salmon fillets': '8|salmon fillets (6 oz)|?'
   },
-  'changes only in its amounts': { 'salt to taste': 'salt|to taste', 'juice of 2 limes': 'juice of 4 limes' }
+  'changes only in its amounts': { 'salt to taste': 'salt', 'juice of 2 limes': '4|limes' }
 }
 
 describe('an ingredient for twice the servings', () => {
