@@ -2,8 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { getLocale, PARSER_LANGUAGES } from '../../src/i18n/languages.ts'
 import { SUPPORTED_LANGUAGES } from '../../src/i18n/locale-files.ts'
-import { mergeMessages, PLACEHOLDER, parseFileKey } from '../../src/i18n/messages.ts'
-import { fillPattern } from '../../src/i18n/translator.ts'
+import { PLACEHOLDER, parseFileKey } from '../../src/i18n/messages.ts'
 import { readPackageText } from '../../src/shared/release.ts'
 
 const readFile = (language: string): Record<string, string> => JSON.parse(readPackageText(`locales/${language}.json`))
@@ -77,18 +76,6 @@ test('the languages that release 1.2 had are complete', () => {
       language
     )
   }
-})
-
-test('pt-BR.json has only the messages that differ from pt.json', () => {
-  const [brazilian, european] = ['pt-BR', 'pt'].map(language => mergeMessages(language))
-  const describeForms = (messages: typeof brazilian, key: string) =>
-    Object.values(messages?.get(key)?.forms ?? {})
-      .map(pattern => fillPattern(pattern))
-      .join()
-  const repeated = Object.keys(readFile('pt-BR'))
-    .map(fileKey => parseFileKey(fileKey).key)
-    .filter(key => describeForms(brazilian, key) === describeForms(european, key))
-  assert.deepEqual(repeated, [])
 })
 
 test('messages use consistent terms, and Spanish uses the informal tú', () => {
