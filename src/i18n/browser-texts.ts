@@ -1,7 +1,7 @@
 // Prepares messages for browser scripts (web/shared/texts.ts). The scripts of earlier releases read this format too.
 
 import type { I18nMessageParams } from './catalogue.ts'
-import { getLocale, type Language } from './languages.ts'
+import { getPluralLocale, type Language } from './languages.ts'
 import { choosePattern, fillPattern, getMessages } from './translator.ts'
 
 /**
@@ -24,7 +24,7 @@ export function selectBrowserTexts(
       if (pluralLocale === undefined || params?.count !== undefined) continue
       for (const [category, pattern] of Object.entries(forms))
         if (category !== 'other') texts[`${key}#${category}`] = fillPattern(pattern, params)
-      if (pluralLocale !== getLocale(language)) texts[`${key}#locale`] = pluralLocale
+      if (pluralLocale !== getPluralLocale(language)) texts[`${key}#locale`] = pluralLocale
     }
   }
   return texts

@@ -32,6 +32,9 @@ const LOCALES: Readonly<Record<ParserLanguage, string>> = { pt: 'pt-PT', en: 'en
 /** Returns a language's locale, for `Intl` and for `<html lang>`. */
 export const getLocale = (language: Language): string => (isParserLanguage(language) ? LOCALES[language] : language)
 
+/** Returns the locale of a language's plural rules, which is its base language's. Brazil's own would give `0 item`. */
+export const getPluralLocale = (language: Language): string => getLocale(language.replace(/-.*/, ''))
+
 /** Returns the locale of money for a user whose region is unknown. In British English, `$` would be `US$`. */
 export const getDefaultMoneyLocale = (language: Language): string => (language === 'en' ? 'en' : getLocale(language))
 

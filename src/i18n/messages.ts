@@ -1,7 +1,7 @@
 // Merges a language's file with those that it falls back to.
 
 import type { MessageKey } from './catalogue.ts'
-import { getLocale, type Language, listFallbackLanguages } from './languages.ts'
+import { getPluralLocale, type Language, listFallbackLanguages } from './languages.ts'
 import { LOCALE_FILES, type LocaleFile } from './locale-files.ts'
 
 /** Literal text at even indexes, and parameter names at odd ones. */
@@ -38,7 +38,7 @@ export function mergeMessages(language: Language, files = LOCALE_FILES): Map<str
       const { key, category } = parseFileKey(fileKey)
       if (!Object.hasOwn(english, category ? `${key}_other` : key)) continue
       const forms = { ...messages.get(key)?.forms, [category ?? 'other']: text.split(PLACEHOLDER) } as Message['forms']
-      messages.set(key, category ? { forms, pluralLocale: getLocale(source) } : { forms })
+      messages.set(key, category ? { forms, pluralLocale: getPluralLocale(source) } : { forms })
     }
   }
   return messages

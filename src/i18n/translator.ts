@@ -19,11 +19,9 @@ export function fillPattern(pattern: Pattern, params = NO_PARAMS): string {
 
 const getPluralRules = cacheByLanguage(locale => new Intl.PluralRules(locale))
 
-/** As in i18next, a form for zero applies in every language: by its rules alone, Brazil would have `0 item`. */
 export function choosePattern({ forms, pluralLocale }: Message, params = NO_PARAMS): Pattern {
   if (pluralLocale === undefined) return forms.other
-  const count = Number(params.count)
-  return (count === 0 && forms.zero) || forms[getPluralRules(pluralLocale).select(count)] || forms.other
+  return forms[getPluralRules(pluralLocale).select(Number(params.count))] ?? forms.other
 }
 
 export const createTranslator =

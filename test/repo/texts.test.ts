@@ -17,7 +17,7 @@ function findProblem(language: string, fileKey: string, text: unknown): string |
   const sources = (category ? [`${key}_one`, `${key}_other`] : [key]).map(sourceKey => english[sourceKey])
   if (sources.includes(undefined)) return 'is not in en.json'
   const { pluralCategories } = new Intl.PluralRules(getLocale(language)).resolvedOptions()
-  if (category && category !== 'zero' && !(pluralCategories as string[]).includes(category))
+  if (category && !(pluralCategories as string[]).includes(category))
     return `is not one of the forms ${pluralCategories.join(', ')}`
   if (text.trim() === '') return undefined
   if (/[{}]/.test(text.replace(PLACEHOLDER, ''))) return 'has a brace outside a {{placeholder}}'
@@ -59,6 +59,7 @@ test('the check rejects unknown keys, foreign plural forms and wrong placeholder
   assert.match(findProblem('pl', 'list.left', '{{count}}') ?? '', /not in en.json/)
   assert.match(findProblem('pl', 'list.title_one', 'Lista') ?? '', /not in en.json/)
   assert.match(findProblem('de', 'list.left_few', '{{count}}') ?? '', /not one of the forms/)
+  assert.match(findProblem('pt-BR', 'list.left_zero', 'Nada') ?? '', /not one of the forms/)
   assert.match(findProblem('pl', 'flash.added', 'Dodano: {{typ}}.') ?? '', /unknown placeholder/)
   assert.match(findProblem('pl', 'flash.added', 'Dodano: {type}.') ?? '', /brace/)
   assert.match(findProblem('pl', 'list.left_few', 'Zostały') ?? '', /lacks the placeholder/)

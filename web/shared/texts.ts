@@ -1,5 +1,5 @@
 import type { MessageKey } from '../../src/i18n/catalogue.ts'
-import { getDefaultMoneyLocale, getLocale, type Language } from '../../src/i18n/languages.ts'
+import { getDefaultMoneyLocale, getLocale, getPluralLocale, type Language } from '../../src/i18n/languages.ts'
 import { isolateBidi } from '../../src/shared/text.ts'
 
 export type { MessageKey }
@@ -30,8 +30,9 @@ export function t(key: MessageKey, params: Record<string, unknown> = {}): string
   texts ??= JSON.parse(document.getElementById('texts')?.textContent ?? '{}') as Partial<Record<string, string>>
   const { count } = params
   const category =
-    typeof count === 'number' ? new Intl.PluralRules(texts[`${key}#locale`] ?? getPageLocale()).select(count) : 'other'
-  const zero = count === 0 ? texts[`${key}#zero`] : undefined
-  const text = zero ?? texts[`${key}#${category}`] ?? texts[key] ?? key
+    typeof count === 'number'
+      ? new Intl.PluralRules(texts[`${key}#locale`] ?? getPluralLocale(getPageLanguage())).select(count)
+      : 'other'
+  const text = texts[`${key}#${category}`] ?? texts[key] ?? key
   return text.replace(/\{(\w+)\}/g, (placeholder, name: string) => isolateBidi(String(params[name] ?? placeholder)))
 }

@@ -63,7 +63,7 @@ describe('messages', () => {
       { 'nav.list': 'List', 'nav.login': 'Sign in', 'list.left_one': 'one left', 'list.left_other': '{{count}} left' }
     ],
     ['pt', { 'nav.list': 'Lista', 'list.left_one': 'falta {{count}}', 'list.left_other': 'faltam {{count}}' }],
-    ['pt-BR', { 'nav.login': 'Acessar', 'list.left_zero': 'nada', 'list.left_other': 'restam {{ count }}' }],
+    ['pt-BR', { 'nav.login': 'Acessar', 'list.left_other': 'restam {{ count }}' }],
     ['pl', { 'list.left_one': 'jeden', 'list.left_few': '{{count}} few', 'list.left_many': '{{count}} many' }],
     ['ru', { 'nav.gone': 'unknown' }]
   ])
@@ -73,12 +73,20 @@ describe('messages', () => {
   test('fall back to the base language, and then to English', () => {
     assert.deepEqual([translate('pt-BR')('nav.login'), translate('pt-BR')('nav.list')], ['Acessar', 'Lista'])
     assert.equal(translate('pt')('nav.login'), 'Sign in')
-    assert.deepEqual(count('pt-BR', [0, 1, 2]), ['nada', 'falta 1', 'restam 2'])
+    assert.deepEqual(count('pt-BR', [0, 1, 2]), ['restam 0', 'falta 1', 'restam 2'])
   })
 
   test('have every plural category of their language', () => {
     assert.deepEqual(count('pl', [1, 2, 5, 22]), ['jeden', '2 few', '5 many', '22 few'])
     assert.deepEqual(count('pt', [0, 1_000_000]), ['faltam 0', 'faltam 1000000'])
+  })
+
+  test('in Brazilian Portuguese have the plural for zero', () => {
+    const t = createTranslator(mergeMessages('pt-BR'))
+    assert.deepEqual(
+      [0, 1, 2].map(count => t('lists.items', { count })),
+      ['0 itens', '1 item', '2 itens']
+    )
   })
 
   test('that fall back keep the plural rules of their own language', () => {
