@@ -2,8 +2,8 @@
 
 import { memoize } from '../shared/memoize.ts'
 import { parseLanguageRange } from './language-range.ts'
-import { getDefaultMoneyLocale, type Language } from './languages.ts'
-import { SUPPORTED_LANGUAGES } from './locale-files.ts'
+import { getDefaultMoneyLocale, type Language, listFallbackLanguages } from './languages.ts'
+import { LOCALE_FILES } from './locale-files.ts'
 
 /** The number of characters of a header that are read. No browser sends more, so the rest is ignored. */
 const MAX_HEADER_LENGTH = 512
@@ -19,9 +19,9 @@ export function findClosestLanguage(wanted: Intl.Locale, languages: readonly Lan
   return closest.find(tag => varieties.includes(tag)) ?? varieties[0]
 }
 
-/** Returns `*` if the header leaves the choice to us. */
-const findPreferredLanguage = memoize((header): Language => {
-  let best = header.trim() === '' ? '*' : 'en'
+/** Returns `*` if the header leaves the choice to us, and undefined if it accepts none of the languages. */
+function findPreferredLanguage(header: string, languages: readonly Language[]): Language | undefined {
+  let best = header.trim() === '' ? '*' : undefined
   let bestQuality = 0
   for (const range of header.split(',')) {
     const [tag = '', ...parameters] = range.split(';')
@@ -29,20 +29,39 @@ const findPreferredLanguage = memoize((header): Language => {
     const weight = quality === undefined ? 1 : Number(quality.trim() || Number.NaN)
     if (!(weight <= 1 && weight > bestQuality)) continue
     const wanted = parseLanguageRange(tag)
-    const language = tag.trim() === '*' ? '*' : wanted && findClosestLanguage(wanted, SUPPORTED_LANGUAGES)
+    const language = tag.trim() === '*' ? '*' : wanted && findClosestLanguage(wanted, languages)
     if (language === undefined) continue
     best = language
     bestQuality = weight
   }
   return best
-}, MAX_CACHED_HEADERS)
+}
+
+/** Checks whether a language, with its base language, has at least half of the texts. */
+function isMostlyTranslated(language: Language, files: typeof LOCALE_FILES): boolean {
+  const sources = listFallbackLanguages(language).filter(tag => `${language}-`.startsWith(`${tag}-`))
+  const keys = Object.keys(files.get('en') ?? {})
+  return 2 * keys.filter(key => sources.some(tag => files.get(tag)?.[key])).length >= keys.length
+}
+
+/** Returns a function that chooses a header's language, or `*`. One that lacks most texts is the last choice. */
+export function createLanguageMatcher(files: typeof LOCALE_FILES): (header: string) => Language {
+  const languages = [...files.keys()]
+  const translated = languages.filter(language => isMostlyTranslated(language, files))
+  return header => {
+    const best = findPreferredLanguage(header, translated)
+    return best && best !== '*' ? best : (findPreferredLanguage(header, languages) ?? 'en')
+  }
+}
+
+const matchLanguage = memoize(createLanguageMatcher(LOCALE_FILES), MAX_CACHED_HEADERS)
 
 /**
  * Returns the supported language that a header prefers most, or English if it names only others.
  * @param defaultLanguage the language for a missing header, and for `*`
  */
 export function negotiateLanguage(acceptLanguage = '', defaultLanguage: Language = 'pt'): Language {
-  const language = findPreferredLanguage(acceptLanguage.slice(0, MAX_HEADER_LENGTH))
+  const language = matchLanguage(acceptLanguage.slice(0, MAX_HEADER_LENGTH))
   return language === '*' ? defaultLanguage : language
 }
 

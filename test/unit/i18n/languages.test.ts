@@ -3,7 +3,12 @@ import { describe, test } from 'node:test'
 import { selectBrowserTexts } from '../../../src/i18n/browser-texts.ts'
 import { getNativeLanguageName } from '../../../src/i18n/formats.ts'
 import { mergeMessages } from '../../../src/i18n/messages.ts'
-import { findClosestLanguage, negotiateLanguage, negotiateMoneyLocale } from '../../../src/i18n/negotiation.ts'
+import {
+  createLanguageMatcher,
+  findClosestLanguage,
+  negotiateLanguage,
+  negotiateMoneyLocale
+} from '../../../src/i18n/negotiation.ts'
 import { createTranslator } from '../../../src/i18n/translator.ts'
 import { formatQuantity } from '../../../src/model/amounts/quantity.ts'
 import { formatMoney } from '../../../src/model/prices/currency.ts'
@@ -31,6 +36,31 @@ describe('choosing a language', () => {
       assert.equal(negotiateLanguage(header), 'pt', header)
       assert.equal(negotiateLanguage(header, 'en'), 'en', header)
     }
+  })
+
+  test('takes one that lacks most texts only if no translated one is named', () => {
+    const complete = { a: 'A', b: 'B', c: 'C' }
+    const files = {
+      en: complete,
+      'en-US': {},
+      es: complete,
+      'es-MX': {},
+      de: { a: 'A', b: 'B' },
+      ca: { a: 'A' },
+      'ca-AD': { a: 'A' }
+    }
+    const matchLanguage = createLanguageMatcher(new Map(Object.entries(files)))
+    for (const [header, expected] of Object.entries({
+      'ca,es;q=0.5': 'es',
+      'ca-AD,ca;q=0.9,en;q=0.1': 'en',
+      ca: 'ca',
+      'tlh,ca;q=0.5,es;q=0': 'ca',
+      'ca,*;q=0.1': 'ca',
+      'de,es;q=0.5': 'de',
+      'es-MX,en;q=0.5': 'es-MX',
+      'en-US,es;q=0.5': 'en-US'
+    }))
+      assert.equal(matchLanguage(header), expected, header)
   })
 
   test('finds a variety by its script, or any variety of the language', () => {
