@@ -98,7 +98,10 @@ function trimEmptyRows(text: string): string {
   let end = text.trimEnd().length
   while (end > 0) {
     const start = text.lastIndexOf('\n', end - 1) + 1
-    if (!/^(?:;*|,*)$/.test(text.slice(start, end).trim())) return text.slice(0, end)
+    if (!/^(?:;*|,*)$/.test(text.slice(start, end).trim())) {
+      // The tabs at the end of the last row are its empty cells.
+      return text.slice(0, end) + (/^[ \t]*\t/.exec(text.slice(end))?.[0] ?? '')
+    }
     end = start - 1
   }
   return ''

@@ -23,6 +23,8 @@ const DELIMITERS = ['\t', ';', ',', '|']
 /** Matches Excel's optional first line, which declares the delimiter. */
 const SEP_DIRECTIVE = /^sep=(.)(?=\n)/i
 
+const QUOTED_CELL = /(?<=^|[\t;,|])"(?:[^"]|"")*"(?=$|[\t;,|])/g
+
 export const toCsvTable = (rows: string[][], delimiter: string): DetectedImportTable => ({
   delimiter,
   rows,
@@ -86,8 +88,10 @@ function findTable(source: string): DetectedImportTable | undefined {
       ? parseMarkdownTable(table)
       : toCsvTable(convertTodoistRows([...iterateCsvRows(table, delimiter)]), delimiter)
   const places = createTablePlaces()
+  // The commas in the quoted cells of a tab-separated table are no delimiters.
+  const unquoted = lines.map(line => line.replace(QUOTED_CELL, ''))
   const candidates = (declared ? [declared] : DELIMITERS)
-    .filter(delimiter => lines.some(line => line.includes(delimiter)))
+    .filter(delimiter => unquoted.some(line => line.includes(delimiter)))
     .map(delimiter => {
       const sample = parse(lines.join('\n'), delimiter)
       const rows = sample.rows.map(row => (isMarkdownLine(row[0] ?? '') && row[0] !== '#' ? [] : row))

@@ -50,6 +50,18 @@ test('a table gives the same items whether it is pasted or imported', () => {
   )
 })
 
+test('a comma in a quoted cell is no delimiter, also if the last row is shorter', () => {
+  for (const end of ['\t', '']) {
+    const text = `the blue one\tcaro\t"garlic, crushed"\tDairy\nthe blue one\t"0,89 €"\tmilk${end}`
+    assert.match(describeImport(text), /«the blue one» #dairy \(caro; garlic, crushed\), «the blue one» 89¢ \(milk\)/)
+  }
+})
+
+test('an import keeps the empty cells at the end of the last row', () => {
+  const text = 'milk\tsoy,oat\tblue\nrice\twhite,brown\t'
+  assert.equal(describeImport(text), '«milk» (soy,oat; blue), «rice» (white,brown) | import.layout')
+})
+
 test('a table whose columns are recognised raises no doubt', () =>
   assertPastes({
     'Dairy\tmilk\t2\nProduce\tapples\t6': '2 «milk» #dairy, 6 «apples» #produce',
