@@ -1,6 +1,7 @@
 import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS } from '../../model/limits.ts'
 import { hasMoreCodePointsThan } from '../../shared/text.ts'
 import { type FetchedPage, MAX_INGREDIENTS_KB, type ParseRecipeResult } from '../recipe.ts'
+import { isMarkupIncomplete } from './completeness.ts'
 import { decodePage } from './decode.ts'
 import { PageTooComplexError } from './html.ts'
 import { readIngredients } from './ingredients.ts'
@@ -23,13 +24,29 @@ function* findRecipes(html: string): Generator<SchemaNode> {
   yield { ...incomplete, recipeIngredient: findUnmarkedIngredients(html) }
 }
 
+function isTooLong(ingredients: string[]): boolean {
+  const hasLongLine = ingredients.some(line => hasMoreCodePointsThan(line, MAX_INGREDIENT_LENGTH))
+  const isTooLarge = Buffer.byteLength(JSON.stringify(ingredients)) > MAX_INGREDIENTS_KB * 1024
+  return hasLongLine || isTooLarge || ingredients.length > MAX_INGREDIENTS
+}
+
+/** Returns the list that the page shows if the markup has clearly less, and else the markup's. */
+function chooseIngredients(marked: string[], html: string): string[] {
+  try {
+    const shown = readIngredients({ recipeIngredient: findUnmarkedIngredients(html) })
+    return !isTooLong(shown) && isMarkupIncomplete(marked, shown) ? shown : marked
+  } catch (error) {
+    if (error instanceof PageTooComplexError) return marked
+    throw error
+  }
+}
+
 function readFirstRecipe(html: string): ParseRecipeResult {
   for (const node of findRecipes(html)) {
-    const ingredients = readIngredients(node)
-    if (ingredients.length === 0) continue
-    const hasLongLine = ingredients.some(line => hasMoreCodePointsThan(line, MAX_INGREDIENT_LENGTH))
-    const isTooLarge = Buffer.byteLength(JSON.stringify(ingredients)) > MAX_INGREDIENTS_KB * 1024
-    if (hasLongLine || isTooLarge || ingredients.length > MAX_INGREDIENTS) return { status: 'recipeTooLong' }
+    const marked = readIngredients(node)
+    if (marked.length === 0) continue
+    const ingredients = chooseIngredients(marked, html)
+    if (isTooLong(ingredients)) return { status: 'recipeTooLong' }
     const recipe = { title: readTitle(node, html), ingredients, servings: readServings(node.recipeYield) }
     return { status: 'done', recipe }
   }

@@ -193,6 +193,51 @@ describe('a page without markup for its ingredients', () => {
   })
 })
 
+describe('a page with markup and its own list', () => {
+  const LINES = ['2 leeks', '500 g potatoes', '1 l stock']
+  const renderList = (lines: string[]) => `<ul><li>${lines.join('<li>')}</ul>`
+  const read = (recipeIngredient: string[], list: string, heading = 'Ingredients') =>
+    readRecipe(`${renderSoup({ recipeIngredient })}<h2>${heading}</h2>${list}`)
+
+  for (const [flaw, marked] of Object.entries({
+    'only keywords': ['Leek, Potato'],
+    'only a placeholder': ['See below'],
+    'only the first line': ['2 leeks'],
+    'names without amounts': ['Leek', 'Potato', 'Stock'],
+    'an amount in only one line': ['2 leeks', 'potatoes', 'stock'],
+    'all lines in one string': [LINES.join(' ')],
+    'all lines in a string that is too long': [LINES.join(' '.padEnd(MAX_INGREDIENT_LENGTH, '.'))]
+  })) {
+    test(`gives its list, with the markup’s title and servings, if the markup has ${flaw}`, () =>
+      assert.deepEqual(read(marked, renderList(LINES)), { ...PARSED_SOUP, ingredients: LINES }))
+  }
+
+  test('gives its list under a German heading', () => {
+    const lines = ['2 Stangen Lauch', '500 g Kartoffeln', '3 Eier', '1 l Brühe']
+    for (const heading of ['Zutaten', 'Zutaten für 4 Personen', 'Zutaten (4 Portionen):'])
+      for (const marked of [lines.slice(0, 2), ['Lauch', 'Kartoffel', 'Ei', 'Brühe']])
+        assert.deepEqual(read(marked, renderList(lines), heading).ingredients, lines)
+  })
+
+  for (const [extra, list] of Object.entries({
+    headings: renderList(['For the soup', 'Part 1', ...LINES, 'Part 2', 'To serve']),
+    equipment: `${renderList(LINES)}<h3>Equipment</h3>${renderList(['1 pot', '1 blender', '1 ladle', '4 bowls'])}`,
+    'other units': renderList([...LINES, '2 leeks', '1 lb potatoes', '4 cups stock (hot)']),
+    'nutrition facts': renderList([...LINES, 'Calories 200', 'Fat 2 g', 'Protein 5 g', 'Sodium 1 g']),
+    'another recipe': renderList(['2 eggs', '1 lime', '1 l oil', '1 onion', '2 pears', '3 figs', '1 leek']),
+    'too many lines': renderList([...LINES, '1 lime', '2 pears', ...Array(MAX_INGREDIENTS).fill('3 figs')])
+  })) {
+    test(`gives the markup if its list is longer through ${extra}`, () =>
+      assert.deepEqual(read(LINES, list).ingredients, LINES))
+  }
+
+  test('gives the markup’s names if its list has the amounts on lines of their own', () => {
+    const names = ['oil', 'sugar', 'bacon']
+    const list = renderList(['1 cup', 'oil', '2 tbsp', 'sugar', '5 slices', 'bacon'])
+    assert.deepEqual(read(names, list).ingredients, names)
+  })
+})
+
 describe('a page’s character set', () => {
   const page = renderSoup({ name: 'Pão \u0080' })
   const legacyBytes = (head: string) => Buffer.from(head + page, 'latin1')
