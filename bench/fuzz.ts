@@ -31,6 +31,7 @@ const measureParsingMs = (text: string): Promise<number> =>
   measureOwnCpuMs(() => {
     parseImportText(text)
     parsePastedText(text)
+    parsePastedText(`Zutaten:\n${text}`, { language: 'de' })
   })
 
 /** Repeats a piece inside a text, and compares the time of two sizes. */

@@ -4,6 +4,7 @@
  */
 
 import { readFileSync } from 'node:fs'
+import { FURTHER_INPUT_LANGUAGES } from '../src/i18n/input-negotiation.ts'
 import { PARSER_LANGUAGES } from '../src/i18n/languages.ts'
 import { QUANTITY_SCALE, toUnitComparisonKey } from '../src/model/amounts/quantity.ts'
 import { parseQuickEntryText } from '../src/text/entries.ts'
@@ -14,7 +15,7 @@ const MIN_RIGHT_PERCENT = 85
 const MAX_WRONG_PERCENT = 1
 const LINES_PER_PASTE = 10
 
-/** A line, the quantities and units that are right for it, and a text that its name must contain. */
+/** A line, the quantities and units that are right for it, and a text that its name must contain, or several. */
 interface LabelledLine {
   text: string
   thousandths: number[]
@@ -50,8 +51,11 @@ function readLabelledLines(language: string): LabelledLine[] {
   })
 }
 
-function judge({ text, thousandths, units, product }: LabelledLine, [item, second]: ParsedLine[]): Verdict {
-  if (!item || second || item.shop !== '' || !item.name.includes(product)) return 'wrong'
+function judge({ text, thousandths, units, product }: LabelledLine, items: ParsedLine[]): Verdict {
+  const [item] = items
+  const products = product.split(';')
+  const hasProducts = products.every(name => items.some(other => other.name.includes(name)))
+  if (!item || items.length > products.length || item.shop !== '' || !hasProducts) return 'wrong'
   const isWhole = item.name === text
   const hasQuantity = thousandths.includes(item.thousandths)
   const hasLeftover = /^(?:[\d½¼¾⅓⅔/(-]|(?:de|of|to|e|y|a|o) )/.test(item.name) && !isWhole
@@ -59,15 +63,15 @@ function judge({ text, thousandths, units, product }: LabelledLine, [item, secon
   return isWhole || (hasQuantity && item.unit === '') ? 'kept' : 'wrong'
 }
 
-function parseLines(lines: readonly LabelledLine[]): ParsedLine[] {
-  const result = parseQuickEntryText(lines.map(({ text }) => text).join('\n'))
+function parseLines(lines: readonly LabelledLine[], language: string): ParsedLine[] {
+  const result = parseQuickEntryText(lines.map(({ text }) => text).join('\n'), { language })
   return result.ok ? result.entries : []
 }
 
-function judgeInBlocks(lines: readonly LabelledLine[], blockSize: number): Verdict[] {
+function judgeInBlocks(lines: readonly LabelledLine[], blockSize: number, language: string): Verdict[] {
   return lines.map((line, index) => {
     const offset = index % blockSize
-    const entries = parseLines(lines.slice(index - offset, index - offset + blockSize))
+    const entries = parseLines(lines.slice(index - offset, index - offset + blockSize), language)
     return judge(
       line,
       entries.filter(entry => entry.line === offset + 1)
@@ -76,10 +80,10 @@ function judgeInBlocks(lines: readonly LabelledLine[], blockSize: number): Verdi
 }
 
 export function benchmarkRecipeLines(): void {
-  for (const language of PARSER_LANGUAGES) {
+  for (const language of [...PARSER_LANGUAGES, ...FURTHER_INPUT_LANGUAGES]) {
     const lines = readLabelledLines(language)
     for (const blockSize of [1, LINES_PER_PASTE]) {
-      const verdicts = judgeInBlocks(lines, blockSize)
+      const verdicts = judgeInBlocks(lines, blockSize, language)
       const toPercent = (verdict: Verdict) => (100 * verdicts.filter(found => found === verdict).length) / lines.length
       const [right, kept, wrong] = [toPercent('right'), toPercent('kept'), toPercent('wrong')]
       recordBenchResult(

@@ -1,12 +1,15 @@
 // Compares the names of products beyond their stored keys, which must not change: by further plurals, and by synonyms.
 
 import type { Language } from '../i18n/languages.ts'
+import { QUANTITY_SCALE } from '../model/amounts/quantity.ts'
+import { convertQuantity } from '../model/amounts/units.ts'
 import { MAX_ITEMS_PER_LIST } from '../model/limits.ts'
 import { toDistinctFormKey } from '../model/names/distinct-forms.ts'
 import { stemItemName } from '../model/names/stems.ts'
 import { memoize } from '../shared/memoize.ts'
 import { foldCaseAndAccents } from '../shared/text.ts'
 import { toUnitKey } from './amounts/units.ts'
+import { parseMeasure } from './recipes/bracketed-measures.ts'
 import { ITEM_WORDS, PRODUCT_WORDS, toMeanings, toPattern } from './words/index.ts'
 import { cacheByVocabulary, withVocabulary } from './words/vocabulary.ts'
 
@@ -31,7 +34,14 @@ const removeEndings = (name: string): string => foldCaseAndAccents(name).replace
 /** Returns the key by which a name is looked up in a list of products. */
 export const toProductStem = (name: string): string => stemItemName(removeEndings(name))
 
-type ProductList = 'preparedAtHome' | 'soldFresh' | 'soldPrepared' | 'freshOrTinned' | 'soldByLength' | 'citrus'
+type ProductList =
+  | 'preparedAtHome'
+  | 'soldFresh'
+  | 'soldPrepared'
+  | 'freshOrTinned'
+  | 'soldByLength'
+  | 'citrus'
+  | 'withSharedNoun'
 
 const getStemsByList = cacheByVocabulary(() => new Map<ProductList, ReadonlySet<string>>())
 
@@ -55,11 +65,12 @@ const getNameResolver = cacheByVocabulary(() =>
       words.has(foldCaseAndAccents(variety))
     )
     const ordered = isVariety ? `${variety} ${product}` : name
-    const singular = removeEndings(ordered)
+    const singular = removeEndings(ordered).replace(/,/g, '')
     const findSynonym = (text: string) => getSynonyms().get(toDistinctFormKey(text))
     const [, first = '', rest = ''] = /^(\S+) (.+)/.exec(singular) ?? []
     const ofVariety = ITEM_WORDS.varieties.has(first) && findSynonym(rest)
-    return findSynonym(singular) ?? (ofVariety ? `${first} ${ofVariety}` : singular)
+    const plain = ofVariety ? `${first} ${ofVariety}` : singular
+    return findSynonym(singular) ?? findSynonym(plain) ?? plain
   }, MAX_CACHED_NAMES)
 )
 
@@ -68,15 +79,31 @@ export const toMergeName = (name: string): string => getNameResolver()(name)
 
 export const isTin = (unit = ''): boolean => PRODUCT_WORDS.tins.has(toUnitKey(unit))
 
+/** The grams or millilitres of the tin that is meant unless a name says otherwise. */
+const USUAL_TIN = { min: 380, max: 460 }
+
+function removeUsualTinSize(name: string): string {
+  const [, product = '', size] = (name.endsWith(')') && /^(.+) \((?:à )?([^()]+?)(?: each)?\)$/.exec(name)) || []
+  const measure = size && parseMeasure(size)
+  if (!measure) return name
+  const contents = ['g', 'ml'].map(
+    unit => convertQuantity(measure.thousandths / QUANTITY_SCALE, measure.unit, unit) ?? 0
+  )
+  return contents.some(content => content >= USUAL_TIN.min && content <= USUAL_TIN.max) ? product : name
+}
+
 /**
- * Creates a function whose result is equal for the items that share a row when a user enters them. Tinned tomatoes do not
- * share one with fresh ones. The key is never stored.
+ * Creates a function whose result is equal for the items that share a row when a user enters them. The usual tin shares
+ * one with a tin of no size, but tinned tomatoes share none with fresh ones. Without a unit, the result is equal for all
+ * names that may share a row. It is never stored.
  * @param toNameKey the key of names that differ only in spelling
  */
 export const createMergeKey =
   (toNameKey: (name: string) => string, language: Language | undefined) =>
   ({ name, unit }: { name: string; unit?: string }): string =>
     withVocabulary(language, () => {
-      const key = toNameKey(toMergeName(name))
-      return unit && isTin(unit) && isListed('freshOrTinned', name) ? `${key}\ntin` : key
+      const isTinned = Boolean(unit) && isTin(unit)
+      const product = isTinned || unit === undefined ? removeUsualTinSize(name) : name
+      const key = toNameKey(toMergeName(product))
+      return isTinned && isListed('freshOrTinned', product) ? `${key}\ntin` : key
     })

@@ -25,7 +25,7 @@ import { findOwnLayout } from './outline/own-layouts.ts'
 import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from './prices/doubts.ts'
 import { extractPrice } from './prices/prices.ts'
 import { moveMeasuresToNote } from './recipes/bracketed-measures.ts'
-import { dropSettledAmountDoubts, readAsIngredients } from './recipes/product.ts'
+import { dropSettledAmountDoubts, readAsIngredients } from './recipes/ingredient-entries.ts'
 import { looksLikeRecipe, moveRecipeSizesToNotes } from './recipes/sizes.ts'
 import { isInRecipe, splitByRecipe, type TextRecipe } from './recipes/splitting.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
@@ -38,8 +38,11 @@ export type TextReadOptions = PlaceNames &
     language?: Language
   }
 
-/** `label` is the unknown heading above the item, which is also the last line of its note. */
-export type TextEntry = ParsedLine & { label?: string }
+/**
+ * `label` is the unknown heading above the item, which is also the last line of its note. `hasOwnNote` is set if the note
+ * starts with what the user wrote as one, and not with the end of the item's line.
+ */
+export type TextEntry = ParsedLine & { label?: string; hasOwnNote?: true }
 
 export interface TextReading {
   entries: TextEntry[]
@@ -157,6 +160,7 @@ export function readText(
       shop: item.shop || shop,
       note: joinItemNotes(item.note ?? '', note, label),
       ...(label && { label }),
+      ...((classified.item ? item.note : note && !item.note) && { hasOwnNote: true }),
       explicit: { ...item.explicit, shop: item.explicit.shop || shop !== '' },
       line
     })

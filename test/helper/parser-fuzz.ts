@@ -21,6 +21,7 @@ import {
   hasVisibleCharacters,
   MAX_TEXT_FIELD_LENGTH
 } from '../../src/shared/text.ts'
+import { VOCABULARIES } from '../../src/text/words/vocabulary.ts'
 import { fc } from './fast-check.ts'
 
 const SAMPLE_PATHS = ['files', 'inputs']
@@ -33,6 +34,7 @@ const readSamples = (isWorkbook: boolean) =>
 
 const WORDS = (
   'leite|Total|DAIRY|Frutas|Lidl|For the sauce|Artigo|Quantidade|Preço|Lista|kg|g|de|e|2|0|-1|1,5|1.500|1 1/2|½|99999|1e9|' +
+  'Zutaten für 4|EL|Dose/n|und|14,- €|Serves 2|minced|juice of|salt|optional|' +
   '0,35€|$1.29|8,99 €/kg|£|EUR|x|✓|true|constructor|__proto__|\u200f|\ud800|🥛'
 ).split('|')
 const SYNTAX = [
@@ -132,7 +134,11 @@ const t = getTranslatorForLanguage('en')
 
 /** Asserts that a text, as a file and as typed lines, gives items that can be stored or messages that can be shown. */
 export function assertParsesToValidResult(text: string): void {
-  const file = parseImportText(text, { shops: ['Lidl'] })
+  for (const language of VOCABULARIES) assertParsesInLanguage(text, language)
+}
+
+function assertParsesInLanguage(text: string, language: string): void {
+  const file = parseImportText(text, { shops: ['Lidl'], language })
   for (const { why } of file.status === 'rejected' ? [file] : [...file.unread, ...file.doubts])
     assert.ok(t(why.key, why.params))
   for (const { name, currency, items } of file.status === 'rejected' ? [] : file.lists) {
@@ -140,7 +146,9 @@ export function assertParsesToValidResult(text: string): void {
     assert.ok(currency === undefined || isCurrencyCode(currency), `currency ${currency}`)
     items.forEach(assertValidItem)
   }
-  const typed = parsePastedText(text, { shops: ['Lidl'] })
+  const typed = parsePastedText(text, { shops: ['Lidl'], language })
+  const asRecipe = parsePastedText(`Ingredients:\n${text}`, { language })
+  if (asRecipe.ok) asRecipe.entries.forEach(assertValidItem)
   if (typed.ok) [...typed.entries, ...typed.alternatives].forEach(assertValidItem)
   else assert.ok(typed.errors.length > 0)
 }

@@ -102,7 +102,7 @@ forEachEngine('the recipes that a list keeps', engine => {
     await cook(rui, id)
     assert.match(await readListText(rui), /Added 5 items for Family lasagne\. 2 were already there, and were added up/)
     assert.deepEqual(await describeRows(ana), [
-      '1 salt (to taste)',
+      '1 salt',
       '1 tsp dried oregano',
       '2 eggs',
       '200 g flour',
@@ -129,7 +129,7 @@ forEachEngine('the recipes that a list keeps', engine => {
       const list = await createTestList(site.users.ana)
       for (const ingredients of recipes) await cook(list, (await keepRecipe(list, { title: 'A', ingredients })).id)
       const onion = recipes[0] === first ? '1 onion (+ 200 g)' : '200 g onion (+ 1)'
-      assert.deepEqual(await describeRows(list), [onion, '2 leek', '2 lemon (to serve)', '95 g butter'].sort())
+      assert.deepEqual(await describeRows(list), [onion, '2 leek', '2 lemon', '95 g butter'].sort())
     }
   })
 

@@ -71,10 +71,10 @@ describe('the preview of a recipe', () => {
   test('adds up restated amounts, but neither different sizes nor what has no amount', async () => {
     const list = await openList('1 cup (240 ml) milk', '2 tins tomatoes (400 g)', 'salt')
     const lines = '1 cup (250 ml) milk\n1 tin tomatoes (800 g)\n1 x 400g tin tomatoes\nsalt to taste\npepper\npepper'
-    await submitPreview(list, (await open(list, `Ingredients:\n${lines}`)).text)
+    await submitPreview(list, (await open(list, `Ingredients:\n${lines}`)).text, { picked: [...'012345'] })
     assert.deepEqual(await describeRows(list), [
       '1 pepper',
-      '1 salt (to taste)',
+      '1 salt',
       '1 tin tomatoes (800 g)',
       '2 cups milk (≈ 490 ml)',
       '3 tins tomatoes (400 g)'
@@ -89,9 +89,9 @@ describe('the preview of a recipe', () => {
     assert.match(message, /Added 2 items for Sunday pancakes\./)
     assert.doesNotMatch(message, /Left out/)
     await list.type(text)
-    assert.deepEqual(await describeRows(list), ['1 cup milk (≈ 240 ml)', '1 salt (to taste)'])
+    assert.deepEqual(await describeRows(list), ['1 cup milk (≈ 240 ml)', '1 salt'])
     await list.pressMessageButton(/1 cup/)
-    assert.deepEqual(await describeRows(list), ['1 salt (to taste)', '2 cups milk (≈ 480 ml)'])
+    assert.deepEqual(await describeRows(list), ['1 salt', '2 cups milk (≈ 480 ml)'])
     assert.deepEqual(await getRecipes(list), [])
   })
 

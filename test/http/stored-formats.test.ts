@@ -262,7 +262,7 @@ describe('the changes that store an item’s facts', () => {
       return record(name, client.post(`/carrinho/${path}`, { operation: name.replaceAll(' ', '-'), ...form }))
     }
     await submit('add a pack', '', { entry: 'farinha 1,20 €' })
-    await submit('add a recipe', '', { entry: 'Bolo\nDoses: 4\n25 g farinha, peneirada' })
+    await submit('add a recipe', '', { entry: 'Bolo\nDoses: 4\n25 g farinha\n  > peneirada' })
     await submit('add a count', '', { entry: '1 farinha' })
     assert.deepEqual(stored, readExpected('facts'))
 

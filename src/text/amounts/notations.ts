@@ -8,7 +8,7 @@ import type { NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { isDescription } from '../items/descriptions.ts'
 import type { LineParseOptions } from '../items/line-options.ts'
-import { getFirstWord, getLastWord, ITEM_WORDS, toPattern, UNIT_WORDS } from '../words/index.ts'
+import { getFirstWord, getLastWord, hasCapitalisedNouns, ITEM_WORDS, toPattern, UNIT_WORDS } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { getNumbersByWord, toDigits } from './number-words.ts'
 import { QUANTITY_REGEX_SOURCE } from './quantity-pattern.ts'
@@ -196,7 +196,8 @@ export function parseLeadingCount(text: string, { placeholder }: AmountContext):
   if (name === placeholder || /\D$/.test(number))
     return /^[\p{L}\p{Co}]/u.test(name) ? { name, thousandths, unit: '' } : undefined
   const isNumbered = /^0\d/.test(number) || isYear(number) || thousandths >= 1000 * QUANTITY_SCALE
-  const word = getFirstWord(name)
+  // The letter in `2 H-Milch` is no unit.
+  const word = hasCapitalisedNouns() && /^\p{L}\.?-\p{L}{2}/u.test(name) ? name : getFirstWord(name)
   const isMeasure =
     ITEM_WORDS.afterNumber.has(word) || UNITS_ONLY_BEFORE_NAME.includes(word) || findUnitByAlias(word) !== undefined
   return space && !isNumbered && !isMeasure ? { name, thousandths, unit: '' } : undefined

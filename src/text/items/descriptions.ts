@@ -27,7 +27,8 @@ const VARIETY = /^(?:\(|full fat$|\d+[ -]?(?:pack|pk|ct|count)$|[\d/⁄ .]+-?(?:
 /** Returns whether a text is a remark that no name starts with: `or thyme`, `stems removed`, `to taste`. */
 export const isRemark = (text: string): boolean => getRemarkRegex().test(stripPunctuation(text))
 
-export const isAdverb = (word: string): boolean => ITEM_WORDS.adverbs.has(word) || ADVERB.test(word)
+export const isAdverb = (word: string): boolean =>
+  ITEM_WORDS.adverbs.has(word) || (ADVERB.test(word) && !ITEM_WORDS.lookalikes.has(word))
 export const isDescriptor = (word: string): boolean =>
   ITEM_WORDS.varieties.has(word) || ITEM_WORDS.preparations.has(word) || isAdverb(word) || ENGLISH_PARTICIPLE.test(word)
 const continuesDescription = (word: string | undefined): boolean =>

@@ -83,7 +83,7 @@ function parseBody(body: string, context: AmountContext): ItemText {
 
 const getPluralMarkRegex = cacheByVocabulary(() => {
   const ending = `(${toPattern(ITEM_WORDS.pluralMarks)})`
-  return new RegExp(String.raw`(\p{L}{2}) ?(?:\(${ending}\)|/${ending})(?=$|[ ,])`, 'gu')
+  return new RegExp(String.raw`(\p{L}{2}) ?(?:\(${ending}\)|/${ending})(?=$|[ ,;])`, 'gu')
 })
 
 /** A name such as `Zwiebel(n)` gets the number that fits its amount. */

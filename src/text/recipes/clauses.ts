@@ -26,11 +26,12 @@ export interface Clause {
 
 /** A longer clause is a sentence, and names no variety. */
 const MAX_VARIETY_WORDS = 3
-/** A single word after `or` is a product of its own, unlike those in `chicken or beef stock`. */
 const SEPARATOR =
-  /([()[\]]|,(?!\d)|;| [-–—] |\*+| (?=(?:\+|plus|mais|más|ca\.|à) \d|z\. ?B\.|such as |I (?:use|like|prefer)|(?:or|ou|o|oder) \p{L}+(?:$|,| \()))/u
+  /([()[\]]|,(?!\d)|[;|]| [-–—] |\*+| (?=(?:\+|plus|mais|más|ca\.|à) \d|z\. ?B\.|such as |I (?:use|like|prefer)))/u
 
 const AMOUNT_WITH_PURPOSE = /^(plus [\d¼-¾]\S*(?: \w+)?) (?:extra |more )?(?:for|to) .*/
+
+const TEMPERATURE = /\d ?(?:[°º]|degrees|grad\b)/
 
 const getKitchenRemarkRegex = cacheByVocabulary(() => {
   const starts = toPattern([...PRODUCT_WORDS.kitchenRemarks, ...ITEM_WORDS.closingRemarks]).replace(/…/g, '\\w+')
@@ -47,30 +48,44 @@ export const isKitchenRemark = (text: string): boolean =>
 export const parseClauseMeasure = (text: string): Amount | undefined =>
   parseMeasure(text.replace(/^(?:plus |mais |más |[+~≈à] ?)| (?:in )?total$/g, ''))
 
+const startsWithAny = (words: readonly string[], list: WordSet): boolean =>
+  list.has(words[0] ?? '') || list.has(words.slice(0, 2).join(' '))
+
+/** Returns whether folded words are nothing but a step: `seeded and diced`, `for the pan`, `at 40 °C`. */
+function isStep(words: readonly string[]): boolean {
+  const text = words.join(' ')
+  const [verb = '', next] = words.filter(word => !isAdverb(word))
+  const isListed = (list: WordSet) =>
+    list.has(text) || (list.has(verb) && (next === undefined || ITEM_WORDS.and.has(next)))
+  return (
+    [PRODUCT_WORDS.kitchenOnly, PRODUCT_WORDS.kitchenClauses].some(isListed) ||
+    isKitchenRemark(text) ||
+    TEMPERATURE.test(text)
+  )
+}
+
+/** Returns whether folded words say how to treat a product, or which part of it to use. */
+function isHandling(words: readonly string[]): boolean {
+  const text = words.join(' ')
+  const isPartOfFruit = words.every(word => ITEM_WORDS.citrusParts.has(word) || ITEM_WORDS.and.has(word))
+  const isKnownPreparation = isPreparation(text) && (!isRemark(text) || words.some(isPreparationWord))
+  return isPartOfFruit || isKnownPreparation || ITEM_WORDS.partHandling.has(words[words.length - 1] ?? '')
+}
+
+/** The first rule that fits decides. */
 function classify(text: string): ClauseKind {
   const all = stripPunctuation(foldCaseAndAccents(text)).replace(/ & /g, ' and ').split(' ')
   const words = ITEM_WORDS.and.has(all[0] ?? '') ? all.slice(1) : all
-  const [folded, first = '', last = ''] = [words.join(' '), words[0], words[words.length - 1]]
-  const startsWith = (list: WordSet) => list.has(first) || list.has(words.slice(0, 2).join(' '))
-  if (PRODUCT_WORDS.optional.has(folded) || (PRODUCT_WORDS.optional.has(first) && !/\d/.test(text))) return 'optional'
+  const folded = words.join(' ')
+  const isSize = isSizeWord(text) || (UNIT_WORDS.sizes.has(text) && !isPreparationWord(folded))
+  if (PRODUCT_WORDS.optional.has(folded) || (startsWithAny(words, PRODUCT_WORDS.optional) && !/\d/.test(text)))
+    return 'optional'
   if (parseClauseMeasure(text)) return 'measure'
-  const [verb = '', next] = words.filter(word => !isAdverb(word))
-  const isStep = [PRODUCT_WORDS.kitchenOnly, PRODUCT_WORDS.kitchenClauses].some(
-    list => list.has(folded) || (list.has(verb) && (next === undefined || ITEM_WORDS.and.has(next)))
-  )
-  if (isStep || isKitchenRemark(folded)) return 'kitchen'
-  if (PRODUCT_WORDS.qualities.has(folded)) return 'remark'
-  if (
-    startsWith(ITEM_WORDS.remarks) ||
-    /^(?:i|we|from \d\S*) /.test(folded) ||
-    isSizeWord(text) ||
-    (UNIT_WORDS.sizes.has(text) && !isPreparationWord(folded))
-  )
-    return 'remark'
-  const isPartOfFruit = words.every(word => ITEM_WORDS.citrusParts.has(word) || ITEM_WORDS.and.has(word))
-  const isKnownPreparation = isPreparation(folded) && (!isRemark(folded) || words.some(isPreparationWord))
-  if (isPartOfFruit || isKnownPreparation || ITEM_WORDS.partHandling.has(last)) return 'kitchen'
-  if (ITEM_WORDS.varieties.has(first)) return 'variety'
+  if (isStep(words)) return 'kitchen'
+  if (isSize || PRODUCT_WORDS.qualities.has(folded)) return 'remark'
+  if (startsWithAny(words, ITEM_WORDS.remarks) || /^(?:i|we|from \d\S*) /.test(folded)) return 'remark'
+  if (isHandling(words)) return 'kitchen'
+  if (startsWithAny(words, ITEM_WORDS.varieties)) return 'variety'
   // An unknown participle may decide the purchase: `coconut, desiccated`.
   return isPreparation(folded, true) || words.length > MAX_VARIETY_WORDS ? 'remark' : 'variety'
 }
@@ -105,24 +120,21 @@ export function splitOffClauses(name: string): { head: string; clauses: Clause[]
     if (product) return { head: product.text, clauses: clauses.filter(clause => clause !== product) }
   }
   const end = Array.from(name.matchAll(new RegExp(SEPARATOR, 'gu')), ({ index = 0 }) => index).find(
-    index => index > 0 && name[index - 1] !== '-' && !isEveryWordDescriptor(foldCaseAndAccents(name.slice(0, index)))
+    index => index > 0 && !isEveryWordDescriptor(foldCaseAndAccents(name.slice(0, index)))
   )
-  const [head, rest] = [
-    name
-      .slice(0, end)
-      .replace(/ (?:or|ou|o|oder)$/, '')
-      .trim(),
-    end === undefined ? '' : name.slice(end)
-  ]
+  const rest = name.slice(end ?? name.length)
+  const head = name.slice(0, end).trim()
   // In `pitted (black) olives`, the name goes on.
   const goesOn = /^\([^()]*\) \p{L}/u.test(rest) && classify(rest.replace(/^[^)]*\) |[,(].*/g, '').trim()) === 'variety'
   return goesOn || /[([]/.test(head) || head === ''
     ? { head: name, clauses: [] }
-    : { head, clauses: splitIntoClauses(rest) }
+    : { head: head.replace(/ (?:or|ou|o|oder)$/, ''), clauses: splitIntoClauses(rest) }
+}
+
+function formatClause({ text, kind, isBracketed }: Clause): string {
+  if (isBracketed || kind === 'measure') return ` (${text})`
+  return text.startsWith('+') ? ` ${text}` : `, ${text}`
 }
 
 export const joinClauses = (head: string, clauses: readonly Clause[]): string =>
-  head +
-  clauses
-    .map(({ text, isBracketed }) => (isBracketed ? ` (${text})` : `${text.startsWith('+') ? '' : ','} ${text}`))
-    .join('')
+  head + clauses.map(formatClause).join('')

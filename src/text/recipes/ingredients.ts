@@ -11,7 +11,7 @@ import { decodeTextLines } from '../markup/text-lines.ts'
 import { parseHeadingMarks } from '../outline/headings.ts'
 import type { TextReading } from '../reader.ts'
 import { withVocabulary } from '../words/vocabulary.ts'
-import { dropSettledAmountDoubts, readAsIngredients } from './product.ts'
+import { dropSettledAmountDoubts, readAsIngredients } from './ingredient-entries.ts'
 import { isInRecipe, type TextRecipe } from './splitting.ts'
 
 export type IngredientReading = Pick<TextReading, 'entries' | 'texts' | 'doubts' | 'asides'>

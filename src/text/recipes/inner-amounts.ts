@@ -27,26 +27,21 @@ function parseFruit(name: string): NamedAmount | undefined {
   return undefined
 }
 
-const LENGTH = new RegExp(`^(${QUANTITY_REGEX_SOURCE})[ -]?(?:(cm)|inch(?:es)?|in\\.?|["”]) (?:of |de )?(.+)`, 'i')
+const LENGTH = new RegExp(
+  `^(${QUANTITY_REGEX_SOURCE})[ -]?(?:(cm|thumb)s?|inch(?:es)?|in\\.?|["”]) (?:of |de )?(.+)`,
+  'i'
+)
 
 /** In `9 inch pie crust`, the length is a size. */
 function parseLength(text: string): NamedAmount | undefined {
-  const [, number = '', cm, name = ''] = LENGTH.exec(text) ?? []
+  const [, number = '', unit = 'inch', name = ''] = LENGTH.exec(text) ?? []
   const thousandths = parseQuantityToThousandths(number)
   const isCut = name.split(' ').some(word => isListed('soldByLength', word))
-  return thousandths && isCut ? { name, thousandths, unit: cm ? 'cm' : 'inch' } : undefined
-}
-
-/** An abbreviated size looks like a unit: `2 m.-große Zwiebeln`. */
-function parseSizedCount(text: string): NamedAmount | undefined {
-  const [, number = '', name = '', size = ''] = /^(\S+) ((\S+) .+)/.exec(text) ?? []
-  const thousandths = parseQuantityToThousandths(number)
-  return thousandths && PRODUCT_WORDS.sizes.has(size) ? { name, thousandths, unit: '' } : undefined
+  return thousandths && isCut ? { name, thousandths, unit: unit.toLowerCase() } : undefined
 }
 
 /** Parses a name in which the reader of lines has found no amount. */
-export const parseInnerAmount = (name: string): NamedAmount | undefined =>
-  parseFruit(name) ?? parseLength(name) ?? parseSizedCount(name)
+export const parseInnerAmount = (name: string): NamedAmount | undefined => parseFruit(name) ?? parseLength(name)
 
 /** Returns whether a text has a number that may be an amount, unlike those of `00 flour`, `2% milk` and `5 spice`. */
 export const mayHideAmount = (text: string): boolean => /(?:^|[ (])[1-9¼-¾⅐-⅞][\d.,/]*-? ?\p{L}/u.test(maskSizes(text))

@@ -48,7 +48,10 @@ const isName = (words: readonly string[]): boolean => !words.every(isDescriptor)
 function endsName(words: readonly string[], index: number, isTinned: boolean): boolean {
   const [product, rest] = [words.slice(0, index), words.slice(index)]
   if (!isName(product)) return false
-  if (isKitchenRemark(rest.join(' ').replace(/^(?:or|ou|o|oder) /, ''))) return !isSoldPrepared(words)
+  const remark = rest.join(' ').replace(/^(?:or|ou|o|oder) /, '')
+  const mayName =
+    PRODUCT_WORDS.namingPurposes.has(rest[0] ?? '') && !product.every(word => ITEM_WORDS.staples.has(word))
+  if (isKitchenRemark(remark)) return !isSoldPrepared(words) && (!mayName || ITEM_WORDS.closingRemarks.has(remark))
   if (isTinned || ITEM_WORDS.and.has(rest[0] ?? '')) return false
   const noun = [words[0], words[index - 1]].find(word => isListed('preparedAtHome', word ?? '')) ?? ''
   const count = countPreparationWords(rest)

@@ -4,25 +4,25 @@
 import type { Language } from '../../i18n/languages.ts'
 import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import { removeAmountLines } from '../../model/amounts/row-amounts.ts'
-import { type Amount, convertQuantity, ONE_PIECE } from '../../model/amounts/units.ts'
+import { type Amount, ONE_PIECE } from '../../model/amounts/units.ts'
 import { MAX_NOTE_LENGTH } from '../../model/limits.ts'
 import { OPTIONAL_NOTES } from '../../model/merging/needs.ts'
 import { hasAnyPrice } from '../../model/prices/price.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { parseNameAndAmount } from '../amounts/amount.ts'
 import { isDivisible, isKitchenMeasure, isSpoonOrCup } from '../amounts/units.ts'
+import { isDescription } from '../items/descriptions.ts'
 import type { ParsedLine } from '../items/line.ts'
-import { isListed, isTin, toProductStem } from '../product-names.ts'
-import type { TextReading } from '../reader.ts'
-import type { LineRemark } from '../remarks.ts'
+import { isListed, isTin, toMergeName, toProductStem } from '../product-names.ts'
 import { ITEM_WORDS, PRODUCT_WORDS, toPattern } from '../words/index.ts'
-import { cacheByVocabulary, withVocabulary } from '../words/vocabulary.ts'
+import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { splitOffAlternative } from './alternatives.ts'
 import { parseMeasure, readRecipeMeasures } from './bracketed-measures.ts'
 import { type Clause, joinClauses, parseClauseMeasure, splitIntoClauses, splitOffClauses } from './clauses.ts'
 import { mayHideAmount, moveTrailingUnit, parseInnerAmount } from './inner-amounts.ts'
 import { isQuality, removePreparation, splitOffQuality } from './preparation.ts'
 import { moveSizeToNote } from './sizes.ts'
-import { isSeasoning } from './staples.ts'
+import { isSeasoning, isStaple } from './staples.ts'
 
 /** An ingredient in its parts. */
 interface Parts {
@@ -76,136 +76,114 @@ const getWholeProducts = cacheByVocabulary(() => {
   return new Map(pairs.map(([part = '', whole = '']) => [toProductStem(part), whole]))
 })
 
-function readProduct({ head, amount, clauses }: Parts): Parts {
-  const plain = removePreparation(head, isTin(amount?.unit))
+/** Beside a weight or a spoon, `4 fillets` is no size. */
+function isSecondCount({ text, kind }: Clause, amount: Amount | undefined): boolean {
+  if (!amount || !isDivisible(amount.unit)) return false
+  const measure = kind === 'measure' ? parseClauseMeasure(text) : undefined
+  return measure ? !isDivisible(measure.unit) : /^(?:\p{L}+ )?\d+ \p{L}{2}/u.test(text)
+}
+
+/** Takes everything off the head that does not name the product. */
+function readHead({ head, amount, clauses }: Parts): Parts {
+  const { name: first = head, alternative = '' } = splitOffAlternative(head) ?? {}
+  const sized = moveSizeToNote({ name: first, unit: amount?.unit ?? '', note: '' })
+  const plain = removePreparation(sized.name, isTin(amount?.unit))
   const { name, ...counted } = moveTrailingUnit({ ...(amount ?? ONE_PIECE), name: plain }, amount !== undefined)
   const { name: product = name, quality = '' } = splitOffQuality(name) ?? {}
   // The amount of `2 egg yolks` holds for the eggs, but that of `1 tsp lemon zest` needs its note.
   const whole = getWholeProducts().get(toProductStem(product))
-  const remarks = [quality, whole ? product : ''].filter(Boolean).map(toRemark)
-  // Beside a weight or a spoon, `4 fillets` is no size.
-  const isCount = ({ text, kind }: Clause) => {
-    const measure = kind === 'measure' ? parseClauseMeasure(text) : undefined
-    return (
-      isDivisible(amount?.unit ?? '') && (measure ? !isDivisible(measure.unit) : /^(?:\p{L}+ )?\d+ \p{L}/u.test(text))
-    )
-  }
+  const remarks = [quality, whole ? product : '', alternative].filter(Boolean).map(toRemark)
+  const isRemark = (clause: Clause) =>
+    clause.kind !== 'kitchen' && (isQuality(clause.text, product) || isSecondCount(clause, amount))
+  // `spring onions (scallions)`
+  const others = clauses.filter(({ text }) => toProductStem(toMergeName(text)) !== toProductStem(toMergeName(product)))
   return {
-    head: whole ?? product,
+    // Without an amount, `pepper` is the spice.
+    head: whole ?? (amount?.unit === '' ? product.replace(/^pepper$/i, '$&s') : product),
     amount: amount && counted,
     clauses: [
+      ...splitIntoClauses(sized.note),
       ...remarks,
-      ...clauses.map(clause =>
-        clause.kind !== 'kitchen' && (isQuality(clause.text, product) || isCount(clause))
-          ? toRemark(clause.text)
-          : clause
-      )
+      ...others.map(clause => (isRemark(clause) ? toRemark(clause.text) : clause))
     ]
   }
 }
 
-/** The grams or millilitres of the tin that a recipe means unless it says otherwise. */
-const USUAL_TIN = { min: 380, max: 460 }
-
-/** Moves the usual size of a tin into the note, so that it shares a row with a tin that has no size. */
-function readTin<E extends ParsedLine>(entry: E): E {
-  if (!isTin(entry.unit)) return entry
-  const [, product = '', size = ''] = /^(.+) \((?:à )?([^()]+)\)$/.exec(entry.name) ?? []
-  const measure = parseMeasure(size.replace(/ each$/, ''))
-  const [content = 0] = ['g', 'ml'].flatMap(
-    unit => (measure && convertQuantity(measure.thousandths / QUANTITY_SCALE, measure.unit, unit)) || []
+/** @param remark the end of the entry's line, which the reader of lines has taken for a note */
+function splitEntry({ name, thousandths, unit, explicit }: ParsedLine, remark: string): Parts {
+  const { head, clauses } = splitOffClauses(name)
+  const noted = splitIntoClauses(remark).map(clause =>
+    clause.kind === 'variety' && !ITEM_WORDS.varieties.has(foldCaseAndAccents(clause.text))
+      ? toRemark(clause.text)
+      : clause
   )
-  const isUsual = content >= USUAL_TIN.min && content <= USUAL_TIN.max
-  return isUsual ? { ...entry, name: product, note: `${size}\n${entry.note}`.trim() } : entry
+  const parts = { head, amount: undefined, clauses: [...clauses, ...noted] }
+  // `a bit of salt` has no amount.
+  const isVague = unit === '' && thousandths === QUANTITY_SCALE && getLeadRegex().exec(head)?.[2]
+  return explicit.quantity && !isVague ? { ...parts, amount: { thousandths, unit } } : readLead(parts)
 }
 
-function readOne<E extends ParsedLine & { label?: string }>(entry: E, written: string, language: Language): E {
-  // Further lines are the user's own, or a heading.
-  const [firstLine = '', ...otherLines] = entry.note.split('\n')
-  const isOwnLine = firstLine === entry.label || removeAmountLines(firstLine) === ''
-  const noted = splitIntoClauses(isOwnLine ? '' : firstLine).map(clause =>
-    clause.kind === 'variety' ? toRemark(clause.text) : clause
+function joinParts({ head, amount, clauses }: Parts): { name: string; lines: string[]; amount: Amount | undefined } {
+  const select = (...kinds: Clause['kind'][]) => clauses.filter(({ kind }) => kinds.includes(kind))
+  const name = joinClauses(head, select('variety', 'measure'))
+  const remarks = select('remark')
+    .map(({ text }) => text)
+    .join(', ')
+  const [optional = ''] = select('optional').map(
+    ({ text }) => OPTIONAL_NOTES.find(note => note === text.toLowerCase()) ?? 'optional'
   )
-  const { head, clauses } = splitOffClauses(entry.name)
-  const amount = entry.explicit.quantity ? { thousandths: entry.thousandths, unit: entry.unit } : undefined
-  const split = { head, amount, clauses: [...clauses, ...noted] }
-  const parts = keepSoldPreparations(amount ? split : readLead(split))
-  const sized = moveSizeToNote({ ...entry, ...parts.amount, name: parts.head, note: '' })
-  const product = readProduct(parts.amount ? { ...parts, head: sized.name } : parts)
-
-  const select = (...kinds: Clause['kind'][]) => product.clauses.filter(({ kind }) => kinds.includes(kind))
-  const inName = select('variety', 'measure').map(clause => ({
-    ...clause,
-    isBracketed: clause.isBracketed || clause.kind === 'measure'
-  }))
-  const sizes = parts.amount ? splitIntoClauses(sized.note).filter(({ kind }) => kind !== 'kitchen') : []
-  const remarks = [...sizes, ...select('remark')].map(({ text }) => text).join(', ')
-  const optional = select('optional').map(({ text }) =>
-    OPTIONAL_NOTES.includes(text.toLowerCase()) ? text.toLowerCase() : OPTIONAL_NOTES[0]
-  )
-  const name = joinClauses(product.head, inName)
-  const note = [remarks, optional[0], isOwnLine && firstLine, ...otherLines].filter(Boolean).join('\n')
   // As one piece, an amount that cannot be read adds up with others, and scales.
-  const counted = product.amount ?? (mayHideAmount(`${name} ${remarks}`) ? ONE_PIECE : undefined)
-  const explicit = { ...entry.explicit, quantity: counted !== undefined, unit: Boolean(counted?.unit) }
-  const result = {
-    ...entry,
-    thousandths: (counted ?? entry).thousandths,
-    unit: (counted ?? entry).unit,
+  return {
     name,
-    note,
-    explicit
+    lines: [remarks, optional],
+    amount: amount ?? (mayHideAmount(`${name} ${remarks}`) ? ONE_PIECE : undefined)
   }
-  // Without an amount, `pepper` is the spice.
-  if (product.amount?.unit === '' && foldCaseAndAccents(name) === 'pepper') result.name += 's'
-  const measured = readTin(readRecipeMeasures(result, amount ? written : `1 ${name}`, language))
+}
+
+/** See `TextEntry`. */
+type Entry = ParsedLine & { label?: string; hasOwnNote?: true }
+
+function readProduct<E extends Entry>(entry: E, written: string, language: Language): E {
+  // Any other line of the note is the user's own, a heading or an amount.
+  const [firstLine = '', ...otherLines] = entry.note.split('\n')
+  const isKept = entry.hasOwnNote || firstLine === entry.label || removeAmountLines(firstLine) === ''
+  const { name, lines, amount } = joinParts(readHead(keepSoldPreparations(splitEntry(entry, isKept ? '' : firstLine))))
+  const { thousandths, unit } = amount ?? entry
+  const note = [...lines, isKept && firstLine, ...otherLines].filter(Boolean).join('\n')
+  const explicit = { ...entry.explicit, quantity: amount !== undefined, unit: unit !== '' }
+  const plain = { ...entry, thousandths, unit, name, note, explicit }
+  const product = readRecipeMeasures(plain, entry.explicit.quantity ? written : `1 ${name}`, language)
   const isTooLong =
-    hasMoreCodePointsThan(measured.name, MAX_TEXT_FIELD_LENGTH) || hasMoreCodePointsThan(measured.note, MAX_NOTE_LENGTH)
-  return isTooLong || !/\p{L}/u.test(measured.name) ? entry : measured
+    hasMoreCodePointsThan(product.name, MAX_TEXT_FIELD_LENGTH) || hasMoreCodePointsThan(product.note, MAX_NOTE_LENGTH)
+  return isTooLong || !/\p{L}/u.test(product.name) ? entry : product
 }
 
 const getSeasoningSeparator = cacheByVocabulary(
   () => new RegExp(`(?:, | ?[&/+] ?| ${toPattern(ITEM_WORDS.and)} )(?![^(]*\\))`, 'i')
 )
 
+/** Splits `salt and pepper` and `salt, cumin, paprika`, but not `salt and vinegar crisps`. */
+function splitSeasonings<E extends Entry>(entry: E, written: string, language: Language): E[] | undefined {
+  const names = isSpoonOrCup(entry.unit) ? [] : entry.name.split(getSeasoningSeparator())
+  if (names.length < 2) return undefined
+  const parts = names.map(name => readProduct({ ...entry, name }, written, language))
+  const isProduct = (name: string) =>
+    splitIntoClauses(name)[0]?.kind === 'variety' && !isDescription(foldCaseAndAccents(name))
+  const [first, second] = parts as [E, E]
+  const isList =
+    isSeasoning(second) ||
+    (isStaple(second.name) && !entry.name.includes(',')) ||
+    (names.length > 2 && isProduct(second.name))
+  return isSeasoning(first) && isList && names.slice(2).every(isProduct) ? parts : undefined
+}
+
 /**
- * Returns what to buy for an ingredient: one item, or several for `salt and pepper`. A quoted name stays as it is, and so does
- * a line with a price.
+ * Returns what to buy for an ingredient: one item, or one for each seasoning. A quoted name stays as it is, and so does that
+ * of a line with a price.
  * @param written the entry's text; empty for a quoted name
  */
-function readProducts<E extends ParsedLine>(entry: E, written: string, language: Language): E[] {
+export function readProducts<E extends Entry>(entry: E, written: string, language: Language): E[] {
   if (written === '') return [entry]
   if (hasAnyPrice(entry)) return [readRecipeMeasures(entry, written, language)]
-  const names = isSpoonOrCup(entry.unit) ? [] : entry.name.split(getSeasoningSeparator())
-  const parts = names.length > 1 ? names.map(name => readOne({ ...entry, name }, written, language)) : []
-  const areProducts = names.slice(2).every(name => splitIntoClauses(name)[0]?.kind === 'variety')
-  return parts.length > 0 && parts.slice(0, 2).every(isSeasoning) && areProducts
-    ? parts
-    : [readOne(entry, written, language)]
+  return splitSeasonings(entry, written, language) ?? [readProduct(entry, written, language)]
 }
-
-type Items = Pick<TextReading, 'entries' | 'texts'>
-
-/** Replaces each entry for which `isIngredient` holds with what is bought for it. */
-export function readAsIngredients(
-  { entries, texts }: Items,
-  language: Language,
-  isIngredient: (entry: ParsedLine, text: string) => boolean = () => true
-): Items {
-  const items = entries.flatMap((entry, index) => {
-    const text = texts[index] ?? ''
-    if (!isIngredient(entry, text)) return { entry, text }
-    const products = withVocabulary(language, () => readProducts(entry, text, language))
-    // A known name such as `1 inch ginger` must not take an amount back.
-    return products.map(product => ({ entry: product, text: entry.explicit.quantity ? text : product.name }))
-  })
-  return { entries: items.map(({ entry }) => entry), texts: items.map(({ text }) => text) }
-}
-
-/** Removes the doubts about a number in a name that has none any more. */
-export const dropSettledAmountDoubts = (doubts: readonly LineRemark[], entries: readonly ParsedLine[]): LineRemark[] =>
-  doubts.filter(
-    ({ line, why }) =>
-      why.key !== 'doubt.js.amountInName' ||
-      !entries.some(entry => entry.line === line && entry.explicit.quantity && !/[\d¼-¾]/.test(entry.name))
-  )

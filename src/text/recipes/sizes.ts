@@ -37,7 +37,7 @@ const hasWord = (text: string, words: WordSet): boolean =>
 export const isSizeWord = (text: string): boolean => getSizeInNoteRegex().test(text)
 
 /** Returns an ingredient with its size in the note. Before the name of a measured one, `medium` is a variety. */
-export function moveSizeToNote<E extends Entry>(entry: E): E {
+export function moveSizeToNote<E extends Pick<Entry, 'name' | 'unit' | 'note' | 'label'>>(entry: E): E {
   const [, before = '', size, after = ''] = getSizedNameRegex().exec(entry.name) ?? []
   const rest = (before.replace(/,? $/, '') + after.replace(/^ (?:e|y|and) /, ' ')).trim()
   const isVariety = entry.unit !== '' && /\bmedium |m[eé]di[oa]$/i.test(entry.name)

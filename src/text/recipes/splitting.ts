@@ -1,12 +1,13 @@
 /** Finds the recipes in a text: their lines, title, servings and link. What stands beside a recipe is no part of it. */
 
-import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH, truncate } from '../../shared/text.ts'
+import { MAX_TEXT_FIELD_LENGTH, truncate } from '../../shared/text.ts'
 import { isListTitle, toHeadingWords, toTitle, toUnmarkedHeading } from '../outline/headings.ts'
 import { type ClassifiedLine, isCapitalised, isItemLine, isPlainLine, markAsAside } from '../outline/line-roles.ts'
-import { ITEM_WORDS, OUTLINE_WORDS } from '../words/index.ts'
+import { OUTLINE_WORDS } from '../words/index.ts'
 import { isRecipeFact } from './outline.ts'
 import { endsInServings, findServings, type Servings } from './servings.ts'
 import { introducesIngredients } from './sizes.ts'
+import { isStaple } from './staples.ts'
 
 export interface TextRecipe {
   title: string
@@ -85,11 +86,6 @@ function findNextStart(part: OpenPart, line: ClassifiedLine, isAboveItsItems: bo
   if (isAboveItsItems) return lastItem + 1
   return hasOtherServings && lastParagraph > servingsIndex ? lastParagraph : undefined
 }
-
-const isStaple = (text: string): boolean =>
-  foldCaseAndAccents(text)
-    .split(/[ ,&]+/)
-    .every(word => ITEM_WORDS.staples.has(word))
 
 /** Marks a recipe's first line as its title, if it is an unknown heading, or stands out from the ingredients. */
 function markTitle([first, ...others]: Lines): void {

@@ -3,13 +3,20 @@
 import type { Language } from '../../i18n/languages.ts'
 import { isPackageUnit } from '../../model/amounts/units.ts'
 import { toDistinctFormKey } from '../../model/names/distinct-forms.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
 import { isKitchenMeasure, isSpoonOrCup, toUnitKey } from '../amounts/units.ts'
 import type { ParsedLine } from '../items/line.ts'
 import { toMergeName } from '../product-names.ts'
-import { PRODUCT_WORDS } from '../words/index.ts'
+import { ITEM_WORDS, PRODUCT_WORDS } from '../words/index.ts'
 import { withVocabulary } from '../words/vocabulary.ts'
 
 type Ingredient = Pick<ParsedLine, 'name' | 'unit' | 'explicit'>
+
+/** Returns whether a text names only what recipes list without an amount: `olive oil`. */
+export const isStaple = (text: string): boolean =>
+  foldCaseAndAccents(text)
+    .split(/[ ,&]+/)
+    .every(word => ITEM_WORDS.staples.has(word))
 
 const toKey = (name: string): string => toDistinctFormKey(toMergeName(name))
 const isAmong = (name: string, list: Iterable<string>): boolean => Array.from(list, toKey).includes(toKey(name))

@@ -5,6 +5,8 @@ export const itemWords = {
   prepositions: 'of, for, with, to, up, from, x',
   /** After a measured item and a comma, these start a note: `2 tbsp oil, for the pan`. */
   purposes: 'for',
+  /** A further language's products that look like other words, and so are taken out of those: `Mais`. */
+  lookalikes: '',
   /** These are dropped before a name. */
   verbs: 'buy',
   numbers: `half 0.5, a 1, an 1, one 1, two 2, three 3, four 4, five 5, six 6, seven 7, eight 8, nine 9, ten 10,
@@ -137,7 +139,7 @@ export const productWords = {
   /** As written: more sizes of a piece than ../recipes/sizes.ts has. */
   sizes: '',
   /** Before a name, these stand for an amount. */
-  vagueAmounts: 'a little, a few, some, a bit of, additional',
+  vagueAmounts: 'a little, a few, some, a bit of, bit of, sprinkle of, touch of, additional, more',
   optional: 'optional, optionally, if desired, if you like, if using',
   fresh: 'fresh',
   /** A preparation after these is done at home. */
@@ -149,13 +151,16 @@ export const productWords = {
     heaped, heaping, level, divided`,
   /** These start a remark that is for the kitchen. `…ing` stands for any word with that ending. */
   kitchenRemarks: `for the, for …ing, for garnish, plus more, plus extra, plus additional, plus a little, more to,
-    more for, extra for, or to taste, or more, or as needed, adjust, see, note, at room,
+    more for, extra for, or to taste, to your liking, to your taste, or more, or as needed, adjust, see, note, at room,
     room temp, cut in, cut into, torn into, broken into, to top, to coat, to grease, to fry, to dust, to brush, to sprinkle, to drizzle`,
   /** So are these, but only as a clause of their own. */
   kitchenClauses: `seeded, deseeded, de-seeded, cored, stemmed, hulled, julienned, thawed, defrosted, cleaned, scrubbed,
     smashed, whisked, warmed, crumbled, snipped, bruised, pressed, soft, ground to taste, fresh ground, s, es`,
+  /** A purpose after these is part of the name, unless that is a staple's: `nata para montar`. */
+  namingPurposes: '',
   /** These go from the name into the note. */
-  qualities: 'ripe, very ripe, overripe, organic, free-range, good, good-quality, good quality, high-quality, unwaxed',
+  qualities:
+    'pure, ripe, very ripe, overripe, organic, free-range, good, good-quality, good quality, high-quality, unwaxed',
   /** Any preparation of these is done at home, unless `soldPrepared` has it. */
   preparedAtHome: `onion, shallot, scallion, garlic, clove, carrot, leek, celery, ginger, potato, tomato, pepper, capsicum,
     chili, chilli, chile, jalapeno, cucumber, zucchini, courgette, eggplant, aubergine, mushroom, cabbage, kale, spinach,
@@ -165,12 +170,16 @@ export const productWords = {
     cashew, peanut, date, nutmeg, parmesan, feta, bacon`,
   /** These are fresh unless a recipe says otherwise. */
   soldFresh: `parsley, cilantro, basil, mint, dill, chive, ginger, garlic, spinach, baby spinach, mushroom, tomato,
-    lemon juice, lime juice`,
+    lemon juice, lime juice, strawberry, blueberry, raspberry, blackberry, broccoli, asparagus, green bean, kale`,
   /** The lexicon's products that the lists above would take for a preparation. A test compares the two. */
   soldPrepared: `chopped tomato, diced tomato, crushed tomato, peeled tomato, crushed chilli, crushed chili,
     crushed red pepper, diced green chile, grated parmesan, hot pepper, mashed potato, minced onion, minced beef,
     minced lamb, minced pork, minced chicken, minced turkey, minced meat, sliced almond, sliced bread, sliced ham,
     sliced beef, sliced chicken, sliced turkey, sliced meat, grated cheese, shredded cheese, shredded coconut`,
+  /** These may leave their noun to the second of two choices: `olive or corn oil`. */
+  withSharedNoun: `olive oil, vegetable oil, canola oil, sunflower oil, rapeseed oil, avocado oil, peanut oil, coconut oil,
+    chicken stock, beef stock, vegetable stock, chicken broth, beef broth, vegetable broth, plain flour,
+    all purpose flour, corn tortilla, flour tortilla, lemon juice, lime juice, cherry tomato`,
   /** After a name, this makes it another product: `beef, minced`. */
   minced: 'minced',
   tins: 'tin, can',
@@ -178,7 +187,7 @@ export const productWords = {
   freshOrTinned: 'tomato, pineapple, peach, pear, pumpkin, mushroom, potato, carrot, salmon, chicken',
   /** The units that follow these products: `garlic cloves`. */
   parts: `clove: garlic, bulb: garlic, head: garlic, stalk: celery lemongrass, stick: celery, rib: celery, rasher: bacon,
-    slice: bacon, sprig: thyme rosemary parsley mint dill oregano cilantro, leaf: basil mint sage parsley cilantro thyme`,
+    slice: bacon, wedge: lemon lime, sprig: thyme rosemary parsley mint dill oregano cilantro, leaf: basil mint sage parsley cilantro thyme`,
   /** A length before these is an amount, and not a size. */
   soldByLength: 'ginger, galangal, turmeric, cinnamon, horseradish, cucumber',
   /** A part that is not sold alone, and the name of what is. */
@@ -190,7 +199,8 @@ export const productWords = {
   seasonings: `salt, table salt, fine salt, kosher salt, sea salt, fine sea salt, cooking salt, pepper, black pepper,
     ground pepper, ground black pepper, cracked black pepper, cracked pepper`,
   /** Names of one product, which share a row. */
-  synonyms: `pepper = black pepper = ground pepper = ground black pepper = cracked black pepper,
+  synonyms: `pepper = black pepper = ground pepper = ground black pepper = cracked black pepper =
+    black pepper powder, allspice = ground allspice, semisweet chocolate chip = semi sweet chocolate chip,
     salt = table salt = fine salt = cooking salt, sugar = white sugar = granulated sugar = granulated white sugar,
     flour = plain flour = all purpose flour, onion = yellow onion = brown onion, spring onion = scallion = green onion,
     icing sugar = powdered sugar = confectioners sugar = confectioners' sugar, cornflour = cornstarch = corn starch,
@@ -198,13 +208,15 @@ export const productWords = {
     cheddar = cheddar cheese, feta = feta cheese, mozzarella = mozzarella cheese, heavy cream = heavy whipping cream,
     chicken stock = chicken broth, beef stock = beef broth, vegetable stock = vegetable broth, courgette = zucchini,
     aubergine = eggplant, beef mince = minced beef = ground beef, parsley = flat leaf parsley = italian parsley,
-    grated parmesan = grated parmesan cheese = grated parmigiano reggiano, vanilla extract = pure vanilla extract = vanilla = vanilla essence,
+    grated parmesan = grated parmesan cheese = grated parmigiano reggiano, vanilla extract = vanilla = vanilla essence,
     brown sugar = light brown sugar = soft brown sugar = light brown soft sugar, oil = cooking oil,
     chopped tomato = diced tomato, cinnamon = ground cinnamon = cinnamon powder, cumin = ground cumin = cumin powder,
     nutmeg = ground nutmeg, turmeric = ground turmeric = turmeric powder, paprika = ground paprika = paprika powder,
     cayenne = cayenne pepper, ginger = ginger root = root ginger, bay leaf = dried bay leaf,
     breadcrumb = bread crumb, panko = panko breadcrumb = panko bread crumb, yogurt = yoghurt, chilli = chili = chile,
     red pepper flake = crushed red pepper flake = crushed red pepper, cocoa powder = unsweetened cocoa powder,
+    chicken breast = chicken breast fillet = boneless chicken breast = skinless chicken breast =
+    boneless skinless chicken breast = skinless boneless chicken breast, garlic powder = granulated garlic,
     toilet roll = loo roll = toilet paper = loo paper, kitchen roll = kitchen towel = paper towel`,
   /** A singular's ending, and then those of its plural that `stemWord` lacks. The next list has the exceptions. */
   plurals: '',

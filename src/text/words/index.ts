@@ -6,13 +6,11 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import * as en from './en.ts'
 import * as es from './es.ts'
-import { FURTHER_WORDS } from './further-languages.ts'
+import { FURTHER_WORDS, type LanguageWords } from './further-languages.ts'
 import * as pt from './pt.ts'
 import { cacheByVocabulary } from './vocabulary.ts'
 
 export type WordSet = ReadonlySet<string>
-/** A language leaves out the lists that it does not need. */
-export type LanguageWords = { [Group in keyof typeof en]: Partial<(typeof en)[Group]> }
 type Lists = Partial<Record<string, string>>
 
 /** `picad*` stands for the endings `o`, `a`, `os` and `as`, and `gehackt~` for none, `e`, `er`, `es` and `en`. */
@@ -21,7 +19,7 @@ const inflect = (list: string): string =>
     .replace(/\b(\w+)\*([^,]*)/g, '$1o$2, $1a$2, $1os$2, $1as$2')
     .replace(/([\p{L}.-]+)~([^,]*)/gu, '$1$2, $1e$2, $1er$2, $1es$2, $1en$2')
 
-function mergeLists(lists: readonly (string | undefined)[]): WordSet {
+function mergeLists(lists: readonly (string | undefined)[]): Set<string> {
   const split = (list = '') =>
     inflect(list)
       .split(',')
@@ -35,8 +33,13 @@ function mergeLists(lists: readonly (string | undefined)[]): WordSet {
 function mergeGroup<Group extends keyof LanguageWords>(group: Group, ...common: Lists[]) {
   const names = new Set(common.flatMap(Object.keys))
   const properties = Array.from(names, name => {
-    const merge = (further?: Lists) => mergeLists([...common, further].map(lists => lists?.[name]))
-    return [name, { get: cacheByVocabulary(language => merge(FURTHER_WORDS[language]?.[group])), enumerable: true }]
+    const get = cacheByVocabulary(language => {
+      const further = FURTHER_WORDS[language]
+      const words = mergeLists([...common, further?.[group] as Lists | undefined].map(lists => lists?.[name]))
+      if (name !== 'lookalikes') for (const word of mergeLists([further?.itemWords.lookalikes])) words.delete(word)
+      return words
+    })
+    return [name, { get, enumerable: true }]
   })
   return Object.defineProperties({}, Object.fromEntries(properties)) as Record<keyof LanguageWords[Group], WordSet>
 }

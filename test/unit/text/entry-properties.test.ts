@@ -88,7 +88,15 @@ test('parsed items survive formatting and parsing again', () => {
       if (!result.ok) return
       // Shared text has no aisles, and its prices have a settled basis.
       const items = result.entries.map(
-        ({ explicit: _said, line: _line, aisle: _aisle, label: _label, isBasisAssumed: _assumed, ...item }) => ({
+        ({
+          explicit: _said,
+          line: _line,
+          aisle: _aisle,
+          label: _label,
+          isBasisAssumed: _assumed,
+          hasOwnNote: _own,
+          ...item
+        }) => ({
           ...item,
           unit: inflectUnit(item.thousandths, item.unit)
         })
@@ -97,7 +105,9 @@ test('parsed items survive formatting and parsing again', () => {
       const reparsed = parseQuickEntryText(formatListAsText(items, language), { maxLines: Number.POSITIVE_INFINITY })
       assert.ok(reparsed.ok)
       assert.deepEqual(
-        reparsed.entries.map(({ explicit: _said, line: _line, isBasisAssumed: _assumed, ...item }) => item),
+        reparsed.entries.map(
+          ({ explicit: _said, line: _line, isBasisAssumed: _assumed, hasOwnNote: _own, ...item }) => item
+        ),
         shops.flatMap(shop => items.filter(item => item.shop === shop))
       )
       // A shop with a check mark, an at sign, or both a colon and a price can only come from a heading, never from a line.

@@ -22,8 +22,13 @@ import type { Addition, AdditionContext, AdditionReport, NewItem } from './types
 import { writeAddition } from './write.ts'
 
 /** Converts a parsed quick-entry line into an item to add. */
-export const toNewItem = ({ explicit, line: _line, label: _label, ...item }: TextEntry): NewItem =>
-  explicit.quantity && isOnePiece(item) ? { ...item, isCounted: true } : item
+export const toNewItem = ({
+  explicit,
+  line: _line,
+  label: _label,
+  hasOwnNote: _hasOwnNote,
+  ...item
+}: TextEntry): NewItem => (explicit.quantity && isOnePiece(item) ? { ...item, isCounted: true } : item)
 
 interface EnteredRequest extends AdditionRequest {
   /**

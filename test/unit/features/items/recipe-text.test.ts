@@ -34,8 +34,8 @@ describe('a recipe from a page, as text', () => {
   })
 
   test('has one item for each ingredient, whatever its commas', () => {
-    assert.deepEqual(readIngredients('salt, pepper and oil'), ['1|salt, pepper and oil'])
-    assert.deepEqual(readIngredients('2 onions,chopped', '1 egg, 2 yolks'), ['2|onions|chopped', '1|egg, 2 yolks'])
+    assert.deepEqual(readIngredients('dill, chives and oil'), ['1|dill, chives and oil'])
+    assert.deepEqual(readIngredients('2 onions,chopped', '1 egg, 2 yolks'), ['2|onions', '1|egg, 2 yolks'])
   })
 
   test('gives no item a price, a shop or a tick', () => {

@@ -23,7 +23,7 @@ const item = (name: string, overrides: Partial<ItemToFormatAsText> = {}): ItemTo
 function readBack(text: string): ItemToFormatAsText[] {
   const result = parseQuickEntryText(text, { maxLines: Number.POSITIVE_INFINITY })
   assert.ok(result.ok, `${text}\n${JSON.stringify(result)}`)
-  return result.entries.map(({ explicit: _said, line: _line, ...rest }) => rest)
+  return result.entries.map(({ explicit: _said, line: _line, hasOwnNote: _own, ...rest }) => rest)
 }
 
 /**

@@ -98,9 +98,9 @@ const INGREDIENTS: Record<string, Record<string, string>> = {
     '1 lb 4 oz beef': '2.5 lbs|beef'
   },
   'keeps the size of its containers and pieces': {
-    '3 tins tomatoes (800 g)': '6 tins|tomatoes (800 g)',
-    '2 x 400g tins tomatoes': '4 tins|tomatoes|400 g',
-    '400g tin of tomatoes': '2 tins|tomatoes|400 g',
+    '3 tins tomatoes (400 g)': '6 tins|tomatoes (400 g)',
+    '2 x 400g tins tomatoes': '4 tins|tomatoes (400 g)',
+    '400g tin of tomatoes': '2 tins|tomatoes (400 g)',
     '1 pot yoghurt (150 g)': '2 pots|yoghurt (150 g)',
     '1 brik de nata (200 ml)': '2 briks|nata (200 ml)',
     '1 pack yeast (7 g)': '2 packs|yeast (7 g)',
@@ -111,7 +111,7 @@ const INGREDIENTS: Record<string, Record<string, string>> = {
   'is a doubt if a second amount stays': {
     '500 g potatoes (about 3)': '1000 g|potatoes|about 3|?',
     '3 eggs + 1 yolk': '6|eggs + 1 yolk|?',
-    '800 g tomatoes (2 x 400 g)': '1600 g|tomatoes (2 x 400 g)|?',
+    '800 g tomatoes (2 x 400 g)': '1600 g|tomatoes|2 x 400 g|?',
     '4 (6 oz) salmon fillets': '8|salmon fillets (6 oz)|?'
   },
   'changes only in its amounts': { 'salt to taste': 'salt', 'juice of 2 limes': '4|limes' }

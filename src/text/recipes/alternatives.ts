@@ -1,0 +1,19 @@
+// Finds the first of the products between which a recipe leaves a choice.
+
+import { foldCaseAndAccents } from '../../shared/text.ts'
+import { isEveryWordDescriptor } from '../items/descriptions.ts'
+import { isListed } from '../product-names.ts'
+
+const CHOICE = /^(.*?[^\s/-])( (?:or|ou|o|oder) | ?\/ ?)(\S.*)$/
+
+/** Splits `butter or ghee`, `olive oil or corn oil` and `olive or corn oil`. In doubt, both stay in the name. */
+export function splitOffAlternative(name: string): { name: string; alternative: string } | undefined {
+  const [, first = '', separator = '', second = ''] = CHOICE.exec(name) ?? []
+  if (!/\p{L}{2}$/u.test(first) || isEveryWordDescriptor(foldCaseAndAccents(first))) return undefined
+  const alternative = `${separator}${second}`.trim()
+  const [noun = '', ownNoun = ''] = [second, first].map(text => text.slice(text.lastIndexOf(' ') + 1))
+  if (second.includes(' ') && isListed('withSharedNoun', `${first} ${noun}`))
+    return { name: `${first} ${noun}`, alternative }
+  const isComplete = /^\p{L}{3,}$|^\d/u.test(second) || foldCaseAndAccents(noun) === foldCaseAndAccents(ownNoun)
+  return isComplete ? { name: first, alternative } : undefined
+}
