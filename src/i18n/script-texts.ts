@@ -68,8 +68,8 @@ const listInputLanguages = (page: Language): Language[] => [
 ]
 
 /**
- * The builds of each script for each input language, with their texts by language and message key. The build without a language is for the
- * pages of other releases.
+ * The builds of each script for each input language, with their texts by language and message key. The build without a
+ * language is for the pages of other releases.
  */
 export const SCRIPT_BUILDS = Object.entries(PREFIXES_BY_SCRIPT).flatMap(([script, prefixes]) => [
   { script, texts: selectTexts(PARSER_LANGUAGES, prefixes) },

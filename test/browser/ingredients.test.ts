@@ -9,7 +9,7 @@ import { BROWSER_SUITE_OPTIONS, openIsolatedPage, openListAndAwaitEventStream } 
 import { dropAllRequests, expectOutboxDrained } from './outbox.ts'
 
 const locateField = (page: Page) => page.locator('#quick textarea')
-const locateBoxes = (page: Page) => page.locator('entry-preview .choices').getByRole('checkbox')
+const locateBoxes = (page: Page) => page.locator('entry-preview li').getByRole('checkbox')
 const listChecks = async (page: Page) => Promise.all((await locateBoxes(page).all()).map(box => box.isChecked()))
 const pressAdd = (page: Page) => page.locator('entry-preview button.wide').click()
 
@@ -23,7 +23,12 @@ describe('ingredients in a preview', BROWSER_SUITE_OPTIONS, () => {
       const list = await createTestList(await createTestUser(t, site))
       await list.type('2 Zwiebeln\n100 g Butter')
       const proxy = await startInterceptingHttpProxy(t, site.server.port)
-      const options = { as: list.user, locale: languages, baseURL: proxy.url, allowsNetworkErrors: true }
+      const options = {
+        as: list.user,
+        extraHTTPHeaders: { 'accept-language': languages },
+        baseURL: proxy.url,
+        allowsNetworkErrors: true
+      }
       const page = await openIsolatedPage(t, site, options)
       await openListAndAwaitEventStream(page, `${list.base}/`)
       await locateField(page).focus()

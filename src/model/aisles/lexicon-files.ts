@@ -66,7 +66,7 @@ const listCandidates = cacheByLanguage(language => {
 
 /**
  * Returns the lexicons by which a user's names are read: their own, if there is one, that of a further language in
- * their input language, and those of the parser languages. So a further lexicon changes nothing for the users of another language.
+ * their input language, and those of the parser languages. So a further lexicon changes nothing for other users.
  */
 export function listLexiconLanguages(language: Language): readonly [Language, ...Language[]] {
   const candidates = listCandidates(language)

@@ -142,37 +142,33 @@ export const getRowQuantityInThousandths = ({
 }): number =>
   thousandths !== null && toLegacyQuantity(thousandths) === quantity ? thousandths : quantity * QUANTITY_SCALE
 
-/** Singular and plural forms of the measures in recipes. A word without a slash adds `s`. */
-const RECIPE_UNIT_FORMS =
-  'colher/colheres colherinha taça dose pedacinho chávena xícara cálice caneca concha dente pitada folha ramo raminho galho haste talo punhado ' +
-  'mão-cheia/mãos-cheias rodela tira pedaço gota fio pau molhinho caixinha pacotinho latinha pote vidro sachê cubo cabeça ' +
-  'cucharada cucharadita cuchara cucharilla cucharón/cucharones cda cdta taza tacita vaso vasito copa libra diente pizca ' +
-  'pellizco hoja rama ramita ramillete tallo puñado lonja feta rodaja trozo trocito chorro chorrito palo sobrecito tarrina ' +
-  'brik brick pastilla cubito cabeza lámina atado ' +
-  'tablespoon teaspoon quart gallon clove pinch/pinches sprig stick stalk handful knob dash/dashes rasher splash/splashes ' +
-  'drizzle dollop scoop glug glass/glasses leaf/leaves drop strip sheet rib package pot container envelope sachet punnet ' +
-  'block head bulb ear cube ball'
-
+/** Parses singulars with their plurals: `leaf/leaves`, `box+es`, and `cup` for one that adds `s`. */
 const parseUnitForms = (list: string) =>
-  list
-    .split(' ')
-    .map(forms => (forms.includes('/') ? forms.split('/') : [forms, `${forms}s`]) as [singular: string, plural: string])
+  list.split(' ').map((forms): [singular: string, plural: string] => {
+    const [singular = '', sign, end = 's'] = forms.split(/([/+])/)
+    return [singular, sign === '/' ? end : singular + end]
+  })
 
-/** Singular and plural forms of custom units in the parser languages, so that `2 caixas` merges with `1 caixa`. */
+/** The forms of custom units in the parser languages, so that `2 caixas` merges with `1 caixa`. */
 export const UNIT_FORMS = parseUnitForms(
   'caixa pacote lata garrafa garrafão/garrafões frasco boião/boiões saco embalagem/embalagens pack cuvete grade ' +
-    'maço molho dúzia par/pares fatia barra rolo tablete saqueta tubo copo peça caja paquete botella bote tarro ' +
-    'manojo docena bolsa loncha rebanada tableta rollo sobre bandeja pieza box/boxes packet can tin bottle jar ' +
-    'carton tub bunch/bunches dozen bag pair slice bar roll tube cup piece lb pound pint loaf/loaves ' +
-    RECIPE_UNIT_FORMS
+    'maço molho dúzia par+es fatia barra rolo tablete saqueta tubo copo peça caja paquete botella bote tarro manojo ' +
+    'docena bolsa loncha rebanada tableta rollo sobre bandeja pieza box+es packet can tin bottle jar carton tub ' +
+    'bunch+es dozen bag pair slice bar roll tube cup piece lb pound pint loaf/loaves colher+es colherinha taça dose ' +
+    'pedacinho chávena xícara cálice caneca concha dente pitada folha ramo raminho galho haste talo punhado ' +
+    'mão-cheia/mãos-cheias rodela tira pedaço gota fio pau molhinho caixinha pacotinho latinha pote vidro sachê cubo ' +
+    'cabeça cucharada cucharadita cuchara cucharilla cucharón/cucharones cda cdta taza tacita vaso vasito copa libra ' +
+    'diente pizca pellizco hoja rama ramita ramillete tallo puñado lonja feta rodaja trozo trocito chorro chorrito ' +
+    'palo sobrecito tarrina brik brick pastilla cubito cabeza lámina atado tablespoon teaspoon quart gallon clove ' +
+    'pinch+es sprig stick stalk handful knob dash+es rasher splash+es drizzle dollop scoop glug glass+es leaf/leaves ' +
+    'drop strip sheet rib package pot container envelope sachet punnet block head bulb ear cube ball'
 )
 
 /** German units. Only some users' text is read with them, but every member of a list sees and adds them. */
 export const FURTHER_UNIT_FORMS = parseUnitForms(
-  'Dose/Dosen Flasche/Flaschen Packung/Packungen Paket/Pakete Glas/Gläser Kasten/Kästen Kiste/Kisten Tüte/Tüten ' +
-    'Netz/Netze Schale/Schalen Tube/Tuben Tafel/Tafeln Rolle/Rollen Karton Sack/Säcke Schachtel/Schachteln Bund/Bund ' +
-    'Becher/Becher Beutel/Beutel Päckchen/Päckchen Knolle/Knollen Kopf/Köpfe Kugel/Kugeln Tasse/Tassen Prise/Prisen ' +
-    'Zehe/Zehen Scheibe/Scheiben Stange/Stangen Zweig/Zweige Stiel/Stiele Blatt/Blätter'
+  'Dose+n Flasche+n Packung+en Paket+e Glas/Gläser Kasten/Kästen Kiste+n Tüte+n Netz+e Schale+n Tube+n Tafel+n ' +
+    'Rolle+n Karton Sack/Säcke Schachtel+n Bund+ Becher+ Beutel+ Päckchen+ Knolle+n Kopf/Köpfe Kugel+n Tasse+n ' +
+    'Prise+n Zehe+n Scheibe+n Stange+n Zweig+e Stiel+e Blatt/Blätter'
 )
 
 const pairsByForm = new Map(

@@ -16,7 +16,7 @@ const BRACKET = / ?\((plus |mais |más |\+ ?)?[~≈]? ?([^()]*[\d¼-¾⅐-⅞][^
 /** Matches a clause of a note, such as `about 300 g`. */
 const ESTIMATE = /(?:^|, )((?:about|around|approx\S*|cerca de|aprox\S*) \d(?:[^,\n]|,\d)*)/
 /** Matches the size of each piece: `4 (6 oz) fillets`, `2 x 150 g steaks`, `4 fillets (6-ounce)`. */
-const SIZE_OF_EACH = /^\S+ ?(?:[(x×]|\d)|\d-\p{L}/u
+const SIZE_OF_EACH = /^\S+(?: ?[(x×]| \d)|\d-\p{L}/u
 
 /** Parses a text that is only an amount. */
 export function parseMeasure(text: string): Amount | undefined {
@@ -31,7 +31,9 @@ type Item = Pick<ParsedLine, 'name' | 'unit' | 'explicit'>
  * @param written its text
  */
 export const restatesAmount = (item: Item, written: string): boolean =>
-  item.explicit.quantity && (isDivisible(item.unit) || !(isInContainer(item) || SIZE_OF_EACH.test(written)))
+  item.explicit.quantity &&
+  (isDivisible(item.unit) ||
+    !(isInContainer({ ...item, name: item.name.replace(BRACKET, '') }) || SIZE_OF_EACH.test(written)))
 
 /** In `2 l milk (1 l)`, the bracket is a size. Recipes round by less than a quarter. */
 function contradicts(measure: Amount, { thousandths, unit }: Amount): boolean {

@@ -147,27 +147,29 @@ export const productWords = {
   /** After those, these are part of a product: `freshly ground pepper`. */
   ground: 'ground, cracked',
   /** Nothing is sold with these preparations. Besides `itemWords.preparations`, those follow a name. */
-  kitchenOnly: `melted, softened, beaten, sifted, packed, lukewarm, boiling, chilled, cooled, room temperature, squeezed,
-    heaped, heaping, level, divided`,
+  kitchenOnly: `melted, softened, beaten, sifted, packed, lukewarm, boiling, chilled, cooled, room temperature,
+    squeezed, heaped, heaping, level, divided`,
   /** These start a remark that is for the kitchen. `…ing` stands for any word with that ending. */
   kitchenRemarks: `for the, for …ing, for garnish, plus more, plus extra, plus additional, plus a little, more to,
     more for, extra for, or to taste, to your liking, to your taste, or more, or as needed, adjust, see, note, at room,
-    room temp, cut in, cut into, torn into, broken into, to top, to coat, to grease, to fry, to dust, to brush, to sprinkle, to drizzle`,
+    room temp, cut in, cut into, torn into, broken into, to top, to coat, to grease, to fry, to dust, to brush,
+    to sprinkle, to drizzle`,
   /** So are these, but only as a clause of their own. */
-  kitchenClauses: `seeded, deseeded, de-seeded, cored, stemmed, hulled, julienned, thawed, defrosted, cleaned, scrubbed,
-    smashed, whisked, warmed, crumbled, snipped, bruised, pressed, soft, ground to taste, fresh ground, s, es`,
+  kitchenClauses: `seeded, deseeded, de-seeded, cored, stemmed, hulled, julienned, thawed, defrosted, cleaned,
+    scrubbed, smashed, whisked, warmed, crumbled, snipped, bruised, pressed, soft, ground to taste, fresh ground, s,
+    es`,
   /** A purpose after these is part of the name, unless that is a staple's: `nata para montar`. */
   namingPurposes: '',
   /** These go from the name into the note. */
-  qualities:
-    'pure, ripe, very ripe, overripe, organic, free-range, good, good-quality, good quality, high-quality, unwaxed',
+  qualities: `pure, ripe, very ripe, overripe, organic, free-range, pasture-raised, unbleached, good, good-quality,
+    good quality, high-quality, unwaxed`,
   /** Any preparation of these is done at home, unless `soldPrepared` has it. */
-  preparedAtHome: `onion, shallot, scallion, garlic, clove, carrot, leek, celery, ginger, potato, tomato, pepper, capsicum,
-    chili, chilli, chile, jalapeno, cucumber, zucchini, courgette, eggplant, aubergine, mushroom, cabbage, kale, spinach,
-    lettuce, romaine, broccoli, cauliflower, fennel, radish, squash, asparagus, avocado, apple, pear, banana, mango,
-    strawberry, lemon, lime, orange, zest, parsley, cilantro, coriander, basil, mint, dill, chive, thyme, rosemary, sage,
-    oregano, tarragon, herb, leaf, egg, butter, water, milk, cream, stock, broth, walnut, pecan, hazelnut, pistachio,
-    cashew, peanut, date, nutmeg, parmesan, feta, bacon`,
+  preparedAtHome: `onion, shallot, scallion, garlic, clove, carrot, leek, celery, ginger, potato, tomato, pepper,
+    capsicum, chili, chilli, chile, jalapeno, cucumber, zucchini, courgette, eggplant, aubergine, mushroom, cabbage,
+    kale, spinach, lettuce, romaine, broccoli, cauliflower, fennel, radish, squash, asparagus, avocado, apple, pear,
+    banana, mango, strawberry, lemon, lime, orange, zest, parsley, cilantro, coriander, basil, mint, dill, chive,
+    thyme, rosemary, sage, oregano, tarragon, herb, leaf, egg, butter, water, milk, cream, stock, broth, walnut, pecan,
+    hazelnut, pistachio, cashew, peanut, date, nutmeg, parmesan, feta, bacon`,
   /** These are fresh unless a recipe says otherwise. */
   soldFresh: `parsley, cilantro, basil, mint, dill, chive, ginger, garlic, spinach, baby spinach, mushroom, tomato,
     lemon juice, lime juice, strawberry, blueberry, raspberry, blackberry, broccoli, asparagus, green bean, kale`,
@@ -177,8 +179,8 @@ export const productWords = {
     minced lamb, minced pork, minced chicken, minced turkey, minced meat, sliced almond, sliced bread, sliced ham,
     sliced beef, sliced chicken, sliced turkey, sliced meat, grated cheese, shredded cheese, shredded coconut`,
   /** These may leave their noun to the second of two choices: `olive or corn oil`. */
-  withSharedNoun: `olive oil, vegetable oil, canola oil, sunflower oil, rapeseed oil, avocado oil, peanut oil, coconut oil,
-    chicken stock, beef stock, vegetable stock, chicken broth, beef broth, vegetable broth, plain flour,
+  withSharedNoun: `olive oil, vegetable oil, canola oil, sunflower oil, rapeseed oil, avocado oil, peanut oil,
+    coconut oil, chicken stock, beef stock, vegetable stock, chicken broth, beef broth, vegetable broth, plain flour,
     all purpose flour, corn tortilla, flour tortilla, lemon juice, lime juice, cherry tomato`,
   /** After a name, this makes it another product: `beef, minced`. */
   minced: 'minced',
@@ -186,38 +188,39 @@ export const productWords = {
   /** In a tin, these are another product. */
   freshOrTinned: 'tomato, pineapple, peach, pear, pumpkin, mushroom, potato, carrot, salmon, chicken',
   /** The units that follow these products: `garlic cloves`. */
-  parts: `clove: garlic, bulb: garlic, head: garlic, stalk: celery lemongrass, stick: celery, rib: celery, rasher: bacon,
-    slice: bacon, wedge: lemon lime, sprig: thyme rosemary parsley mint dill oregano cilantro, leaf: basil mint sage parsley cilantro thyme`,
+  parts: `clove: garlic, bulb: garlic, head: garlic, stalk: celery lemongrass, stick: celery, rib: celery,
+    rasher: bacon, slice: bacon, wedge: lemon lime, sprig: thyme rosemary parsley mint dill oregano cilantro,
+    leaf: basil mint sage parsley cilantro thyme`,
   /** A length before these is an amount, and not a size. */
   soldByLength: 'ginger, galangal, turmeric, cinnamon, horseradish, cucumber',
   /** A part that is not sold alone, and the name of what is. */
-  boughtAs: `egg yolk > eggs, yolk > eggs, lemon zest > lemon, lemon rind > lemon,
-    lime zest > lime, orange zest > orange`,
+  boughtAs: `egg yolk > eggs, yolk > eggs, lemon zest > lemon, lemon rind > lemon, lime zest > lime,
+    orange zest > orange`,
   citrus: 'lemon, lime, orange, grapefruit',
-  /** Hardly anybody buys these for a recipe. */
+  /** Hardly anybody buys these, or their synonyms, for a recipe. */
   water: 'water, tap water, ice water, iced water, ice cold water, pasta water',
-  seasonings: `salt, table salt, fine salt, kosher salt, sea salt, fine sea salt, cooking salt, pepper, black pepper,
-    ground pepper, ground black pepper, cracked black pepper, cracked pepper`,
+  seasonings: 'salt, kosher salt, sea salt, fine sea salt, pepper',
   /** Names of one product, which share a row. */
-  synonyms: `pepper = black pepper = ground pepper = ground black pepper = cracked black pepper =
-    black pepper powder, allspice = ground allspice, semisweet chocolate chip = semi sweet chocolate chip,
-    salt = table salt = fine salt = cooking salt, sugar = white sugar = granulated sugar = granulated white sugar,
-    flour = plain flour = all purpose flour, onion = yellow onion = brown onion, spring onion = scallion = green onion,
+  synonyms: `pepper = black pepper = ground pepper = ground black pepper = cracked black pepper = black pepper powder =
+    cracked pepper = coarsely ground black pepper, mayonnaise = mayo, allspice = ground allspice,
+    semisweet chocolate chip = semi sweet chocolate chip, salt = table salt = fine salt = cooking salt,
+    sugar = white sugar = granulated sugar = granulated white sugar, flour = plain flour = all purpose flour,
+    onion = yellow onion = brown onion, spring onion = scallion = green onion,
     icing sugar = powdered sugar = confectioners sugar = confectioners' sugar, cornflour = cornstarch = corn starch,
-    baking soda = bicarbonate of soda, parmesan = parmesan cheese,
-    cheddar = cheddar cheese, feta = feta cheese, mozzarella = mozzarella cheese, heavy cream = heavy whipping cream,
-    chicken stock = chicken broth, beef stock = beef broth, vegetable stock = vegetable broth, courgette = zucchini,
-    aubergine = eggplant, beef mince = minced beef = ground beef, parsley = flat leaf parsley = italian parsley,
+    baking soda = bicarbonate of soda, parmesan = parmesan cheese, cheddar = cheddar cheese, feta = feta cheese,
+    mozzarella = mozzarella cheese, heavy cream = heavy whipping cream, chicken stock = chicken broth,
+    beef stock = beef broth, vegetable stock = vegetable broth, courgette = zucchini, aubergine = eggplant,
+    beef mince = minced beef = ground beef, parsley = flat leaf parsley = italian parsley,
     grated parmesan = grated parmesan cheese = grated parmigiano reggiano, vanilla extract = vanilla = vanilla essence,
     brown sugar = light brown sugar = soft brown sugar = light brown soft sugar, oil = cooking oil,
     chopped tomato = diced tomato, cinnamon = ground cinnamon = cinnamon powder, cumin = ground cumin = cumin powder,
     nutmeg = ground nutmeg, turmeric = ground turmeric = turmeric powder, paprika = ground paprika = paprika powder,
-    cayenne = cayenne pepper, ginger = ginger root = root ginger, bay leaf = dried bay leaf,
-    breadcrumb = bread crumb, panko = panko breadcrumb = panko bread crumb, yogurt = yoghurt, chilli = chili = chile,
+    cayenne = cayenne pepper, ginger = ginger root = root ginger, bay leaf = dried bay leaf, breadcrumb = bread crumb,
+    panko = panko breadcrumb = panko bread crumb, yogurt = yoghurt, chilli = chili = chile,
     red pepper flake = crushed red pepper flake = crushed red pepper, cocoa powder = unsweetened cocoa powder,
     chicken breast = chicken breast fillet = boneless chicken breast = skinless chicken breast =
     boneless skinless chicken breast = skinless boneless chicken breast, garlic powder = granulated garlic,
-    toilet roll = loo roll = toilet paper = loo paper, kitchen roll = kitchen towel = paper towel`,
+    toilet roll = loo roll = toilet paper = loo paper, kitchen roll = paper towel`,
   /** A singular's ending, and then those of its plural that `stemWord` lacks. The next list has the exceptions. */
   plurals: '',
   notPlurals: ''

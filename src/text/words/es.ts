@@ -69,16 +69,16 @@ export const productWords = {
   freshly: 'recien',
   kitchenOnly: 'ablandad*, tibi*, templad*',
   kitchenRemarks: 'para el, para la, recien molida, recien molido',
-  preparedAtHome: `cebolla, cebolleta, ajo, zanahoria, puerro, perejil, pimiento, patata, papa, jengibre, limon, naranja,
-    manzana, huevo, mantequilla, leche, albahaca`,
+  preparedAtHome: `cebolla, cebolleta, ajo, zanahoria, puerro, perejil, pimiento, patata, papa, jengibre, limon,
+    naranja, manzana, huevo, mantequilla, leche, albahaca`,
   soldFresh: 'perejil, jengibre, albahaca',
-  soldPrepared: `tomate troceado, tomate tamizado, huevo cocido, pimiento asado, pimiento en tiras, jalapeno en rodajas,
-    leche asada, con leche frio, harina para rebozar`,
+  soldPrepared: `tomate troceado, tomate tamizado, huevo cocido, pimiento asado, pimiento en tiras,
+    jalapeno en rodajas, leche asada, con leche frio, harina para rebozar`,
   freshOrTinned: 'champinon, pina, melocoton',
   soldByLength: 'jengibre',
   boughtAs: 'yema > huevos, yema de huevo > huevos, ralladura de limon > limón',
   citrus: 'limon, naranja',
-  seasonings: 'pimienta, pimienta negra, pimienta molida, pimienta negra molida',
+  seasonings: 'pimienta',
   synonyms: 'pimienta = pimienta negra = pimienta molida = pimienta negra molida, harina = harina de trigo'
 }
 

@@ -75,7 +75,7 @@ export function defineJourneys(engine: BrowserEngine, scheme: 'HTTP' | 'HTTPS'):
     test('a shared recipe is previewed, and only its checked ingredients are added', async t => {
       const { ana, expectList } = await startShopping(t, ['leite'])
       await ana.open(
-        `/receber?${new URLSearchParams({ text: 'Bolo\nRende 8 porções\nIngredientes\nleite\n3 ovos\nsal' })}`
+        `/receber?${new URLSearchParams({ text: 'Bolo\nRende 8 porções\nIngredientes\nleite\n3 ovos\ncanela' })}`
       )
       await ana.expectText('entry-preview', /ovos/)
       await ana.click('entry-preview li:last-child input')

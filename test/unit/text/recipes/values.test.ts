@@ -92,6 +92,8 @@ const INGREDIENTS: Record<string, Record<string, string>> = {
   'has its restated amount scaled, and out of its name': {
     '2 onions (300 g)': '4|onions|≈ 600 g',
     '2 large onions (about 300g), chopped': '4|onions|large|≈ 600 g',
+    '3 tomatoes (about 1 pound)': '6|tomatoes|≈ 2 pounds',
+    '12 slices cheddar (6 oz)': '24 slices|cheddar|≈ 12 oz',
     '2 cebolas (cerca de 300 g)': '4|cebolas|≈ 600 g',
     '1 cup (240 ml) milk, warmed': '2 cups|milk|≈ 480 ml',
     '½ cup (1 stick) plus 2 tbsp butter': '1 cup|butter|≈ 2 sticks|+ 4 tbsp',
