@@ -18,18 +18,19 @@ describe('ingredients in a preview', BROWSER_SUITE_OPTIONS, () => {
   const recipeSite = setUpSuiteRecipeSite(env)
   const site = setUpSuiteSite('sqlite', { chromium: true, env })
 
-  for (const languages of ['de-DE', 'en-GB,de;q=0.5']) {
-    test(`a German recipe joins the listed rows without a connection, for a browser with ${languages}`, async t => {
+  for (const language of ['de', 'en']) {
+    test(`a German recipe joins the listed rows without a connection, in a German browser with the page in ${language}`, async t => {
       const list = await createTestList(await createTestUser(t, site))
       await list.type('2 Zwiebeln\n100 g Butter')
       const proxy = await startInterceptingHttpProxy(t, site.server.port)
       const options = {
         as: list.user,
-        extraHTTPHeaders: { 'accept-language': languages },
+        locale: 'de-DE',
         baseURL: proxy.url,
         allowsNetworkErrors: true
       }
       const page = await openIsolatedPage(t, site, options)
+      await page.context().addCookies([{ name: 'carrinho_lang', value: language, url: proxy.url }])
       await openListAndAwaitEventStream(page, `${list.base}/`)
       await locateField(page).focus()
       await page.locator('entry-preview:defined').waitFor({ state: 'attached' })

@@ -62,7 +62,7 @@ describe('cooking a recipe again', BROWSER_SUITE_OPTIONS, () => {
 
     const url = serve(PANCAKES)
     await openLink(anaPage, `2 kg oranges\n${url}`)
-    await locateIngredient(anaPage, 'salt').uncheck()
+    assert.ok(!(await locateIngredient(anaPage, 'salt').isChecked()))
     for (const servings of [5, 6]) await clickButton(locatePreview(anaPage), `More: Servings: ${servings}`)
     assert.equal(await locateField(anaPage).inputValue(), '2 kg oranges')
     assert.ok(await locateIngredient(anaPage, 'Keep this recipe').isChecked())
@@ -73,9 +73,10 @@ describe('cooking a recipe again', BROWSER_SUITE_OPTIONS, () => {
     await locateRow(ruiPage, 'milk').waitFor({ state: 'attached' })
     await openLink(ruiPage, serve(LASAGNE))
     await locateIngredient(ruiPage, '1 l milk Already on the list: 1.45 l in all').waitFor()
+    await locateIngredient(ruiPage, 'salt').check()
     await pressAdd(ruiPage, 5)
     await expectRows(ana, [
-      '1 salt (to taste)',
+      '1 salt',
       '1 tsp dried oregano',
       '1.45 l milk',
       '120 g butter',

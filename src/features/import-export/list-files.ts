@@ -3,7 +3,7 @@ import { toOptionalLayoutMember } from '../../formats/file-layout.ts'
 import type { ListData } from '../../formats/types.ts'
 import { type ExportFormat, iterateExportChunks } from '../../formats/writers/write.ts'
 import { listDisplayName } from '../../http/auth/list-access.ts'
-import { getRequestLanguage } from '../../http/request/language.ts'
+import { getInputLanguage } from '../../http/request/language.ts'
 import type { ListAccess } from '../../lists/access.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import type { ListService } from '../../lists/service.ts'
@@ -69,7 +69,7 @@ export async function sendListsAsFile(
   lists: readonly ListData[],
   format: ExportFormat
 ): Promise<FastifyReply> {
-  const file = await joinWithoutBlocking(iterateExportChunks(lists, format, getRequestLanguage(reply.request)))
+  const file = await joinWithoutBlocking(iterateExportChunks(lists, format, getInputLanguage(reply.request)))
   // Every browser reads `filename*`, which is in UTF-8.
   const encodedName = encodeURIComponent(name).replace(
     /['()*]/g,

@@ -103,8 +103,8 @@ function classifySteps(lines: Lines, start: number): void {
     const line = lines[index] as ClassifiedLine
     const next = lines[index + 1]?.content ?? ''
     const startsOther = line.heading ? line.heading.kind !== 'section' : line.startsParagraph && index > start
-    // After a full stop, a step would start with a capital letter.
-    const isTyped = /[.!]$/.test(lines[index - 1]?.content ?? '') && /^\p{Ll}/u.test(line.content)
+    // After a full stop, a step would be a sentence.
+    const isTyped = /[.!]$/.test(lines[index - 1]?.content ?? '') && /^\p{Ll}|^\p{L}+(?: \p{L}+)?$/u.test(line.content)
     const isOther = ((startsOther || isTyped) && !isStep(next)) || hasAmount(line.content) || hasAmount(next)
     if (line.item || (isOther && !isStep(line.content)) || getIngredientsRegex().test(getSectionWords(line))) return
     markAsStep(line)

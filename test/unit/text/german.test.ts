@@ -139,6 +139,11 @@ describe('German text', () => {
     assert.deepEqual([recipes?.map(({ title, servings }) => [title, servings?.count]), doubts], [[['Suppe', 4]], []])
   })
 
+  test('is shopping below the method', () => {
+    const { entries, recipes } = parse('Zutaten\n2 Eier\nZubereitung\nDie Eier kochen.\nKlopapier\nMilch')
+    assert.deepEqual([entries.map(format), recipes?.[0]?.lastLine], [['2|Eier', 'Klopapier', 'Milch'], 4])
+  })
+
   test('scales a spoon without rounding it up', () => {
     const [salt = assert.fail()] = readIngredients(['1 TL Salz'], 'de').entries
     assert.equal(format(scaleIngredient(salt, 5 / 4, 'de')), '1,25 TL|Salz')
