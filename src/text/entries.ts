@@ -18,6 +18,7 @@ import { findNewShopDoubts, type TrackedHeading } from './outline/heading-tracke
 import { createKnownShopCheck, isExplicit, labelToNote } from './outline/headings.ts'
 import { findOwnLayout } from './outline/own-layouts.ts'
 import { readText, type TextReading, type TextReadOptions } from './reader.ts'
+import { joinIngredientColumns } from './recipes/columns.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
 import { OUTLINE_WORDS } from './words/index.ts'
 import { withVocabulary } from './words/vocabulary.ts'
@@ -101,7 +102,8 @@ function parseText(
   readTable: TableReader | undefined
 ): QuickEntryParseResult {
   const tooMany: FieldError = { key: 'quick.tooManyLines', params: { max: maxLines } }
-  const { text, removed } = stripMarkup(source)
+  const { text: plain, removed } = stripMarkup(source)
+  const text = joinIngredientColumns(plain)
   const rejectExcess = (): QuickEntryParseResult => ({
     ok: false,
     errors: [{ line: decodeTextLines(text, maxLines).excessLine ?? 1, error: tooMany }]

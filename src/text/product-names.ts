@@ -8,7 +8,7 @@ import { toDistinctFormKey } from '../model/names/distinct-forms.ts'
 import { stemItemName } from '../model/names/stems.ts'
 import { memoize } from '../shared/memoize.ts'
 import { foldCaseAndAccents } from '../shared/text.ts'
-import { toUnitKey } from './amounts/units.ts'
+import { isSpoonOrCup, toUnitKey } from './amounts/units.ts'
 import { parseMeasure } from './recipes/bracketed-measures.ts'
 import { ITEM_WORDS, PRODUCT_WORDS, toMeanings, toPattern } from './words/index.ts'
 import { cacheByVocabulary, withVocabulary } from './words/vocabulary.ts'
@@ -41,6 +41,7 @@ type ProductList =
   | 'freshOrTinned'
   | 'soldByLength'
   | 'citrus'
+  | 'freshOrGround'
   | 'withSharedNoun'
 
 const getStemsByList = cacheByVocabulary(() => new Map<ProductList, ReadonlySet<string>>())
@@ -105,5 +106,8 @@ export const createMergeKey =
       const isTinned = Boolean(unit) && isTin(unit)
       const product = isTinned || unit === undefined ? removeUsualTinSize(name) : name
       const key = toNameKey(toMergeName(product))
-      return isTinned && isListed('freshOrTinned', product) ? `${key}\ntin` : key
+      const isPreserved = isTinned
+        ? isListed('freshOrTinned', product)
+        : unit && isSpoonOrCup(unit) && isListed('freshOrGround', product)
+      return isPreserved ? `${key}\npreserved` : key
     })

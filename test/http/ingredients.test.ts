@@ -89,6 +89,15 @@ describe('typed text and previews', () => {
     assert.deepEqual(await describeRows(list), ['1 loo roll'])
   })
 
+  test('a text with `merge` adds up German plurals, but not a spice and its vegetable', async () => {
+    const list = await createTestList(site.users.ana)
+    const headers = { 'accept-language': 'de' }
+    for (const text of ['3 Zwiebeln', '1 Zwiebel'])
+      await list.user.api.post(`${list.apiPath}/add`, { text, merge: true }, { headers })
+    await add(list, '1 TL Paprika\n2 Paprika', 'de')
+    assert.deepEqual(await readRows(list), ['1|TL|Paprika', '2|Paprika', '4|Zwiebeln'])
+  })
+
   test('German aisles are guessed for an English page if the browser lists German', async () => {
     for (const [language, aisles] of [
       ['en-GB,de;q=0.5', ['dairy', 'frozen', 'personal-care']],

@@ -116,15 +116,18 @@ export function mergeRows(
   return merged && !merged.isDuplicate && isValidQuantity(merged.content.thousandths) ? merged.content : undefined
 }
 
-/** Returns the row of each line. Without `keepsOneRow`, only items whose amounts add up share a row. */
+/**
+ * Returns the row of each line. Without `keepsOneRow`, only items whose amounts add up share a row, and only those from a
+ * text are compared by more than their product key.
+ */
 export function mergeAdditions(
   listed: readonly Item[],
   lines: readonly ItemLine[],
-  { keepsOneRow, ...options }: OneRowOptions & { keepsOneRow: boolean }
+  { keepsOneRow, isTyped, ...options }: OneRowOptions & { keepsOneRow: boolean; isTyped?: boolean }
 ): ItemTarget[] {
   const rows = listed.map(item => ({ item, content: toItemContent(item) }))
   return findMergeTargets(rows, lines, {
-    toKey: keepsOneRow ? getMergeKey(options.language) : ({ name }) => toProductKey(name),
+    toKey: keepsOneRow || isTyped ? getMergeKey(options.language) : ({ name }) => toProductKey(name),
     merge: (row, line) => (keepsOneRow ? mergeEntered : mergeBySum)(row, line, options),
     keepsOneRow
   })

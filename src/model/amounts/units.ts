@@ -37,6 +37,7 @@ const UNITS: readonly Unit[] = [
   { name: 'kg', dimension: 'weight', factor: 1000, isMetric: true },
   { name: 'oz', dimension: 'weight', factor: 28.349523125, aliases: ['ounce', 'ounces', 'onza', 'onzas'] },
   { name: 'lb', dimension: 'weight', factor: 453.59237, aliases: ['pound', 'libra'] },
+  { name: 'dag', dimension: 'weight', factor: 10, isMetric: true },
   { name: 'pfund', dimension: 'weight', factor: 500, isMetric: true },
   { name: 'ml', dimension: 'volume', factor: 1, isMetric: true },
   { name: 'cl', dimension: 'volume', factor: 10, isMetric: true },

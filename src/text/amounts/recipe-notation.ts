@@ -2,7 +2,7 @@
 
 import { parseQuantityToThousandths, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import { convertQuantity } from '../../model/amounts/units.ts'
-import { createLatinRegex, ITEM_WORDS, toPattern, UNIT_WORDS } from '../words/index.ts'
+import { createLatinRegex, getFirstWord, ITEM_WORDS, toPattern, UNIT_WORDS } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { QUANTITY_REGEX_SOURCE } from './quantity-pattern.ts'
 import { findRecipeUnitKind, isKnownUnit, isWeightOrVolume, toUnitKey } from './units.ts'
@@ -114,6 +114,11 @@ const listRewrites = (): Rewrite[] => [
   [
     `(${NUMBER}) (\\p{L}+) (${SIZE_WORD_AFTER}) (de …)`,
     (number, unit, size, name) => (isKnownUnit(unit) ? `${number} ${unit} ${name} (${size})` : undefined)
+  ],
+  // `1 gr. Zwiebel` is no gram.
+  [
+    `([1-4]) (${toPattern([...UNIT_WORDS.sizes].filter(size => size.endsWith('.')))}) (…)`,
+    (count, size, name) => (ITEM_WORDS.cutAtHome.has(getFirstWord(name)) ? `${count} ${name} (${size})` : undefined)
   ],
   // `1 gr. Dose`, `2 EL, gehäuft`
   [

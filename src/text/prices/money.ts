@@ -9,7 +9,7 @@ import {
 } from '../../model/prices/currency.ts'
 import { centsToDecimal, isWrittenWithoutDecimals } from '../../model/prices/price.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { PRICE_WORDS, toMeanings, toPattern } from '../words/index.ts'
+import { hasCapitalisedNouns, PRICE_WORDS, toMeanings, toPattern } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
 
 interface WrittenMoney {
@@ -87,7 +87,8 @@ function toMoney(match: RegExpExecArray, expected: string, isCell: boolean): Wri
   if (currency === undefined) {
     // `10c flour`, `99 cent store`.
     if (start === 0 && !isCell && /^c(?:ent)?$/.test(word)) return undefined
-    const sign = findCurrencyOfCents(whole.slice(lead.length), expected)
+    const text = whole.slice(lead.length)
+    const sign = findCurrencyOfCents(start > 0 && hasCapitalisedNouns() ? text.replace(' C', ' c') : text, expected)
     return sign === undefined ? undefined : { start, end, number: centsToDecimal(Number(number)), currency: sign }
   }
   if (code && !findCertainCurrency(before)) return undefined

@@ -85,9 +85,9 @@ function classify(text: string): ClauseKind {
   if (isSize || PRODUCT_WORDS.qualities.has(folded)) return 'remark'
   if (startsWithAny(words, ITEM_WORDS.remarks) || /^(?:i|we|from \d\S*) /.test(folded)) return 'remark'
   if (isHandling(words)) return 'kitchen'
-  if (startsWithAny(words, ITEM_WORDS.varieties)) return 'variety'
-  // An unknown participle may decide the purchase: `coconut, desiccated`.
-  return isPreparation(folded, true) || words.length > MAX_VARIETY_WORDS ? 'remark' : 'variety'
+  // An unknown participle may name a variety: `cherries, candied`.
+  const isSentence = words.length > MAX_VARIETY_WORDS && !startsWithAny(words, ITEM_WORDS.varieties)
+  return isSentence || isRemark(folded) ? 'remark' : 'variety'
 }
 
 /** Splits a text at its commas, dashes and brackets, however those are nested. */

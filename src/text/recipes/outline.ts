@@ -29,7 +29,8 @@ const getCountedFactRegex = cacheByVocabulary(
 const getIngredientsRegex = cacheByVocabulary(
   () =>
     new RegExp(
-      `^${toPattern(OUTLINE_WORDS.ingredients)}(?: ${buildLead()}(?:\\w+ )?${toPattern([...OUTLINE_WORDS.factUnits, ...OUTLINE_WORDS.factLeads])})?$`
+      `^${toPattern(OUTLINE_WORDS.ingredients)}(?: ${buildLead()}(?:\\w+ )?${toPattern([...OUTLINE_WORDS.factUnits, ...OUTLINE_WORDS.factLeads])})?$|` +
+        `^${toPattern(OUTLINE_WORDS.ingredients)} ${toPattern(OUTLINE_WORDS.servingsLeads)} `
     )
 )
 const getUnmarkedSectionRegex = cacheByVocabulary(
@@ -47,6 +48,9 @@ const getSectionInRecipeRegex = cacheByVocabulary(
 const getNumberedStepRegex = cacheByVocabulary(
   () => new RegExp(`^(?:\\d+[.)º]|${toPattern(OUTLINE_WORDS.step)} \\d)`, 'i')
 )
+
+/** @param words those of `toHeadingWords` */
+export const isIngredientsHeading = (words: string): boolean => getIngredientsRegex().test(words)
 
 /** Returns whether a line is a fact such as `Serves 4`, `Para 4 pessoas` or `Dificultad: fácil`. */
 export function isRecipeFact(content: string): boolean {
@@ -106,7 +110,7 @@ function classifySteps(lines: Lines, start: number): void {
     // After a full stop, a step would be a sentence.
     const isTyped = /[.!]$/.test(lines[index - 1]?.content ?? '') && /^\p{Ll}|^\p{L}+(?: \p{L}+)?$/u.test(line.content)
     const isOther = ((startsOther || isTyped) && !isStep(next)) || hasAmount(line.content) || hasAmount(next)
-    if (line.item || (isOther && !isStep(line.content)) || getIngredientsRegex().test(getSectionWords(line))) return
+    if (line.item || (isOther && !isStep(line.content)) || isIngredientsHeading(getSectionWords(line))) return
     markAsStep(line)
   }
 }
@@ -122,7 +126,13 @@ export function classifyRecipeLines(lines: Lines, places: KnownPlaces): void {
     const { content } = line
     const [previous, next, words] = [lines[index - 1], lines[index + 1]?.content ?? '', getSectionWords(line)]
     if (line.item || line.isAside || line.heading?.aisle) continue
-    if (OUTLINE_WORDS.method.has(words) && !/\d/.test(content) && !isRecipeFact(next) && (isRecipe || isStep(next))) {
+    // Above a time, `Preparation` is the label of a fact, unless the ingredients have come.
+    const followsItems = isRecipe && previous !== undefined && isItemLine(previous)
+    if (
+      OUTLINE_WORDS.method.has(words) &&
+      !/\d/.test(content) &&
+      (isRecipeFact(next) ? followsItems && /^\p{L}/u.test(next) : isRecipe || isStep(next))
+    ) {
       markSection(line)
       classifySteps(lines, index + 1)
     } else if (
@@ -135,7 +145,7 @@ export function classifyRecipeLines(lines: Lines, places: KnownPlaces): void {
       if (mayFollowTitle && next) classifyIntroduction(lines, index + 1, places)
       isRecipe = true
     } else if (
-      getIngredientsRegex().test(hasAmount(next) ? words.replace(/ d[aeo]l? .*/, '') : words) ||
+      isIngredientsHeading(hasAmount(next) ? words.replace(/ d[aeo]l? .*/, '') : words) ||
       (line.heading?.kind === 'section' && previous?.heading)
     ) {
       markSection(line)

@@ -11,10 +11,10 @@ import { hasAnyPrice } from '../../model/prices/price.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { parseNameAndAmount } from '../amounts/amount.ts'
 import { isDivisible, isKitchenMeasure, isSpoonOrCup } from '../amounts/units.ts'
-import { isDescription } from '../items/descriptions.ts'
+import { isDescription, isDescriptor, isEveryWordDescriptor } from '../items/descriptions.ts'
 import type { ParsedLine } from '../items/line.ts'
 import { isListed, isTin, toMergeName, toProductStem } from '../product-names.ts'
-import { ITEM_WORDS, PRODUCT_WORDS, toPattern } from '../words/index.ts'
+import { getFirstWord, ITEM_WORDS, PRODUCT_WORDS, toPattern } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { splitOffAlternative } from './alternatives.ts'
 import { parseMeasure, readRecipeMeasures } from './bracketed-measures.ts'
@@ -56,19 +56,12 @@ function readLead({ head, clauses }: Parts): Parts {
   }
 }
 
-/**
- * A preparation after the name makes another product in `beef, minced` and in `1 tin tomatoes, chopped`. In `almonds,
- * sliced`, the shopper decides.
- */
+/** A preparation after the name makes another product in `beef, minced` and in `1 tin tomatoes, chopped`. */
 function keepSoldPreparations(parts: Parts): Parts {
-  const { head, amount } = parts
-  const isTinned = isTin(amount?.unit)
-  if (!isTinned && isListed('preparedAtHome', head)) return parts
-  const clauses = parts.clauses.map((clause): Clause => {
-    if (clause.kind !== 'kitchen' || !isListed('soldPrepared', `${clause.text} ${head}`)) return clause
-    return { ...clause, kind: isTinned || PRODUCT_WORDS.minced.has(clause.text) ? 'variety' : 'remark' }
-  })
-  return { ...parts, clauses }
+  const { head, amount, clauses } = parts
+  if (!isTin(amount?.unit) && isListed('preparedAtHome', head)) return parts
+  const isSold = ({ kind, text }: Clause) => kind === 'kitchen' && isListed('soldPrepared', `${text} ${head}`)
+  return { ...parts, clauses: clauses.map(clause => (isSold(clause) ? { ...clause, kind: 'variety' } : clause)) }
 }
 
 const getWholeProducts = cacheByVocabulary(() => {
@@ -92,7 +85,7 @@ function readHead({ head, amount, clauses }: Parts): Parts {
   const { name: product = name, quality = '' } = splitOffQuality(name) ?? {}
   // The amount of `2 egg yolks` holds for the eggs, but that of `1 tsp lemon zest` needs its note.
   const whole = getWholeProducts().get(toProductStem(product))
-  const remarks = [quality, whole ? product : '', alternative].filter(Boolean).map(toRemark)
+  const remarks = [quality, whole && amount?.unit !== '' ? product : '', alternative].filter(Boolean).map(toRemark)
   const isRemark = (clause: Clause) =>
     clause.kind !== 'kitchen' && (isQuality(clause.text, product) || isSecondCount(clause, amount))
   // `spring onions (scallions)`
@@ -113,7 +106,7 @@ function readHead({ head, amount, clauses }: Parts): Parts {
 function splitEntry({ name, thousandths, unit, explicit }: ParsedLine, remark: string): Parts {
   const { head, clauses } = splitOffClauses(name)
   const noted = splitIntoClauses(remark).map(clause =>
-    clause.kind === 'variety' && !ITEM_WORDS.varieties.has(foldCaseAndAccents(clause.text))
+    clause.kind === 'variety' && !isDescriptor(foldCaseAndAccents(clause.text).split(' ')[0] ?? '')
       ? toRemark(clause.text)
       : clause
   )
@@ -158,13 +151,13 @@ function readProduct<E extends Entry>(entry: E, written: string, language: Langu
   return isTooLong || !/\p{L}/u.test(product.name) ? entry : product
 }
 
-const getSeasoningSeparator = cacheByVocabulary(
+const getListSeparator = cacheByVocabulary(
   () => new RegExp(`(?:, | ?[&/+] ?| ${toPattern(ITEM_WORDS.and)} )(?![^(]*\\))`, 'i')
 )
 
 /** Splits `salt and pepper` and `salt, cumin, paprika`, but not `salt and vinegar crisps`. */
 function splitSeasonings<E extends Entry>(entry: E, written: string, language: Language): E[] | undefined {
-  const names = isSpoonOrCup(entry.unit) ? [] : entry.name.split(getSeasoningSeparator())
+  const names = isSpoonOrCup(entry.unit) ? [] : entry.name.split(getListSeparator())
   if (names.length < 2) return undefined
   const parts = names.map(name => readProduct({ ...entry, name }, written, language))
   const isProduct = (name: string) =>
@@ -177,13 +170,28 @@ function splitSeasonings<E extends Entry>(entry: E, written: string, language: L
   return isSeasoning(first) && isList && names.slice(2).every(isProduct) ? parts : undefined
 }
 
+/** Splits `1 tsp each cumin and salt` and `je 1 rote und gelbe Paprika`, whose amount is that of each product. */
+function splitEach<E extends Entry>(entry: E, written: string, language: Language): E[] | undefined {
+  const [first = '', ...rest] = entry.name.split(/:? /)
+  const [isInName, isBeforeAmount] = [first, getFirstWord(written)].map(word => PRODUCT_WORDS.each.has(word))
+  if (!entry.explicit.quantity || !(isInName || isBeforeAmount)) return undefined
+  const names = (isInName ? rest.join(' ') : entry.name).replace(/, (?=and )/, ' ').split(getListSeparator())
+  if (names.some(name => name.endsWith('-'))) return undefined
+  const complete = (name: string) =>
+    isEveryWordDescriptor(foldCaseAndAccents(name)) ? `${name} ${rest[rest.length - 1]}` : name
+  return names.map(name => readProduct({ ...entry, name: complete(name) }, written, language))
+}
+
 /**
- * Returns what to buy for an ingredient: one item, or one for each seasoning. A quoted name stays as it is, and so does that
+ * Returns what to buy for an ingredient: one item, or one for each product. A quoted name stays as it is, and so does that
  * of a line with a price.
  * @param written the entry's text; empty for a quoted name
  */
 export function readProducts<E extends Entry>(entry: E, written: string, language: Language): E[] {
   if (written === '') return [entry]
   if (hasAnyPrice(entry)) return [readRecipeMeasures(entry, written, language)]
-  return splitSeasonings(entry, written, language) ?? [readProduct(entry, written, language)]
+  return (
+    splitEach(entry, written, language) ??
+    splitSeasonings(entry, written, language) ?? [readProduct(entry, written, language)]
+  )
 }

@@ -141,6 +141,8 @@ export const productWords = {
   /** Before a name, these stand for an amount. */
   vagueAmounts: 'a little, a few, some, a bit of, bit of, sprinkle of, touch of, additional, more',
   optional: 'optional, optionally, if desired, if you like, if using',
+  /** With these, an amount holds for each of several products. */
+  each: 'each',
   fresh: 'fresh',
   /** A preparation after these is done at home. */
   freshly: 'freshly',
@@ -182,11 +184,11 @@ export const productWords = {
   withSharedNoun: `olive oil, vegetable oil, canola oil, sunflower oil, rapeseed oil, avocado oil, peanut oil,
     coconut oil, chicken stock, beef stock, vegetable stock, chicken broth, beef broth, vegetable broth, plain flour,
     all purpose flour, corn tortilla, flour tortilla, lemon juice, lime juice, cherry tomato`,
-  /** After a name, this makes it another product: `beef, minced`. */
-  minced: 'minced',
   tins: 'tin, can',
   /** In a tin, these are another product. */
   freshOrTinned: 'tomato, pineapple, peach, pear, pumpkin, mushroom, potato, carrot, salmon, chicken',
+  /** So are these in spoons: the German `Paprika`. */
+  freshOrGround: '',
   /** The units that follow these products: `garlic cloves`. */
   parts: `clove: garlic, bulb: garlic, head: garlic, stalk: celery lemongrass, stick: celery, rib: celery,
     rasher: bacon, slice: bacon, wedge: lemon lime, sprig: thyme rosemary parsley mint dill oregano cilantro,

@@ -44,6 +44,9 @@ const CASES: Record<string, Record<string, string>> = {
     '6 Stück Brötchen': '6|Brötchen',
     'Olivenöl 3 EL': '3 EL|Olivenöl',
     '2 H-Milch': '2|H-Milch',
+    '25 dag Topfen': '25 dag|Topfen',
+    '1 gr. Zwiebel': '1|Zwiebel (gr.)',
+    '200 gr. Mehl': '200 g|Mehl',
     '6 Gläser': '6|Gläser'
   },
   'number words': {
@@ -75,6 +78,7 @@ const CASES: Record<string, Record<string, string>> = {
   prices: {
     'Kaffee 14,- €': 'Kaffee|1400 ct',
     'Kaffee 14,– Euro': 'Kaffee|1400 ct',
+    'Hefe 19 Cent': 'Hefe|19 ct',
     '500 Gramm Hack 3,99 €': '500 g|Hack|399 ct for 500',
     '2 Dosen Mais 0,99 €': '2 Dosen|Mais|99 ct',
     '10 Eier 2,99 €': '10|Eier|299 ct for 10',
@@ -137,6 +141,23 @@ describe('German text', () => {
       'Öl'
     ])
     assert.deepEqual([recipes?.map(({ title, servings }) => [title, servings?.count]), doubts], [[['Suppe', 4]], []])
+  })
+
+  test('is a recipe if it is copied from a table of amounts and names', () => {
+    const rows = [
+      '200 g\tRindfleisch, gehackt',
+      '1 TL, gehäuft\tZucker',
+      '2\tEi(er)',
+      'je 1\trote und gelbe Paprika',
+      '\tÖl'
+    ]
+    const method = ['Zubereitung', 'Arbeitszeit ca. 30 Minuten', 'Das Fleisch anbraten.', 'Nährwerte', 'Fett 15 g']
+    const { entries, recipes } = parse(['Pfanne', 'Zutaten für 12 Stück', ...rows, ...method].join('\n'))
+    assert.equal(
+      entries.map(format).join('; '),
+      '200 g|Rindfleisch, gehackt; 1 TL|Zucker; 2|Eier; 1|rote Paprika; 1|gelbe Paprika; Öl'
+    )
+    assert.equal(recipes?.[0]?.title, 'Pfanne')
   })
 
   test('is shopping below the method', () => {

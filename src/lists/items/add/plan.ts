@@ -72,7 +72,11 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   const targets: ItemTarget[] =
     ifListed === 'separate'
       ? lines.map(({ content }) => ({ row: { content }, isDuplicate: false }))
-      : mergeAdditions(state.listed, lines, { ...oneRow, keepsOneRow: keepsOneRow(addition) })
+      : mergeAdditions(state.listed, lines, {
+          ...oneRow,
+          keepsOneRow: keepsOneRow(addition),
+          isTyped: items.some(({ written }) => written !== undefined)
+        })
 
   const itemsByRow = groupBy(items, (_, index) => (targets[index] as ItemTarget).row)
   const rows = [...itemsByRow.keys()]

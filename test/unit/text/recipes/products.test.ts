@@ -76,12 +76,13 @@ const CASES: Record<string, Record<string, string>> = {
     '2 ripe bananas, mashed': '2|bananas|ripe',
     '1 tsp oregano (dried)': '1 tsp|oregano (dried)',
     '50 g butter (melted, unsalted)': '50 g|butter, unsalted',
-    '50 g coconut, desiccated': '50 g|coconut|desiccated',
+    '50 g coconut, desiccated': '50 g|coconut, desiccated',
     '50 g butter or margarine': '50 g|butter|or margarine',
     '1 l chicken or beef stock': '1 l|chicken stock|or beef stock',
     '1 tsp onion or garlic powder': '1 tsp|onion or garlic powder',
     '2 spring onions (scallions)': '2|spring onions',
-    '2 egg yolks': '2|eggs|egg yolks'
+    '2 egg yolks': '2|eggs',
+    '1 tsp lemon zest': '1 tsp|lemon|lemon zest'
   },
   'has the amount that stood inside its name': {
     'juice of 1 lemon': '1|lemon',
@@ -97,7 +98,8 @@ const CASES: Record<string, Record<string, string>> = {
     '00 flour': '00 flour',
     '2% milk': '2% milk'
   },
-  'is one item for each seasoning': {
+  'is one item for each product': {
+    '1 tsp each cumin and paprika': '1 tsp|cumin; 1 tsp|paprika',
     'salt and pepper': 'salt; pepper',
     'sea salt & freshly ground black pepper, to taste': 'sea salt; ground black pepper',
     'salt and vinegar crisps': 'salt and vinegar crisps',
