@@ -31,8 +31,10 @@ function toBaseForm(word: string): string {
 /** Folds a name, and removes the endings that `stemWord` does not know: `rote Zwiebeln` becomes `rot zwiebel`. */
 const removeEndings = (name: string): string => foldCaseAndAccents(name).replace(/\p{L}+/gu, toBaseForm)
 
+const getStemmer = cacheByVocabulary(() => memoize(name => stemItemName(removeEndings(name)), MAX_CACHED_NAMES))
+
 /** Returns the key by which a name is looked up in a list of products. */
-export const toProductStem = (name: string): string => stemItemName(removeEndings(name))
+export const toProductStem = (name: string): string => getStemmer()(name)
 
 type ProductList =
   | 'preparedAtHome'

@@ -17,6 +17,7 @@ const getFruitPartRegex = cacheByVocabulary(() => new RegExp(`${toPattern(ITEM_W
 /** Parses the fruit of which a recipe uses the juice or zest. */
 function parseFruit(name: string): NamedAmount | undefined {
   const words = name.split(' ')
+  if (!name.split(/[ -]/).some(word => isListed('citrus', word))) return undefined
   for (let index = 1; index < Math.min(words.length, MAX_WORDS_BEFORE_COUNT); index += 1) {
     if (!getFruitPartRegex().test(foldCaseAndAccents(words.slice(0, index).join(' ')))) continue
     const rest = words.slice(index).join(' ')

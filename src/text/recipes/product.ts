@@ -151,6 +151,9 @@ function readProduct<E extends Entry>(entry: E, written: string, language: Langu
   return isTooLong || !/\p{L}/u.test(product.name) ? entry : product
 }
 
+/** A line with more is a sentence. */
+const MAX_PRODUCTS_PER_LINE = 5
+
 const getListSeparator = cacheByVocabulary(
   () => new RegExp(`(?:, | ?[&/+] ?| ${toPattern(ITEM_WORDS.and)} )(?![^(]*\\))`, 'i')
 )
@@ -158,7 +161,7 @@ const getListSeparator = cacheByVocabulary(
 /** Splits `salt and pepper` and `salt, cumin, paprika`, but not `salt and vinegar crisps`. */
 function splitSeasonings<E extends Entry>(entry: E, written: string, language: Language): E[] | undefined {
   const names = isSpoonOrCup(entry.unit) ? [] : entry.name.split(getListSeparator())
-  if (names.length < 2) return undefined
+  if (names.length < 2 || names.length > MAX_PRODUCTS_PER_LINE) return undefined
   const parts = names.map(name => readProduct({ ...entry, name }, written, language))
   const isProduct = (name: string) =>
     splitIntoClauses(name)[0]?.kind === 'variety' && !isDescription(foldCaseAndAccents(name))
@@ -176,7 +179,7 @@ function splitEach<E extends Entry>(entry: E, written: string, language: Languag
   const [isInName, isBeforeAmount] = [first, getFirstWord(written)].map(word => PRODUCT_WORDS.each.has(word))
   if (!entry.explicit.quantity || !(isInName || isBeforeAmount)) return undefined
   const names = (isInName ? rest.join(' ') : entry.name).replace(/, (?=and )/, ' ').split(getListSeparator())
-  if (names.some(name => name.endsWith('-'))) return undefined
+  if (names.length > MAX_PRODUCTS_PER_LINE || names.some(name => name.endsWith('-'))) return undefined
   const complete = (name: string) =>
     isEveryWordDescriptor(foldCaseAndAccents(name)) ? `${name} ${rest[rest.length - 1]}` : name
   return names.map(name => readProduct({ ...entry, name: complete(name) }, written, language))
