@@ -37,8 +37,8 @@ describe('ingredients in a preview', BROWSER_SUITE_OPTIONS, () => {
       dropAllRequests(proxy)
 
       const ingredients = [
-        '1 Zwiebel(n), gehackt',
-        '2 EL Butter, weich',
+        '1\tZwiebel(n), gehackt',
+        '2 EL\tButter, weich',
         '2 Dosen Tomaten',
         '500 ml Wasser',
         'Salz und Pfeffer'

@@ -1,6 +1,9 @@
 /** Tells lines from possible tables, without the code that reads tables, which browsers do not load. */
 
+import type { Language } from '../../i18n/languages.ts'
 import { isNameHeader } from '../outline/headings.ts'
+import { joinIngredientColumns } from '../recipes/columns.ts'
+import { withVocabulary } from '../words/vocabulary.ts'
 import { stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
 import { parsePastedChatMessage } from './chat-messages.ts'
 import { stripMarkup } from './markup.ts'
@@ -51,3 +54,7 @@ export function mayBeTable(text: string): boolean {
   const isHeader = lines[0]?.split(/[,;]/).some(isNameHeader) === true
   return lines.some(findRowDelimiter) || ((lines.length > 1 || isHeader) && hasRows && lines.some(mayBeRow))
 }
+
+/** Like `mayBeTable`, for the add field, where a recipe's two columns are read as lines. */
+export const mayBePastedTable = (text: string, language: Language): boolean =>
+  mayBeTable(withVocabulary(language, () => joinIngredientColumns(text)))

@@ -28,7 +28,7 @@ export function readAsIngredients(
   return { entries: items.map(({ entry }) => entry), texts: items.map(({ text }) => text) }
 }
 
-/** Removes the doubts about a number in a name that has none any more. */
+/** Removes the doubts about a number in a name, where that has become the ingredient's amount. */
 export const dropSettledAmountDoubts = (doubts: readonly LineRemark[], entries: readonly ParsedLine[]): LineRemark[] =>
   doubts.filter(
     ({ line, why }) =>

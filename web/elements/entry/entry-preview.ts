@@ -2,13 +2,13 @@ import type { OpenedRecipe } from '../../../src/model/recipes/recipe.ts'
 import type { FieldError } from '../../../src/shared/field-error.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import type { QuickEntryParseResult } from '../../../src/text/entries.ts'
-import { mayBeTable } from '../../../src/text/markup/table-hint.ts'
+import { mayBePastedTable } from '../../../src/text/markup/table-hint.ts'
 import { LINE_BREAK } from '../../../src/text/markup/text-lines.ts'
 import type { PreviewResponse } from '../../../src/text/preview-format.ts'
 import { isPriceForEachDoubtful } from '../../../src/text/prices/doubts.ts'
 import type { LineRemark } from '../../../src/text/remarks.ts'
 import { createElement, parseHtmlPage, querySelectorOrThrow, setElementTextIfChanged } from '../../shared/dom.ts'
-import { t } from '../../shared/texts.ts'
+import { getInputLanguage, t } from '../../shared/texts.ts'
 import { findItemRowElements } from '../list/item-rows.ts'
 import { isShownAtEntryField, onEntryErrorChange } from './entry-error.ts'
 import { applyKnownNames, readEntryText, toOptimisticRows } from './entry-reading.ts'
@@ -40,7 +40,7 @@ const EMPTY_READING: Reading = {
 const splitLines = (text: string): string[] => text.split(LINE_BREAK)
 
 export function needsPreview(text: string): boolean {
-  if (splitLines(text.trim()).length > 1 || mayBeTable(text)) return true
+  if (splitLines(text.trim()).length > 1 || mayBePastedTable(text, getInputLanguage())) return true
   const parsed = readEntryText(text)
   return parsed.ok && parsed.doubts.length > 0 && parsed.entries.some(isPriceForEachDoubtful)
 }
@@ -139,7 +139,7 @@ class EntryPreview extends HTMLElement {
     clearTimeout(this.timer)
     this.requestId += 1
     this.table = undefined
-    if (!mayBeTable(field.value)) this.columns = ''
+    if (!mayBePastedTable(field.value, getInputLanguage())) this.columns = ''
     if (field.classList.toggle('previewed', needsPreview(field.value)) || this.recipes.hasOpened) {
       this.isWaiting = true
       this.timer = setTimeout(() => void this.askServer(), isOpen ? DEBOUNCE_MS : 0)
@@ -193,7 +193,9 @@ class EntryPreview extends HTMLElement {
   private read(): QuickEntryParseResult | undefined {
     const text = this.field.value
     if (text.trim() === '') return EMPTY_READING
-    return mayBeTable(text) ? this.table && applyKnownNames(this.table.parsed) : readEntryText(text)
+    return mayBePastedTable(text, getInputLanguage())
+      ? this.table && applyKnownNames(this.table.parsed)
+      : readEntryText(text)
   }
 
   private render(): void {

@@ -20,7 +20,7 @@ import { type AnyFormDefinition, rawValue } from '../../../shared/form-schema.ts
 import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import { findParsesWithNumberInName } from '../../../text/amounts/numbered-names.ts'
 import type { QuickEntryParseResult } from '../../../text/entries.ts'
-import { mayBeTable } from '../../../text/markup/table-hint.ts'
+import { mayBePastedTable } from '../../../text/markup/table-hint.ts'
 import type { PreviewResponse } from '../../../text/preview-format.ts'
 import { dropSettledPriceDoubts } from '../../../text/prices/doubts.ts'
 import { type EntryTextDeps, loadParseOptions } from '../forms/entry-text.ts'
@@ -99,7 +99,7 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
         })),
       remembered: await itemService.findRememberedNames(db, list, names),
       priceBases,
-      ...(mayBeTable(text) && {
+      ...(mayBePastedTable(text, parseOptions.language) && {
         table: await presentTable(reply, settled, summarizeImportTables(text, parseOptions), choices)
       })
     }

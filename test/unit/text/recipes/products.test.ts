@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import type { Aisle } from '../../../../src/model/aisles/aisle.ts'
+import { AISLES } from '../../../../src/model/aisles/aisle.ts'
+import { NON_FOOD } from '../../../../src/model/aisles/guess.ts'
 import { listProductNames } from '../../../../src/model/aisles/lexicon.ts'
 import { LEXICON_LANGUAGES } from '../../../../src/model/aisles/lexicon-files.ts'
 import { formatQuantityWithUnit } from '../../../../src/model/amounts/quantity.ts'
@@ -157,18 +158,7 @@ describe('an ingredient', () => {
 
   for (const language of LEXICON_LANGUAGES) {
     test(`keeps the name of every food in the ${language} lexicon`, () => {
-      const aisles: Aisle[] = [
-        'produce',
-        'bakery',
-        'dairy',
-        'deli',
-        'meat',
-        'fish',
-        'frozen',
-        'pantry',
-        'snacks',
-        'drinks'
-      ]
+      const aisles = AISLES.filter(aisle => !NON_FOOD.includes(aisle))
       // Oil for frying is oil.
       const changed = withVocabulary(language, () =>
         aisles
