@@ -132,3 +132,8 @@ export async function openListAndAwaitEventStream(page: Page, path: string): Pro
 /** Sets a flag on `window` that only a reload or a navigation clears. */
 export const setNoReloadMarker = (page: Page) => page.evaluate(() => Object.assign(globalThis, { isMarked: true }))
 export const hasNoReloadMarker = (page: Page) => page.evaluate(() => 'isMarked' in globalThis)
+
+export async function chooseLanguage(page: Page, name: string): Promise<void> {
+  await page.locator('.foot summary').click()
+  await page.getByRole('contentinfo').getByRole('button', { name, exact: true }).click()
+}

@@ -11,7 +11,13 @@ import {
 } from '../helper.ts'
 import { expectFocus, findOverflowingElements, findSmallTapTargets } from './accessibility.ts'
 import { logInInBrowser, logOutInBrowser, signUpInBrowser, submitLoginForm, submitSignupForm } from './account-forms.ts'
-import { BROWSER_SUITE_OPTIONS, openIsolatedPage, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  chooseLanguage,
+  openIsolatedPage,
+  signUpAndOpenListPage,
+  translateToPortuguese
+} from './browser.ts'
 import {
   addItemViaForm,
   clickItemAction,
@@ -195,10 +201,10 @@ describe('pages without JavaScript', BROWSER_SUITE_OPTIONS, () => {
     await page.goto('/carrinho/?loja=Mercado')
     await locateItemCheckbox(page, 'Leite').check()
     await page.getByText(translateToPortuguese('list.js.ticked', { type: 'Leite' })).waitFor()
-    await page.getByRole('button', { name: 'English' }).click()
+    await chooseLanguage(page, 'English')
     await page.getByLabel(getTranslatorForLanguage('en')('quick.label'), { exact: true }).waitFor()
     assert.match(page.url(), /loja=Mercado/)
-    await page.getByRole('button', { name: 'Português', exact: true }).click()
+    await chooseLanguage(page, 'Português')
     await expectListRows(page, ['5 Pão Mercado', '✓ Leite 5 · Mercado'])
     await logOutInBrowser(page)
     await page.getByText(translateToPortuguese('flash.signedOut')).waitFor()
@@ -208,9 +214,9 @@ describe('pages without JavaScript', BROWSER_SUITE_OPTIONS, () => {
   test('the language can be switched on the page', async t => {
     const page = await openIsolatedPage(t, site, { javaScriptEnabled: false })
     await page.goto('/signup')
-    await page.getByRole('button', { name: 'English' }).click()
+    await chooseLanguage(page, 'English')
     await page.getByRole('heading', { level: 1, name: 'Create account' }).waitFor()
-    await page.getByRole('button', { name: 'Español' }).click()
+    await chooseLanguage(page, 'Español')
     await page.getByRole('heading', { level: 1, name: 'Crear cuenta' }).waitFor()
   })
 

@@ -12,7 +12,7 @@ import {
   startTestServerProcess
 } from '../helper.ts'
 import { clickLogOut } from './account-forms.ts'
-import { BROWSER_SUITE_OPTIONS, openIsolatedPage, translateToPortuguese } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, chooseLanguage, openIsolatedPage, translateToPortuguese } from './browser.ts'
 
 describe('TLS terminated by HAProxy', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWithoutHaproxy() ?? false) }, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
@@ -57,7 +57,7 @@ backend web
       '__Host-carrinho_session'
     ])
 
-    await page.getByRole('button', { name: 'Português', exact: true }).click()
+    await chooseLanguage(page, 'Português')
     await page.getByRole('heading', { name: translateToPortuguese('list.title') }).waitFor()
     const readStorage = () => page.evaluate('[sessionStorage.getItem("kept"), localStorage.getItem("kept")]')
     await page.evaluate('sessionStorage.setItem("kept", "1"); localStorage.setItem("kept", "1")')

@@ -37,6 +37,7 @@ export const getPageLanguageVariables = cacheByLanguage(language => {
     scriptTexts: createBrowserI18nSerializer(language),
     locale: getLocale(language),
     languageAttributes: new SafeString(renderBodyAttributes(language)),
+    languageName: getNativeLanguageName(language),
     languageButtons: new SafeString(renderLanguageButtons(language))
   }
 })

@@ -122,7 +122,7 @@ export async function registerViews(
   app.decorateReply('page', async function page(this: FastifyReply, name, data = {}) {
     const { request } = this
     const lang = getRequestLanguage(request)
-    const { t, time, tWithTime, scriptTexts, locale, languageAttributes, languageButtons } =
+    const { t, time, tWithTime, scriptTexts, locale, languageAttributes, languageName, languageButtons } =
       getPageLanguageVariables(lang)
     const moneyLocale = getRequestMoneyLocale(request)
     const flash = request.routeOptions.config.ignoresSession ? undefined : consumeFlashMessage(request, this)
@@ -139,6 +139,7 @@ export async function registerViews(
       scriptTexts,
       locale,
       languageAttributes,
+      languageName,
       languageButtons,
       regionalMoneyLocale: moneyLocale === getDefaultMoneyLocale(lang) ? '' : moneyLocale,
       path: getPagePath(request),

@@ -54,6 +54,7 @@ export class WebDriverShopper {
   /** Waits for the new page, also if the language stays the same. */
   async chooseLanguage(code: string): Promise<void> {
     await this.driver.executeScript('document.body.id = "before-reload"')
+    await this.click('.foot summary')
     await this.click(`.foot button[value="${code}"]`)
     await this.find(`html[lang^="${code}"] body:not(#before-reload)`)
   }
