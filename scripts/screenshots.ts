@@ -134,11 +134,7 @@ async function captureTwoPhones(browser: Browser, baseURL: string): Promise<void
   await tickItem(rui, 'milk')
   await ines.locator('.done .i', { hasText: 'milk' }).waitFor()
   await tickItem(ines, 'rolls')
-  for (const page of [ines, rui]) {
-    await page.locator('.done li').nth(1).waitFor()
-    // The toast covers the ticked items; a tap dismisses it.
-    await page.locator('toast-region p').tap()
-  }
+  for (const page of [ines, rui]) await page.locator('.done li').nth(1).waitFor()
   await capture('3-basket')
   for (const page of [ines, rui]) await page.context().close()
 }

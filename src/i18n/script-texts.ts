@@ -56,7 +56,7 @@ const LIST_PAGE_PREFIXES = [
 /** The key prefixes of each script, in the order of building. Those of `hints` load later than the first page. */
 const PREFIXES_BY_SCRIPT = {
   // The main script of release 1.2 lacks `list.editItem`.
-  hints: ['recipe.', 'list.editItem'],
+  hints: ['recipe.', 'list.editItem', 'flash.added'],
   app: LIST_PAGE_PREFIXES
 }
 

@@ -119,7 +119,7 @@ export const findBrokenWords = (page: Page, maxLength = 13): Promise<string[]> =
   page.locator('body *:not(textarea, code, code *)').evaluateAll(
     (elements, limit) =>
       elements
-        .filter(element => element.checkVisibility() && !element.closest('.unseen, .compact p, [inert]'))
+        .filter(element => element.checkVisibility() && !element.closest('.unseen, [inert]'))
         .flatMap(element => [...element.childNodes].filter(node => node.nodeType === node.TEXT_NODE))
         .flatMap(node =>
           [...node.data.matchAll(/\p{L}+|\d+(?:[.,]\d+)*/gu)].flatMap(({ 0: word, index }) => {

@@ -5,7 +5,7 @@ import { eventually, setUpSuiteSite } from '../helper.ts'
 import { findAxeViolations, findCoveredElements, findSmallTapTargets } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
 import { expectText, goOffline, locateRow, openFamilyList, readTop, WEEKLY_LIST } from './family.ts'
-import { expectItemsOnServer, locateItemCheckbox } from './list-page.ts'
+import { locateItemCheckbox } from './list-page.ts'
 import {
   clickButton,
   dropAllRequests,
@@ -93,28 +93,13 @@ describe('the layout of a list', BROWSER_SUITE_OPTIONS, () => {
     assert.ok((await readLeft('.link')) >= (await readLeft('.clear')))
   })
 
-  for (const isOffline of [false, true]) {
-    test(`the last tick says that all is done, with the total and Clear, ${isOffline ? 'offline' : 'online'}`, async t => {
-      const { page, ana } = await openFamilyList(t, site, ['leite 0,89€', 'pão 1,20€ @Lidl, Aldi'])
-      await page.locator('price-sum:defined').waitFor()
-      if (isOffline) await goOffline(page)
-      await locateItemCheckbox(page, 'leite').tap()
-      await locateItemCheckbox(page, 'pão').first().tap()
-      assert.equal(await page.locator('#left').textContent(), ALL_DONE)
-      const toast = page.locator('toast-region')
-      await toast.getByText(new RegExp(`${ALL_DONE}.*2,09`)).waitFor()
-      await clickButton(toast, translateToPortuguese('list.js.clear'))
-      await page.context().setOffline(false)
-      await expectItemsOnServer(ana, [])
-    })
-  }
-
-  test('the message that all is done goes away when a partner adds an item', async t => {
+  test('All done goes away when a partner adds an item', async t => {
     const { page, rui } = await openFamilyList(t, site, ['leite'])
     await locateItemCheckbox(page, 'leite').tap()
-    await page.locator('toast-region').getByText(ALL_DONE).waitFor()
+    const heading = page.getByRole('heading', { name: ALL_DONE })
+    await heading.waitFor()
     await rui.add('sal')
-    await eventually(async () => assert.equal(await page.getByText(ALL_DONE).count(), 0))
+    await heading.waitFor({ state: 'detached' })
   })
 
   test('a shop’s view is the same walk offline as online', async t => {

@@ -139,3 +139,11 @@ export const expectSuggestionOnServer = (client: TestClient, text: string) =>
     const { suggestions } = (await client.getJson(`/sugestoes?q=${text}`)).json() as { suggestions: unknown[] }
     assert.equal(suggestions.length, 1)
   })
+
+/** Opens the list's menu, and returns its entry that undoes the last change. */
+export async function openLastChange(page: Page): Promise<Locator> {
+  await page.locator('.menu summary').click()
+  return page.locator('#last-change button')
+}
+
+export const undoFromMenu = async (page: Page): Promise<void> => (await openLastChange(page)).click()

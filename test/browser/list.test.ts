@@ -6,6 +6,7 @@ import { expectFocus, findCoveredElements, findOverflowingElements, setBrowserFo
 import { logInInBrowser, logOutInBrowser, signUpInBrowser } from './account-forms.ts'
 import {
   BROWSER_SUITE_OPTIONS,
+  chooseLanguage,
   hasNoReloadMarker,
   openIsolatedPage,
   setNoReloadMarker,
@@ -309,7 +310,7 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
       ['Português', 'pt-PT', 'A minha lista']
     ] as const
     for (const [name, lang, heading] of texts) {
-      await page.getByRole('contentinfo').getByRole('button', { name, exact: true }).click()
+      await chooseLanguage(page, name)
       await page.getByRole('heading', { level: 1, name: heading }).waitFor()
       assert.equal(new URL(page.url()).pathname, '/carrinho/')
       await page.goto('/servidor')
@@ -374,7 +375,7 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
         assert.ok(undo.width >= 44 && undo.height >= 44, JSON.stringify(undo))
         assert.ok(note.bottom <= height, JSON.stringify(note))
         await page.evaluate('scrollTo(0, document.body.scrollHeight)')
-        assert.deepEqual(await findCoveredElements(page, '.foot button, .foot a'), [])
+        assert.deepEqual(await findCoveredElements(page, '.foot summary, .foot a'), [])
         // On a short screen the footer pushes the last row under the add field, so scroll it to just above the toast.
         const lastRow = '#items section:last-child ul:last-child li:last-child label'
         await page.evaluate(
@@ -421,9 +422,7 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
     await opener.press('Enter')
     assert.deepEqual(
       await menu.getByRole('link').evaluateAll(links => links.map(link => link.getAttribute('href'))),
-      ['novo', 'mover', 'texto', 'imprimir', 'historico', 'receitas', 'corredores']
-        .map(name => `/carrinho/${name}`)
-        .concat('/lojas', '/carrinho/opcoes', '/conta')
+      ['receitas', 'corredores', 'historico', 'opcoes'].map(name => `/carrinho/${name}`).concat('/conta')
     )
     await page.keyboard.press('Tab')
     await page.keyboard.press('Escape')

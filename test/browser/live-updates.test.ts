@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { createSignedInClient, eventually, setUpSuiteSite, shareFirstListViaForms, type TestClient } from '../helper.ts'
 import { expectFocus, recordLiveRegionTexts } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS, openIsolatedPage, translateToPortuguese } from './browser.ts'
-import { locateItemCheckbox } from './list-page.ts'
+import { locateItemCheckbox, undoFromMenu } from './list-page.ts'
 
 const phone = { viewport: { width: 360, height: 740 }, isMobile: true, hasTouch: true }
 
@@ -67,7 +67,7 @@ describe('a list that two members have open', BROWSER_SUITE_OPTIONS, () => {
       }
     )
     await locateItemCheckbox(page, 'Produto 1').tap()
-    await page.getByRole('button', { name: translateToPortuguese('undo.button') }).tap()
+    await undoFromMenu(page)
     await page.getByText(translateToPortuguese('undo.done')).waitFor()
     await eventually(async () => assert.ok(!(await locateItemCheckbox(page, 'Produto 1').isChecked())))
     // Outlasts the time for which announcements are collected.

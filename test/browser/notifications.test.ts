@@ -111,6 +111,7 @@ describe('notifications in Chromium', { skip }, () => {
     const { page, ana } = opened
     await page.goto(`${ana.base}/`)
     await page.locator('.menu summary').click()
+    await page.getByRole('link', { name: 'Options' }).click()
     await page.getByRole('link', { name: 'Notifications' }).click()
     await page.getByRole('button', { name: 'Turn on notifications' }).click()
     await expectFocus(page.getByRole('button', { name: 'Turn off notifications' }))

@@ -19,7 +19,8 @@ import {
   loadEntryParser,
   locateItemCheckbox,
   locateQuickEntryField,
-  openRowEditor
+  openRowEditor,
+  undoFromMenu
 } from './list-page.ts'
 import {
   expectAllSavedMessage,
@@ -179,8 +180,8 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     const { page, client, proxy } = await openAndCache(t)
     await proxy.cut()
     await locateItemCheckbox(page, 'Leite').click()
-    await page.getByText(translateToPortuguese('list.js.waiting', { type: 'Leite' })).waitFor()
-    await page.getByRole('button', { name: translateToPortuguese('undo.button') }).click()
+    await page.getByText(translateToPortuguese('list.js.ticked', { type: 'Leite' })).waitFor()
+    await undoFromMenu(page)
     await eventually(async () => assert.equal(await locateItemCheckbox(page, 'Leite').isChecked(), false))
     await proxy.restore()
     await expectOutboxDrained(page)

@@ -70,7 +70,6 @@ describe('two people on one trip', BROWSER_SUITE_OPTIONS, () => {
       await field.press('Enter')
       await locateItemCheckbox(page, 'letie').waitFor()
       if (javaScriptEnabled) {
-        await field.fill('leite')
         await page.context().setOffline(true)
         await clickButton(toast, UNDO)
         await expectText(page.locator('#e-entry'), translateToPortuguese('guest.js.undoOffline'))
@@ -79,7 +78,7 @@ describe('two people on one trip', BROWSER_SUITE_OPTIONS, () => {
       await clickButton(toast, UNDO)
       await toast.getByText(translateToPortuguese('undo.done')).waitFor()
       assert.equal(await locateItemCheckbox(page, 'letie').count(), 0)
-      assert.equal(await field.inputValue(), javaScriptEnabled ? 'leite' : '')
+      assert.equal(await field.inputValue(), '')
     })
   }
 })

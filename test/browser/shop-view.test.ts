@@ -35,21 +35,21 @@ describe('a shop’s view', BROWSER_SUITE_OPTIONS, () => {
 
   for (const javaScriptEnabled of [true, false]) {
     test(`${javaScriptEnabled ? 'with' : 'without'} scripts, clears an old basket, and tags only on request`, async t => {
-      const lines = ['[x] sal @Lidl', '[x] mel @Aldi', 'chá @Aldi']
+      const lines = ['[x] sal @Lidl', '[x] mel @Aldi', 'chá @Aldi', 'uvas @Lidl']
       const { page, ana } = await openFamilyList(t, site, lines, { javaScriptEnabled, viewport })
       await site.database.query('update compras set done_at = 1 where done_at is not null')
       await page.goto(LIDL)
       if (javaScriptEnabled)
         assert.deepEqual([await findAxeViolations(page), await findOverflowingElements(page)], [[], []])
       await expectClearAtLidl(page, '#old-basket button')
-      await page.getByText('Nada para comprar aqui.').waitFor()
+      await locateRow(page, 'sal').waitFor({ state: 'detached' })
       await submitQuickEntry(page, 'pão')
       await locateRow(page, 'pão').waitFor()
       await submitQuickEntry(page, 'ovos')
       await locateRow(page, 'ovos').waitFor()
       await clickButton(page.locator('.note'), 'Só aqui')
       await locateRow(page, 'ovos').getByText('só aqui').waitFor()
-      await expectShops(ana, ['chá@Aldi', 'mel@Aldi', 'ovos@Lidl', 'pão@'])
+      await expectShops(ana, ['chá@Aldi', 'mel@Aldi', 'ovos@Lidl', 'pão@', 'uvas@Lidl'])
     })
   }
 

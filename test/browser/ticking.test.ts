@@ -12,7 +12,8 @@ import {
   locateItemCheckbox,
   locateQuantityButton,
   locateQuickEntryField,
-  refreshListInPage
+  refreshListInPage,
+  undoFromMenu
 } from './list-page.ts'
 import { expectOutboxDrained } from './outbox.ts'
 
@@ -61,10 +62,7 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     test(`the undo button is beside a short toast message at ${width} px`, async t => {
       const { page } = await signUpAndOpenListPage(t, site, { items, viewport: { width, height: 740 } })
       const toast = page.locator('toast-region .note')
-      for (const type of ['Sal', 'Pão']) {
-        await locateItemCheckbox(page, type).click()
-        await toast.getByText(translateToPortuguese('list.js.ticked', { type })).waitFor()
-      }
+      for (const type of ['Sal', 'Pão']) await locateItemCheckbox(page, type).click()
       // On a slow machine the first item reaches the basket before the second is ticked.
       await page.locator('.done li').nth(1).waitFor()
       await page.locator('button.clear').click()
@@ -134,11 +132,11 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
     })
   }
 
-  test("the toast's undo button reverts a tick and a removal", async t => {
+  test('the menu undoes a tick, and the toast a removal', async t => {
     const { page } = await signUpAndOpenListPage(t, site, { items })
     await locateItemCheckbox(page, 'Leite').click()
     await page.getByText(translateToPortuguese('list.js.ticked', { type: 'Leite' })).waitFor()
-    await page.getByRole('button', { name: translateToPortuguese('undo.button') }).click()
+    await undoFromMenu(page)
     await page.getByText(translateToPortuguese('undo.done')).waitFor()
     await expectListRows(page, untickedRows)
     await eventually(async () => assert.equal(await locateItemCheckbox(page, 'Leite').isChecked(), false))
@@ -156,19 +154,13 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
       return route.continue()
     })
     await locateQuantityButton(page, 'Pão').press('Enter')
-    for (const [control, messageKey] of [
-      [page.locator('.panel .bad'), 'list.js.removed'],
-      [locateItemCheckbox(page, 'Pão'), 'list.js.ticked']
-    ] as const) {
-      await control.press('Space')
-      await page.getByText(translateToPortuguese(messageKey, { type: 'Pão' })).waitFor()
-      await undo.press('Enter')
-      await page.getByText(translateToPortuguese('undo.done')).waitFor()
-      // Request the list a second time before the first response arrives.
-      await refreshListInPage(page)
-      await expectListRows(page, untickedRows)
-      await expectFocus(locateItemCheckbox(page, 'Pão'))
-    }
+    await page.locator('.panel .bad').press('Space')
+    await undo.press('Enter')
+    await page.getByText(translateToPortuguese('undo.done')).waitFor()
+    // Request the list a second time before the first response arrives.
+    await refreshListInPage(page)
+    await expectListRows(page, untickedRows)
+    await expectFocus(locateItemCheckbox(page, 'Pão'))
   })
 
   test('Ctrl+Z undoes changes one by one except in a text field, and Escape closes the toast', async t => {
@@ -211,13 +203,14 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
 
   test('the undo button is next in the tab order, and disappears when the user does something else', async t => {
     const { page } = await signUpAndOpenListPage(t, site, { items })
-    await locateItemCheckbox(page, 'Leite').press('Space')
+    await locateQuantityButton(page, 'Leite').press('Enter')
+    await page.locator('.panel .bad').press('Space')
     const undo = page.getByRole('button', { name: translateToPortuguese('undo.button') })
     await undo.waitFor()
     await page.keyboard.press('Tab')
     await expectFocus(undo)
     await page.keyboard.press('Shift+Tab')
-    // The tick has moved the focus on.
+    // The removal has moved the focus on.
     await expectFocus(locateItemCheckbox(page, 'Pão'))
     await locateQuickEntryField(page).fill('c')
     await undo.waitFor({ state: 'detached' })

@@ -62,7 +62,7 @@ describe('a browser that two accounts share', BROWSER_SUITE_OPTIONS, () => {
     // Abort all requests of her page, including list refreshes.
     await page.route('**/*', route => (isOffline ? route.abort() : route.continue()))
     await locateItemCheckbox(page, 'Leite').click()
-    await page.getByText(translateToPortuguese('list.js.waiting', { type: 'Leite' })).waitFor()
+    await page.getByText(translateToPortuguese('list.js.ticked', { type: 'Leite' })).waitFor()
     return () => {
       isOffline = false
     }
@@ -151,7 +151,7 @@ describe('a browser that two accounts share', BROWSER_SUITE_OPTIONS, () => {
     const { page, ana, bea, otherTab } = await open(t)
     await page.route('**/marcar', route => route.abort())
     await locateItemCheckbox(page, 'Leite').click()
-    await page.getByText(translateToPortuguese('list.js.waiting', { type: 'Leite' })).waitFor()
+    await page.getByText(translateToPortuguese('list.js.ticked', { type: 'Leite' })).waitFor()
     await page.goto('/servidor')
     const tab = await otherTab()
     await tab.context().clearCookies()
@@ -165,7 +165,7 @@ describe('a browser that two accounts share', BROWSER_SUITE_OPTIONS, () => {
     const { page, ana, bea } = await open(t)
     await page.route('**/marcar', route => route.abort())
     await locateItemCheckbox(page, 'Leite').click()
-    await page.getByText(translateToPortuguese('list.js.waiting', { type: 'Leite' })).waitFor()
+    await page.getByText(translateToPortuguese('list.js.ticked', { type: 'Leite' })).waitFor()
     await clickLogOut(page)
     await page.getByText(translateToPortuguese('logout.waiting')).waitFor()
     await page.getByRole('button', { name: translateToPortuguese('account.logout') }).click()

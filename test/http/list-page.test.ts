@@ -5,7 +5,8 @@ import {
   decodeHtmlEntities,
   extractVisibleText,
   findHtmlTagAttributes,
-  setUpSuiteSite
+  setUpSuiteSite,
+  shareFirstListViaForms
 } from '../helper.ts'
 
 const TWO_SHOPS = 'bananas\nfrango\narroz\nbifes @Lidl\nlixívia @Lidl, Aldi\nsardinhas @Mercado'
@@ -33,12 +34,36 @@ describe('the list page', () => {
     assert.deepEqual(getRows(text), ['bananas', 'bifes só aqui', 'frango', 'arroz', 'lixívia'])
   })
 
-  test('has only shops in the row of shops, and keeps the chosen one after its last tick', async t => {
+  test('keeps the shops in their places, whichever is chosen or has been bought', async t => {
     const client = await createList(t, TWO_SHOPS)
-    assert.equal(getShopLinks((await client.get('/carrinho/')).text), 'Aldi Lidl Mercado')
     const sardines = (await client.items()).find(({ tipo }) => tipo === 'sardinhas')
     await client.postJson('/carrinho/marcar', { done: [sardines?.id], open: [] })
-    assert.equal(getShopLinks((await client.get('/carrinho/?loja=Mercado')).text), 'Todas as lojas Mercado Aldi Lidl')
+    for (const query of ['', '?loja=Mercado', '?loja=lidl'])
+      assert.equal(getShopLinks((await client.get(`/carrinho/${query}`)).text), 'Todas as lojas Aldi Lidl Mercado')
+  })
+
+  test('shows the total once half of the items have a price', async t => {
+    const client = await createList(t, 'leite 0,89€\npão\nsal')
+    const readSum = async () => /<price-sum>(.*?)</.exec((await client.get('/carrinho/')).text)?.[1]
+    assert.equal(await readSum(), '')
+    await client.post('/carrinho/', { entry: 'mel 3€' })
+    assert.match((await readSum()) ?? '', /3,89/)
+  })
+
+  test('has at most eight menu entries, and its options link to the other pages', async t => {
+    const client = await createList(t, 'sal')
+    await shareFirstListViaForms(client, await createSignedInClient(t, site.server))
+    const [menu = ''] = /<details class="menu">.*?<\/details>/s.exec((await client.get('/carrinho/')).text) ?? []
+    assert.equal(findHtmlTagAttributes(menu, 'li').length, 8)
+    const links = findHtmlTagAttributes((await client.get('/carrinho/opcoes')).text, 'a').map(({ href }) => href)
+    for (const page of ['texto', 'imprimir', 'mover', 'notificacoes']) assert.ok(links.includes(`/carrinho/${page}`), page)
+  })
+
+  test('says All done once, with one Clear, also if the basket is old', async t => {
+    const client = await createList(t, '[x] sal')
+    await site.database.query('update compras set done_at = 1 where done_at is not null')
+    const { text } = await client.get('/carrinho/')
+    assert.deepEqual([text.match(/Tudo comprado/g)?.length, text.match(/\/limpar"/g)?.length], [1, 1])
   })
 
   test('has icons that are no part of the text, the labels or an export', async t => {

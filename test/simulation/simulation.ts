@@ -1,6 +1,6 @@
 import type { SimulatedDevice } from './browser/device.ts'
 import { drainEventLoop, SIMULATION_START_EPOCH_MS } from './clock.ts'
-import { SimulatedDesktopUsers } from './desktop-users.ts'
+import { SIMULATED_LIST_IDS, SimulatedDesktopUsers } from './desktop-users.ts'
 import type { SimulationInvariantViolation } from './ledger.ts'
 import { SeededRandomGenerator } from './random.ts'
 import * as screen from './screen.ts'
@@ -123,11 +123,15 @@ async function recover(world: SimulationWorld): Promise<void> {
     await sendEverything()
   }
   for (const user of new Set(ledger.actions.map(action => action.user))) {
-    for (const device of devices) {
-      const hasOpenActions = ledger.actions.some(action => action.device === device && action.user === user)
-      if (hasOpenActions) await openList(world, device, user, '/carrinho/')
+    // Each list shows only its own notices.
+    const listIds = SIMULATED_LIST_IDS.filter(id => world.desktopUsers.findRole(id, user) !== undefined)
+    for (const path of new Set(['/carrinho/', ...listIds.map(id => world.desktopUsers.getListPath(id, user))])) {
+      for (const device of devices) {
+        const hasOpenActions = ledger.actions.some(action => action.device === device && action.user === user)
+        if (hasOpenActions) await openList(world, device, user, path)
+      }
+      await sendEverything()
     }
-    await sendEverything()
   }
   // A redirect to the login during the recovery also leaves a page in the cache.
   for (const device of devices) evictCachedPages(device)

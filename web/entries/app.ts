@@ -112,6 +112,11 @@ const quickEntry = document.querySelector<HTMLTextAreaElement>('#quick textarea'
 const loadHints = (): Promise<Partial<typeof import('./hints.ts')>> => import('./hints.ts').catch(() => ({}))
 ListUserActionHandler.loadEditor = ItemListElement.loadShopFilter = loadHints
 if (list && isPageFromOfflineCache()) void list.resumeCachedPage()
+const lastChange = document.getElementById('last-change')
+lastChange?.closest('details')?.addEventListener('toggle', async ({ target }) => {
+  lastChange.hidden = true
+  if (list && (target as HTMLDetailsElement).open) await (await loadHints()).showLastChange?.(list, lastChange)
+})
 const loadHintsForPrices = () => {
   if (hasListPrices()) void loadHints()
 }

@@ -6,6 +6,7 @@ import '../elements/list/items-left.ts'
 import '../elements/list/guest-list.ts'
 import '../elements/messages/notices.ts'
 import '../elements/messages/outbox-state.ts'
+import '../elements/messages/toast-region.ts'
 import '../elements/list/unseen-changes.ts'
 import { startSendingOutbox } from '../outbox/page-outbox.ts'
 

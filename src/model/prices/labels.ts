@@ -60,15 +60,15 @@ export const appendUnpricedCount = (text: string, { unpricedCount }: PriceSum, {
   unpricedCount > 0n ? t('price.js.unpriced', { sum: text, count: Number(unpricedCount) }) : text
 
 /** Appends what the user pays to the text of a sum, if others have ticked priced items. */
-export function appendOwnPart(text: string, { basket, othersPart }: PriceSum, format: PriceFormat): string {
+function appendOwnPart(text: string, { basket, othersPart }: PriceSum, format: PriceFormat): string {
   if (othersPart === 0n) return text
   const own = formatMoney(basket > othersPart ? basket - othersPart : 0n, format)
   return format.t('price.js.own', { sum: text, own })
 }
 
-/** Formats the line that sums up a list. Returns an empty string if no item has a price. */
+/** Formats the line that sums up a list. Returns an empty string while most items have no price, as it would say little. */
 export function formatPriceSum(sum: PriceSum, format: PriceFormat): string {
-  if (sum.pricedCount === 0n) return ''
+  if (sum.pricedCount === 0n || sum.pricedCount < sum.unpricedCount) return ''
   const toMoney = (cents: bigint) => formatMoney(cents, format)
   const text = format.t('price.js.sum', { basket: toMoney(sum.basket), total: toMoney(sum.total) })
   return appendUnpricedCount(appendOwnPart(text, sum, format), sum, format)

@@ -28,6 +28,7 @@ export function showFreshRows(
   const focused = list.contains(document.activeElement) ? (document.activeElement as HTMLElement) : null
   const focusedRow = findEnclosingRowElement(focused)
   const nextOpen = focusedRow && !focusedRow.closest('.done') ? findNextOpenCheckbox(focusedRow) : null
+  const wasAllDone = list.querySelector('.all-done') !== null
   const hasMoved = keepRowsInPlace(list, () => {
     copyAttributes(list, fresh)
     replace()
@@ -35,6 +36,8 @@ export function showFreshRows(
     // The focus does not follow a row into the basket.
     if (nextOpen && document.activeElement?.closest('.done')) restoreRowFocus(list, nextOpen)
   })
+  // The end of the trip is announced at the top of the list.
+  if (!wasAllDone && list.querySelector('.all-done')) scrollBy(0, -scrollY)
   if (before) {
     if (hasMoved) list.taps.recordMovement()
     const changes = findRemoteChanges(before, snapshotDisplayedItems(list), findAuthor)

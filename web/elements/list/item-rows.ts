@@ -83,7 +83,9 @@ export const hasListPrices = (): boolean =>
 export function setDisplayedNote(row: Element, note: string): void {
   if (showsNote(row)) {
     findRowDetails(row)?.remove()
-    if (note) row.querySelector('label')?.append(createElement('span', ITEM_ROW_CSS_CLASSES.details, note))
+    const details = createElement('span', ITEM_ROW_CSS_CLASSES.details)
+    details.append(...note.split(/(\n+)/).map((part, index) => (index % 2 ? createElement('span', '', part) : part)))
+    if (note) row.querySelector('label')?.insertBefore(details, row.querySelector('.for'))
   } else row.setAttribute('data-note', note)
 }
 
@@ -142,9 +144,19 @@ export function createItemRowElement(id: string): HTMLLIElement {
   return row
 }
 
+export const createEmptyNotice = (): HTMLElement =>
+  Object.assign(createElement('p', 'empty', t('list.js.nothingHere')), { id: 'empty', tabIndex: -1 })
+
+/** Titles the basket *All done* at the end of a trip. Its Clear button is then the only one. */
+export function showBasketHeading(list: ParentNode, isAllDone: boolean): void {
+  list.querySelector('.basket .head')?.classList.toggle('all-done', isAllDone)
+  list.querySelector('.basket h2')?.replaceChildren(t(isAllDone ? 'list.js.allDone' : 'list.basket'))
+  if (isAllDone) list.querySelector('#old-basket')?.remove()
+}
+
 /** Returns the element to focus when the focused one has been removed from the list. */
 export const findFallbackFocusTarget = (list: Element): HTMLElement | null =>
-  list.querySelector<HTMLElement>('#empty, li input')
+  list.querySelector<HTMLElement>('#empty, li:not(.going) input')
 
 /** Restores the focus after the list was updated, because some browsers drop it when a row moves. */
 export function restoreRowFocus(list: Element, focused: HTMLElement | null): void {

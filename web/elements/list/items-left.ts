@@ -1,4 +1,4 @@
-// Shows how many items are left, or that all are done, as soon as the rows change.
+// Shows how many items are left, as soon as the rows change.
 
 import { setElementTextIfChanged } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
@@ -12,6 +12,5 @@ export function countItemsLeft(list: HTMLElement): number | undefined {
 
 document.addEventListener('rows-updated', ({ target }) => {
   const count = countItemsLeft(target as HTMLElement)
-  const text = count === 0 ? t('list.js.allDone') : t('list.left', { count })
-  setElementTextIfChanged(document.getElementById('left'), count === undefined ? '' : text)
+  setElementTextIfChanged(document.getElementById('left'), count === undefined ? '' : t('list.left', { count }))
 })

@@ -13,7 +13,7 @@ import { hasMemoryOnlyOutboxEntries, pageOutbox, pageOutboxStore } from '../../o
 import type { JsonObject } from '../../shared/request.ts'
 import { t } from '../../shared/texts.ts'
 import type * as editor from '../editor/item-editor.ts'
-import { showToast, type ToastAction, type ToastKind } from '../messages/toast-region.ts'
+import { announce, showToast, type ToastAction } from '../messages/toast-region.ts'
 import {
   type DisplayedItem,
   findAdjacentRowCheckbox,
@@ -22,8 +22,7 @@ import {
   findItemRowElements,
   findRowQuantityButton,
   readDisplayedItem,
-  readListVersion,
-  restoreRowFocus
+  readListVersion
 } from './item-rows.ts'
 import { countItemsLeft } from './items-left.ts'
 import { readViewedShop } from './viewed-shop.ts'
@@ -71,7 +70,7 @@ type EntryDraft = Omit<OutboxEntryContent, 'account' | 'list'> & Partial<Pick<Ou
 export const isAmidBacklog = ({ hasWaited }: OutboxEntry): boolean =>
   hasWaited === true && pageOutbox.pending.some(entry => entry.hasWaited)
 
-/** The user's actions on a list. Each is shown at once, goes through the outbox, and ends with a toast. */
+/** The user's actions on a list. Each is shown at once, goes through the outbox, and is confirmed. */
 export class ListUserActionHandler {
   /** Loads the editor; app.ts sets this. */
   static loadEditor: () => Promise<Partial<typeof editor>> = async () => ({})
@@ -88,9 +87,6 @@ export class ListUserActionHandler {
 
   constructor(list: ActionTarget) {
     this.list = list
-    list.addEventListener('rows-updated', () => {
-      if (countItemsLeft(list) !== 0) document.querySelector('toast-region')?.hideTitled()
-    })
   }
 
   tick(box: HTMLInputElement): void {
@@ -100,11 +96,14 @@ export class ListUserActionHandler {
     const { thousandths, unit, note } = document.querySelector('unseen-changes')?.findLastSeen(id) ?? item
     const saw = { saw: `${thousandths} ${unit}`, saw_note: note }
     const fields: OutboxEntry['fields'] = checked ? { done: id, ...saw } : { open: id }
-    const text = t(checked ? 'list.js.ticked' : 'list.js.unticked', { type: name })
-    void this.sendAndReport(
-      { action: 'marcar', fields, name, item, before: [{ id, name, isTicked: !checked }] },
-      () => text
-    )
+    const content = { action: 'marcar', fields, name, item, before: [{ id, name, isTicked: !checked }] }
+    void this.send(content).then(entry => entry?.outcome && !isAmidBacklog(entry) && this.announceTick(entry))
+  }
+
+  /** A second tap undoes a tick, so only screen readers get a message. */
+  private announceTick({ fields, name }: OutboxEntry): void {
+    const text = t(fields.done ? 'list.js.ticked' : 'list.js.unticked', { type: name })
+    announce(countItemsLeft(this.list) === 0 ? `${text} ${t('list.js.allDone')}` : text)
   }
 
   adjustQuantity(id: string, delta: number): void {
@@ -186,9 +185,9 @@ export class ListUserActionHandler {
     const loja = readViewedShop()
     const fields = { was: versionedIds, ...(loja !== undefined && { loja }) }
     const text = ({ removed }: JsonObject) => t('list.js.cleared', { count: (removed as unknown[]).length })
-    if (!(await this.sendAndReport({ action: 'limpar', fields, name: t('list.basket'), before }, text))) return
-    await this.list.refreshNow()
-    restoreRowFocus(this.list, button)
+    const clearing = this.sendAndReport({ action: 'limpar', fields, name: t('list.clear'), before }, text)
+    findFallbackFocusTarget(this.list)?.focus({ preventScroll: true })
+    if (await clearing) await this.list.refreshNow()
   }
 
   /** Sends the action of a button that has no script of its own. The rows change when the server has responded. */
@@ -234,8 +233,13 @@ export class ListUserActionHandler {
     return settled
   }
 
+  /** The latest of this page's actions that can be undone. */
+  get lastAction(): OutboxEntry | undefined {
+    return Array.from(this.undoable.values()).pop()
+  }
+
   /** Returns a function that undoes an action, by default the latest. Undefined if it changed nothing or is undone. */
-  findUndo(action = Array.from(this.undoable.values()).pop()): (() => Promise<void>) | undefined {
+  findUndo(action = this.lastAction): (() => Promise<void>) | undefined {
     if (!action || !this.undoable.has(action.key)) return undefined
     return async () => {
       const entry = this.undoable.get(action.key)
@@ -274,16 +278,16 @@ export class ListUserActionHandler {
   /** Shows a toast that a change has not been sent, and whether the page must stay open for it. */
   private reportWaiting(entry: OutboxEntry): void {
     const isStored = !hasMemoryOnlyOutboxEntries() && !pageOutboxStore.isAdding(entry.key)
-    const text = pageOutbox.isPaused ? 'list.js.paused' : isStored ? 'list.js.waiting' : 'list.js.waitingHere'
+    const key = pageOutbox.isPaused ? 'list.js.paused' : isStored ? 'list.js.waiting' : 'list.js.waitingHere'
+    this.list.refreshWhenQuiet()
+    if (key === 'list.js.waiting' && entry.action === 'marcar') {
+      this.announceTick(entry)
+      return
+    }
     // The remarks on several items would fill the screen, and the user has seen them before adding.
     const [remark = ''] = entry.action === '' && entry.rows?.length === 1 ? listExpectedRemarks(entry.rows) : []
-    this.showEntryToast(
-      entry,
-      `${t(text, { type: entry.name })} ${remark}`.trim(),
-      'info',
-      this.listWaitingActions?.(entry)
-    )
-    this.list.refreshWhenQuiet()
+    const text = `${t(key, { type: entry.name })} ${remark}`.trim()
+    showToast(text, 'info', this.findUndo(entry), this.listWaitingActions?.(entry))
   }
 
   /** Shows a toast about the notice above the list, which may be out of sight. */
@@ -309,20 +313,7 @@ export class ListUserActionHandler {
       text: offer.text,
       onClick: () => this.runFollowUp(entry, offer, entry.fields.product_type ?? entry.name)
     }))
-    this.showEntryToast(entry, message, kind, actions)
-  }
-
-  /** Shows a toast with Undo. After the last tick it also says that all is done, with the total, and offers Clear. */
-  private showEntryToast(entry: OutboxEntry, message: string, kind: ToastKind, actions: ToastAction[] = []): void {
-    const undo = this.findUndo(entry)
-    if (entry.fields.done === undefined || countItemsLeft(this.list) !== 0) {
-      showToast(message, kind, undo, actions)
-      return
-    }
-    const total = document.querySelector('price-sum')?.basketText
-    const title = [t('list.js.allDone'), total].filter(Boolean).join(' · ')
-    const onClick = () => this.clearBasket(document.activeElement as HTMLElement | null)
-    showToast(message, kind, undo, [...actions, { text: t('list.js.clear'), onClick }], title)
+    showToast(message, kind, this.findUndo(entry), actions)
   }
 
   private readRow(id: string) {

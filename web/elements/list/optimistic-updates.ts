@@ -12,6 +12,7 @@ import { getOptimisticRowUpdates, type OptimisticRowUpdate } from '../../outbox/
 import { createElement, setElementTextIfChanged, updateAttribute } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
 import {
+  createEmptyNotice,
   createItemRowElement,
   findItemRowCheckbox,
   findItemRowElements,
@@ -22,6 +23,7 @@ import {
   setDisplayedNote,
   setDisplayedQuantity,
   setDisplayedRecipes,
+  showBasketHeading,
   toggleRowDeletedStyle
 } from './item-rows.ts'
 import { countItemsLeft } from './items-left.ts'
@@ -42,7 +44,6 @@ function insertRow(list: ParentNode, id: string): Element {
     const items = createElement('ul', 'items')
     items.setAttribute('translate', 'no')
     section.append(createElement('h2', 'shop', t(heading)), items)
-    container.querySelector('#empty')?.remove()
     container.insertBefore(section, container.querySelector('section'))
   }
   const row = createItemRowElement(id)
@@ -79,6 +80,8 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
     if (isRemoved !== undefined) {
       toggleRowDeletedStyle(row, isRemoved)
       row.classList.toggle('gone', isRemoved && !isPendingOutboxEntry(entry))
+      // A single deleted row keeps its place under the user's thumb.
+      row.toggleAttribute('hidden', isRemoved && entry.action === 'limpar')
     }
     // Clearing the basket sends each row's version as a precondition, and every change gives the row a new one.
     const version = isPendingOutboxEntry(entry) ? entry.key : getOutboxEntryListVersion(entry)
@@ -90,13 +93,17 @@ export function applyOutboxEntriesToListDom(list: ParentNode, entries: readonly 
   // New rows are inserted at the top, so the last line of an addition goes first.
   for (const entry of entries)
     for (const effect of [...getOptimisticRowUpdates(entry)].reverse()) applyEffect(list, entry, effect)
+  if (entries.length > 0) hideEmptyGroups(list)
 }
 
-function removeEmptyGroups(container: ParentNode): void {
-  for (const heading of container.querySelectorAll('h3'))
-    if (!heading.nextElementSibling?.querySelector('li')) heading.remove()
-  for (const group of container.querySelectorAll('ul')) if (!group.querySelector('li')) group.remove()
-  for (const section of container.querySelectorAll('section')) if (!section.querySelector('li')) section.remove()
+/** Hides the headings and sections whose rows were all cleared or moved. An undo may bring the rows back. */
+function hideEmptyGroups(list: ParentNode): void {
+  const isEmpty = (group: ParentNode | null) => !group?.querySelector('li:not([hidden])')
+  for (const heading of list.querySelectorAll('h3')) heading.hidden = isEmpty(heading.nextElementSibling)
+  for (const group of list.querySelectorAll<HTMLElement>('section, ul')) group.hidden = isEmpty(group)
+  const notice = list.querySelector('#empty')
+  if (!isEmpty(list)) notice?.remove()
+  else if (!notice) list.querySelector('#items')?.append(createEmptyNotice())
 }
 
 /** Moves rows whose aisle was chosen offline below its heading. A new heading comes last, until the server places it. */
@@ -114,7 +121,7 @@ export function moveOfflineRowsToTheirAisles(list: HTMLElement): void {
       section.append(heading, group)
     }
     group.append(row)
-    removeEmptyGroups(section)
+    hideEmptyGroups(list)
   }
 }
 
@@ -125,8 +132,7 @@ export function moveOfflineTickedRowsToBasket(list: HTMLElement, entries: readon
     .flatMap(({ id }) => findItemRowElements(list, id))
     .filter(row => findItemRowCheckbox(row)?.checked && !row.closest('.done'))
   const container = getSectionContainer(list)
-  if (rows.length === 0) return
-  if (!container.querySelector('.done')) {
+  if (rows.length > 0 && !container.querySelector('.done')) {
     const basket = createElement('section', 'basket')
     const head = createElement('div', 'head')
     head.append(createElement('h2', 'shop', t('list.basket')), createElement('button', 'second clear', t('list.clear')))
@@ -135,11 +141,8 @@ export function moveOfflineTickedRowsToBasket(list: HTMLElement, entries: readon
   }
   for (const row of rows) pinShopAndAisle(row)
   container.querySelector('.done')?.prepend(...rows)
-  removeEmptyGroups(container)
-  if (countItemsLeft(list) === 0) {
-    container.querySelector('.basket .head')?.classList.add('all-done')
-    setElementTextIfChanged(container.querySelector('.basket h2'), t('list.js.allDone'))
-  }
+  hideEmptyGroups(list)
+  showBasketHeading(list, countItemsLeft(list) === 0)
 }
 
 /** Puts an arrow on the rows whose changes are still waiting to be sent. */

@@ -1,5 +1,5 @@
-import { FALLBACK_CURRENCY, formatMoney } from '../../../src/model/prices/currency.ts'
-import { appendOwnPart, formatPriceSum } from '../../../src/model/prices/labels.ts'
+import { FALLBACK_CURRENCY } from '../../../src/model/prices/currency.ts'
+import { formatPriceSum } from '../../../src/model/prices/labels.ts'
 import { addPriceSums, isEmptyPriceSum, type PriceSum, subtractPriceSums } from '../../../src/model/prices/sum.ts'
 import { isInShopView } from '../../../src/model/shops/shop-view.ts'
 import { isTemporaryItemId, type OutboxEntry } from '../../outbox/entry.ts'
@@ -50,8 +50,6 @@ function sumItemsElsewhere(list: Element, rows: readonly Element[], entries: rea
 class PriceSumElement extends HTMLElement {
   /** The currency in which the list shows its prices. */
   currency = FALLBACK_CURRENCY
-  /** What the ticked items cost; empty if none of them has a price. */
-  basketText = ''
 
   connectedCallback(): void {
     // This script loads late, so the list may have changed already.
@@ -65,7 +63,6 @@ class PriceSumElement extends HTMLElement {
     this.currency = list.getAttribute('data-currency') || typed || readExpectedCurrency(list)
     if (!list.querySelector('[data-price], [data-shelf-price], .price') && readSumElsewhere(list).pricedCount === 0n) {
       setElementTextIfChanged(this, '')
-      this.basketText = ''
       return
     }
     const format = createPriceFormat(this.currency)
@@ -76,7 +73,6 @@ class PriceSumElement extends HTMLElement {
     for (const { fields } of entries) othersTicks.delete(fields.open ?? '')
     const sum = addPriceSums(sumRows(list, othersTicks), sumItemsElsewhere(list, rows, entries))
     setElementTextIfChanged(this, formatPriceSum(sum, format))
-    this.basketText = sum.basket > 0n ? appendOwnPart(formatMoney(sum.basket, format), sum, format) : ''
   }
 }
 

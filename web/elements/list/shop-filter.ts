@@ -4,7 +4,7 @@ import { mergeIntoOneWalk } from '../../../src/model/shops/walk.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import { createElement, parseHtmlPage, querySelectorOrThrow } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
-import { pinShopAndAisle, readDisplayedItem } from './item-rows.ts'
+import { createEmptyNotice, pinShopAndAisle, readDisplayedItem, showBasketHeading } from './item-rows.ts'
 import { readAisleOrder } from './list-aisles.ts'
 
 const isSameShop = (name: string | null | undefined, other: string): boolean =>
@@ -45,17 +45,21 @@ function mergeSections(list: Element, shop: string): void {
 }
 
 function showNothingLeft(list: Element): void {
-  list.querySelector('.basket .head')?.classList.add('all-done')
-  list.querySelector('.basket h2')?.replaceChildren(t('list.js.allDone'))
-  const empty = Object.assign(createElement('p', 'empty', t('list.js.nothingHere')), { id: 'empty', tabIndex: -1 })
-  if (!list.querySelector('.basket')) list.querySelector('#items')?.replaceWith(empty)
+  showBasketHeading(list, true)
+  if (!list.querySelector('.basket')) list.querySelector('#items')?.replaceWith(createEmptyNotice())
+}
+
+function markChosenShop(page: Document, listUrl: string, shop: string): void {
+  page.querySelector(`#ways a[href="${listUrl}"]`)?.remove()
+  for (const link of page.querySelectorAll('#ways a'))
+    if (isSameShop(link.textContent, shop)) link.setAttribute('aria-current', 'page')
+  page.getElementById('ways')?.prepend(Object.assign(createElement('a', '', t('list.allShops')), { href: listUrl }))
 }
 
 /** Turns a list's HTML into the view of one shop, as the server would (src/features/items/presenters/list-view.ts). */
 export function filterByShop(html: string, shop: string): string {
   const page = parseHtmlPage(html)
   const list = querySelectorOrThrow(page, 'item-list')
-  const isChosen = (name: string | null) => isSameShop(name, shop)
   mergeSections(list, shop)
   for (const row of page.querySelectorAll('.done li')) if (!isInShopView(readDisplayedItem(row), shop)) row.remove()
   if (!page.querySelector('.done li')) for (const part of page.querySelectorAll('.basket, #old-basket')) part.remove()
@@ -65,9 +69,6 @@ export function filterByShop(html: string, shop: string): string {
     `${url}${url?.includes('?') ? '&' : '?'}${new URLSearchParams({ loja: shop })}`
   list.setAttribute('src', withShop(list.getAttribute('src')))
   for (const link of page.querySelectorAll('.pages a')) link.setAttribute('href', withShop(link.getAttribute('href')))
-  const chosen = Array.from(page.querySelectorAll('#ways a')).filter(link => isChosen(link.textContent))
-  chosen[0]?.setAttribute('aria-current', 'page')
-  const allShops = Object.assign(createElement('a', '', t('list.allShops')), { href: `${list.getAttribute('base')}/` })
-  page.getElementById('ways')?.prepend(allShops, ...chosen)
+  markChosenShop(page, `${list.getAttribute('base')}/`, shop)
   return page.body.innerHTML
 }

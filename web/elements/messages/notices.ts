@@ -156,8 +156,15 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
   )
 }
 
+/** Returns the entries with a notice about this page's list, or about a list that no longer has a page. */
+export function listRejectedEntries(): OutboxEntry[] {
+  const own = new Set(document.querySelector<HTMLElementTagNameMap['item-list']>('#list')?.ownEntries)
+  const isListGone = ({ outcome }: OutboxEntry) => ['not_found', 'link_closed'].includes(String(outcome?.json.error))
+  return pageOutbox.entries.filter(entry => entry.refusal !== undefined && (own.has(entry) || isListGone(entry)))
+}
+
 function showNotices(): void {
-  const rejected = pageOutbox.entries.filter(({ refusal }) => refusal !== undefined)
+  const rejected = listRejectedEntries()
   const lines = [...createPageNotices(), ...createPendingNotices(), ...rejected.map(createRejectionNotice)]
   if (rejected.length >= DISMISS_ALL_THRESHOLD) {
     lines.push(

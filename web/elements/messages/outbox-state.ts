@@ -2,6 +2,7 @@ import { onOutboxChange, pageOutbox } from '../../outbox/page-outbox.ts'
 import { isTooOldToSendUnconfirmed } from '../../outbox/send-order-and-retries.ts'
 import { setElementTextIfChanged } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
+import { listRejectedEntries } from './notices.ts'
 
 /** How long the summary of the sent changes stays visible. */
 const SUMMARY_VISIBLE_MS = 10_000
@@ -9,8 +10,8 @@ const SUMMARY_VISIBLE_MS = 10_000
 const COUNTDOWN_DELAY_MS = 1_000
 
 function summarize(): string {
-  const { entries, pending, sent, saved, isPaused } = pageOutbox
-  const count = entries.filter(({ refusal }) => refusal !== undefined).length
+  const { pending, sent, saved, isPaused } = pageOutbox
+  const count = listRejectedEntries().length
   if (sent === 0) return ''
   if (count > 0) return t('list.js.needLook', { count })
   // Storage that cannot be read may hold more changes.

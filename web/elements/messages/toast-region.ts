@@ -2,7 +2,10 @@ import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../.
 import { isImeComposing } from '../../shared/ime-composition.ts'
 import { t } from '../../shared/texts.ts'
 
-const VISIBLE_MS = 8_000
+/** A toast is visible for the base time, and for the time that its characters take to read. */
+const BASE_VISIBLE_MS = 6_000
+const CHARACTER_MS = 60
+const USER_EVENTS = ['click', 'input', 'visibilitychange']
 
 export type ToastKind = 'success' | 'error' | 'info'
 type Undo = () => Promise<void>
@@ -14,35 +17,33 @@ export interface ToastAction {
 }
 
 /**
- * The live region for a list page's messages. It is at the window's bottom edge, so that no control is covered and
- * nothing moves under the user's thumb. A toast with Undo shrinks to that button, and stays until the next action.
+ * The live region for a page's messages. It is at the window's bottom edge, so that nothing moves under the user's thumb.
+ * A message disappears with the next action or after a while, but an error stays until it is tapped.
  */
 class ToastRegion extends HTMLElement {
   private timer?: number
   /** The element that had the focus when the toast appeared. */
   private previousFocus: Element | null = null
+  /** A touch screen leaves `:hover` on the last place that was tapped. */
+  private isTouch = false
 
   connectedCallback(): void {
-    if (this.isFloating && !this.querySelector('button')) this.hideLater()
+    this.hideLater()
+    // Some pages replace the content with a message that the server rendered.
+    new MutationObserver(() => this.hideLater()).observe(this, { childList: true })
+    this.addEventListener('pointerover', ({ pointerType }) => {
+      this.isTouch = pointerType === 'touch'
+    })
     document.addEventListener('keydown', this.onKey)
-    for (const eventType of ['click', 'input']) document.addEventListener(eventType, this.onUserAction, true)
+    for (const eventType of USER_EVENTS) document.addEventListener(eventType, this.onUserAction, true)
     for (const eventType of ['resize', 'scroll'])
       window.visualViewport?.addEventListener(eventType, this.stayAboveKeyboard)
   }
 
-  disconnectedCallback(): void {
-    document.removeEventListener('keydown', this.onKey)
-    for (const eventType of ['click', 'input']) document.removeEventListener(eventType, this.onUserAction, true)
-    for (const eventType of ['resize', 'scroll'])
-      window.visualViewport?.removeEventListener(eventType, this.stayAboveKeyboard)
-  }
-
-  show(text: string, kind: ToastKind, undo?: Undo, actions: ToastAction[] = [], title = ''): void {
+  show(text: string, kind: ToastKind, undo?: Undo, actions: ToastAction[] = []): void {
     this.previousFocus = this.contains(document.activeElement) ? null : document.activeElement
     const note = createElement('div', `note ${kind}`)
-    const message = createElement('p', '', text)
-    if (title) message.prepend(createElement('strong', '', title), ' ')
-    note.append(message)
+    note.append(createElement('p', '', text))
     for (const action of actions) note.append(this.createButton('plain act', action.text, action.onClick))
     if (undo) {
       const button = this.createButton('plain act undo', t('undo.button'), undo)
@@ -50,19 +51,22 @@ class ToastRegion extends HTMLElement {
       note.append(button)
     }
     this.replaceChildren(note)
-    clearTimeout(this.timer)
-    if (actions.length > 0) return
-    if (!undo) this.hideLater()
-    else this.timer = setTimeout(() => note.classList.add('compact'), VISIBLE_MS)
   }
 
-  /** Hides the toast if it has a title, as only the one after the last tick does. */
-  hideTitled(): void {
-    if (this.querySelector('strong')) this.hide()
+  /** Gives a message to screen readers only. A visible one stays. */
+  announce(text: string): void {
+    this.querySelector('.unseen')?.remove()
+    this.append(createElement('p', 'unseen', text))
   }
 
   private hideLater(): void {
-    this.timer = setTimeout(() => this.hide(), VISIBLE_MS)
+    clearTimeout(this.timer)
+    const length = this.textContent?.replace(/\s+/g, ' ').trim().length
+    // Outside a list, information may say why the page has opened, perhaps in the background.
+    const isExplanation = !document.getElementById('list') && this.querySelector('.info > p:only-child')
+    if (!length || isExplanation || this.querySelector('.error')) return
+    const isInUse = () => this.matches(':focus-within') || (this.matches(':hover') && !this.isTouch)
+    this.timer = setTimeout(() => (isInUse() ? this.hideLater() : this.hide()), BASE_VISIBLE_MS + length * CHARACTER_MS)
   }
 
   private createButton(className: string, text: string, onClick: () => Promise<void>): HTMLButtonElement {
@@ -74,23 +78,17 @@ class ToastRegion extends HTMLElement {
     return button
   }
 
-  /** True on a list's page, where the toast floats. Elsewhere it stays, as hiding it would shift the page. */
-  private get isFloating(): boolean {
-    return this.matches('.bar + toast-region')
-  }
-
   private hide(): void {
-    clearTimeout(this.timer)
     const hadFocus = this.contains(document.activeElement)
     this.replaceChildren()
     if (hadFocus) (this.previousFocus as HTMLElement | null)?.focus()
   }
 
-  /** Any other action hides the toast. An error stays until it is tapped. */
-  private readonly onUserAction = ({ target }: Event): void => {
+  /** Leaving the page counts too, because a locked phone stops the timer. */
+  private readonly onUserAction = ({ type, target }: Event): void => {
+    if (type === 'visibilitychange' && !document.hidden) return
     const element = target as Element
-    const isInside = this.contains(element)
-    if (this.isFloating && (isInside ? !element.closest('button') : !this.querySelector('.error'))) this.hide()
+    if (this.contains(element) ? !element.closest('button') : !this.querySelector('.error')) this.hide()
   }
 
   /** A phone's keyboard covers the page, and would hide anything fixed to the bottom edge. */
@@ -98,14 +96,14 @@ class ToastRegion extends HTMLElement {
     if (!window.visualViewport) return
     const { height, offsetTop } = window.visualViewport
     const coveredPx = document.documentElement.clientHeight - height - offsetTop
-    this.style.setProperty('--keyboard', `${Math.max(0, Math.round(coveredPx))}px`)
+    document.documentElement.style.setProperty('--keyboard', `${Math.max(0, Math.round(coveredPx))}px`)
   }
 
   private readonly onKey = (event: KeyboardEvent): void => {
     const { key, ctrlKey, metaKey, shiftKey, altKey, target } = event
     if (isImeComposing(event) || altKey) return
     const isCommand = ctrlKey !== metaKey
-    if (key === 'Escape' && this.isFloating) this.hide()
+    if (key === 'Escape') this.hide()
     else if (key === 'Tab' && !isCommand) this.onTab(event)
     else if (key.toLowerCase() === 'z' && isCommand && !shiftKey && !isTextField(target)) this.undoLast(event)
   }
@@ -148,9 +146,9 @@ declare global {
 }
 customElements.define('toast-region', ToastRegion)
 
-/**
- * Shows a message at the bottom of the page. With `undo` or `actions` it has buttons, and stays until the user's next
- * action.
- */
-export const showToast = (text: string, kind: ToastKind, undo?: Undo, actions?: ToastAction[], title?: string): void =>
-  querySelectorOrThrow<ToastRegion>(document, 'toast-region').show(text, kind, undo, actions, title)
+const getToastRegion = () => querySelectorOrThrow<ToastRegion>(document, 'toast-region')
+
+export const showToast = (text: string, kind: ToastKind, undo?: Undo, actions?: ToastAction[]): void =>
+  getToastRegion().show(text, kind, undo, actions)
+
+export const announce = (text: string): void => getToastRegion().announce(text)

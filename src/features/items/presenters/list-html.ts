@@ -36,14 +36,6 @@ export function getAddItemFormState(raw: RawFormValues, isQuick: boolean): AddIt
   return { entry: rawValue(raw, 'entry'), form: { ...readItemInputs(raw), operation }, isQuick }
 }
 
-/** The chosen shop comes first, where it is in sight, and stays after its last item was ticked. */
-function listShopLinks(shops: readonly string[], chosen: string | undefined): { shop: string; isHere: boolean }[] {
-  if (!chosen) return shops.map(shop => ({ shop, isHere: false }))
-  const isChosen = (shop: string) => foldCaseAndAccents(shop) === foldCaseAndAccents(chosen)
-  const others = shops.filter(shop => !isChosen(shop)).map(shop => ({ shop, isHere: false }))
-  return [{ shop: shops.find(isChosen) ?? chosen, isHere: true }, ...others]
-}
-
 export interface ListPageRendererDeps {
   itemService: ItemService
   historyService: HistoryService
@@ -89,9 +81,9 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       aislesUrl: `${base}/corredores${shopQuery}`,
       tilesUrl: `${base}/habituais${shopQuery}`,
       newItemUrl: `${base}/novo${shopQuery}`,
-      shops: listShopLinks(shops, filter.shop).map(({ shop, isHere }) => ({
+      shops: shops.map(shop => ({
         shop,
-        isHere,
+        isHere: foldCaseAndAccents(shop) === foldCaseAndAccents(filter.shop ?? ''),
         url: `${base}/${toShopQuery(shop)}`
       })),
       authors: await serializeChangeAuthors(historyService, request, view.list),

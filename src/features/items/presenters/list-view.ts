@@ -6,7 +6,7 @@ import { listShopsWithOrder } from '../../../model/layout/layout.ts'
 import { formatPriceSum, type PriceFormat } from '../../../model/prices/labels.ts'
 import { hasAnyPrice } from '../../../model/prices/price.ts'
 import { serializePriceSum, sumPrices } from '../../../model/prices/sum.ts'
-import { splitShopNames } from '../../../model/shops/shop-names.ts'
+import { groupItemsByShop } from '../../../model/shops/groups.ts'
 import { isInShopView } from '../../../model/shops/shop-view.ts'
 import type { PageAndShopFilter } from '../forms/filter.ts'
 
@@ -24,7 +24,6 @@ export interface ListPageItemRow {
 export interface ListPageView {
   /** The items that the shop filter lets through, on all pages. */
   items: Item[]
-  /** The shops that have unticked items, on any page of the list, and then those with an order of aisles. */
   shops: string[]
   aisleNames: AisleNames
   groups: { shop: string; rows: ListPageItemRow[] }[]
@@ -67,6 +66,16 @@ export function presentPriceSum(
 }
 
 /**
+ * Returns the shops that have items or an order of aisles, and the chosen one. Neither a tick nor the choice changes
+ * their order, so that their buttons keep their places.
+ */
+function listShops({ items, layout, ordering }: OrderedItems, chosen = ''): string[] {
+  const fields = new Set([...items.map(({ shop }) => shop), ...listShopsWithOrder(layout), chosen])
+  const samples = Array.from(fields, shop => ({ name: '', shop }))
+  return groupItemsByShop(samples, { ...ordering, names: new Map() }).flatMap(({ shop }) => shop || [])
+}
+
+/**
  * Builds one page of a list: unticked items grouped by shop and aisle, then ticked items.
  * With a shop filter, that shop's items and those without a shop make one group.
  */
@@ -76,9 +85,8 @@ export function buildListPageView(
 ): ListPageView {
   const { list, items, layout } = view
   const byAisle = showsAisles(list, items)
-  const open = arrangeOpenItems(view, byAisle)
   const { shop } = filter
-  const groups = shop === undefined ? open : arrangeWalkThroughShop(view, byAisle, shop)
+  const groups = shop === undefined ? arrangeOpenItems(view, byAisle) : arrangeWalkThroughShop(view, byAisle, shop)
   const inView = items.filter(item => isInShopView(item, shop))
   const done = inView.filter(item => item.doneAt !== null)
 
@@ -106,7 +114,7 @@ export function buildListPageView(
   const left = inView.length - done.length
   return {
     items: inView,
-    shops: splitShopNames([...open.map(({ shop }) => shop), ...listShopsWithOrder(layout)].join()),
+    shops: listShops(view, shop),
     aisleNames: layout.names,
     groups: pageGroups.filter(({ rows }) => rows.length > 0),
     isByAisle: byAisle,
