@@ -42,6 +42,8 @@ export function findRecipeLink(text: string): { url: string; otherText: string }
   return { url, otherText: removeLink(text, url) }
 }
 
+export const isLoneLink = (text: string): boolean => findRecipeLink(text)?.url === text.trim()
+
 /** Removes the lines that name a shared page: its recipe's title, alone or with the site's name, or `Recipe for …`. */
 export function dropSharedTitle(text: string, title: string): string {
   const toKey = (line: string) => foldCaseAndAccents(line).replace(/ recipe$/, '')

@@ -37,7 +37,7 @@ export interface QuickEntryParseOptions extends TextReadOptions {
   maxLines?: number
 }
 
-interface QuickEntry extends Pick<TextReading, 'entries' | 'texts' | 'alternatives' | 'doubts' | 'recipes'> {
+interface QuickEntry extends Omit<TextReading, 'headings' | 'asides' | 'invalidLines'> {
   ok: true
   /** The lines that are no items, in their order. */
   outline: OutlineLine[]
@@ -120,7 +120,7 @@ function parseText(
   const table = readTable?.(text)
   if (table === 'tooManyRows') return rejectExcess()
   const reading = table ?? readLines(decoded, options)
-  const { entries, texts, alternatives, doubts, headings, asides, invalidLines, recipes = [] } = reading
+  const { entries, texts, alternatives, doubts, headings, asides, invalidLines, recipes = [], possibleTitle } = reading
   if (entries.length > maxLines) return rejectExcess()
   const addError = (line: number, error: FieldError | undefined) => error && errors.push({ line, error })
   asides.unshift(...removed.map(toAside))
@@ -149,6 +149,7 @@ function parseText(
     texts,
     alternatives,
     ...(recipes.length > 0 && { recipes }),
+    ...(possibleTitle && { possibleTitle }),
     doubts: doubts.sort(byLine),
     outline: [...asides, ...headings]
       .sort(byLine)

@@ -19,7 +19,7 @@ import { areLinesNumbered, stripBulletsAndCheckboxes } from './markup/bullets-an
 import type { DecodedText } from './markup/text-lines.ts'
 import { createHeadingTracker, type TrackedHeading } from './outline/heading-tracker.ts'
 import { createKnownPlaces, type PlaceNames } from './outline/headings.ts'
-import { type ClassifiedLine, isItemLine } from './outline/line-roles.ts'
+import { type ClassifiedLine, isItemLine, isPlainLine } from './outline/line-roles.ts'
 import { classifyLines } from './outline/outline.ts'
 import { findOwnLayout } from './outline/own-layouts.ts'
 import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from './prices/doubts.ts'
@@ -27,7 +27,7 @@ import { extractPrice } from './prices/prices.ts'
 import { moveMeasuresToNote } from './recipes/bracketed-measures.ts'
 import { dropSettledAmountDoubts, readAsIngredients } from './recipes/ingredient-entries.ts'
 import { looksLikeRecipe, moveRecipeSizesToNotes } from './recipes/sizes.ts'
-import { isInRecipe, splitByRecipe, type TextRecipe } from './recipes/splitting.ts'
+import { isInRecipe, readPossibleTitle, splitByRecipe, type TextRecipe } from './recipes/splitting.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
 import { ITEM_WORDS, toPattern } from './words/index.ts'
 import { cacheByVocabulary } from './words/vocabulary.ts'
@@ -36,6 +36,8 @@ export type TextReadOptions = PlaceNames &
   Pick<LineParseOptions, 'readsPrices' | 'expectedCurrency'> & {
     /** The input language. It decides the vocabulary, and the decimal separator of the amounts that go into notes. */
     language?: Language
+    /** Set if the user has confirmed `possibleTitle`. It keeps its doubt, at which that can be reverted. */
+    hasTitle?: boolean
   }
 
 /**
@@ -60,6 +62,8 @@ export interface TextReading {
   invalidLines: LineRemark[]
   /** A table and a file have none. */
   recipes?: TextRecipe[]
+  /** The first line, if only the user can tell whether it is an item or a recipe's title. */
+  possibleTitle?: { line: number; text: string }
 }
 
 export const joinItemNotes = (...notes: string[]): string => notes.filter(hasVisibleCharacters).join('\n')
@@ -98,13 +102,14 @@ export function readLine(
 
 export function readText(
   decoded: DecodedText,
-  { shops = [], aisleNames, language = 'en', ...options }: TextReadOptions,
+  { shops = [], aisleNames, language = 'en', hasTitle, ...options }: TextReadOptions,
   isFile: boolean
 ): TextReading {
   const ownLayout = findOwnLayout(decoded.lines, { shops, aisleNames })
   const ownShops = ownLayout?.shops ?? []
   const places = createKnownPlaces({ shops, aisleNames }, ownShops)
   const lines = classifyLines(decoded.lines, { places, isFile, ownLayout })
+  const title = readPossibleTitle(lines, places, hasTitle)
   const parts = isFile || ownShops.length > 0 ? [] : splitByRecipe(lines)
   const itemTexts = lines.filter(isItemLine).map(({ content, item }) => (item ? '' : content))
   const isNumbered = areLinesNumbered(itemTexts.map(text => stripBulletsAndCheckboxes(text).text))
@@ -145,6 +150,7 @@ export function readText(
     if (isAside) asides.push({ line, text: content, kind: 'aside' })
     if (classified.mayBeIngredient)
       reading.doubts.push({ line, text: content, why: { key: 'doubt.js.mayBeIngredient' } })
+    if (classified.isChosenTitle) reading.doubts.push({ line, text: content, why: { key: 'doubt.js.mayBeHeading' } })
     const { value, error } = readItems(classified, index) ?? {}
     const note = notes.join('\n').trim()
     if (error) reading.invalidLines.push({ line, text: content, why: error })
@@ -202,5 +208,8 @@ export function readText(
     (entry, text) => isIngredient(entry) && !isSettled(entry, text)
   )
   const doubts = dropSettledAmountDoubts(reading.doubts, items.entries.filter(isIngredient))
-  return { ...reading, ...items, doubts, recipes }
+  // The layout of a recipe may have settled it.
+  const isOpen = title && (hasTitle || isPlainLine(title))
+  const possibleTitle = isOpen && { line: title.line, text: title.content }
+  return { ...reading, ...items, doubts, recipes, ...(possibleTitle && { possibleTitle }) }
 }

@@ -51,12 +51,12 @@ describe('the preview of several lines', BROWSER_SUITE_OPTIONS, () => {
     const text = 'Lista de compras\nbanana\n[x] sal\nCongelados:\n2 pães 0,50€ @Lidl\n  > <b>finos</b>'
     await page.goto(`/receber?${new URLSearchParams({ text })}`)
     await expectPreviewRows(page, [
-      'Lista de compras Título',
       'banana Já está na lista @Mercado',
       `sal ${translateToPortuguese('list.basket')}`,
       `Congelados ${translateToPortuguese('file.column.aisle')}`,
       '2 pães <b>finos</b> · @Lidl · 1,00 € · 0,50 € cada'
     ])
+    await locatePreview(page).getByText('Fica de fora: Lista de compras').waitFor()
     await locateBox(page, 'sal').uncheck()
     await locateBox(page, 'sal').press('Enter')
     await expectListRows(page, ['2 pães <b>finos</b> Lidl', '5 bananas Mercado'])
@@ -121,6 +121,20 @@ describe('the preview of several lines', BROWSER_SUITE_OPTIONS, () => {
     await locateBox(page, 'n150a').uncheck()
     await clickButton(locatePreview(page), translateToPortuguese('preview.js.add', { count: 198 }))
     await eventually(async () => assert.equal((await client.items()).length, 198))
+  })
+
+  test('keeps Add on the screen, also above a keyboard', async t => {
+    const { page } = await signUpAndOpenListPage(t, site, PHONE)
+    await locateQuickEntryField(page).fill(Array.from({ length: 30 }, (_, n) => `mel n${n}a`).join('\n'))
+    const button = locatePreview(page).getByRole('button', {
+      name: translateToPortuguese('preview.js.add', { count: 30 })
+    })
+    for (const height of [PHONE.viewport.height, 500]) {
+      await page.evaluate(`Object.defineProperty(visualViewport, 'height', { value: ${height}, configurable: true })
+        visualViewport.dispatchEvent(new Event('resize'))`)
+      const box = await button.boundingBox()
+      assert.ok(box && box.y > 0 && box.y + box.height <= height, JSON.stringify(box))
+    }
   })
 
   test('adds a table with the columns that the user chose', async t => {

@@ -183,6 +183,23 @@ describe('cooking a recipe again', BROWSER_SUITE_OPTIONS, () => {
     await expectRows(list, ['1 tortillas', '1000 g chicken', '4 onions (≈ 600 g)'])
   })
 
+  test('a possible title makes the text a recipe, also offline, until a second tap', async t => {
+    const list = await createTestList(await createTestUser(t, site))
+    const page = await openList(t, list, { allowsNetworkErrors: true })
+    await locateField(page).fill('Pancakes\n2 eggs\n300 ml milk\nsalt')
+    const button = locatePreview(page).getByRole('button', { name: 'It’s the title' })
+    await button.waitFor()
+    await page.context().setOffline(true)
+    await button.press('Enter')
+    await page.keyboard.press('Enter')
+    await locateIngredient(page, 'Pancakes').waitFor()
+    await page.keyboard.press('Enter')
+    await pressAdd(page, 2)
+    await expectText(locateRow(page, 'eggs').locator('.for'), 'for Pancakes')
+    await page.context().setOffline(false)
+    await eventually(async () => assert.equal((await getRecipes(list))[0]?.title, 'Pancakes'))
+  })
+
   test('the longest recipe is added, and a full list of recipes says that it was not kept', async t => {
     const list = await createTestList(await createTestUser(t, site))
     const rows = Array.from(

@@ -102,6 +102,6 @@ describe('quick-entry hints', BROWSER_SUITE_OPTIONS, () => {
   test('show text that belongs to no item', async t => {
     const { page } = await signUpAndOpenListPage(t, site)
     await locateQuickEntryField(page).fill('@Aldi:\nleite @Lidl')
-    await page.getByText(`Aldi ${translateToPortuguese('preview.js.aside')}`).waitFor()
+    await page.getByText(`${translateToPortuguese('preview.js.aside')}: Aldi`).waitFor()
   })
 })

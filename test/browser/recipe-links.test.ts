@@ -42,7 +42,7 @@ describe('a recipe from a link', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, ['300 g arroz Em qualquer loja', '5 ovos Em qualquer loja'])
   })
 
-  test('reports a page without a recipe and a missing connection, and keeps the link', async t => {
+  test('reports a page without a recipe and a missing connection, and can add the link as an item', async t => {
     const { page } = await signUpAndOpenListPage(t, site, { colorScheme: 'dark', allowsNetworkErrors: true })
     const url = recipeSite.serve('<p>Olá')
     await locateQuickEntryField(page).fill(url)
@@ -53,6 +53,17 @@ describe('a recipe from a link', BROWSER_SUITE_OPTIONS, () => {
     await locateOffer(page).click()
     await expectStatus(page, translateToPortuguese('recipe.offline'))
     assert.equal(await locateQuickEntryField(page).inputValue(), url)
+    await expectListRows(page, [])
+    await page.getByRole('button', { name: translateToPortuguese('recipe.addAsItem') }).click()
+    await page.locator('item-list').getByText(url).waitFor()
+  })
+
+  test('opens with Enter, in place of adding the link', async t => {
+    const { page } = await signUpAndOpenListPage(t, site)
+    await locateQuickEntryField(page).fill(recipeSite.serveRecipe())
+    await locateOffer(page).waitFor()
+    await locateQuickEntryField(page).press('Enter')
+    await expectFocus(page.locator('entry-preview').getByRole('heading'))
     await expectListRows(page, [])
   })
 

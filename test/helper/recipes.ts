@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import type { SimulatedFormSubmission } from '../../lab/workload/browser.ts'
 import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
-import { decodeHtmlEntities, extractVisibleText } from './html.ts'
+import { decodeHtmlEntities, extractVisibleText, findHtmlTagAttributes } from './html.ts'
 import type { TestList } from './lists.ts'
 import { describeRow } from './one-row-cases.ts'
 
@@ -72,6 +72,12 @@ export function submitPreview(
   assert.equal(button === undefined, servings === undefined, `no button for ${servings} servings`)
   return postSubmission(user, preview.buildSubmission(values, button))
 }
+
+/** Returns the indexes of the ingredients that a preview's page has checked. */
+export const listPicked = (html: string) =>
+  findHtmlTagAttributes(html, 'input').flatMap(input =>
+    input.name === 'picked' && 'checked' in input ? input.value : []
+  )
 
 /** Adds a kept recipe through its page. */
 export async function cook(list: TestList, id: string, values: Record<string, string | string[]> = {}): Promise<void> {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { cookNew, describeRows, ENGLISH, getRecipes, submitPreview, takeOff } from '../helper/recipes.ts'
+import { setUpSuiteRecipeSite } from '../helper/recipe-site.ts'
+import { cookNew, describeRows, ENGLISH, getRecipes, listPicked, submitPreview, takeOff } from '../helper/recipes.ts'
 import { createTestList, findHtmlTagAttributes, forEachEngine, setUpSuiteSite, type TestList } from '../helper.ts'
 
 const add = async ({ user, apiPath }: TestList, text: string, language = 'en', headers = {}) => {
@@ -80,7 +81,9 @@ forEachEngine('the ingredients of several recipes', engine => {
 })
 
 describe('typed text and previews', () => {
-  const site = setUpSuiteSite('sqlite', { household: true })
+  const env = {}
+  const recipeSite = setUpSuiteRecipeSite(env)
+  const site = setUpSuiteSite('sqlite', { household: true, env })
   const open = ({ user, base }: TestList, entry: string) => user.post(`${base}/receitas/abrir`, { entry }, ENGLISH)
 
   test('a synonym is reported as listed, and keeps the first name', async () => {
@@ -142,13 +145,15 @@ describe('typed text and previews', () => {
     assert.deepEqual(await readRows(list), rows)
   })
 
+  test('a line starts unchecked only if every kitchen has all of its products', async () => {
+    const list = await createTestList(site.users.ana)
+    const url = recipeSite.serveRecipe({ recipeIngredient: ['salt and olive oil', 'salt and pepper', '2 leeks'] })
+    assert.deepEqual(listPicked((await open(list, url)).text), ['0', '2'])
+  })
+
   test('a new recipe starts without water, salt and pepper, and a kept one with its last choices', async () => {
     const list = await createTestList(site.users.ana)
     const { text } = await open(list, 'Soup\nServes 2\n2 leeks\n1 l water\n1 tsp salt\npepper\n200 g coarse salt')
-    const listPicked = (html: string) =>
-      findHtmlTagAttributes(html, 'input').flatMap(input =>
-        input.name === 'picked' && 'checked' in input ? input.value : []
-      )
     assert.deepEqual(listPicked(text), ['0', '4'])
     await submitPreview(list, text, { picked: ['0', '2'] })
     const [kept] = await getRecipes(list)

@@ -7,6 +7,7 @@ import {
   ENGLISH,
   getRecipes,
   keepRecipe,
+  listPicked,
   PANCAKES,
   readListText,
   readRowRecipes,
@@ -116,6 +117,61 @@ describe('the preview of a recipe', () => {
     assert.match(readText(refusal.text), /too much text in all/)
   })
 
+  test('names what a pasted recipe leaves out once, without its title and servings', async () => {
+    const { text } = await open(await openList(), 'Soup\nServes 2\n2 leeks\nMethod\nBoil the <b> leeks well.')
+    assert.match(readText(text), /Left out ?: Method · Boil the/)
+    assert.equal(
+      readText(text)
+        .match(/Left out|Serv/g)
+        ?.join(),
+      'Serv,Left out'
+    )
+  })
+
+  test('is linked from the list of recipes, which names the products of each', async () => {
+    const list = await openList()
+    const { id } = await keepRecipe(list)
+    const html = await list.getPage('/receitas', ENGLISH)
+    assert.match(readText(html), /Sunday pancakes flour, milk, eggs, butter, salt Add to/)
+    assert.match(html, new RegExp(`href="${list.base}/receitas/${id}" aria-label="Add to`))
+  })
+
+  describe('without scripts', () => {
+    const UNSURE = 'Pancakes\n2 large eggs\n300 ml milk\nsalt'
+    const pressAdd = ({ user, base }: TestList, entry: string) => user.post(`${base}/`, { entry, ask: '' }, ENGLISH)
+
+    test('is offered before a lone link is added, which a program adds at once', async () => {
+      const list = await openList()
+      const url = recipeSite.serveRecipe()
+      const { text } = await pressAdd(list, url)
+      assert.match(readText(text), /Get the ingredients Add as an item/)
+      assert.doesNotMatch(text, /name="ask"/)
+      assert.deepEqual(await list.getItems(), [])
+      await list.user.post(`${list.base}/`, { entry: url })
+      assert.deepEqual(await describeRows(list), [`1 ${url}`])
+    })
+
+    test('is not offered first for a link that follows an item', async () => {
+      const list = await openList()
+      assert.equal((await pressAdd(list, `batteries: ${recipeSite.serveRecipe()}`)).status, 303)
+    })
+
+    test('is offered before a possible title is added', async () => {
+      const list = await openList()
+      assert.match(readText((await pressAdd(list, UNSURE)).text), /It’s the title Add as an item/)
+      assert.deepEqual(await list.getItems(), [])
+    })
+
+    test('reads a text with a confirmed title as a recipe', async () => {
+      const list = await openList()
+      const { text } = await list.user.post(`${list.base}/receitas/abrir`, { entry: UNSURE, titled: '1' }, ENGLISH)
+      assert.deepEqual(listPicked(text), ['0', '1'])
+      await submitPreview(list, text)
+      assert.deepEqual(readRowRecipes(await list.getPage('/', ENGLISH)), { eggs: 'for Pancakes', milk: 'for Pancakes' })
+      assert.equal((await getRecipes(list))[0]?.title, 'Pancakes')
+    })
+  })
+
   describe('with scripts', () => {
     const chosen = JSON.stringify([
       ['milk', 300_000, 'ml', '', '', '', false, null, null, ''],
@@ -160,6 +216,12 @@ describe('the preview of a recipe', () => {
 
 describe('recipes with RECIPE_LINKS=off', () => {
   const site = setUpSuiteSite('sqlite', { household: true, env: { RECIPE_LINKS: 'off' } })
+
+  test('are not offered for a lone link, which is added as an item', async () => {
+    const list = await createTestList(site.users.ana)
+    await list.user.post(`${list.base}/`, { entry: 'https://a.example/soup', ask: '' })
+    assert.deepEqual(await describeRows(list), ['1 https://a.example/soup'])
+  })
 
   test('are pasted, kept and opened, but never fetched', async t => {
     const list = await createTestList(site.users.ana)

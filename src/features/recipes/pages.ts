@@ -1,9 +1,10 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { requireExistingList } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
+import { getInputLanguage } from '../../http/request/language.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
-import type { MessageKey } from '../../i18n/index.ts'
+import type { Language, MessageKey } from '../../i18n/index.ts'
 import { hasRole } from '../../lists/access.ts'
 import { type ChangeApplied, isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
@@ -16,8 +17,10 @@ import type { KeptRecipe } from '../../model/recipes/recipe.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
+import { readIngredients } from '../../text/recipes/ingredients.ts'
 
 const PATH = '/receitas'
+const MAX_SUMMARIZED_LINES = 10
 const buttonForm: AnyFormDefinition = { fields: {}, hidden: ['operation', 'version'] }
 
 type RecipeRoute = { Params: { recipe?: string }; Querystring: RawFormValues }
@@ -34,6 +37,13 @@ const toFormValues = ({ title, url, servings, ingredients }: KeptRecipe): RawFor
   servings,
   ingredients: ingredients.join('\n')
 })
+
+/** Names the products of a recipe's first lines, without their amounts. */
+function summarizeIngredients({ ingredients }: KeptRecipe, language: Language): string {
+  const { entries } = readIngredients(ingredients.slice(0, MAX_SUMMARIZED_LINES), language)
+  const names = new Set(entries.map(({ name }) => name))
+  return [...names, ...(ingredients.length > MAX_SUMMARIZED_LINES ? ['…'] : [])].join(', ')
+}
 
 /** Returns to the list of recipes with a message and an Undo. */
 function confirm(reply: FastifyReply, result: ChangeApplied<{ recipe: KeptRecipe }>, key: MessageKey): unknown {
@@ -74,14 +84,16 @@ export function registerRecipePageRoutes(scope: FastifyInstance, deps: RecipePag
     const { db, list } = request
     const view = await itemService.findListView(db, list)
     if (!view) throw notFoundError()
-    const recipes = await keptRecipeService.findSummaries(db, list)
+    const recipes = await keptRecipeService.findAll(db, list)
     return reply.page('recipes/index', {
       base: list.base,
       mayWrite: hasRole(list.role, 'writer'),
       listedIds: findListedRecipeIds(recipes, view.items),
       version: view.list.version,
       operation: generateRandomId(),
-      recipes: recipes.toSorted((a, b) => a.title.localeCompare(b.title, list.language))
+      recipes: recipes
+        .toSorted((a, b) => a.title.localeCompare(b.title, list.language))
+        .map(recipe => ({ ...recipe, products: summarizeIngredients(recipe, getInputLanguage(request)) }))
     })
   })
 

@@ -17,6 +17,8 @@ export interface ClassifiedLine extends TextLine {
   mayBeHeading?: boolean
   /** Set for a recipe's title that only its position tells from an ingredient. */
   mayBeIngredient?: boolean
+  /** Set for a line that the user has declared to be a recipe's title. */
+  isChosenTitle?: boolean
 }
 
 export const isItemLine = ({ heading, isAside }: ClassifiedLine): boolean => !heading && !isAside

@@ -70,8 +70,9 @@ export function looksLikeRecipe(entries: readonly Entry[]): boolean {
   return signs.length > 1 && signs.some(hasRecipeMeasure) && 3 * signs.length >= entries.length
 }
 
-export const introducesIngredients = ({ heading, isAside, content }: ClassifiedLine): boolean =>
-  isAside ? isRecipeFact(content) : heading?.kind === 'section' && getIngredientsRegex().test(toHeadingWords(content))
+export const introducesIngredients = ({ heading, isAside, content, isChosenTitle = false }: ClassifiedLine): boolean =>
+  isChosenTitle ||
+  (isAside ? isRecipeFact(content) : heading?.kind === 'section' && getIngredientsRegex().test(toHeadingWords(content)))
 
 /**
  * Returns the entries with their sizes in the notes, as far as they are a recipe's.

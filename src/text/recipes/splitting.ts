@@ -1,7 +1,15 @@
 /** Finds the recipes in a text: their lines, title, servings and link. What stands beside a recipe is no part of it. */
 
 import { MAX_TEXT_FIELD_LENGTH, truncate } from '../../shared/text.ts'
-import { isListTitle, toHeadingWords, toTitle, toUnmarkedHeading } from '../outline/headings.ts'
+import { stripMarkdownEmphasis } from '../markup/bullets-and-checkboxes.ts'
+import {
+  isListTitle,
+  isOnlyPlace,
+  type KnownPlaces,
+  toHeadingWords,
+  toTitle,
+  toUnmarkedHeading
+} from '../outline/headings.ts'
 import { type ClassifiedLine, isCapitalised, isItemLine, isPlainLine, markAsAside } from '../outline/line-roles.ts'
 import { OUTLINE_WORDS } from '../words/index.ts'
 import { isRecipeFact } from './outline.ts'
@@ -96,6 +104,13 @@ function markTitle([first, ...others]: Lines): void {
   if (!(first.mayBeHeading || isBelowOtherText) || !standsOut) return
   first.heading = toTitle(toUnmarkedHeading(first.content))
   first.mayBeIngredient = others[0] !== undefined && isItemLine(others[0]) && !others[0].startsParagraph
+}
+
+/** Returns the first line if it was read as an item, but may be a recipe's title. If the user has chosen so, marks it. */
+export function readPossibleTitle([first]: Lines, places: KnownPlaces, isChosen = false): ClassifiedLine | undefined {
+  if (!first?.mayBeHeading || !isPlainLine(first) || isOnlyPlace(first.content, places)) return undefined
+  const heading = toTitle(toUnmarkedHeading(stripMarkdownEmphasis(first.content)))
+  return isChosen ? Object.assign(first, { heading, isChosenTitle: true }) : first
 }
 
 /** Reads a part. In a recipe, it marks the title, and a lone link as an aside. */

@@ -80,7 +80,7 @@ class AddItem extends HTMLElement {
 
   private async send(): Promise<void> {
     const list = document.querySelector('item-list')
-    if (!list) return
+    if (!list || this.querySelector('recipe-link')?.readLoneLink?.()) return
     if (!pageOutbox.hasCapacity()) return this.showState(t('list.js.tooMany'), true)
     const preview = document.querySelector('entry-preview')?.submission
     if (preview?.error) return this.showError(preview.error)

@@ -5,6 +5,7 @@ import type { QuickEntryParseResult } from '../../../src/text/entries.ts'
 import { mayBePastedTable } from '../../../src/text/markup/table-hint.ts'
 import { LINE_BREAK } from '../../../src/text/markup/text-lines.ts'
 import type { PreviewResponse } from '../../../src/text/preview-format.ts'
+import { splitOutline } from '../../../src/text/preview-outline.ts'
 import { isPriceForEachDoubtful } from '../../../src/text/prices/doubts.ts'
 import type { LineRemark } from '../../../src/text/remarks.ts'
 import { createElement, parseHtmlPage, querySelectorOrThrow, setElementTextIfChanged } from '../../shared/dom.ts'
@@ -13,11 +14,11 @@ import { findItemRowElements } from '../list/item-rows.ts'
 import { isShownAtEntryField, onEntryErrorChange } from './entry-error.ts'
 import { applyKnownNames, readEntryText, toOptimisticRows } from './entry-reading.ts'
 import { knownToAccount } from './known-to-account.ts'
-import { applyChoices, type Choice } from './preview-choices.ts'
+import { applyChoices, type Choice, TITLE_KEY } from './preview-choices.ts'
 import { type OffPageItems, type PreviewEntry, type PreviewItem, toPreviewItems, withKeys } from './preview-items.ts'
 import { confirmRecipe, isOpenedLine, type PreviewRecipe, PreviewRecipes } from './preview-recipes.ts'
 import { fetchPreview } from './preview-request.ts'
-import { createErrorRows, createPreviewRows, findDoubtLine } from './preview-rows.ts'
+import { createErrorRows, createLeftOutLine, createPreviewRows, findDoubtLine } from './preview-rows.ts'
 import { type PreviewSubmission, toSubmission } from './preview-submission.ts'
 import { findCurrencyError, formatTotalOfLines } from './price-preview.ts'
 import { createKeepControls, createOwnDishButton, createRecipeRows } from './recipe-controls.ts'
@@ -51,9 +52,11 @@ export function needsPreview(text: string): boolean {
  * To open a text in the preview, put it into the field and dispatch `input`. A recipe opens with `openRecipe`.
  */
 class EntryPreview extends HTMLElement {
-  private readonly status = createElement('p', 'hint')
+  private readonly status = createElement('span')
+  /** Tells screen readers of the servings, which others see beside their buttons. */
+  private readonly servingsStatus = createElement('span', 'unseen')
   private readonly toggleButton = Object.assign(createElement('button', 'second'), { name: 'toggle' })
-  private readonly addButton = createElement('button', 'wide')
+  private readonly addButton = createElement('button', 'wide pinned')
   private readonly content = createElement('div')
   private shownHtml = ''
 
@@ -74,7 +77,6 @@ class EntryPreview extends HTMLElement {
   private requestId = 0
 
   connectedCallback(): void {
-    this.status.setAttribute('role', 'status')
     this.addButton.setAttribute('form', 'quick')
     this.field.addEventListener('input', this.onInput)
     document.addEventListener('item-added', () => {
@@ -151,13 +153,17 @@ class EntryPreview extends HTMLElement {
       this.recipes.clear()
       this.replaceContent([])
       this.replaceChildren()
+      document.body.classList.remove('previewing')
     }
   }
 
   private open(): void {
     const header = createElement('header')
     const heading = Object.assign(createElement('h2', '', t('preview.js.heading')), { tabIndex: -1 })
-    header.append(heading, this.toggleButton, this.status)
+    const summary = createElement('p', 'hint')
+    summary.setAttribute('role', 'status')
+    summary.append(this.servingsStatus, ' ', this.status)
+    header.append(heading, this.toggleButton, summary)
     const sheet = createElement('section', 'sheet')
     sheet.append(header, this.content, this.addButton)
     this.append(sheet)
@@ -169,7 +175,8 @@ class EntryPreview extends HTMLElement {
   private async askServer(columnChoice = ''): Promise<void> {
     const ownRequestId = ++this.requestId
     const names = this.unscaled.entries.flatMap(({ name, line }) => (isOpenedLine(line) ? name : [])).join('\n')
-    const fields = { entry: this.field.value, columns: this.columns, do: columnChoice, ...(names && { names }) }
+    const titled = this.chosenByKey.get(TITLE_KEY) ?? ''
+    const fields = { entry: this.field.value, columns: this.columns, do: columnChoice, titled, ...(names && { names }) }
     const response = await fetchPreview(this.getAttribute('src') ?? '', fields)
     if (ownRequestId !== this.requestId) return
     this.isWaiting = false
@@ -195,7 +202,7 @@ class EntryPreview extends HTMLElement {
     if (text.trim() === '') return EMPTY_READING
     return mayBePastedTable(text, getInputLanguage())
       ? this.table && applyKnownNames(this.table.parsed)
-      : readEntryText(text)
+      : readEntryText(text, this.chosenByKey.has(TITLE_KEY))
   }
 
   private render(): void {
@@ -239,7 +246,12 @@ class EntryPreview extends HTMLElement {
       reading.doubts.map(({ why }) => why),
       parsed?.ok
     )
-    list.append(...createPreviewRows(reading, this.items, messages, shown.flatMap(createRecipeRows), choices))
+    const { headings, leftOut } = splitOutline(reading, shown)
+    // A line with a doubt has a row.
+    const leftOutTexts = leftOut.flatMap(({ line, text }) =>
+      reading.doubts.some(doubt => doubt.line === line && doubt.text === text) ? [] : text
+    )
+    list.append(...createPreviewRows(reading, headings, this.items, messages, shown.flatMap(createRecipeRows), choices))
     const generalDoubts = reading.doubts.flatMap((doubt, index) =>
       findDoubtLine(doubt) === undefined ? createElement('p', 'note', messages[index]) : []
     )
@@ -248,6 +260,7 @@ class EntryPreview extends HTMLElement {
       ...generalDoubts,
       ...chooser,
       list,
+      ...(leftOutTexts.length > 0 ? [createLeftOutLine(leftOutTexts)] : []),
       ...(mayBeDish ? [createOwnDishButton()] : shown.flatMap(createKeepControls))
     ]
   }
@@ -269,11 +282,13 @@ class EntryPreview extends HTMLElement {
     for (const box of this.querySelectorAll<HTMLInputElement>('li input'))
       box.checked = !this.uncheckedKeys.has(box.value)
     this.toggleButton.hidden = items.length < 2
-    this.addButton.hidden = count === 0
+    this.addButton.hidden = !document.body.classList.toggle('previewing', count > 0)
     setElementTextIfChanged(this.toggleButton, t(count < items.length ? 'preview.js.all' : 'preview.js.none'))
     setElementTextIfChanged(this.addButton, t('preview.js.add', { count }))
     const summary = this.summarize().filter(part => part && !isShownAtEntryField(part))
     setElementTextIfChanged(this.status, summary.join(' · '))
+    const servings = Array.from(this.querySelectorAll('.servings .count'), ({ textContent }) => textContent)
+    setElementTextIfChanged(this.servingsStatus, servings.join(' · '))
   }
 
   private summarize(): string[] {
@@ -281,7 +296,6 @@ class EntryPreview extends HTMLElement {
     if (!this.content.hasChildNodes()) return [t(this.isWaiting ? 'preview.js.reading' : 'preview.js.later')]
     const remarkCount = this.querySelectorAll('.note').length
     return [
-      ...Array.from(this.querySelectorAll('.servings .count'), count => count.textContent ?? ''),
       items.length > 0 ? t('list.js.lines', { count: checkedEntries.length }) : '',
       findCurrencyError(checkedEntries) ?? formatTotalOfLines(checkedEntries),
       remarkCount > 0 ? t('preview.js.doubts', { count: remarkCount }) : ''
@@ -342,6 +356,10 @@ class EntryPreview extends HTMLElement {
     if (this.chosenByKey.get(key) === option) this.chosenByKey.delete(key)
     else this.chosenByKey.set(key, option)
     this.render()
+    if (key !== TITLE_KEY) return
+    // The line's checkbox has come or gone, so the button's position has changed.
+    this.querySelector<HTMLElement>(`[data-key="${TITLE_KEY}"]`)?.focus({ preventScroll: true })
+    if (this.table) void this.askServer()
   }
 }
 

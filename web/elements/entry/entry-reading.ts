@@ -51,14 +51,15 @@ export function applyKnownNames(parsed: QuickEntryParseResult): QuickEntryParseR
   return { ...parsed, entries: entries.map(applyPriceBasis) }
 }
 
-export function readEntryText(text: string): QuickEntryParseResult {
+export function readEntryText(text: string, hasTitle = false): QuickEntryParseResult {
   const shops = [...readShopsOnPage(), ...knownToAccount.shops]
   const expectedCurrency = readExpectedCurrency(querySelectorOrThrow(document, 'item-list'))
   const parsed = parseQuickEntryText(text, {
     shops,
     aisleNames: readAisleNames(),
     expectedCurrency,
-    language: getInputLanguage()
+    language: getInputLanguage(),
+    hasTitle
   })
   const known = applyKnownNames(parsed)
   if (!parsed.ok || !known.ok) return parsed

@@ -9,7 +9,7 @@ import { joinItemNotes, type TextEntry } from '../../../src/text/reader.ts'
 import type { LineRemark, OutlineLine } from '../../../src/text/remarks.ts'
 
 type Reading = QuickEntryParseResult & { ok: true }
-export type ChoiceOption = 'shop' | 'label' | 'aside' | PriceBasis
+export type ChoiceOption = 'shop' | 'label' | 'aside' | 'title' | PriceBasis
 
 export interface Choice {
   /** Identifies the doubt while the text around it is edited. */
@@ -17,6 +17,9 @@ export interface Choice {
   options: ChoiceOption[]
   chosen: ChoiceOption | undefined
 }
+
+/** The key of the choice on a possible title, which the parser applies. */
+export const TITLE_KEY = 'title'
 
 const isBelow = ({ line }: TextEntry, heading: OutlineLine): boolean =>
   line >= heading.line && line < (heading.endLine ?? Number.POSITIVE_INFINITY)
@@ -55,7 +58,13 @@ export function applyChoices(
       return chosen
     }
     const heading = reading.outline.find(other => other.line === line && other.text === text)
-    if (why.key === 'doubt.js.priceForEach') {
+    if (why.key === 'doubt.js.mayBeHeading' && line === parsed.possibleTitle?.line)
+      choices.set(doubt, {
+        key: TITLE_KEY,
+        options: ['title'],
+        chosen: chosenByKey.has(TITLE_KEY) ? 'title' : undefined
+      })
+    else if (why.key === 'doubt.js.priceForEach') {
       const index = priced.findIndex(entry => entry.line === line && entry.name === text)
       const [entry] = index < 0 ? [] : priced.splice(index, 1)
       const basis = entry && offer('each', 'all')

@@ -20,19 +20,17 @@ export interface PreviewRow {
 
 const MAX_QUOTED_LENGTH = 80
 
-const KIND_TEXTS: Record<OutlineLine['kind'], MessageKey> = {
-  title: 'preview.js.title',
+const KIND_TEXTS: Partial<Record<OutlineLine['kind'], MessageKey>> = {
   shop: 'file.column.shop',
   aisle: 'file.column.aisle',
-  section: 'preview.js.title',
-  label: 'file.column.note',
-  aside: 'preview.js.aside'
+  label: 'file.column.note'
 }
 
 const OPTION_TEXTS: Record<ChoiceOption, MessageKey> = {
   shop: 'offer.shop',
   label: 'preview.js.makeNote',
   aside: 'preview.js.leaveOut',
+  title: 'recipe.isTitle',
   each: 'price.js.choice.each',
   all: 'price.js.choice.all'
 }
@@ -49,7 +47,7 @@ export function createUserText(text: string, className = ''): HTMLElement {
 
 /** Creates an element with the given children, and spaces between them for screen readers. */
 export function createParent(
-  tag: 'li' | 'label' | 'span',
+  tag: 'li' | 'label' | 'span' | 'details' | 'summary' | 'p',
   className: string,
   ...children: (Element | '' | false)[]
 ): HTMLElement {
@@ -75,9 +73,18 @@ function createItemRow({ entry, shop, remark }: PreviewItem, format: PriceFormat
   return createParent('li', '', createParent('label', '', box, text))
 }
 
-function createOutlineRow({ text, kind }: OutlineLine): HTMLElement {
-  const name = createUserText(text, kind === 'aside' ? '' : 'strong')
-  return createParent('li', 'outline', name, createElement('small', '', t(KIND_TEXTS[kind])))
+function createHeadingRow({ text, kind }: OutlineLine): HTMLElement {
+  const key = KIND_TEXTS[kind]
+  const label = key ? createElement('small', '', t(key)) : createElement('span', 'unseen', t('preview.js.title'))
+  return createParent('li', 'outline', createUserText(text, 'strong'), label)
+}
+
+/** Creates one line that names what is left out, and expands to show all of it. */
+export function createLeftOutLine(texts: readonly string[]): HTMLElement {
+  const line = createElement('span', '', `${t('preview.js.aside')}: `)
+  line.append(createUserText(texts.join(' · ')))
+  const paragraphs = texts.map(text => createParent('p', '', createUserText(text)))
+  return createParent('details', 'collapsible left-out', createParent('summary', '', line), ...paragraphs)
 }
 
 /** Creates toggle buttons. They stay after a tap, so that the focus stays too, and a second tap reverts the choice. */
@@ -94,30 +101,21 @@ function createChoiceButtons({ key, options, chosen }: Choice, subject: string):
 }
 
 /**
- * Creates a row for each item, heading and left-out line, in the order of the text. A doubt stands in a row of its
+ * Creates a row for each item and heading, in the order of the text. A doubt stands in a row of its
  * line; those without a line are left to the caller.
  * @param messages the explanation of each doubt
- * @param recipeRows stand in place of a left-out line
  */
 export function createPreviewRows(
-  { entries, outline, doubts, ignored }: QuickEntryParseResult & { ok: true },
+  { entries, doubts }: QuickEntryParseResult & { ok: true },
+  headings: readonly OutlineLine[],
   items: readonly PreviewItem[],
   messages: readonly string[],
   recipeRows: readonly PreviewRow[],
   choices: ReadonlyMap<LineRemark, Choice>
 ): HTMLElement[] {
   const format = createPriceFormat(getCurrencyOfLines(entries))
-  const isUnused = ({ kind, text, line }: OutlineLine) =>
-    (kind === 'shop' || kind === 'label') && ignored.includes(text) && !doubts.some(doubt => doubt.line === line)
-  const isReplaced = ({ kind, line }: OutlineLine) => kind === 'aside' && recipeRows.some(row => row.line === line)
   const rows: PreviewRow[] = [
-    ...outline
-      .filter(heading => !isReplaced(heading))
-      .map(heading => ({
-        line: heading.line,
-        text: heading.text,
-        row: createOutlineRow(isUnused(heading) ? { ...heading, kind: 'aside' } : heading)
-      })),
+    ...headings.map(heading => ({ line: heading.line, text: heading.text, row: createHeadingRow(heading) })),
     ...recipeRows,
     ...items.map(item => ({ line: item.entry.line, text: item.entry.name, row: createItemRow(item, format) }))
   ]

@@ -1,5 +1,5 @@
 import { type OpenedRecipe, toLinkKey } from '../../../src/model/recipes/recipe.ts'
-import { dropSharedTitle, findRecipeLink } from '../../../src/shared/share-target.ts'
+import { dropSharedTitle, findRecipeLink, isLoneLink } from '../../../src/shared/share-target.ts'
 import { fetchAccountJson } from '../../shared/account-request.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow, updateAttribute } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
@@ -19,15 +19,28 @@ interface LinkResponse {
 /** Offers to take a link out of the quick-entry field, and to open its recipe in the preview. */
 class RecipeLink extends HTMLElement {
   private readonly button = createNonSubmitButton('wide', t('recipe.get'), () => void this.read())
+  private readonly itemButton = createElement('button', 'link', t('recipe.addAsItem'))
+  /** Set once the user has chosen to add the link as an item. */
+  private isItem = false
   private readonly status = createElement('div')
   private requestId = 0
 
   connectedCallback(): void {
     this.status.setAttribute('role', 'status')
-    this.append(this.status)
+    this.append(this.status, this.itemButton)
+    this.itemButton.addEventListener('click', () => {
+      this.isItem = true
+    })
     this.field.addEventListener('input', this.reset)
     document.addEventListener('item-added', this.reset)
     this.reset()
+  }
+
+  /** Gets the ingredients if the field has only a link, which is then not added. Returns whether it does. */
+  readLoneLink(): boolean {
+    const isRecipe = !this.isItem && isLoneLink(this.field.value)
+    if (isRecipe) void this.read()
+    return isRecipe
   }
 
   private get field(): HTMLTextAreaElement {
@@ -36,6 +49,8 @@ class RecipeLink extends HTMLElement {
 
   private readonly reset = (): void => {
     this.requestId += 1
+    this.isItem = false
+    this.itemButton.hidden = !isLoneLink(this.field.value)
     this.showProgress(false)
     if (!findRecipeLink(this.field.value)) this.button.remove()
     else if (!this.button.isConnected) this.prepend(this.button)
@@ -77,7 +92,7 @@ class RecipeLink extends HTMLElement {
     this.showProgress(false)
     const newText = otherText ?? text
     if (newText === undefined) return this.report('wrong', message)
-    const hadFocus = document.activeElement === this.button
+    const hadFocus = this.closest('form')?.contains(document.activeElement)
     const preview = document.querySelector('entry-preview')
     field.value = newText
     field.dispatchEvent(new Event('input'))
@@ -88,4 +103,9 @@ class RecipeLink extends HTMLElement {
   }
 }
 
+declare global {
+  interface HTMLElementTagNameMap {
+    'recipe-link': RecipeLink
+  }
+}
 customElements.define('recipe-link', RecipeLink)

@@ -47,9 +47,10 @@ export async function loadParseOptions(request: FastifyRequest, deps: EntryTextD
 export async function parseEntryText(
   request: FastifyRequest,
   deps: EntryTextDeps,
-  text: string
+  text: string,
+  hasTitle = false
 ): Promise<QuickEntryParseResult> {
-  const parsed = parsePastedText(text, await loadParseOptions(request, deps, text))
+  const parsed = parsePastedText(text, { ...(await loadParseOptions(request, deps, text)), hasTitle })
   if (!parsed.ok) return parsed
   const doubtful = parsed.entries.filter(isPriceForEachDoubtful)
   return dropSettledPriceDoubts(parsed, await deps.itemService.findPriceBases(request.db, request.list, doubtful))

@@ -4,7 +4,7 @@ import { hasJsonBody, wantsJson } from '../../../http/request/language.ts'
 import { sendConfirmation } from '../../../http/response/confirmation.ts'
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import { getRawFormIdempotencyKey, isFromBrowserOutbox, rejectForm } from '../../../http/response/form-actions.ts'
-import { type FormErrors, sendRejection } from '../../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRejection } from '../../../http/response/respond.ts'
 import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
 import type { Addition } from '../../../lists/items/add/types.ts'
@@ -12,7 +12,7 @@ import { isOnePiece } from '../../../model/amounts/units.ts'
 import { itemFieldsForm, quickEntryForm } from '../../../model/items/schema.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { type FieldErrors, rawValue } from '../../../shared/form-schema.ts'
-import { findRecipeLink } from '../../../shared/share-target.ts'
+import { findRecipeLink, isLoneLink } from '../../../shared/share-target.ts'
 import { addForm, isAddFormEmpty, type ParsedAddForm, parseAddForm, replayOrRejectForm } from '../forms/add-form.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
 import type { EntryTextDeps } from '../forms/entry-text.ts'
@@ -27,6 +27,10 @@ interface AddItemDeps extends EntryTextDeps {
   recipeLinks: boolean
 }
 
+/** Whether a text may be meant as a recipe, so that a page without scripts asks before it is added. */
+export const hasRecipeQuestion = (entry: string, possibleTitle: object | undefined, readsLinks: boolean): boolean =>
+  possibleTitle !== undefined || (readsLinks && isLoneLink(entry))
+
 /** Registers the route that adds items to a list. A rejected form is rendered again with the submitted values. */
 export function registerAddItemRoute(scope: FastifyInstance, deps: AddItemDeps): void {
   const config = { form: addForm, page: `${scope.prefix}/`, idempotencyKey: getRawFormIdempotencyKey }
@@ -40,6 +44,10 @@ export function registerAddItemRoute(scope: FastifyInstance, deps: AddItemDeps):
       return sendConfirmation(reply, { kind: 'success', message: ticks.message, redirectTo: getReturnUrl(request) })
 
     const form = await parseAddForm(request, deps)
+    const entry = rawValue(fields, 'entry')
+    // Only the Add button of a page without scripts sends `ask`.
+    if (fields.ask !== undefined && hasRecipeQuestion(entry, form.parsed?.possibleTitle, deps.recipeLinks))
+      return deps.renderList(request, reply, getAddItemFormState({ entry }, true), NO_ERRORS)
     const result = await add(request, deps, form)
     return respond(reply, deps, form, result, ticks && isSuccess(ticks) ? ticks.notices : [])
   })

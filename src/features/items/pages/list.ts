@@ -1,14 +1,12 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { getInputLanguage, getRequestLanguage } from '../../../http/request/language.ts'
+import { getRequestLanguage } from '../../../http/request/language.ts'
 import { NO_ERRORS, sendPage } from '../../../http/response/respond.ts'
-import type { Language } from '../../../i18n/languages.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
 import { itemFieldsForm } from '../../../model/items/schema.ts'
 import { MAX_SERVINGS } from '../../../model/limits.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { findRecipeLink } from '../../../shared/share-target.ts'
-import { parseQuickEntryText } from '../../../text/entries.ts'
 import { parseEntryText } from '../forms/entry-text.ts'
 import { toNewItemFormValues } from '../forms/new-item.ts'
 import { loadExpectedCurrency } from '../forms/price-input.ts'
@@ -23,7 +21,7 @@ import { renderNewItemPage } from '../presenters/new-item-html.ts'
 import { registerRecipeLinkRoutes } from '../recipes/link-routes.ts'
 import type { RecipeLinkDeps } from '../recipes/open-link.ts'
 import { registerRecipePreviewRoutes } from '../recipes/preview-routes.ts'
-import { registerAddItemRoute } from './add.ts'
+import { hasRecipeQuestion, registerAddItemRoute } from './add.ts'
 import { registerEntryPreviewRoute } from './preview.ts'
 
 interface ListPageDeps extends ListPageRendererDeps, RecipeLinkDeps {
@@ -32,12 +30,15 @@ interface ListPageDeps extends ListPageRendererDeps, RecipeLinkDeps {
 }
 
 /** Describes the buttons that the text of the add field gets without scripts. */
-function presentRecipeButtons(entry: string, readsLinks: boolean, language: Language) {
-  const parsed = entry === '' ? undefined : parseQuickEntryText(entry, { language })
-  const recipes = (parsed?.ok && parsed.recipes) || []
+async function presentRecipeButtons(request: FastifyRequest, deps: ListPageDeps, entry: string) {
+  const readsLinks = deps.config.recipeLinks
+  const parsed = entry === '' ? undefined : await parseEntryText(request, deps, entry)
+  const { recipes = [], possibleTitle } = parsed?.ok ? parsed : {}
   const linkButton = readsLinks && findRecipeLink(entry) ? 'recipe.get' : ''
   return {
     readsLinks,
+    possibleTitle,
+    hasQuestion: hasRecipeQuestion(entry, possibleTitle, readsLinks),
     button: recipes.length > 0 ? 'recipes.preview' : linkButton,
     servings: recipes.find(({ servings }) => servings)?.servings?.count,
     maxServings: MAX_SERVINGS
@@ -65,12 +66,9 @@ export function registerListPageRoutes(scope: FastifyInstance, deps: ListPageDep
   const { recipeLinks } = deps.config
   const renderRows = createListPageRenderer(deps)
   /** Renders the list's page, or the new-item page if its form is in use. */
-  const renderList: ListPageRenderer = (request, reply, formState, formErrors) => {
+  const renderList: ListPageRenderer = async (request, reply, formState, formErrors) => {
     if (!formState.isQuick) return renderNewItemPage(itemService, request, reply, formState, formErrors)
-    const withRecipe = {
-      ...formState,
-      recipe: presentRecipeButtons(formState.entry, recipeLinks, getInputLanguage(request))
-    }
+    const withRecipe = { ...formState, recipe: await presentRecipeButtons(request, deps, formState.entry) }
     return renderRows(request, reply, withRecipe, formErrors)
   }
 

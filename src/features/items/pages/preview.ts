@@ -25,7 +25,10 @@ import type { PreviewResponse } from '../../../text/preview-format.ts'
 import { dropSettledPriceDoubts } from '../../../text/prices/doubts.ts'
 import { type EntryTextDeps, loadParseOptions } from '../forms/entry-text.ts'
 
-const previewForm: AnyFormDefinition = { fields: quickEntryForm.fields, hidden: ['columns', 'do', 'offer', 'names'] }
+const previewForm: AnyFormDefinition = {
+  fields: quickEntryForm.fields,
+  hidden: ['columns', 'do', 'offer', 'names', 'titled']
+}
 
 /** All items of a pasted table go to the open list. */
 const PASTED_COLUMN_ROLES = COLUMN_ROLES.filter(role => role !== 'list')
@@ -64,7 +67,7 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
     const text = rawValue(fields, 'entry')
     const choices = parseColumnChoices(fields)
     const parseOptions = { ...(await loadParseOptions(request, deps, text)), columns: choices.roles }
-    const parsed = parsePastedText(text, parseOptions)
+    const parsed = parsePastedText(text, { ...parseOptions, hasTitle: Boolean(fields.titled) })
     // `names` has those of the ingredients that are not in the text, one on each line.
     const others = rawValue(fields, 'names').split('\n', MAX_INGREDIENTS)
     const names = [

@@ -26,7 +26,7 @@ export interface RecipeRouteDeps extends RecipeLinkDeps {
 /** Without scripts, the buttons submit the rows' form. */
 export const recipeButtonsForm: AnyFormDefinition = {
   ...itemRowButtonsForm,
-  hidden: [...itemRowButtonsForm.hidden, 'link', 'servings', 'originals']
+  hidden: [...itemRowButtonsForm.hidden, 'link', 'servings', 'originals', 'titled']
 }
 
 /** Renders the list with an error at the add field, which keeps its text and the offered link. */

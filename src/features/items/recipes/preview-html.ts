@@ -36,6 +36,8 @@ export interface RecipePreviewState {
   /** The text that was beside the recipe, and is added with it. */
   entry: string
   viewedShop: string | undefined
+  /** The lines of a pasted recipe that are no ingredients. Only the first page names them. */
+  leftOut?: string[] | undefined
 }
 
 export const previewFields = { title: recipeForm.fields.title, ...quickEntryForm.fields }

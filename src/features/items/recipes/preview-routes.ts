@@ -14,6 +14,7 @@ import { type AnyFormDefinition, type FieldErrors, type RawFormValues, rawValue 
 import { findRecipeLink } from '../../../shared/share-target.ts'
 import { stripMarkup } from '../../../text/markup/markup.ts'
 import { LINE_BREAK } from '../../../text/markup/text-lines.ts'
+import { splitOutline } from '../../../text/preview-outline.ts'
 import { readIngredients, toRecipe } from '../../../text/recipes/ingredients.ts'
 import { isInRecipe } from '../../../text/recipes/splitting.ts'
 import { isInEveryKitchen } from '../../../text/recipes/staples.ts'
@@ -37,10 +38,11 @@ const previewForm: AnyFormDefinition = {
   repeated: ['picked']
 }
 
-/** Returns the indexes of the ingredients that every kitchen has. */
+/** Returns the indexes of the ingredients that name only what every kitchen has. */
 function findStapleIndexes({ ingredients }: OpenedRecipe, language: Language): Set<number> {
   const { entries } = readIngredients(ingredients, language)
-  return new Set(entries.flatMap(entry => (isInEveryKitchen(entry, language) ? entry.line : [])))
+  const toBuy = new Set(entries.flatMap(entry => (isInEveryKitchen(entry, language) ? [] : entry.line)))
+  return new Set(entries.map(({ line }) => line).filter(line => !toBuy.has(line)))
 }
 
 /** A kept recipe opens with last time's choices. */
@@ -77,14 +79,16 @@ function parseState(fields: RawFormValues): RecipePreviewState {
 
 /** Takes the first recipe out of the add field's text. */
 async function openPastedRecipe(request: FastifyRequest, deps: EntryTextDeps) {
-  const { text } = stripMarkup(rawValue(getFormBody(request), 'entry'))
-  const parsed = await parseEntryText(request, deps, text)
+  const fields = getFormBody(request)
+  const { text } = stripMarkup(rawValue(fields, 'entry'))
+  const parsed = await parseEntryText(request, deps, text, Boolean(fields.titled))
   const range = parsed.ok ? parsed.recipes?.[0] : undefined
   if (!parsed.ok || !range) return { status: 'noPastedRecipe' } as const
   const recipe = toRecipe(text, parsed, range, getInputLanguage(request))
   if (measureIngredients(recipe.ingredients) > MAX_PREVIEWED_RECIPE_BYTES) return { status: 'recipeTooLong' } as const
   const otherLines = text.split(LINE_BREAK).filter((_, index) => !isInRecipe({ line: index + 1 }, range))
-  return { status: 'done', recipe, otherText: otherLines.join('\n').trim() } as const
+  const leftOut = splitOutline(parsed, [range]).leftOut.flatMap(line => (isInRecipe(line, range) ? line.text : []))
+  return { status: 'done', recipe, otherText: otherLines.join('\n').trim(), leftOut } as const
 }
 
 /** Returns what keeps the preview's name and choice from being accepted. */
@@ -117,7 +121,8 @@ export function registerRecipePreviewRoutes(scope: FastifyInstance, deps: Recipe
     const isLink = !pasted || (pasted.status === 'noPastedRecipe' && findRecipeLink(rawValue(fields, 'entry')))
     const result = isLink ? await openRecipeLink(reply, deps) : pasted
     if (result.status !== 'done') return rejectRecipe(reply, renderList, result.status)
-    return render(reply, toInitialState(request, result.recipe, result.otherText, parseViewedShop(fields)))
+    const state = toInitialState(request, result.recipe, result.otherText, parseViewedShop(fields))
+    return render(reply, { ...state, leftOut: pasted?.leftOut })
   })
 
   scope.post('/receitas/rever', withForm(previewForm), (request, reply) =>
