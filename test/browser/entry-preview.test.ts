@@ -142,7 +142,7 @@ describe('the preview of several lines', BROWSER_SUITE_OPTIONS, () => {
     await locateQuickEntryField(page).fill(TABLE)
     await locateBox(page, '2 mel @Spar').waitFor()
     await locatePreview(page).getByText(translateToPortuguese('preview.columns')).click()
-    await locatePreview(page).locator('summary', { hasText: 'Quantidade' }).click()
+    await locatePreview(page).locator('summary', { hasText: 'Quantidade →' }).click()
     await clickButton(locatePreview(page), translateToPortuguese('import.role.nothing'))
     await locateBox(page, '2 mel').waitFor({ state: 'detached' })
     await locateQuickEntryButton(page).click()

@@ -1,3 +1,4 @@
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { requireExistingList } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
@@ -85,15 +86,19 @@ export function registerRecipePageRoutes(scope: FastifyInstance, deps: RecipePag
     const view = await itemService.findListView(db, list)
     if (!view) throw notFoundError()
     const recipes = await keptRecipeService.findAll(db, list)
+    const rows = []
+    for (const recipe of recipes) {
+      rows.push({ ...recipe, products: summarizeIngredients(recipe, getInputLanguage(request)) })
+      // Reading all recipes at once would hold up other requests.
+      await yieldToEventLoop()
+    }
     return reply.page('recipes/index', {
       base: list.base,
       mayWrite: hasRole(list.role, 'writer'),
       listedIds: findListedRecipeIds(recipes, view.items),
       version: view.list.version,
       operation: generateRandomId(),
-      recipes: recipes
-        .toSorted((a, b) => a.title.localeCompare(b.title, list.language))
-        .map(recipe => ({ ...recipe, products: summarizeIngredients(recipe, getInputLanguage(request)) }))
+      recipes: rows.sort((a, b) => a.title.localeCompare(b.title, list.language))
     })
   })
 

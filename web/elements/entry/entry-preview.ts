@@ -162,7 +162,7 @@ class EntryPreview extends HTMLElement {
     const heading = Object.assign(createElement('h2', '', t('preview.js.heading')), { tabIndex: -1 })
     const summary = createElement('p', 'hint')
     summary.setAttribute('role', 'status')
-    summary.append(this.servingsStatus, ' ', this.status)
+    summary.append(this.servingsStatus, this.status)
     header.append(heading, this.toggleButton, summary)
     const sheet = createElement('section', 'sheet')
     sheet.append(header, this.content, this.addButton)
@@ -287,8 +287,8 @@ class EntryPreview extends HTMLElement {
     setElementTextIfChanged(this.addButton, t('preview.js.add', { count }))
     const summary = this.summarize().filter(part => part && !isShownAtEntryField(part))
     setElementTextIfChanged(this.status, summary.join(' · '))
-    const servings = Array.from(this.querySelectorAll('.servings .count'), ({ textContent }) => textContent)
-    setElementTextIfChanged(this.servingsStatus, servings.join(' · '))
+    const servings = Array.from(this.querySelectorAll('.servings .count'), ({ textContent }) => `${textContent} · `)
+    setElementTextIfChanged(this.servingsStatus, servings.join(''))
   }
 
   private summarize(): string[] {
