@@ -2,14 +2,11 @@
 
 import { memoize } from '../shared/memoize.ts'
 import { findFurtherLanguage, joinInputLanguage } from './input-language.ts'
-import { parseLanguageRange } from './language-range.ts'
+import { MAX_CACHED_HEADERS, MAX_HEADER_LENGTH, parseLanguageRange } from './language-range.ts'
 import type { Language } from './languages.ts'
 
 /** The languages besides the parser languages that have words of their own, in src/text/words/further-languages.ts. */
 export const FURTHER_INPUT_LANGUAGES: readonly Language[] = ['de']
-
-const MAX_HEADER_LENGTH = 512
-const MAX_CACHED_HEADERS = 500
 
 const findListedLanguage = memoize(
   header =>

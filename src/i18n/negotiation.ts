@@ -1,14 +1,9 @@
 // Chooses the language and the notation of money for an `Accept-Language` header.
 
 import { memoize } from '../shared/memoize.ts'
-import { parseLanguageRange } from './language-range.ts'
+import { MAX_CACHED_HEADERS, MAX_HEADER_LENGTH, parseLanguageRange } from './language-range.ts'
 import { getDefaultMoneyLocale, type Language, listFallbackLanguages } from './languages.ts'
 import { LOCALE_FILES } from './locale-files.ts'
-
-/** The number of characters of a header that are read. No browser sends more, so the rest is ignored. */
-const MAX_HEADER_LENGTH = 512
-/** Every request asks several times, and few headers are common. */
-const MAX_CACHED_HEADERS = 500
 
 /** Finds the closest of the languages: that of the same region, or script, or any variety of the same language. */
 export function findClosestLanguage(wanted: Intl.Locale, languages: readonly Language[]): Language | undefined {
