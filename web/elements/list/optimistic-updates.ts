@@ -57,7 +57,8 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
   const found = findItemRowElements(list, id)
   for (const row of found.length === 0 && isRemoved === false ? [insertRow(list, id)] : found) {
     // Only the server knows the icon of another name.
-    if (name !== undefined && name !== readItemNameFromRow(row)) row.removeAttribute('data-icon')
+    if (name !== undefined && name !== readItemNameFromRow(row))
+      for (const icon of ['data-icon', 'data-picture']) row.removeAttribute(icon)
     if (name !== undefined) setElementTextIfChanged(row.querySelector(`.${ITEM_ROW_CSS_CLASSES.name}`), name)
     if (note !== undefined) setDisplayedNote(row, note)
     updateAttribute(row, 'data-amount-fact', effect.amountFact)
