@@ -53,6 +53,25 @@ describe('the layout of a list', BROWSER_SUITE_OPTIONS, () => {
     assert.doesNotMatch(await row.ariaSnapshot(), /🍌/)
   })
 
+  test('shows the aisle’s symbol on a row without an icon, and loads the pictures only for a row with one', async t => {
+    const { page, ana, rui } = await openFamilyList(t, site, ['bananas', 'leite', 'pão', 'vinagre', 'canela'])
+    const readSymbol = (name: string) =>
+      locateRow(page, name).evaluate(row => {
+        const { display, maskPosition } = row.ownerDocument.defaultView.getComputedStyle(row, '::before')
+        return display === 'none' ? 'none' : maskPosition
+      })
+    const hasPictures = () =>
+      page.evaluate(`performance.getEntriesByType('resource').some(({ name }) => name.includes('/products.'))`)
+    await rui.tick('canela')
+    await page.locator('.done li').waitFor()
+    for (const name of ['vinagre', 'canela']) assert.equal(await readSymbol(name), '-140px 0px', name)
+    assert.equal(await hasPictures(), false)
+    await rui.add('fraldas')
+    await eventually(async () => assert.ok(await hasPictures()))
+    await ana.post('/carrinho/corredores', { aisles: '0' })
+    await eventually(async () => assert.equal(await readSymbol('vinagre'), 'none'))
+  })
+
   test('the notice of a partner’s additions is one line that covers nothing and can be dismissed', async t => {
     const { page, rui } = await openFamilyList(t, site, WEEKLY_LIST)
     const top = await readTop(page.locator('#list'))

@@ -293,13 +293,15 @@ forEachEngine('aisles', engine => {
       assert.deepEqual(getHeadings(await list.getPage()), USUAL_ORDER)
     })
 
-    test('can be switched off through the API, while items still get their aisles', async () => {
+    test('can be switched off through the API, while items still get their aisles', async t => {
       const list = await createTestList(site.users.ana)
       const setAisles = async (hasAisles: boolean) =>
         parseListResponse(await list.user.api.patch(list.apiPath, { hasAisles }, IF_MATCH_ANY_OPTIONS)).hasAisles
       assert.equal(await setAisles(false), false)
       await list.add(...FIVE_ITEMS)
       assert.deepEqual(getHeadings(await list.getPage()), [])
+      const guestPage = await new TestClient(t, site.server).get(await createGuestPath(list))
+      assert.match(guestPage.text, /<guest-list [^>]*data-no-aisles/)
       assert.equal(await setAisles(true), true)
       assert.deepEqual(getHeadings(await list.getPage()), USUAL_ORDER)
     })

@@ -76,6 +76,12 @@ describe('the list page', () => {
       assert.doesNotMatch((await client.get(`/carrinho/${path}`)).text, /🍌|&#127820;/, path)
   })
 
+  test('keeps a picture out of `data-icon`, which the styles of release 1.3 show as text', async t => {
+    const { text } = await (await createList(t, 'fraldas')).get('/carrinho/')
+    const [row] = findHtmlTagAttributes(text, 'li').filter(item => item['data-item'])
+    assert.deepEqual([row?.['data-picture'], row?.['data-icon']], ['46', undefined])
+  })
+
   test('says that all is done once every item is ticked, above the button that clears them', async t => {
     const client = await createList(t, 'leite 0,89€\npão 1,20€')
     const ids = (await client.items()).map(({ id }) => id)

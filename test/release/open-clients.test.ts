@@ -61,7 +61,7 @@ import { omitNewlyAddedProperties } from './sample-data.ts'
 type Cluster = Awaited<ReturnType<typeof startEarlierCluster>>
 
 /** The files that a page of this release may request from an old server, which lacks them. */
-const NEW_ASSETS = /\/(aisles\.\w+\.svg|(retry-scripts|app\.pt|tiles|switcher|push)\.\w+\.(js|css))$/
+const NEW_ASSETS = /\/((aisles|products)\.\w+\.svg|(retry-scripts|app\.pt|tiles|switcher|push)\.\w+\.(js|css))$/
 
 /** Opens one list in the tabs of its owner, a partner and a guest. The test never reloads them. */
 async function openFamilyTabs(t: TestContext, browser: Browser, { release, site, signUp }: Cluster) {

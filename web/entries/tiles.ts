@@ -1,8 +1,10 @@
 // Loaded by app.ts on a list's page. It shows the sheet of tiles on top of the list.
 
+import { findCachedSheet } from '../elements/tiles/sheet-copy.ts'
 import type { TileAdditions } from '../elements/tiles/tile-additions.ts'
 import { TileDialog } from '../elements/tiles/tile-dialog.ts'
 import { TileSheetSource } from '../elements/tiles/tile-sheet-source.ts'
+import { showIconsOnUnsentRows } from '../elements/tiles/unsent-icons.ts'
 
 let source: TileSheetSource | undefined
 let additions: TileAdditions | undefined
@@ -15,7 +17,11 @@ function connect(link: HTMLAnchorElement) {
   return { list, source }
 }
 
-export const preload = (link: HTMLAnchorElement): Promise<unknown> => connect(link).source.refresh()
+export async function preload(link: HTMLAnchorElement): Promise<void> {
+  const { list, source } = connect(link)
+  const copy = (await source.refresh()) ?? (await findCachedSheet(list, link.pathname))
+  if (copy) showIconsOnUnsentRows(list, copy.sheet)
+}
 
 export async function open(link: HTMLAnchorElement): Promise<boolean> {
   if (isOpening || document.getElementById('tiles')) return true

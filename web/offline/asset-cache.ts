@@ -42,10 +42,18 @@ export async function fetchAssetCacheFirst(request: Request): Promise<Response> 
   return response
 }
 
+async function cacheImagesOfStylesheet(asset: Response): Promise<void> {
+  if (!/css/.test(asset.headers.get('content-type') ?? '')) return
+  for (const url of new Set((await asset.text()).match(/\/static\/[\w.]+\.svg/g)))
+    await fetchAssetCacheFirst(new Request(url))
+}
+
 /** Caches the scripts and the stylesheet that a page links. Returns false if one of them is not available. */
 export async function cacheAssetsOfPage(html: string): Promise<boolean> {
   const links = html.matchAll(/<(?:script type="module" src|link rel="stylesheet" href)="(\/static\/[^"]+)"/g)
   const responses = await Promise.all(Array.from(links, ([, url = '']) => fetchAssetCacheFirst(new Request(url))))
+  // Styles load their images only when they are shown, which for a sheet of tiles may first happen offline.
+  if (html.includes(' data-picture="')) await Promise.allSettled(responses.map(cacheImagesOfStylesheet))
   return responses.every(isAsset)
 }
 

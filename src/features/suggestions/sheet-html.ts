@@ -15,6 +15,7 @@ import { findProductIcon } from '../../model/aisles/icons.ts'
 import { type AisleNames, getBuiltInAisle } from '../../model/aisles/item-aisle.ts'
 import { formatAisle } from '../../model/aisles/labels.ts'
 import { toProductKey } from '../../model/aisles/product-key.ts'
+import { splitIcon } from '../../model/aisles/product-pictures.ts'
 import { formatItemQuantityLabel } from '../../model/amounts/quantity.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
@@ -56,7 +57,7 @@ function presentTile(product: TileProduct, section: TileSection, sheet: TileShee
     shop,
     amount: formatItemQuantityLabel(thousandths, unit, language),
     entry: toEntry(product, language),
-    icon: findProductIcon(product, language) ?? '',
+    ...splitIcon(findProductIcon(product, language)),
     aisle: getBuiltInAisle(product.aisle),
     isListed: listedKeys.has(key),
     undoVersion: undoableVersions.get(key) ?? 0

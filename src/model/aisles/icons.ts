@@ -1,4 +1,5 @@
-// Finds the emoji that depicts an item. A wrong icon is worse than none. docs/aisles.md describes the rules.
+// Finds the icon that depicts an item: an emoji, or one of PRODUCT_PICTURES. A wrong icon is worse than none.
+// docs/aisles.md describes the rules.
 
 import { cacheByLanguage, type Language } from '../../i18n/languages.ts'
 import { memoize } from '../../shared/memoize.ts'
@@ -31,8 +32,10 @@ const VARIETY_AISLES: ReadonlyMap<string, readonly Aisle[]> = new Map([
   ...pairWith(['produce', 'bakery', 'dairy', 'snacks'], '🍰'),
   ...pairWith(['produce', 'dairy', 'meat'], '🧀'),
   ...pairWith(FLAVOURS, '🎂 🧁 🍩 🍪 🍬 🍭 🍨 🍿 🧇 🥞 🥣 🍯 🍵 ☕ 🧃 🥤 🍺 🍷 🥂 🍾 🥃 🍸'),
+  ...pairWith(FLAVOURS, 'pot jam bottle bar cracker flour oil'),
+  ...pairWith(FOOD, 'crisps ham salami sausage breaded pouch'),
   ...pairWith(FOOD, '🍞 🥖 🥐 🥯 🍕 🥪 🍔 🥧 🥟 🥗 🍲 🍜 🍣'),
-  ...pairWith(AISLES, '🧴 🧼 🧻 💊 🕯️ 🔋 💡')
+  ...pairWith(AISLES, '🧴 🧼 🧻 💊 🕯️ 🔋 💡 pet-food detergent spray jug wipes tube aerosol nappy')
 ])
 
 const TIN_WORD = /^(tins?|tinned|cans?|canned|(lata|latinha|latita|enlatad[ao])s?)$/
@@ -43,8 +46,12 @@ const PURPOSE_LINK = /^(para|pra|pro|pa|p)$/
 
 const hasWord = ({ words }: Phrase, pattern: RegExp): boolean => words.some(({ text }) => pattern.test(text))
 
-const isTinned = ({ aisle, modifiers, phrases }: Reading): boolean =>
-  aisle === 'pantry' && modifiers.has('preserved') && phrases.some(phrase => hasWord(phrase, TIN_WORD))
+/** Returns the icon of the package that a name implies, for a product that has none of its own. */
+function findPackage({ aisle, modifiers, phrases }: Reading): string | undefined {
+  if (aisle === 'frozen' && modifiers.has('frozen')) return 'frozen'
+  const isTinned = aisle === 'pantry' && modifiers.has('preserved') && phrases.some(phrase => hasWord(phrase, TIN_WORD))
+  return isTinned ? '🥫' : undefined
+}
 
 /** Returns the phrase that names the product. Without a head noun, it is a brand or a word such as `semi-skimmed`. */
 function findSubject(name: readonly Phrase[], language: Language): Phrase | undefined {
@@ -95,7 +102,9 @@ function chooseIcon(reading: Reading, language: Language): string | undefined {
   const { icon } = subject
   // A brand or a modifier that moves a product to another aisle makes it another product, but freezing does not.
   const isSameProduct = aisle === (found.product ?? found.brand) || (aisle === 'frozen' && modifiers.has('frozen'))
-  if (icon === undefined || !isSameProduct) return isTinned(reading) ? '🥫' : undefined
+  if (icon === undefined || !isSameProduct) return findPackage(reading)
+  // The picture shows a sack of dried ones.
+  if (icon === 'pulses' && modifiers.has('preserved')) return findPackage(reading)
   const isPowder = modifiers.has('dried') && aisle === 'dairy'
   if (isPowder || isChangedByPurpose(subject, remark)) return undefined
   return name.every(phrase => phrase === found || isHarmless(phrase, subject, icon)) ? icon : undefined
@@ -115,7 +124,7 @@ const contradicts = (stored: string, guessed: Aisle | undefined): boolean =>
   isAisle(stored) && stored !== 'other' && guessed !== undefined && FOOD.includes(stored) !== FOOD.includes(guessed)
 
 /**
- * Returns the emoji that depicts an item, if one clearly does. `language` is the viewer's. The writer's may differ, and
+ * Returns the icon that depicts an item, if one clearly does. `language` is the viewer's. The writer's may differ, and
  * the item's aisle then tells which was meant: `salsa` is parsley in `produce`, and sauce in `pantry`.
  */
 export function findProductIcon(item: { name: string; aisle: string }, language: Language): string | undefined {

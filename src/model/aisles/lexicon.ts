@@ -17,7 +17,7 @@ interface LexiconEntry {
   isNeutral?: true
   /** The aisles of products that differ from the first one only in number, by their folded words: `pepper`, `peppers`. */
   spellings?: Map<string, Aisle>
-  /** The emoji that depicts the product or brand. It does not apply to the `spellings`. */
+  /** The icon that depicts the product or brand. It does not apply to the `spellings`. */
   icon?: string
 }
 

@@ -78,6 +78,7 @@ export async function registerGuestLinkRoutes(
       name: view.list.name || getRequestTranslator(request)('guest.title'),
       isNamed: view.list.name !== '',
       mayWrite: list.role === 'writer',
+      hasAisles: view.list.hasAisles,
       ...presentListRows(pageView, format, { inputLanguage: getInputLanguage(request) }),
       priceSum: presentPriceSum(view, pageView, format),
       pageNumber: page,

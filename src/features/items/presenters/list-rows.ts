@@ -5,6 +5,7 @@ import type { Item } from '../../../lists/items/service.ts'
 import { findProductIcon } from '../../../model/aisles/icons.ts'
 import { type AisleNames, getAisleId } from '../../../model/aisles/item-aisle.ts'
 import { formatAisle } from '../../../model/aisles/labels.ts'
+import { splitIcon } from '../../../model/aisles/product-pictures.ts'
 import { formatRowQuantityLabel } from '../../../model/amounts/quantity.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../model/prices/labels.ts'
 import { formatRecipeTitles } from '../../../model/recipes/marks.ts'
@@ -40,8 +41,10 @@ interface ItemView {
   /** The aisle's name if the row is the first of its aisle. */
   heading: string
   isHeadingByUser: boolean
-  /** The product's icon, as HTML. */
-  icon: string
+  /** The product's emoji, as HTML. */
+  emoji: string
+  /** The cell of the product's picture in static/products.svg. */
+  cell: string
   amount: string
   /** The item's name followed by its amount. */
   label: string
@@ -118,6 +121,7 @@ function formatRow(
   const t = getTranslatorForLanguage(language)
   const amount = formatRowQuantityLabel(item, language)
   const label = amount ? `${name}, ${amount}` : name
+  const { emoji, cell } = splitIcon(findProductIcon(item, inputLanguage))
   return {
     id,
     row,
@@ -126,7 +130,8 @@ function formatRow(
     aisle,
     heading: startsAisle ? formatAisle(aisle, language, context.aisleNames) : '',
     isHeadingByUser: context.aisleNames?.has(aisle) ?? false,
-    icon: escapeHtmlToLatin1(findProductIcon(item, inputLanguage) ?? ''),
+    emoji: escapeHtmlToLatin1(emoji),
+    cell,
     amount,
     label,
     editLabel: member?.mayWrite ? t('list.editItem', { name: label }) : '',

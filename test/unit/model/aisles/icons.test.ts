@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
 import {
   MEASURED_LANGUAGES,
@@ -8,11 +9,13 @@ import {
 } from '../../../../bench/aisle-accuracy.ts'
 import type { Language } from '../../../../src/i18n/index.ts'
 import { PARSER_LANGUAGES } from '../../../../src/i18n/languages.ts'
+import { COMMON_PRODUCT_LANGUAGES, listCommonProducts } from '../../../../src/lists/suggestions/common-products.ts'
 import { AISLES } from '../../../../src/model/aisles/aisle.ts'
 import { guessAisle } from '../../../../src/model/aisles/guess.ts'
 import { findProductIcon } from '../../../../src/model/aisles/icons.ts'
 import { listProductNames } from '../../../../src/model/aisles/lexicon.ts'
 import { LEXICON_LANGUAGES, readLexiconFiles, toSectionLines } from '../../../../src/model/aisles/lexicon-files.ts'
+import { PRODUCT_PICTURES, splitIcon } from '../../../../src/model/aisles/product-pictures.ts'
 
 const findIcon = (name: string, writer: Language, viewer = writer): string | undefined =>
   findProductIcon({ name, aisle: guessAisle(name, writer) }, viewer)
@@ -33,13 +36,13 @@ const RULES: Record<string, Examples> = {
     es: { 'una docena de huevos camperos': '🥚', 'aguacates maduros': '🥑' }
   },
   'depicts the head noun, and not its flavour': {
-    pt: { 'sumo de maçã': '🧃', 'pasta de dentes': NONE, 'leite de limpeza': '🧴', 'iogurte de morango': NONE },
-    en: { 'apple juice': '🧃', 'egg noodles': '🍜', 'lemon washing-up liquid': '🧴', 'tomato ketchup': NONE },
+    pt: { 'sumo de maçã': '🧃', 'pasta de dentes': 'tube', 'leite de limpeza': '🧴', 'iogurte de morango': 'pot' },
+    en: { 'apple juice': '🧃', 'egg noodles': '🍜', 'lemon washing-up liquid': '🧴', 'tomato ketchup': 'ketchup' },
     es: { 'helado de fresa': '🍨', 'champú de huevo': '🧴', 'caldo de pollo': NONE }
   },
   'is missing for a longer phrase that has none': {
-    pt: { 'leite de coco': NONE, 'massa folhada': NONE, 'pão ralado': NONE, 'batatas fritas': NONE },
-    en: { 'peanut butter': NONE, 'coconut milk': NONE, 'chicken stock': NONE, 'fish fingers': NONE },
+    pt: { 'leite de coco': NONE, 'massa folhada': NONE, 'pão ralado': NONE },
+    en: { 'cocoa butter': NONE, 'coconut milk': NONE, 'chicken stock': NONE },
     es: { 'agua oxigenada': NONE, 'sal de lavavajillas': NONE, 'arroz con leche': NONE }
   },
   'is missing if another word may make another product': {
@@ -47,9 +50,9 @@ const RULES: Record<string, Examples> = {
     en: { 'marzipan carrots': NONE, 'road salt': NONE, 'tuna cakes': NONE, 'lemon scent': NONE },
     es: { 'pasta de boniato': NONE, 'agua de fresa': NONE, 'sabor fresa': NONE }
   },
-  'is missing if a remark makes another product': {
+  'is not kept if a remark makes another product': {
     pt: { 'massa para rissóis': NONE, 'leite (coco)': NONE },
-    en: { 'butter, peanut': NONE, 'milk (coconut)': NONE },
+    en: { 'butter, peanut': 'jar', 'milk (coconut)': NONE },
     es: { 'leche para el cuerpo': NONE }
   },
   'is missing for an unknown head, and for a typo': {
@@ -58,11 +61,11 @@ const RULES: Record<string, Examples> = {
   },
   'is missing for a look-alike': {
     pt: { curgete: NONE, limas: NONE },
-    en: { courgettes: NONE, limes: NONE, margarine: NONE },
+    en: { courgettes: NONE, limes: NONE },
     es: { calabacín: NONE, coliflor: NONE }
   },
   'tells a singular from a plural that is another product': {
-    en: { mint: '🌿', mints: NONE }
+    en: { mint: '🌿', mints: NONE, peppers: 'pepper', pepper: NONE }
   },
   'survives a brand, unless that makes the product a flavour': {
     pt: { 'leite Mimosa': '🥛', 'Coca-Cola zero': '🥤', 'Fairy limão': NONE, 'Filipinos chocolate': NONE },
@@ -71,14 +74,23 @@ const RULES: Record<string, Examples> = {
   'survives freezing, but not drying or pickling': {
     en: { 'frozen strawberries': '🍓', 'dried tomatoes': NONE, 'powdered eggs': NONE, 'pickled carrots': NONE }
   },
+  'is a freezer bag for frozen food that has no other': {
+    pt: { 'lasanha congelada': 'frozen' },
+    en: { 'frozen raspberries': 'frozen', 'frozen peas': 'peas' }
+  },
+  'is a picture for a product that no emoji depicts, in any variety': {
+    pt: { 'fraldas Dodot T4': 'nappy', 'ração de gato': 'pet-food' },
+    en: { 'nappies size 4': 'nappy', 'cheese and onion crisps': 'crisps', 'peach yoghurts': 'pot' },
+    es: { 'mermelada de fresa': 'jam' }
+  },
   'is a tin for tinned food': {
     pt: { 'lata de feijão': '🥫', 'lata de cerveja': '🍺' },
     en: { 'tinned peaches': '🥫', 'tin of paint': NONE },
     es: { 'guisantes en lata': '🥫' }
   },
-  'is missing for the food of pets and babies': {
+  'is missing for ordinary food that is meant for pets and babies': {
     pt: { 'frango para o cão': NONE },
-    en: { 'cat food': NONE, 'tuna for the cat': NONE, 'baby pasta': NONE, 'baby carrots': '🥕' }
+    en: { 'tuna for the cat': NONE, 'baby pasta': NONE, 'baby carrots': '🥕' }
   }
 }
 
@@ -130,9 +142,9 @@ for (const language of LEXICON_LANGUAGES) {
     const files = readLexiconFiles(language)
     const lines = toSectionLines(files.icons)
 
-    test('are single emoji of Unicode 12 or older', () => {
+    test('are pictures, or single emoji of Unicode 12 or older', () => {
       assert.deepEqual(
-        lines.filter(([icon]) => !EMOJI.test(icon) || NEWER_EMOJI.test(icon)),
+        lines.filter(([icon]) => !PRODUCT_PICTURES.includes(icon) && (!EMOJI.test(icon) || NEWER_EMOJI.test(icon))),
         []
       )
     })
@@ -159,5 +171,31 @@ test('the icons cover six in ten items of a weekly list', () => {
   for (const language of MEASURED_LANGUAGES) {
     const { coverage } = scoreIcons(readWeeklyList(language), language)
     assert.ok(coverage >= MIN_WEEKLY_ICON_COVERAGE, `${language}: ${coverage} %`)
+  }
+})
+
+test('every starter tile has an icon, in every language', () => {
+  for (const language of COMMON_PRODUCT_LANGUAGES) {
+    const tiles = AISLES.flatMap(aisle => listCommonProducts(language, aisle).map(name => ({ name, aisle })))
+    assert.deepEqual(
+      tiles.filter(tile => !findProductIcon(tile, language)),
+      [],
+      language
+    )
+  }
+})
+
+test('each picture is drawn in its cell, for which the styles have a row and a column', () => {
+  const read = (path: string) => readFileSync(new URL(`../../../../static/${path}`, import.meta.url), 'utf8')
+  const drawings = read('products.svg').matchAll(/id="(.+)" transform="translate\((\d+) (\d+)\)"/g)
+  const cells = Array.from(drawings, ([, name, x, y]) => [name, `${Number(y) / 32}${Number(x) / 32}`])
+  assert.deepEqual(
+    cells,
+    PRODUCT_PICTURES.map(name => [name, splitIcon(name).cell])
+  )
+  const styles = read('styles/product-pictures.css')
+  for (const [row, column] of PRODUCT_PICTURES.map(name => splitIcon(name).cell)) {
+    assert.ok(row === '0' || styles.includes(`^="${row}"] {\n  --y: ${row};`), `row ${row}`)
+    assert.ok(column === '0' || styles.includes(`$="${column}"] {\n  --x: ${column};`), `column ${column}`)
   }
 })
