@@ -20,6 +20,8 @@ const locateSheet = (page: Page) => page.getByRole('dialog', { name: translateTo
 const locateTile = (page: Page, name: string) =>
   page.locator('.tile', { has: page.locator('.tile-name').getByText(name, { exact: true }) }).first()
 const locateStatus = (page: Page) => locateSheet(page).getByRole('status')
+const readPrimaryButtons = (page: Page) =>
+  page.locator('#tiles :is(button, .button):not(.second, .tile):visible').allTextContents()
 
 async function openSheet(page: Page): Promise<void> {
   await page.locator('.open-tiles').first().click()
@@ -72,6 +74,7 @@ describe('the sheet of tiles', BROWSER_SUITE_OPTIONS, () => {
     const { page } = await openAfterTrip(t, WEEKLY_LIST)
     await openSheet(page)
     await locateSheet(page).getByText(translateToPortuguese('tiles.choose')).tap()
+    assert.deepEqual(await readPrimaryButtons(page), [translateToPortuguese('tiles.done')])
     await locateSheet(page).getByRole('checkbox', { name: 'água' }).tap()
     await page.locator('.tile-done').waitFor({ state: 'hidden' })
     const box = await page.locator('.tile-forget').boundingBox()
@@ -167,8 +170,37 @@ describe('the sheet of tiles', BROWSER_SUITE_OPTIONS, () => {
     await page.goto('/carrinho/habituais')
     await page.getByText(translateToPortuguese('usual.again', { count: 3 })).click()
     await page.getByRole('checkbox', { name: 'velas' }).uncheck()
+    assert.deepEqual(await readPrimaryButtons(page), [translateToPortuguese('quick.add')])
     await page.locator('.trip-actions button').click()
     await expectItemsOnServer(ana, ['1 arroz', '6 ovos'])
+  })
+
+  test('has Add as the only primary button of the last trip’s preview, in sight beside Cancel', async t => {
+    const { page } = await openAfterTrip(t, WEEKLY_LIST)
+    await openSheet(page)
+    await page.locator('.last-trip summary').tap()
+    assert.deepEqual(await readPrimaryButtons(page), [`${translateToPortuguese('quick.add')} (40)`])
+    const box = await page.locator('.trip-actions button').boundingBox()
+    assert.ok(box && box.y + box.height <= 844, JSON.stringify(box))
+    await page.locator('.trip-actions a').tap()
+    await expectFocus(page.locator('.open-tiles').first())
+  })
+
+  test('has its pictures offline before it was ever opened, and lends them to unsent rows', async t => {
+    const { page, proxy } = await openListBehindTestProxy(t, site, { serviceWorkers: 'allow', items: [] })
+    await eventually(async () =>
+      assert.ok(await page.evaluate(`caches.match('/carrinho/habituais', { ignoreVary: true }).then(Boolean)`))
+    )
+    dropAllRequests(proxy)
+    await openCachedPage(page)
+    await openSheet(page)
+    for (const name of ['fraldas', 'bananas']) await locateTile(page, name).click()
+    await page.locator('#list [data-icon="🍌"]').waitFor()
+    const isLoaded = await page.evaluate(`{
+      const { backgroundImage } = getComputedStyle(document.querySelector('#list [data-picture]'), '::before')
+      fetch(backgroundImage.split('"')[1], { cache: 'no-store' }).then(response => response.ok)
+    }`)
+    assert.ok(isLoaded)
   })
 
   test('marks what is listed in the last trip’s preview, and sends a choice that was made offline', async t => {

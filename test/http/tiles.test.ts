@@ -89,9 +89,12 @@ describe('the sheet of tiles without scripts', () => {
     assert.deepEqual(getMarkedNames(await tap(list, marked, 'bananas', 1)), [])
   })
 
-  test('shows the aisle’s icon on a tile without an emoji', async t => {
-    const page = await (await createPrivateList(t)).getPage('/habituais')
-    assert.match(page, /data-aisle="pantry"><\/span><bdi class="tile-name">farinha/)
+  test('shows an emoji or a picture on a tile, or else its aisle’s symbol', async t => {
+    const list = await createPrivateList(t)
+    await buy(list, 'vinagre')
+    const page = await list.getPage('/habituais')
+    assert.match(page, /data-aisle="pantry"><\/span><bdi class="tile-name">vinagre/)
+    assert.match(page, /data-picture="05"><\/span><bdi class="tile-name">farinha/)
     assert.match(page, /aria-hidden="true">🍌/)
   })
 

@@ -119,7 +119,7 @@ export class TileDialog {
 
   private onClick(event: MouseEvent): void {
     const control = (event.target as Element).closest<HTMLElement>(
-      '.tile, .tile-done, .tile-note, .recipe-tile, a[href^="#"]'
+      '.tile, .tile-done, .trip-actions a, .tile-note, .recipe-tile, a[href^="#"]'
     )
     if (!control) return
     if (control.matches('.recipe-tile')) {
@@ -132,7 +132,7 @@ export class TileDialog {
     }
     event.preventDefault()
     if (control.matches('.tile')) void this.toggle(control as HTMLButtonElement)
-    else if (control.matches('.tile-done')) this.close()
+    else if (control.matches('.tile-done, .trip-actions a')) this.close()
     else this.goToSection(control as HTMLAnchorElement)
   }
 
