@@ -6,6 +6,7 @@ import { registerLogoutRoutes } from './features/accounts/logout-page.ts'
 import { registerSignupRoutes } from './features/accounts/signup-page.ts'
 import { registerAisleApiRoutes } from './features/aisles/api.ts'
 import { registerAisleRoutes } from './features/aisles/pages.ts'
+import { registerShopOrderForms, registerShopOrderRoute } from './features/aisles/shop-order-routes.ts'
 import { registerApiDocsRoute } from './features/api-docs/pages.ts'
 import { registerHealthRoutes } from './features/cluster/health.ts'
 import { registerClusterDemoPage } from './features/cluster/pages.ts'
@@ -53,7 +54,6 @@ import {
 import { registerInvitationRoutes } from './features/sharing/invitation-page.ts'
 import { registerSharingRoutes } from './features/sharing/pages.ts'
 import { registerShopApiRoutes } from './features/shops/api.ts'
-import { registerShopSortOrderRoutes } from './features/shops/pages.ts'
 import { registerSuggestionApiRoute } from './features/suggestions/api.ts'
 import { registerListSuggestionRoute, registerSuggestionRoutes } from './features/suggestions/pages.ts'
 import { registerUsualItemsRoutes } from './features/suggestions/usual-page.ts'
@@ -127,7 +127,8 @@ export async function registerAuthenticatedPageRoutes(scope: FastifyInstance, se
   registerAllListsExportRoute(scope, services)
   registerPictureExportRoute(scope, services)
   registerSuggestionRoutes(scope, services)
-  registerShopSortOrderRoutes(scope, services)
+  registerShopOrderRoute(scope, services)
+  registerShopOrderForms(scope, services)
   registerAccountSettingsRoutes(scope, services)
   registerOpenIdSettingsRoutes(scope, services)
   registerApiTokenPages(scope, services)
@@ -147,6 +148,7 @@ async function registerListRoutes(scope: FastifyInstance, services: Services): P
   await registerPictureRoutes(scope, services)
   registerListOptionsRoutes(scope, services)
   registerAisleRoutes(scope, services)
+  registerShopOrderForms(scope, services)
   registerRecipePageRoutes(scope, services)
   registerSharingRoutes(scope, services)
   registerDirectInviteRoutes(scope, services)

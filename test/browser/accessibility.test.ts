@@ -213,11 +213,11 @@ const authenticatedPages: PageCase[] = [
     name: 'the page of aisles, with a name to edit',
     async open(page) {
       await page.goto('/carrinho/corredores')
-      await page.locator('#bakery summary').click()
+      await page.locator('#bakery summary').press('Enter')
     }
   },
-  { name: 'the shop order page', open: page => page.goto('/lojas') },
-  { name: 'the item order page of a shop', open: page => page.goto('/lojas?loja=Mercado') },
+  { name: 'the order of shops', open: page => page.goto('/carrinho/corredores?abrir=shops#shops-1') },
+  { name: 'the order of a shop’s products', open: page => page.goto('/lojas?loja=Mercado#products-0') },
   {
     name: 'the edit-item page',
     async open(page) {

@@ -47,8 +47,6 @@ const SITE_PAGES = [
   '/listas/',
   '/listas/importar',
   '/procurar?q=le',
-  '/lojas',
-  '/lojas?loja=',
   '/conta',
   '/conta/ligar',
   '/conta/tokens',

@@ -17,10 +17,11 @@ describe('arranging aisles', BROWSER_SUITE_OPTIONS, () => {
   test("without scripts, from the list's menu", async t => {
     const { page } = await openFamilyList(t, site, FIVE_PRODUCTS, { javaScriptEnabled: false })
     await page.locator('.menu summary').click()
-    await page.getByRole('link', { name: 'Corredores' }).click()
+    await page.getByRole('link', { name: 'Lojas e corredores' }).click()
     await page.getByText('Outra loja').click()
     await page.locator('#f-loja').fill('Lidl')
     await press(page, 'Ordenar esta loja')
+    await page.locator('#new-aisle summary').click()
     await page.locator('#f-name').fill('Farmácia')
     await press(page, 'Adicionar corredor')
     await page
@@ -59,12 +60,32 @@ describe('arranging aisles', BROWSER_SUITE_OPTIONS, () => {
     }
   })
 
+  test('a tap shows the arrows of that row only, without moving anything, and a second one renames', async t => {
+    const { page } = await openFamilyList(t, site, FIVE_PRODUCTS)
+    await page.goto('/carrinho/corredores')
+    await page.locator('#dairy .grip').waitFor()
+    const findRowsWithArrows = () =>
+      page.evaluate(`[...document.querySelectorAll('.aisle-order li > form')]
+        .filter(form => getComputedStyle(form).opacity !== '0').map(form => form.parentElement.id)`)
+    assert.deepEqual(await findRowsWithArrows(), [])
+    const name = page.locator('#dairy bdi')
+    const box = await name.boundingBox()
+    assert.ok(box)
+    await page.touchscreen.tap(box.x + 10, box.y + 10)
+    assert.deepEqual(await findRowsWithArrows(), ['dairy'])
+    assert.deepEqual(await name.boundingBox(), box)
+    assert.equal(await page.locator('details[open]').count(), 0)
+    await name.tap()
+    await page.locator('#dairy [name="name"][type="text"]').waitFor()
+  })
+
   test('with quick taps on one spot, and a move without a connection is taken back', async t => {
     const { page } = await openFamilyList(t, site, FIVE_PRODUCTS)
     await page.goto('/carrinho/corredores')
     await scrollToCentre(page.locator('#drinks'))
     const { x = 0, y = 0 } = (await page.locator('#drinks-up').boundingBox()) ?? {}
-    for (let tap = 0; tap < 3; tap++) await page.touchscreen.tap(x + 20, y + 20)
+    // The first tap selects the row.
+    for (let tap = 0; tap < 4; tap++) await page.touchscreen.tap(x + 20, y + 20)
     await page.getByText('«Bebidas» está agora em 7.º lugar').waitFor()
     await page.context().setOffline(true)
     await page.locator('#drinks-up').click()

@@ -119,7 +119,7 @@ forEachEngine(
           '/carrinho/habituais',
           '/listas/',
           '/conta',
-          '/lojas'
+          '/carrinho/corredores'
         ]) {
           assert.equal((await client.get(path)).status, 200, path)
         }

@@ -134,7 +134,7 @@ forEachEngine('GET requests', engine => {
     for (const path of [
       '/',
       '/carrinho/',
-      '/lojas',
+      '/carrinho/corredores',
       '/carrinho/habituais',
       '/conta',
       '/login',

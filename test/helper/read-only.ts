@@ -30,7 +30,7 @@ const PAGES = [
   '/conta/ligar',
   '/conta/tokens',
   '/carrinho/habituais',
-  '/lojas',
+  '/carrinho/corredores',
   '/procurar?q=leite',
   '/logout',
   '/servidor',

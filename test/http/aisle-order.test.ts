@@ -103,7 +103,7 @@ forEachEngine("a list's order of aisles", engine => {
 
   test('is not learned from a user who has turned learning off', async t => {
     const { ana, rui } = await createHousehold(t)
-    await rui.user.get('/lojas')
+    await rui.user.get('/carrinho/corredores')
     await rui.user.post('/lojas/aprender', { learns: '0' })
     for (const clearer of [rui, ana]) {
       await tickInOrder(rui, BACKWARDS)
@@ -114,7 +114,7 @@ forEachEngine("a list's order of aisles", engine => {
 
   test('follows an order of products that was set, which no trip changes, until it is set itself', async t => {
     const { ana, rui } = await createHousehold(t)
-    await ana.user.get('/lojas')
+    await ana.user.get('/carrinho/corredores')
     await ana.user.post('/lojas/mover', { shop: ',', name: 'leite', before: 'bananas' })
     const byHand = ['dairy', 'produce', 'bakery', 'drinks', 'personal-care']
     for (const shopper of [ana, ana, rui]) {

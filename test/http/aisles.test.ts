@@ -277,16 +277,17 @@ forEachEngine('aisles', engine => {
       }
     })
 
-    test('can be switched off on the options page, with undo', async () => {
+    test('can be switched off on the page of shops and aisles, with undo', async () => {
       const list = await createTestList(site.users.ana)
       await list.add(...FIVE_ITEMS)
-      assert.equal((await list.submit('/opcoes', '/corredores', { aisles: 'no' })).status, 400)
-      assert.equal((await list.submit('/opcoes', '/corredores', { aisles: '0' })).status, 303)
+      assert.equal((await list.submit('/corredores', '/corredores', { aisles: 'no' })).status, 400)
+      assert.equal((await list.submit('/corredores', '/corredores', { aisles: '0' })).status, 303)
       const page = await list.getPage()
       assert.deepEqual(getHeadings(page), [])
       assert.deepEqual(getRowNames(page), FIVE_ITEMS.toReversed())
       assert.deepEqual(getHeadings(await list.getPage('/imprimir')), [])
-      assert.match(await list.getPage('/opcoes'), /name="aisles" value="1"/)
+      assert.match(await list.getPage('/corredores'), /name="aisles" value="1"/)
+      assert.doesNotMatch(await list.getPage('/corredores'), /aisle-order/)
       assert.match(await list.getPage('/historico'), /Deixou de agrupar por corredor/)
       await list.post('/changes/3/undo')
       assert.match(await list.getPage('/historico'), /Anulou: Deixou de agrupar por corredor/)
@@ -330,10 +331,13 @@ forEachEngine('aisles', engine => {
       )
       await eventually(async () => assert.match((await client.getJson('/lojas?loja=,')).text, /\["detergente/))
       assert.deepEqual((await client.getJson('/lojas')).json(), { shops: [''], learns: true })
-      const link = findHtmlTagAttributes((await client.get('/lojas')).text, 'a').find(tag => tag.class === 'name')
-      const orderPage = (await client.get(link?.href ?? '')).text
-      assert.match(extractVisibleText(orderPage), /Ordem dos artigos sem loja.*detergente.*leite.*bananas/)
-      await client.post('/lojas/mover', { shop: client.hidden('shop') ?? '', name: 'pão', before: 'detergente' })
+      const orderPage = await list.getPage('/corredores')
+      assert.match(extractVisibleText(orderPage), /Ordem dos produtos.*detergente.*leite.*bananas/)
+      await client.post(`${list.base}/lojas/mover`, {
+        shop: client.hidden('shop') ?? '',
+        name: 'pão',
+        before: 'detergente'
+      })
       assert.equal(getHeadings(await list.getPage())[0], 'household', "the list's own order comes first")
       await list.submit('/corredores', '/corredores/esquecer')
       assert.equal(getHeadings(await list.getPage())[0], 'bakery')

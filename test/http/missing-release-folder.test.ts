@@ -68,7 +68,6 @@ forEachEngine(
         '/listas/',
         '/conta',
         '/conta/apagar',
-        '/lojas',
         '/api',
         '/api/v1/openapi.json'
       ])

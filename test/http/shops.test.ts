@@ -4,7 +4,9 @@ import { MAX_SHOPS_WITH_SORT_ORDER } from '../../src/model/limits.ts'
 import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../src/model/shops/item-order-from-trips.ts'
 import {
   buildQuickEntryFormFields,
+  createSharedTestList,
   createSignedInClient,
+  createTestHousehold,
   eventually,
   extractVisibleText,
   findHtmlTagAttributes,
@@ -12,6 +14,8 @@ import {
   setUpSuiteSite,
   type TestClient
 } from '../helper.ts'
+
+const PAGE = '/carrinho/corredores'
 
 const getShopOrder = async (client: TestClient) =>
   ((await client.getJson('/lojas')).json() as { shops: string[] }).shops
@@ -31,7 +35,7 @@ function findFormByButton(page: string, label: string): { action: string; fields
   throw new Error(`no button “${label}”`)
 }
 
-forEachEngine('the shops page', engine => {
+forEachEngine('the page of shops and aisles', engine => {
   const site = setUpSuiteSite(engine)
 
   const pressButton = async (client: TestClient, page: string, label: string) => {
@@ -40,6 +44,53 @@ forEachEngine('the shops page', engine => {
     assert.equal(response.status, 303, extractVisibleText(response.text))
     return { action, fields, location: response.headers.location ?? '' }
   }
+
+  test('shows every member the shops in which only another member has bought', async t => {
+    const { ana, rui, eva } = await createSharedTestList(await createTestHousehold(t, site))
+    await rui.user.addItem({ tipo: 'Xarope', local: 'Clínica' })
+    await rui.add({ name: 'pão', shop: 'Aldi' }, { name: 'leite', shop: 'Tesco' })
+    await rui.buy('pão', 'leite')
+    for (const member of [ana, rui, eva]) {
+      await eventually(async () =>
+        assert.match(
+          extractVisibleText(await member.getPage('/corredores')),
+          /Todas as lojas Aldi Tesco .*Ordem das lojas.* Aldi .* Tesco/
+        )
+      )
+      assert.doesNotMatch(member.user.page, /Clínica/)
+      assert.equal(member.user.page.includes('name="aisles"'), member === ana)
+    }
+  })
+
+  test('a reader orders the list’s shops and products for their own account only', async t => {
+    const { ana, eva } = await createSharedTestList(await createTestHousehold(t, site))
+    await ana.add({ name: 'sal', shop: 'Aldi' }, { name: 'arroz', shop: 'Tesco' }, { name: 'massa', shop: 'Tesco' })
+    const page = `${eva.base}/corredores?loja=Tesco`
+    assert.equal((await pressButton(eva.user, page, 'Subir: Tesco')).location, `${page}&abrir=shops#shops-1`)
+    assert.equal((await pressButton(eva.user, page, 'Subir: massa')).location, `${page}&abrir=products#products-0`)
+    assert.match(await eva.getPage(), /data-shop="Tesco".*massa.*arroz.*data-shop="Aldi"/s)
+    assert.match(await ana.getPage(), /data-shop="Aldi".*data-shop="Tesco"/s)
+  })
+
+  test('a move keeps the places of other lists’ shops, and does not count them', async t => {
+    const { rui } = await createSharedTestList(await createTestHousehold(t, site))
+    await rui.user.addItem({ tipo: 'Xarope', local: 'Clínica' })
+    await pressButton(rui.user, PAGE, 'Subir: Clínica')
+    await rui.add({ name: 'pão', shop: 'Aldi' })
+    assert.match((await pressButton(rui.user, `${rui.base}/corredores`, 'Subir: Aldi')).location, /#shops-0$/)
+    assert.deepEqual(await getShopOrder(rui.user), ['Clínica', 'Aldi', ''])
+  })
+
+  test('GET /lojas redirects a browser to the page of the last used list', async t => {
+    const { rui } = await createSharedTestList(await createTestHousehold(t, site))
+    for (const [query, expected] of [
+      ['', ''],
+      ['?loja=Aldi', '?loja=Aldi&abrir=products'],
+      ['?loja=,', '?abrir=products']
+    ]) {
+      assert.equal((await rui.user.get(`/lojas${query}`)).headers.location, `${rui.base}/corredores${expected}`)
+    }
+  })
 
   test('shows an error when the limit of stored shop orders is reached', async t => {
     const client = await createSignedInClient(t, site.server)
@@ -55,8 +106,8 @@ forEachEngine('the shops page', engine => {
     const move = { shop: 'Lidl', name: 'Pão', end: '1' }
     const rejected = await client.postJson('/lojas/mover', move)
     assert.equal(rejected.status, 409)
-    const { headers, text } = await client.post('/lojas/mover', move)
-    const page = headers.location ? (await client.get(headers.location)).text : text
+    const { headers } = await client.post('/lojas/mover', move)
+    const page = (await client.get(String((await client.get(String(headers.location))).headers.location))).text
     assert.ok(extractVisibleText(page).includes((rejected.json() as { message: string }).message))
   })
 
@@ -64,16 +115,17 @@ forEachEngine('the shops page', engine => {
     const client = await createSignedInClient(t, site.server)
     for (const local of ['Aldi', 'Lidl', 'Talho']) await client.addItem({ tipo: 'Sal', local })
     assert.deepEqual(await getShopOrder(client), ['Aldi', 'Lidl', 'Talho'])
-    const { location, action, fields } = await pressButton(client, '/lojas', 'Subir: Talho')
-    assert.equal(location, '/lojas#p-1')
-    assert.ok(extractVisibleText((await client.get('/lojas')).text).includes('«Talho» está agora em 2.º lugar.'))
-    assert.deepEqual(await getShopOrder(client), ['Aldi', 'Talho', 'Lidl'])
+    const { location, action, fields } = await pressButton(client, PAGE, 'Subir: Talho')
+    assert.equal(location, `${PAGE}?abrir=shops#shops-2`)
+    assert.ok(extractVisibleText((await client.get(location)).text).includes('«Talho» está agora em 3.º lugar.'))
+    assert.match(client.page, /id="shops" open/)
+    assert.deepEqual(await getShopOrder(client), ['', 'Aldi', 'Talho', 'Lidl'])
     // The browser resubmits the form.
     await client.postRaw(action, fields)
-    assert.deepEqual(await getShopOrder(client), ['Aldi', 'Talho', 'Lidl'])
-    await pressButton(client, '/lojas', 'Descer: Aldi')
-    await pressButton(client, '/lojas', 'Descer: Aldi')
-    assert.deepEqual(await getShopOrder(client), ['Talho', 'Lidl', 'Aldi'])
+    assert.deepEqual(await getShopOrder(client), ['', 'Aldi', 'Talho', 'Lidl'])
+    await pressButton(client, PAGE, 'Descer: Aldi')
+    await pressButton(client, PAGE, 'Descer: Aldi')
+    assert.deepEqual(await getShopOrder(client), ['', 'Talho', 'Lidl', 'Aldi'])
   })
 
   test('every move of a shop or an item gives the order that it reports', async t => {
@@ -101,7 +153,7 @@ forEachEngine('the shops page', engine => {
             name,
             ...(before === undefined ? { end: '1' } : { before })
           })
-          assert.match(String(response.headers.location), new RegExp(`#p-${index}$`))
+          assert.match(String(response.headers.location), new RegExp(`^/lojas.*-${index}$`))
           assert.deepEqual(await getOrder(), expected, JSON.stringify({ first, name, before }))
         }
       }
@@ -126,8 +178,8 @@ forEachEngine('the shops page', engine => {
   test('the shop order also applies to past versions of the list', async t => {
     const client = await createSignedInClient(t, site.server)
     for (const local of ['Aldi', 'Lidl', 'Talho']) await client.addItem({ tipo: 'Sal', local })
-    await pressButton(client, '/lojas', 'Subir: Talho')
-    await pressButton(client, '/lojas', 'Subir: Talho')
+    await pressButton(client, PAGE, 'Subir: Talho')
+    await pressButton(client, PAGE, 'Subir: Talho')
     const text = extractVisibleText((await client.get('/carrinho/historico/3')).text)
     const positions = ['Talho', 'Aldi', 'Lidl'].map(shop => text.lastIndexOf(shop))
     assert.ok(positions.every(position => position > 0))
@@ -142,9 +194,8 @@ forEachEngine('the shops page', engine => {
     const client = await createSignedInClient(t, site.server)
     const local = `Mercado "Zé" & <b>filhos</b> +1/2%`
     for (const tipo of ['Água', 'Bolo <i>', "D'ouro & prata"]) await client.addItem({ tipo, local })
-    const page = `/lojas?loja=${encodeURIComponent(local)}`
-    const link = findHtmlTagAttributes((await client.get('/lojas')).text, 'a').find(tag => tag.class === 'name')
-    assert.equal(new URL(link?.href ?? '', 'http://x').searchParams.get('loja'), local)
+    const page = `${PAGE}?loja=${encodeURIComponent(local)}`
+    assert.ok(findHtmlTagAttributes((await client.get(PAGE)).text, 'a').some(({ href }) => href === page))
     assert.ok((await client.get(page)).text.includes('&lt;b&gt;filhos'))
     const { location } = await pressButton(client, page, "Subir: D'ouro & prata")
     assert.equal(new URL(location, 'http://x').searchParams.get('loja'), local)
@@ -164,7 +215,7 @@ forEachEngine('the shops page', engine => {
     const isLearning = async () => ((await client.getJson('/lojas')).json() as { learns: boolean }).learns
     assert.equal(await isLearning(), true)
     for (const enabled of [false, true]) {
-      await client.get('/lojas')
+      await client.get(PAGE)
       const button = findHtmlTagAttributes(client.page, 'button').find(({ name }) => name === 'learns')
       assert.equal(button?.value, enabled ? '1' : '0')
       await client.post('/lojas/aprender', { learns: button?.value ?? '' })
@@ -175,7 +226,7 @@ forEachEngine('the shops page', engine => {
   test('accepts moves as JSON, and returns the new order', async t => {
     const client = await createSignedInClient(t, site.server)
     for (const tipo of ['a', 'b']) await client.addItem({ tipo, local: 'Lidl, Aldi' })
-    await client.get('/lojas')
+    await client.get(PAGE)
     const moved = await client.postJson('/lojas/mover', { shop: 'lidl', name: 'B', before: 'a' })
     assert.deepEqual(moved.json(), { order: ['b'] })
     assert.deepEqual(await getItemOrder(client, 'Lidl'), ['b', 'a'])
@@ -224,7 +275,7 @@ forEachEngine('the shops page', engine => {
     await client.postJson('/carrinho/marcar', { done: [candles?.id], open: [] })
     assert.match((await client.get('/carrinho/?loja=aldi')).text, /class="basket"[\s\S]*Velas/)
     await client.postJson('/apagar_artigo', { id: candles?.id })
-    await pressButton(client, '/lojas', 'Subir: Lidl')
+    await pressButton(client, PAGE, 'Subir: Lidl')
 
     const idsByName = new Map((await client.items()).map(({ id, tipo }) => [tipo, id]))
     const done: [string, string][] = []
@@ -255,11 +306,11 @@ forEachEngine('the shops page', engine => {
   test('another account’s shops can be neither seen nor changed', async t => {
     const [ana, rui] = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
     for (const tipo of ['a', 'b']) await ana.addItem({ tipo, local: 'Clínica' })
-    await rui.get('/lojas')
+    await rui.get(PAGE)
     assert.ok(!rui.page.includes('Clínica'))
     const move = { shop: 'Clínica', name: 'b', before: 'a' }
     assert.equal((await rui.postJson('/lojas/mover', move)).status, 404)
-    assert.equal((await rui.get('/lojas?loja=Cl%C3%ADnica')).status, 404)
+    assert.equal((await rui.getJson('/lojas?loja=Cl%C3%ADnica')).status, 404)
     assert.deepEqual((await rui.postJson('/lojas/esquecer', { shop: 'Clínica' })).json(), { forgotten: false })
     assert.deepEqual(await getItemOrder(ana, 'Clínica'), ['a', 'b'])
   })
@@ -267,7 +318,7 @@ forEachEngine('the shops page', engine => {
   test('rejects malformed, forged and anonymous requests, and changes nothing', async t => {
     const client = await createSignedInClient(t, site.server)
     for (const tipo of ['a', 'b']) await client.addItem({ tipo, local: 'Lidl' })
-    await client.get('/lojas')
+    await client.get(PAGE)
     const long = 'x'.repeat(141)
     const invalidBodies: unknown[] = [
       {},
@@ -290,7 +341,7 @@ forEachEngine('the shops page', engine => {
       assert.equal((await client.postJson('/lojas/esquecer', body)).status, 400)
     }
     for (const query of ['', '%00', long, 'a&loja=b', 'Aldi']) {
-      assert.equal((await client.get(`/lojas?loja=${query}`)).status, 404, query)
+      assert.equal((await client.getJson(`/lojas?loja=${query}`)).status, 404, query)
     }
     assert.equal(
       (
@@ -312,8 +363,8 @@ forEachEngine('the shops page', engine => {
       const local = Array.from({ length: 20 }, (_, index) => `s${20 * item + index}`).join()
       await client.postJson('/carrinho/', { product_type: 'Leite', quantity: '1', local })
     }
-    const { text } = await client.get('/lojas')
-    assert.equal(text.match(/<li id="p-/g)?.length, 1000)
+    const { text } = await client.get(PAGE)
+    assert.equal(text.match(/<li id="shops-/g)?.length, 1000)
     assert.match(text, /Só são mostrados os primeiros/)
     assert.equal((await getShopOrder(client)).length, 1020)
   })

@@ -22,7 +22,7 @@ forEachEngine(
         '/carrinho',
         '/listas',
         '/conta',
-        '/lojas',
+        '/carrinho/corredores',
         '/carrinho/habituais',
         '/servidor',
         '/health',

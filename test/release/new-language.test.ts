@@ -120,7 +120,7 @@ describe('a clone with other files in locales/', BROWSER_SUITE_OPTIONS, () => {
     await user.post(`${base}/partilhar`, { role: 'writer', days: '7' })
     for (const [client, start] of [
       [new TestClient(t, server), ['/', '/nowhere', '/static/nothing.js', '/%', '/signup', '/api']],
-      [user, [`${base}/`, '/conta', '/listas/', '/conta/tokens', '/lojas']]
+      [user, [`${base}/`, '/conta', '/listas/', '/conta/tokens']]
     ] as const) {
       const paths = new Set<string>(start)
       for (const path of paths) {

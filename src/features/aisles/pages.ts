@@ -8,7 +8,6 @@ import type { MessageDescriptor } from '../../i18n/index.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import { parseListVersion } from '../../lists/ids.ts'
-import type { ItemService } from '../../lists/items/service.ts'
 import type { LayoutResult, LayoutService } from '../../lists/layout/service.ts'
 import { isAisleId } from '../../model/aisles/item-aisle.ts'
 import { formatAisle } from '../../model/aisles/labels.ts'
@@ -16,21 +15,13 @@ import type { LayoutChange } from '../../model/layout/layout.ts'
 import { aisleButtonForm, aisleNameForm, parseOrderShop } from '../../model/layout/schema.ts'
 import { badRequestError } from '../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
+import { type ListShopsDeps, readChosenShop } from './list-shops.ts'
 import { renderAislesPage } from './page-html.ts'
+import { AISLES_PATH as PATH } from './shop-order-routes.ts'
 
-const PATH = '/corredores'
-
-interface AisleRoutesDeps {
-  itemService: ItemService
+interface AisleRoutesDeps extends ListShopsDeps {
   layoutService: LayoutService
   historyService: HistoryService
-}
-
-/** Returns the shop whose order the submitted page showed. A message's Undo has it in its URL. */
-function readShop(request: FastifyRequest): string {
-  const { value, error } = parseOrderShop(getFormBody(request).loja ?? (request.query as RawFormValues).loja)
-  if (error) throw badRequestError('bad_field')
-  return value
 }
 
 function requireAisleId(raw: unknown): string {
@@ -39,7 +30,7 @@ function requireAisleId(raw: unknown): string {
 }
 
 const buildUrl = (request: FastifyRequest, action = ''): string =>
-  `${request.list.base}${PATH}${action}${toShopQuery(readShop(request) || undefined)}`
+  `${request.list.base}${PATH}${action}${toShopQuery(readChosenShop(request) || undefined)}`
 
 /** Returns to the page with a message and an Undo. The fragment keeps the user's place and focus. */
 function respond(
@@ -57,7 +48,7 @@ function respond(
   return sendRedirect(reply, { redirectTo: url + fragment, flash: { kind: 'success', ...message, undo }, json })
 }
 
-/** Registers the page on which a list's writers order, rename, add and delete its aisles. */
+/** Registers the page of shops and aisles, and the forms with which a list's writers order, rename, add and delete aisles. */
 export function registerAisleRoutes(scope: FastifyInstance, deps: AisleRoutesDeps): void {
   const { itemService, layoutService, historyService } = deps
   const config = { form: aisleButtonForm, page: `${scope.prefix}${PATH}` }
@@ -66,7 +57,7 @@ export function registerAisleRoutes(scope: FastifyInstance, deps: AisleRoutesDep
     const { value: shop = '', error } = parseOrderShop(request.query.loja)
     // Input from before a login arrives in the query string.
     const typed = { name: rawValue(request.query, 'name'), loja: error ? rawValue(request.query, 'loja') : '' }
-    const page = (errors: FormErrors) => renderAislesPage(itemService, request, reply, { shop, typed, ...errors })
+    const page = (errors: FormErrors) => renderAislesPage(deps, request, reply, { shop, typed, ...errors })
     return error
       ? sendRejection(reply, { status: 400, error: 'invalid', errors: { loja: error }, page })
       : page(NO_ERRORS)
@@ -76,8 +67,8 @@ export function registerAisleRoutes(scope: FastifyInstance, deps: AisleRoutesDep
     const { db, list } = request
     const fields = getFormBody(request)
     const id = fields.id ? requireAisleId(fields.id) : ''
-    const state = { shop: readShop(request), typed: { id, name: rawValue(fields, 'name') } }
-    const page = (errors: FormErrors) => renderAislesPage(itemService, request, reply, { ...state, ...errors })
+    const state = { shop: readChosenShop(request), typed: { id, name: rawValue(fields, 'name') } }
+    const page = (errors: FormErrors) => renderAislesPage(deps, request, reply, { ...state, ...errors })
     const checked = aisleNameForm.check(fields)
     if (!checked.ok) return sendRejection(reply, { status: 400, error: 'invalid', errors: checked.errors, page })
     const { name } = checked.value
@@ -95,7 +86,7 @@ export function registerAisleRoutes(scope: FastifyInstance, deps: AisleRoutesDep
     const fields = getFormBody(request)
     const id = requireAisleId(fields.id)
     // A malformed shop is rejected before the write.
-    readShop(request)
+    readChosenShop(request)
     const key = formIdempotencyKey(fields, 'remove aisle', id)
     const result = await layoutService.remove(request.db, request.list, id, key)
     return respond(reply, result, ({ names }) => ({ key: 'aisles.deleted', params: { name: names[0]?.before ?? '' } }))
@@ -104,7 +95,7 @@ export function registerAisleRoutes(scope: FastifyInstance, deps: AisleRoutesDep
   scope.post<{ Querystring: RawFormValues }>(`${PATH}/mover`, { config }, async (request, reply) => {
     const { db, list } = request
     const fields = getFormBody(request)
-    const [shop, id] = [readShop(request), requireAisleId(fields.name)]
+    const [shop, id] = [readChosenShop(request), requireAisleId(fields.name)]
     const before = fields.end ? '' : requireAisleId(fields.before)
     const name = formatAisle(id, getRequestLanguage(request), await itemService.getAisleNames(db, list))
     const key = formIdempotencyKey(fields, 'move aisle', shop, id, before)
@@ -118,7 +109,7 @@ export function registerAisleRoutes(scope: FastifyInstance, deps: AisleRoutesDep
   })
 
   scope.post(`${PATH}/esquecer`, { config }, async (request, reply) => {
-    const shop = readShop(request)
+    const shop = readChosenShop(request)
     const key = formIdempotencyKey(getFormBody(request), 'remove aisle order', shop)
     const result = await layoutService.removeOrder(request.db, request.list, shop, key)
     return respond(reply, result, () => ({ key: 'aisles.forgotten' }))

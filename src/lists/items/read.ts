@@ -164,7 +164,7 @@ export function createItemReadOperations(store: ListStore) {
       const current = await items.findShopFields(db, access)
       // In remembered names, the id 0 stands for an unknown list.
       const past = list?.id
-        ? await store.shopOrders.findPastShopFields(db, access.actorId, list.id, MAX_SHOP_BUTTONS)
+        ? await store.shopOrders.findPastShopFields(db, [access.actorId], list.id, MAX_SHOP_BUTTONS)
         : []
       const arranged = listShopsWithOrder(await readLayout(db, access))
       return splitShopNames([...current.sort(), ...arranged, ...past].join())

@@ -1,4 +1,4 @@
-import { and, desc, eq, max, ne } from 'drizzle-orm'
+import { and, desc, eq, inArray, max, ne } from 'drizzle-orm'
 import type { Db } from '../../store/db.ts'
 import { items, rememberedItems, shopOrders } from '../../store/tables.ts'
 
@@ -46,13 +46,13 @@ export const shopOrderQueries = {
   remove: async (db: Db, accountId: number, shop: string): Promise<boolean> =>
     (await db.delete(shopOrders).where(matchesShop(accountId, shop))).affectedRows > 0,
 
-  /** Returns the shop fields of the names that an account last used on one list, the latest first. */
-  async findPastShopFields(db: Db, accountId: number, listId: number, limit: number): Promise<string[]> {
-    const { listShop, boughtAt } = rememberedItems
+  /** Returns the shop fields of the names that these accounts last used on one list, the latest first. */
+  async findPastShopFields(db: Db, accountIds: number[], listId: number, limit: number): Promise<string[]> {
+    const { accountId, listShop, boughtAt } = rememberedItems
     const rows = await db
       .select({ listShop })
       .from(rememberedItems)
-      .where(and(eq(rememberedItems.accountId, accountId), eq(rememberedItems.listId, listId), ne(listShop, '')))
+      .where(and(inArray(accountId, accountIds), eq(rememberedItems.listId, listId), ne(listShop, '')))
       .groupBy(listShop)
       .orderBy(desc(max(boughtAt)), listShop)
       .limit(limit)

@@ -1,4 +1,5 @@
 import { toProductKey } from '../../model/aisles/product-key.ts'
+import { MAX_SHOPS_WITH_AISLE_ORDER } from '../../model/limits.ts'
 import { findShopGroup, groupItemsByShop } from '../../model/shops/groups.ts'
 import { splitShopNames } from '../../model/shops/shop-names.ts'
 import {
@@ -59,6 +60,9 @@ type SetOrderResult =
 
 type MoveResult = { status: 'moved'; order: string[] } | { status: 'notFound' | 'tooManyShops' | 'orderFull' }
 
+/** The items of one list. An operation that gets them covers only their shops, instead of all of the account's. */
+type ListItems = readonly { name: string; shop: string }[]
+
 export type ShopService = ReturnType<typeof createShopService>
 
 /**
@@ -66,18 +70,18 @@ export type ShopService = ReturnType<typeof createShopService>
  * @param onError receives errors from background learning, which no request waits for
  */
 export function createShopService(store: ListStore, onError: (error: unknown) => void) {
-  const { shopOrders, changes } = store
+  const { shopOrders, changes, members } = store
   const updateOrder = createShopSortOrderUpdater(store)
 
-  /** Loads an account's shop orders and groups the items of all its lists by shop. */
-  const loadShopData = async (db: DbSession, accountId: number) => {
+  /** Loads an account's shop orders and groups `listItems`, or else the items of all its lists, by shop. */
+  const loadShopData = async (db: DbSession, accountId: number, listItems?: ListItems) => {
     const rows = await shopOrders.findAll(db, accountId)
-    const onLists = await shopOrders.findItemShops(db, accountId)
     const ordering = buildShopAndItemOrdering(rows)
     const withOrder = rows.filter(({ shop }) => shop !== ORDER_OF_SHOPS_ROW_KEY).map(({ name }) => name)
     // A shop keeps its position in the order even while it has no items.
     const orderedShops = [...withOrder, ...ordering.shops].map(shop => ({ name: '', shop }))
-    const groups = groupItemsByShop([...onLists, ...orderedShops], ordering)
+    const items = listItems ?? [...(await shopOrders.findItemShops(db, accountId)), ...orderedShops]
+    const groups = groupItemsByShop(items, ordering)
     return { rows, ordering, groups }
   }
 
@@ -108,10 +112,16 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
     ...createShopOrderLearner(store, onError),
 
     /** Returns the account's shops: those with an order and those on its lists. */
-    async getOverview(db: DbSession, accountId: number): Promise<ShopsView> {
-      const { rows, groups } = await loadShopData(db, accountId)
+    async getOverview(db: DbSession, accountId: number, listItems?: ListItems): Promise<ShopsView> {
+      const { rows, groups } = await loadShopData(db, accountId, listItems)
       const learns = rows.every(row => row.shop !== ORDER_OF_SHOPS_ROW_KEY || row.learns !== 0)
       return { shops: groups.map(({ shop }) => shop), learns, version: getOrderVersion(rows, ORDER_OF_SHOPS_ROW_KEY) }
+    },
+
+    /** Returns the shop fields of the items that a list's members have had on it, the latest first. */
+    async findPastShopFields(db: DbSession, listId: number): Promise<string[]> {
+      const memberIds = (await members.findByList(db, listId)).map(({ id }) => id)
+      return shopOrders.findPastShopFields(db, memberIds, listId, MAX_SHOPS_WITH_AISLE_ORDER)
     },
 
     /** Returns the names of all shops in the account's orders, items and earlier purchases. */
@@ -129,20 +139,27 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
      * Returns a shop's item names in order, or undefined if the account has no such shop. ANY_SHOP_ROW_KEY stands for
      * the items without a shop.
      */
-    findShop: async (db: DbSession, accountId: number, shop: string): Promise<ShopView | undefined> =>
-      toShopView(await loadShopData(db, accountId), shop),
+    findShop: async (db: DbSession, accountId: number, shop: string, listItems?: ListItems) =>
+      toShopView(await loadShopData(db, accountId, listItems), shop),
 
     /**
      * Moves a shop before another one or to the end, and returns the resulting order. Concurrent moves are preserved.
      * Idempotent. Returns `orderFull` for a position beyond MAX_ITEM_NAMES_PER_SHOP_ORDER, as `moveName` does.
      */
-    async moveShop(db: DbSession, accountId: number, shop: string, target: ReorderTarget): Promise<MoveResult> {
-      const { groups } = await loadShopData(db, accountId)
+    async moveShop(
+      db: DbSession,
+      accountId: number,
+      shop: string,
+      target: ReorderTarget,
+      listItems?: ListItems
+    ): Promise<MoveResult> {
+      const shops = (await loadShopData(db, accountId, listItems)).groups.map(group => group.shop)
       let order: string[] | undefined
       await updateOrder(db, accountId, ORDER_OF_SHOPS_ROW_KEY, row => {
         const ordering = { shops: parseShopSortOrderNames(row.ordered), names: new Map<string, string[]>() }
+        // The shops of other lists keep their places.
         const shown = groupItemsByShop(
-          groups.map(group => ({ name: '', shop: group.shop })),
+          [...shops, ...ordering.shops].map(other => ({ name: '', shop: other })),
           ordering
         )
         order = moveInOrder(
@@ -154,7 +171,9 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
         )
         return order && { ...row, ordered: serializeShopSortOrder(row.shop, order) }
       })
-      return order ? { status: 'moved', order } : { status: 'orderFull' }
+      if (!order) return { status: 'orderFull' }
+      const shownKeys = new Set([...shops, shop].map(foldCaseAndAccents))
+      return { status: 'moved', order: order.filter(other => shownKeys.has(foldCaseAndAccents(other))) }
     },
 
     /**
@@ -166,9 +185,10 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
       accountId: number,
       shop: string,
       name: string,
-      target: ReorderTarget
+      target: ReorderTarget,
+      listItems?: ListItems
     ): Promise<MoveResult> {
-      const shopData = await loadShopData(db, accountId)
+      const shopData = await loadShopData(db, accountId, listItems)
       const found = toShopView(shopData, shop)
       if (!found) return { status: 'notFound' }
       const key = foldCaseAndAccents(shop)

@@ -337,7 +337,7 @@ forEachEngine('API: bulk operations', engine => {
         ['Padaria', 'Pão']
       ]
     )
-    await client.get('/lojas')
+    await client.get('/carrinho/corredores')
     const moves: Record<string, string>[] = [
       { shop: '', name: 'Padaria', before: 'Aldi' },
       { shop: 'Lidl', name: 'Queijo', before: 'Alface' },

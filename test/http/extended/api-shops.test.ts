@@ -78,7 +78,7 @@ forEachEngine('API: order of shops and items', engine => {
       learns: true
     })
     // A later move on the page creates a new version, and keeps the rest of the order.
-    await client.get('/lojas')
+    await client.get('/carrinho/corredores')
     await client.post('/lojas/mover', { shop: '', name: 'Aldi', before: 'Padaria' })
     assert.deepEqual(parseOkJson(await client.api.get('/shops')), {
       version: 2,
@@ -127,7 +127,7 @@ forEachEngine('API: order of shops and items', engine => {
     const key = randomUUID()
     const body = { shops: ['Talho', 'Lidl'] }
     const original = await put(client.api, '/shops', body, withKey(key))
-    await client.get('/lojas')
+    await client.get('/carrinho/corredores')
     await client.post('/lojas/mover', { shop: '', name: 'Lidl', before: 'Talho' })
     const replay = await put(client.api, '/shops', body, withKey(key))
     assert.deepEqual([replay.json(), replay.headers['idempotency-replayed']], [original.json(), 'true'])

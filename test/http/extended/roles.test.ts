@@ -133,6 +133,9 @@ const ROUTES_BY_ACCESS = {
     GET /listas/:list/historico
     GET /listas/:list/historico/:version
     GET /listas/:list/imprimir
+    POST /listas/:list/lojas/aprender
+    POST /listas/:list/lojas/esquecer
+    POST /listas/:list/lojas/mover
     GET /listas/:list/marcados
     GET POST /listas/:list/notificacoes
     GET /listas/:list/opcoes

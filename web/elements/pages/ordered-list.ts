@@ -26,6 +26,8 @@ class OrderedList extends HTMLElement {
     for (const row of this.rows()) {
       for (const [index, arrow] of findForm(row).querySelectorAll('button').entries())
         arrow.addEventListener('click', event => this.step(row, index === 0, event))
+      // The styles show the arrows of the row with the focus. iOS delivers a tap only to an element with a listener.
+      row.addEventListener('click', () => row.matches(':focus-within') || row.focus())
       const grip = document.createElement('span')
       Object.assign(grip, { className: 'grip', textContent: '⠿' })
       grip.setAttribute('aria-hidden', 'true')
@@ -36,6 +38,11 @@ class OrderedList extends HTMLElement {
 
   private rows(): HTMLLIElement[] {
     return Array.from(this.querySelectorAll<HTMLLIElement>('li'))
+  }
+
+  /** Finds this list in another copy of the page. The first one, that of the aisles, has no id. */
+  private findIn(page: Document | undefined): Element | null | undefined {
+    return page?.querySelector(this.id ? `#${this.id}` : 'ordered-list')
   }
 
   /** Changes the page, while `row` keeps its place on the screen and its focus. A second tap then hits the same arrow. */
@@ -98,7 +105,7 @@ class OrderedList extends HTMLElement {
     // The loop also reaches the moves that are made meanwhile.
     for (const move of this.unsavedMoves) {
       page = await sendMove(...move)
-      const saved = page?.querySelector('ordered-list')
+      const saved = this.findIn(page)
       if (!saved) break
       this.savedOrder = readOrder(saved)
     }
@@ -112,7 +119,7 @@ class OrderedList extends HTMLElement {
     const getPlace = (row: Element) => this.savedOrder.indexOf(readName(row))
     if (readOrder(this).join() !== this.savedOrder.join() && !this.querySelector('.dragged'))
       this.querySelector('ol')?.append(...this.rows().sort((a, b) => getPlace(a) - getPlace(b)))
-    if (page?.querySelector('ordered-list')) {
+    if (page && this.findIn(page)) {
       for (const selector of ['toast-region', '#order-state'])
         document.querySelector(selector)?.replaceChildren(...(page.querySelector(selector)?.childNodes ?? []))
     } else {
