@@ -49,6 +49,7 @@ const SITE_PAGES = [
   '/procurar?q=le',
   '/conta',
   '/conta/ligar',
+  '/conta/desligar',
   '/conta/tokens',
   '/conta/apagar',
   '/servidor'

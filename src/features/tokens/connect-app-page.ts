@@ -1,15 +1,16 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { connectAppForm } from '../../accounts/tokens/schema.ts'
+import { connectAppForm, revokeTokenForm } from '../../accounts/tokens/schema.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getPublicBaseUrl } from '../../http/request/public-url.ts'
 import { type FormErrors, NO_ERRORS } from '../../http/response/respond.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
-import { createTokenFromForm, type TokenRoutesDeps } from './token-form.ts'
+import { createTokenFromForm, revokeTokenFromForm, type TokenRoutesDeps } from './token-form.ts'
 
 const CONNECT_APP_PATH = '/conta/ligar'
+const DISCONNECT_APP_PATH = '/conta/desligar'
 
-/** Registers the page that creates a token for a CalDAV app, and shows what to enter there. */
+/** Registers the pages that connect a CalDAV app by creating a token, and disconnect it by revoking that. */
 export function registerConnectAppPage(app: FastifyInstance, deps: TokenRoutesDeps): void {
   const renderPage = async (
     request: FastifyRequest,
@@ -35,4 +36,18 @@ export function registerConnectAppPage(app: FastifyInstance, deps: TokenRoutesDe
       renderToken: created => reply.page('account/app-credentials', { ...created, siteUrl })
     })
   })
+
+  // An app can use any of the account's tokens, so all are listed.
+  app.get(DISCONNECT_APP_PATH, async (request, reply) =>
+    reply.page('account/disconnect-app', {
+      apps: await deps.tokenService.list(request.db, getSignedInAccount(request).id)
+    })
+  )
+
+  app.post(DISCONNECT_APP_PATH, { config: { form: revokeTokenForm, page: DISCONNECT_APP_PATH } }, (_request, reply) =>
+    revokeTokenFromForm(reply, deps, DISCONNECT_APP_PATH, {
+      revoked: 'caldav.apps.disconnected',
+      missing: 'caldav.apps.gone'
+    })
+  )
 }

@@ -6,12 +6,10 @@ import {
   TOKEN_SCOPES
 } from '../../accounts/tokens/schema.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
-import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
-import { type FormErrors, NO_ERRORS, sendPage, sendRedirect } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendPage } from '../../http/response/respond.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
-import { rawValue } from '../../shared/form-schema.ts'
-import { createTokenFromForm, type TokenRoutesDeps } from './token-form.ts'
+import { createTokenFromForm, revokeTokenFromForm, type TokenRoutesDeps } from './token-form.ts'
 
 const TOKENS_PATH = '/conta/tokens'
 
@@ -50,19 +48,7 @@ export function registerApiTokenPages(app: FastifyInstance, deps: TokenRoutesDep
     })
   })
 
-  app.post(
-    '/conta/tokens/revogar',
-    { config: { form: revokeTokenForm, page: TOKENS_PATH } },
-    async (request, reply) => {
-      const id = rawValue(getFormBody(request), 'id')
-      // Another account's token and a missing one get the same response.
-      const revoked = await tokenService.revoke(request.db, getSignedInAccount(request).id, id)
-      if (revoked) logSecurityEvent(request, 'token.revoked', { token: id })
-      return sendRedirect(reply, {
-        redirectTo: TOKENS_PATH,
-        flash: revoked ? { kind: 'success', key: 'flash.tokenRevoked' } : { kind: 'info', key: 'flash.tokenGone' },
-        json: { revoked }
-      })
-    }
+  app.post('/conta/tokens/revogar', { config: { form: revokeTokenForm, page: TOKENS_PATH } }, (_request, reply) =>
+    revokeTokenFromForm(reply, deps, TOKENS_PATH, { revoked: 'flash.tokenRevoked', missing: 'flash.tokenGone' })
   )
 }

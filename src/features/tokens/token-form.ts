@@ -6,9 +6,11 @@ import type { Config } from '../../config/config.ts'
 import { rejectFailedPasswordCheck } from '../../http/auth/failed-attempts.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
+import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, sendPage, sendRejection } from '../../http/response/respond.ts'
+import { type FormErrors, sendPage, sendRedirect, sendRejection } from '../../http/response/respond.ts'
+import type { MessageKey } from '../../i18n/index.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
@@ -67,5 +69,23 @@ export async function createTokenFromForm(
   return sendPage(reply, {
     json: () => ({ token: created.token, id: created.id }),
     page: () => renderToken({ name, token: created.token })
+  })
+}
+
+/** Revokes the token that the form names. Another account's token and a missing one get the same response. */
+export async function revokeTokenFromForm(
+  reply: FastifyReply,
+  { tokenService }: TokenRoutesDeps,
+  redirectTo: string,
+  messages: Record<'revoked' | 'missing', MessageKey>
+): Promise<unknown> {
+  const { request } = reply
+  const id = rawValue(getFormBody(request), 'id')
+  const revoked = await tokenService.revoke(request.db, getSignedInAccount(request).id, id)
+  if (revoked) logSecurityEvent(request, 'token.revoked', { token: id })
+  return sendRedirect(reply, {
+    redirectTo,
+    flash: revoked ? { kind: 'success', key: messages.revoked } : { kind: 'info', key: messages.missing },
+    json: { revoked }
   })
 }

@@ -13,6 +13,7 @@ import {
   createTestApiToken,
   createTestList,
   createTestUser,
+  extractVisibleText,
   findHtmlTagAttributes,
   sendTestRequest,
   setUpSuiteSite,
@@ -38,6 +39,19 @@ async function submitConnectForm(user: TestUser, password = user.account.passwor
 
 describe('CalDAV: access', () => {
   const site = setUpSuiteSite('sqlite', { household: true })
+
+  test('“Disconnect an app” lists the apps without speaking of tokens, and revokes the chosen one', async t => {
+    const user = await createTestUser(t, site)
+    await submitConnectForm(user)
+    assert.match((await user.get('/conta/ligar')).text, /href="\/conta\/desligar"/)
+    const { text } = await user.get('/conta/desligar')
+    assert.doesNotMatch(extractVisibleText(text), /API/)
+    const button = findHtmlTagAttributes(text, 'button').find(tag => tag['aria-label'] === 'Desligar: Cozinha')
+    assert.equal((await user.post('/conta/desligar', { id: button?.value ?? '' })).headers.location, '/conta/desligar')
+    const after = extractVisibleText((await user.get('/conta/desligar')).text)
+    assert.match(after, /A aplicação foi desligada/)
+    assert.doesNotMatch(after, /Cozinha/)
+  })
 
   test('the account page connects an app with a write token without expiry, in the page’s language', async t => {
     const user = await createTestUser(t, site)

@@ -80,6 +80,7 @@ const ROUTES_BY_ACCESS = {
     GET /conta
     GET POST /conta/apagar
     GET /conta/copia.json
+    GET POST /conta/desligar
     GET /conta/fotografias.zip
     POST /conta/identidade
     GET POST /conta/ligar
