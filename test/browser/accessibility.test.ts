@@ -259,6 +259,7 @@ const authenticatedPages: PageCase[] = [
     }
   },
   { name: 'the page that connects an app', open: page => page.goto('/conta/ligar') },
+  { name: 'the page that disconnects an app', open: page => page.goto('/conta/desligar') },
   {
     name: 'the page with an app’s credentials',
     async open(page, { password }) {

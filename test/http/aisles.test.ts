@@ -280,8 +280,10 @@ forEachEngine('aisles', engine => {
     test('can be switched off on the page of shops and aisles, with undo', async () => {
       const list = await createTestList(site.users.ana)
       await list.add(...FIVE_ITEMS)
-      assert.equal((await list.submit('/corredores', '/corredores', { aisles: 'no' })).status, 400)
-      assert.equal((await list.submit('/corredores', '/corredores', { aisles: '0' })).status, 303)
+      assert.match(await list.getPage('/corredores'), /name="aisles" value="0"/)
+      assert.equal((await list.user.post(`${list.base}/corredores`, { aisles: 'no' })).status, 400)
+      await list.getPage('/corredores')
+      assert.equal((await list.user.post(`${list.base}/corredores`, { aisles: '0' })).status, 303)
       const page = await list.getPage()
       assert.deepEqual(getHeadings(page), [])
       assert.deepEqual(getRowNames(page), FIVE_ITEMS.toReversed())

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { type TestContext, test } from 'node:test'
 import { MAX_SHOPS_WITH_SORT_ORDER } from '../../src/model/limits.ts'
 import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../src/model/shops/item-order-from-trips.ts'
 import {
@@ -7,12 +7,15 @@ import {
   createSharedTestList,
   createSignedInClient,
   createTestHousehold,
+  createTestUser,
   eventually,
   extractVisibleText,
   findHtmlTagAttributes,
   forEachEngine,
   setUpSuiteSite,
-  type TestClient
+  shareListViaApi,
+  type TestClient,
+  TestList
 } from '../helper.ts'
 
 const PAGE = '/carrinho/corredores'
@@ -27,7 +30,8 @@ function findFormByButton(page: string, label: string): { action: string; fields
   for (const form of page.split('<form').slice(1)) {
     const html = form.split('</form')[0] ?? ''
     const button = findHtmlTagAttributes(html, 'button').find(tag => tag['aria-label'] === label)
-    if (!button) continue
+    // An aisle may have the same name as a shop.
+    if (!button || !html.includes('/lojas/')) continue
     const inputs = findHtmlTagAttributes(html, 'input').map(({ name = '', value = '' }) => [name, value] as const)
     const action = /action="([^"]*)"/.exec(html)?.[1] ?? ''
     return { action, fields: { ...Object.fromEntries(inputs), [button.name ?? '']: button.value ?? '' } }
@@ -45,8 +49,14 @@ forEachEngine('the page of shops and aisles', engine => {
     return { action, fields, location: response.headers.location ?? '' }
   }
 
+  async function createListWithReader(t: TestContext) {
+    const users = { ...(await createTestHousehold(t, site)), eva: await createTestUser(t, site) }
+    const { ana, rui } = await createSharedTestList(users)
+    return { ana, rui, eva: new TestList(users.eva, await shareListViaApi(users.ana, ana.id, users.eva, 'reader')) }
+  }
+
   test('shows every member the shops in which only another member has bought', async t => {
-    const { ana, rui, eva } = await createSharedTestList(await createTestHousehold(t, site))
+    const { ana, rui, eva } = await createListWithReader(t)
     await rui.user.addItem({ tipo: 'Xarope', local: 'Clínica' })
     await rui.add({ name: 'pão', shop: 'Aldi' }, { name: 'leite', shop: 'Tesco' })
     await rui.buy('pão', 'leite')
@@ -63,7 +73,7 @@ forEachEngine('the page of shops and aisles', engine => {
   })
 
   test('a reader orders the list’s shops and products for their own account only', async t => {
-    const { ana, eva } = await createSharedTestList(await createTestHousehold(t, site))
+    const { ana, eva } = await createListWithReader(t)
     await ana.add({ name: 'sal', shop: 'Aldi' }, { name: 'arroz', shop: 'Tesco' }, { name: 'massa', shop: 'Tesco' })
     const page = `${eva.base}/corredores?loja=Tesco`
     assert.equal((await pressButton(eva.user, page, 'Subir: Tesco')).location, `${page}&abrir=shops#shops-1`)
