@@ -343,7 +343,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await shopOrders.remove(db, id, '')
   await shopOrders.findItemShops(db, id)
   await shopOrders.findShopFields(db, id)
-  await shopOrders.findPastShopFields(db, id, id, 8)
+  await shopOrders.findPastShopFields(db, [id, id + 1], id, 8)
 
   await loginFailures.listRecent(db, ['s1', 's2'], { since: 0, until: now }, 10)
   await loginFailures.add(db, { id: 'a', subject: 'a', failedAt: now })

@@ -29,6 +29,7 @@ declare module 'fastify' {
 type PageName =
   | 'account/account'
   | 'account/delete'
+  | 'account/disconnect-app'
   | 'account/openid'
   | 'account/app-credentials'
   | 'account/connect-app'
@@ -51,7 +52,6 @@ type PageName =
   | 'items/pending'
   | 'items/pictures'
   | 'items/search'
-  | 'items/shops'
   | 'items/suggestions'
   | 'lists/aisles'
   | 'lists/history'
