@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { createListViaForm } from '../helper/list-pages.ts'
-import { eventually, setUpSuiteSite } from '../helper.ts'
+import { setUpSuiteSite } from '../helper.ts'
 import { expectFocus, findAxeViolations } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
 import { expectText, goOffline, locateRow, openFamilyList, refreshListNow } from './family.ts'
@@ -113,7 +113,7 @@ describe('a quiet list', BROWSER_SUITE_OPTIONS, () => {
     await expectText(locateRow(page, 'mel').locator('.m'), 'sem\nnozes')
   })
 
-  test('the notice of a double purchase is only on its own list', async t => {
+  test('the notice of a double purchase is on its own list and in the overview, but not on another list', async t => {
     const { page, ana, rui } = await openFamilyList(t, site, ['alho', 'pão'], { blocksEventStream: true })
     const other = await createListViaForm(ana, 'Obras')
     await rui.tick('alho')
@@ -123,7 +123,9 @@ describe('a quiet list', BROWSER_SUITE_OPTIONS, () => {
     await submitQuickEntry(page, 'pregos')
     await locateRow(page, 'pregos').waitFor()
     assert.equal(await page.locator('#questions p').count(), 0)
-    await page.goto('/carrinho/')
-    await eventually(async () => assert.equal(await locateNoticeByText(page, 'alho').count(), 1))
+    for (const path of ['/listas/', '/carrinho/']) {
+      await page.goto(path)
+      await locateNoticeByText(page, 'alho').waitFor()
+    }
   })
 })

@@ -44,7 +44,7 @@ const createLink = (text: string, href: string): HTMLElement =>
 function createPageNotices(): HTMLElement[] {
   const lines: HTMLElement[] = []
   const { saved } = document.body.dataset
-  if (saved) {
+  if (saved && document.getElementById('list')) {
     const time = new Date(Number(saved)).toLocaleString(getPageLocale(), { dateStyle: 'short', timeStyle: 'short' })
     lines.push(createLine('hint', t('list.js.savedAt', { time })))
   }
@@ -156,9 +156,13 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
   )
 }
 
-/** Returns the entries with a notice about this page's list, or about a list that no longer has a page. */
+/**
+ * Returns the entries whose notices this page shows. A list has its own, and those of lists that no longer have a page.
+ * The overview of the lists has all, so that none is out of reach.
+ */
 export function listRejectedEntries(): OutboxEntry[] {
-  const own = new Set(document.querySelector<HTMLElementTagNameMap['item-list']>('#list')?.ownEntries)
+  const list = document.querySelector<HTMLElementTagNameMap['item-list']>('#list')
+  const own = new Set(list?.ownEntries ?? pageOutbox.entries)
   const isListGone = ({ outcome }: OutboxEntry) => ['not_found', 'link_closed'].includes(String(outcome?.json.error))
   return pageOutbox.entries.filter(entry => entry.refusal !== undefined && (own.has(entry) || isListGone(entry)))
 }
