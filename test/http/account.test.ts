@@ -252,7 +252,8 @@ forEachEngine('accounts', engine => {
   test('the account page has collapsed sections with summaries, and expands the one whose form was rejected', async t => {
     const client = await createSignedInClient(t, site.server)
     await new TestClient(t, site.server).login(client.account)
-    const getOpenStates = (html: string) => findHtmlTagAttributes(html.replace(/<footer.*/s, ''), 'details').map(({ open }) => open !== undefined)
+    const getOpenStates = (html: string) =>
+      findHtmlTagAttributes(html.replace(/<footer.*/s, ''), 'details').map(({ open }) => open !== undefined)
     const { text } = await client.get('/conta')
     assert.deepEqual(getOpenStates(text), [false, false, false, false, false])
     const summaries = [...text.matchAll(/<summary>(.*?)<\/summary>/gs)].map(([, inside = '']) =>

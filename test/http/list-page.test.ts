@@ -56,7 +56,8 @@ describe('the list page', () => {
     const [menu = ''] = /<details class="menu">.*?<\/details>/s.exec((await client.get('/carrinho/')).text) ?? []
     assert.equal(findHtmlTagAttributes(menu, 'li').length, 8)
     const links = findHtmlTagAttributes((await client.get('/carrinho/opcoes')).text, 'a').map(({ href }) => href)
-    for (const page of ['texto', 'imprimir', 'mover', 'notificacoes']) assert.ok(links.includes(`/carrinho/${page}`), page)
+    for (const page of ['texto', 'imprimir', 'mover', 'notificacoes'])
+      assert.ok(links.includes(`/carrinho/${page}`), page)
   })
 
   test('says All done once, with one Clear, also if the basket is old', async t => {
