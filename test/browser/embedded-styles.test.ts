@@ -6,14 +6,14 @@ import { BROWSER_SUITE_OPTIONS } from './browser.ts'
 import { openFamilyList, SHORT_LIST } from './family.ts'
 import { locateQuantityButton, locateQuickEntryField, openRowEditor } from './list-page.ts'
 
-/** Returns the selectors that match on the page, and whose rules are only in the complete stylesheet. */
+/** Returns the selectors that match on the page, and whose rules it has not loaded. */
 const findMissingRules = (page: Page) =>
   page.evaluate(`(async () => {
     const embedded = document.querySelector('style[data-href]')
     const complete = new CSSStyleSheet()
     complete.replaceSync(await (await fetch(embedded.dataset.href)).text())
     const listRules = parent => [...(parent.cssRules ?? [])].flatMap(rule => (rule.selectorText ? rule : listRules(rule)))
-    const known = new Set(listRules(embedded.sheet).map(rule => rule.cssText))
+    const known = new Set([...document.styleSheets].flatMap(listRules).map(rule => rule.cssText))
     return listRules(complete)
       .filter(rule => !known.has(rule.cssText))
       .map(rule => rule.selectorText)
@@ -35,7 +35,7 @@ const OPENERS: Record<string, (page: Page) => Promise<unknown>> = {
   'toast-region .undo': page => page.locator('.clear').click()
 }
 
-describe('the styles that a list embeds', BROWSER_SUITE_OPTIONS, () => {
+describe('the styles of a list’s first visit', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
 
   test('cover everything that opens on its page, and leave out other pages', async t => {

@@ -21,6 +21,7 @@ import { isPageFromOfflineCache, startSendingOutbox } from '../outbox/page-outbo
 import { subscribeToListUpdates } from '../shared/live-updates.ts'
 import '../shared/menus.ts'
 import { registerServiceWorker } from '../shared/register-worker.ts'
+import { loadCompleteStylesheet } from '../shared/stylesheet.ts'
 import '../shared/local-times.ts'
 
 /** The build sets this to the URL of hints.ts. */
@@ -109,7 +110,10 @@ if (list) {
 
 restoreQuickEntryDraft()
 const quickEntry = document.querySelector<HTMLTextAreaElement>('#quick textarea')
-const loadHints = (): Promise<Partial<typeof import('./hints.ts')>> => import('./hints.ts').catch(() => ({}))
+async function loadHints(): Promise<Partial<typeof import('./hints.ts')>> {
+  const [, hints] = await Promise.all([loadCompleteStylesheet(), import('./hints.ts').catch(() => ({}))])
+  return hints
+}
 ListUserActionHandler.loadEditor = ItemListElement.loadShopFilter = loadHints
 if (list && isPageFromOfflineCache()) void list.resumeCachedPage()
 const lastChange = document.getElementById('last-change')

@@ -1,4 +1,5 @@
 import { isSharedComputer } from './account.ts'
+import { loadCompleteStylesheet } from './stylesheet.ts'
 
 /**
  * Registers the service worker, if the browser offers one: it needs HTTPS or localhost. A shared computer gets none.
@@ -18,8 +19,7 @@ export async function registerServiceWorker(loadLazyScripts: () => Promise<unkno
     await controllerChanged
   }
   // A page that embeds the stylesheet has not fetched the file, which its cached copy links.
-  const stylesheet = document.querySelector<HTMLElement>('style[data-href]')?.dataset.href
-  await Promise.all([loadLazyScripts(), stylesheet && fetch(stylesheet).then(response => response.text())])
+  await Promise.all([loadLazyScripts(), loadCompleteStylesheet()])
   const [page] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
   if (page && page.workerStart > 0) return
   // This page and its assets loaded before there was a worker, so a message makes it cache them.

@@ -127,7 +127,8 @@ export async function registerViews(
     const moneyLocale = getRequestMoneyLocale(request)
     const flash = request.routeOptions.config.ignoresSession ? undefined : consumeFlashMessage(request, this)
     const account = request.account
-    const { inlineCss, headers } = chooseStylesheet(request, name === 'items/list')
+    // A text in the add field may come with a recipe's controls.
+    const { inlineCss, headers } = chooseStylesheet(request, name === 'items/list' && !data.entry)
     this.header('cache-control', 'no-store').headers(headers)
     return this.viewAsync(name, {
       lang,
