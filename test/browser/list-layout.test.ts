@@ -3,7 +3,7 @@ import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
 import { findAxeViolations, findCoveredElements, findSmallTapTargets } from './accessibility.ts'
-import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, openIsolatedPage, translateToPortuguese } from './browser.ts'
 import { expectText, goOffline, locateRow, openFamilyList, readTop, WEEKLY_LIST } from './family.ts'
 import { locateItemCheckbox } from './list-page.ts'
 import {
@@ -70,6 +70,15 @@ describe('the layout of a list', BROWSER_SUITE_OPTIONS, () => {
     await eventually(async () => assert.ok(await hasPictures()))
     await ana.post('/carrinho/corredores', { aisles: '0' })
     await eventually(async () => assert.equal(await readSymbol('vinagre'), 'none'))
+  })
+
+  test('the sample on the home page has no symbols over its names', async t => {
+    const page = await openIsolatedPage(t, site)
+    await page.goto('/')
+    assert.equal(
+      await page.evaluate(`getComputedStyle(document.querySelector('.sample li'), '::before').content`),
+      'none'
+    )
   })
 
   test('the notice of a partner’s additions is one line that covers nothing and can be dismissed', async t => {

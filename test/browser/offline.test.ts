@@ -227,7 +227,7 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     await expectListRows(page, ['5 Ovos Mercado', '2 l leite magro Mercado', '5 Pão Mercado', '✓ Sal 5'])
     await page.locator('button.clear').click()
     await expectUnsentChangeCount(page, 4)
-    await page.locator('.done .going').waitFor()
+    await page.locator('.basket').waitFor({ state: 'hidden' })
 
     await proxy.restore()
     await expectAllSavedMessage(page)

@@ -90,7 +90,7 @@ describe('a shop’s view', BROWSER_SUITE_OPTIONS, () => {
     await goOffline(page)
     await waitUntilTappable(page)
     await locateItemCheckbox(page, 'sal').check()
-    await page.locator('toast-region').getByText('3,00 €, a sua parte 1,00 €').waitFor()
+    await page.getByText('Cesto 3,00 € de 3,00 €, a sua parte 1,00 €').waitFor()
   })
 
   test('is the same when a cached page is filtered', async t => {

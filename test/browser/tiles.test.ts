@@ -3,7 +3,13 @@ import { describe, type TestContext, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
 import { expectFocus, findAxeViolations, findCoveredElements, findSmallTapTargets } from './accessibility.ts'
-import { BROWSER_SUITE_OPTIONS, openIsolatedPage, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
+import {
+  BROWSER_SUITE_OPTIONS,
+  chooseLanguage,
+  openIsolatedPage,
+  signUpAndOpenListPage,
+  translateToPortuguese
+} from './browser.ts'
 import { expectText, locateRow, openFamilyList, refreshListNow, WEEKLY_LIST } from './family.ts'
 import { expectItemsOnServer } from './list-page.ts'
 import {
@@ -277,7 +283,7 @@ describe('the sheet of tiles', BROWSER_SUITE_OPTIONS, () => {
       window.fetch = (url, options) =>
         String(url).endsWith('/habituais') ? released.then(() => send(url, options)) : send(url, options)
     }`)
-    await page.locator('.foot button[value="en"]').click()
+    await chooseLanguage(page, 'English')
     await page.locator('html[lang^="en"] #list:defined').waitFor()
     await page.locator('.open-tiles').first().click()
     await page.getByRole('dialog').waitFor()
