@@ -26,6 +26,12 @@ interface Context {
 /** The toast that was visible when a page's latest action began. */
 const earlierToasts = new WeakMap<SimulatedPage, Element | null>()
 
+const findToast = ({ document }: SimulatedPage) => document.querySelector('toast-region > :last-child')
+
+/** A tick that changed nothing is announced too, but Ctrl+Z would then undo an earlier action. */
+const findUndoableKey = ({ document }: SimulatedPage): string | undefined =>
+  document.querySelector<Element & { changes: { lastAction?: { key: string } } }>('item-list')?.changes.lastAction?.key
+
 /** Operates a list's page through its controls. Each method returns what it did, or undefined if the page did not allow it. */
 export class SimulatedShopper {
   private readonly context: Context
@@ -114,13 +120,15 @@ export class SimulatedShopper {
     return this.perform({ kind: 'clear', description: `clear ${names.join(', ')}`, names, rows }, () => button.click())
   }
 
-  /** Presses the toast's Undo button, if the toast can only be about the page's latest action. */
+  /** Presses the toast's Undo button, or Ctrl+Z after a tick, if that can only concern the page's latest action. */
   async undo(): Promise<string | undefined> {
     const own = this.context.ledger.actions.filter(({ page }) => page === this.page)
     const parent = own.at(-1)
-    const toast = this.page.document.querySelector('toast-region .note')
+    const toast = findToast(this.page)
     const button = toast?.querySelector<HTMLElement>('.undo')
-    if (!parent || !button || toast === earlierToasts.get(this.page) || parent.kind === 'undo') return undefined
+    const isTick = parent?.kind === 'tick' && toast?.matches('.unseen') && findUndoableKey(this.page) === parent.key
+    if (!parent || !(button || isTick) || toast === earlierToasts.get(this.page) || parent.kind === 'undo')
+      return undefined
     const isUnsettled = (action: SimulatedActionWithOutcome) =>
       (action.confirmedAt ?? Number.POSITIVE_INFINITY) >= parent.at
     const mentions = ({ names }: SimulatedActionWithOutcome) => names.some(name => toast?.textContent?.includes(name))
@@ -130,7 +138,9 @@ export class SimulatedShopper {
     const before = Object.fromEntries(Object.entries(rows[0] ?? {}).filter(([aspect]) => aspect in expected))
     const details = { description: `undo (${description})`, names, rows, parent, expected: before }
     // An offer that was accepted here may have changed another list.
-    return this.perform({ kind: 'undo', ...details }, () => button.click(), parent.listId)
+    const pressKeys = () =>
+      this.page.document.dispatchEvent(new this.page.window.KeyboardEvent('keydown', { key: 'z', ctrlKey: true }))
+    return this.perform({ kind: 'undo', ...details }, () => (button ? button.click() : pressKeys()), parent.listId)
   }
 
   /** Presses one of the buttons above the list. */
@@ -156,7 +166,7 @@ export class SimulatedShopper {
     const { device, page, user, ledger, label } = this.context
     const { generatedKeys } = page.realm
     const count = generatedKeys.length
-    const toast = page.document.querySelector('toast-region .note')
+    const toast = findToast(page)
     const shownListId = screen.findDisplayedListId(page) ?? 0
     operate()
     await drainEventLoop()
