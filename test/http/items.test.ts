@@ -202,7 +202,7 @@ forEachEngine('adding, listing and deleting items', engine => {
       ['', ...notes.toReversed()]
     )
     const { text } = await client.get('/carrinho/')
-    assert.ok(text.includes('uma linha\nou &lt;b&gt;duas&lt;/b&gt; &amp; &quot;aspas&quot;'))
+    assert.ok(text.includes('uma linha<span>\n</span>ou &lt;b&gt;duas&lt;/b&gt; &amp; &quot;aspas&quot;'))
     assert.equal(text.match(/<span class="m">/g)?.length, notes.length)
     for (const [lang, label] of [
       ['pt', 'Nota'],

@@ -135,7 +135,7 @@ forEachEngine('a shop’s view', engine => {
 
   test('offers to clear its basket once the last tick in it is over a day old', async () => {
     const list = await createList()
-    await list.type('[x] old rice @Lidl\n[x] cod @Market')
+    await list.type('[x] old rice @Lidl\n[x] cod @Market\nsalt')
     assert.doesNotMatch(await readText(list), /a day old/)
     await site.database.query(`update compras set done_at = done_at - ${DAY_MS + 1} where tipo = 'old rice'`)
     assert.match(await readText(list), /a day old/)
