@@ -178,7 +178,7 @@ async function captureListPage(browser: Browser, baseURL: string): Promise<void>
   await ana.press('[name=password]', 'Enter')
   await ana.locator('#quick').waitFor()
   await ana.goto('/carrinho/receitas')
-  await ana.getByRole('link', { name: DEMO_RECIPE.title, exact: true }).click()
+  await ana.locator('.row-link', { hasText: DEMO_RECIPE.title }).click()
   await ana.locator('button.wide').click()
   await ana.locator('#quick').waitFor()
   const storageState = await ana.context().storageState()
