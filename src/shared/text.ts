@@ -23,6 +23,18 @@ const CLEANUP_ALLOWANCE = 1000
  */
 export const isTextTooLongToClean = (text: string, max: number): boolean => text.length > 2 * max + CLEANUP_ALLOWANCE
 
+/**
+ * Matches some text and up to 300 characters that may combine with it: marks, Hangul jamo, half-width voicing marks
+ * and Kirat Rai vowels. That is more than a name can hold, even when it is decomposed.
+ */
+const NORMALIZATION_CHUNK = /.{1,99}[\p{M}\u1160-\u11ff\u3131-\u318e\uff9e-\uffdc\u{16d67}\u{16d68}]{0,300}/gsu
+/**
+ * Normalises a text of any length in linear time, whereas `String.prototype.normalize` is quadratic in a run of
+ * combining characters. The results differ only for a run of more than 300, which is normalised in parts.
+ */
+export const normalizeText = (text: string, form?: 'NFC' | 'NFD' | 'NFKC' | 'NFKD'): string =>
+  text.replace(NORMALIZATION_CHUNK, chunk => chunk.normalize(form))
+
 /** Whether a text contains more than spaces, marks without a letter and invisible formatting. */
 export const hasVisibleCharacters = (text: string): boolean =>
   /[^\p{Z}\p{C}\p{M}\p{Default_Ignorable_Code_Point}]/u.test(text)
@@ -123,11 +135,16 @@ const LOOKALIKE_PATTERN = new RegExp(`[${Object.keys(LOOKALIKES).join('')}]`, 'g
 
 const foldLetters = (text: string): string =>
   // A lone acute accent is meant as an apostrophe; NFKD would turn it into a space.
-  stripAccents(stripAccents(text.replace(/´/g, "'").normalize('NFKD')).toLowerCase().normalize('NFKD'))
-    .replace(LOOKALIKE_PATTERN, character => LOOKALIKES[character] ?? character)
-    .normalize('NFKC')
+  normalizeText(
+    stripAccents(stripAccents(text.replace(/´/g, "'")).toLowerCase()).replace(
+      LOOKALIKE_PATTERN,
+      character => LOOKALIKES[character] ?? character
+    ),
+    'NFKC'
+  )
 
-const stripAccents = (text: string): string => text.replace(/[\u0300-\u036f\p{Default_Ignorable_Code_Point}]/gu, '')
+const stripAccents = (text: string): string =>
+  normalizeText(text, 'NFKD').replace(/[\u0300-\u036f\p{Default_Ignorable_Code_Point}]/gu, '')
 
 export const getFirstName = (fullName: string): string => fullName.split(' ', 1)[0] as string
 
