@@ -49,15 +49,22 @@ async function* runMultiget({ todoService, db, list, body, format }: ReportConte
 
 async function* runSync({ todoService, db, list, body, format }: ReportContext): AsyncGenerator<string> {
   const token = findChild(body, 'd:sync-token')?.text.trim()
-  const ids = token ? await todoService.findChangedItemIds(db, list, token) : await todoService.findItemIds(db, list)
-  if (!ids) throw new DavConditionError('d:valid-sync-token')
+  const changes = token
+    ? await todoService.findChanges(db, list, token)
+    : { ids: await todoService.findItemIds(db, list), retiredNames: new Set<string>() }
+  if (!changes) throw new DavConditionError('d:valid-sync-token')
+  const { ids, retiredNames } = changes
   // No token stands for a part of a change, so the result cannot be truncated (RFC 6578, section 3.7).
   const limit = findChild(findChild(body, 'd:limit'), 'd:nresults')
-  if (limit && ids.length > Number(limit.text)) throw new DavConditionError('d:number-of-matches-within-limits')
+  if (limit && ids.length + retiredNames.size > Number(limit.text))
+    throw new DavConditionError('d:number-of-matches-within-limits')
   for await (const { name, todo } of todoService.iterateByIds(db, list, ids)) {
+    // An app may have used the name again.
+    retiredNames.delete(name)
     if (todo) yield format(todo)
     else if (token) yield formatNotFound(getTodoPath(list.row.id, name))
   }
+  for (const name of retiredNames) yield formatNotFound(getTodoPath(list.row.id, name))
   yield formatElement('d:sync-token', formatSyncToken(list.row))
 }
 

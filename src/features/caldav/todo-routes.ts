@@ -6,8 +6,10 @@ import type { TodoService } from '../../lists/todos/service.ts'
 import { meetsPreconditions, type TodoPreconditions } from '../../lists/todos/todo.ts'
 import { MAX_TODO_BYTES } from '../../model/limits.ts'
 import { notFoundError } from '../../shared/errors.ts'
+import { getAppId, identifyApp } from './apps.ts'
 import { DavConditionError } from './errors.ts'
-import { formatTodo, parseTodo, TODO_CONTENT_TYPE } from './icalendar.ts'
+import { formatTodo, TODO_CONTENT_TYPE } from './icalendar.ts'
+import { parseTodo } from './parse-todo.ts'
 import { findTodoName, getTodoPath } from './paths.ts'
 import { getBodyBytes, loadTodo, loadTodoList } from './request.ts'
 import { formatHref } from './xml.ts'
@@ -36,12 +38,9 @@ export function registerTodoRoutes(scope: FastifyInstance, todoService: TodoServ
     const list = await loadTodoList(request, todoService)
     const name = findTodoName(list.row.id, request.url)
     if (name === undefined) throw new DavConditionError('c:valid-calendar-object-resource')
-    const result = await todoService.put(
-      request.db,
-      list,
-      parseTodo(name, getBodyBytes(request)),
-      getPreconditions(request)
-    )
+    const [submitted, preconditions] = [parseTodo(name, getBodyBytes(request)), getPreconditions(request)]
+    const app = identifyApp(request, submitted, preconditions)
+    const result = await todoService.put(request.db, list, submitted, preconditions, app)
     switch (result.status) {
       case 'applied':
       case 'replayed':
@@ -61,7 +60,7 @@ export function registerTodoRoutes(scope: FastifyInstance, todoService: TodoServ
     const list = await loadTodoList(request, todoService)
     const name = findTodoName(list.row.id, request.url)
     if (name === undefined) throw notFoundError()
-    const result = await todoService.remove(request.db, list, name, getPreconditions(request))
+    const result = await todoService.remove(request.db, list, name, getPreconditions(request), getAppId(request))
     if (!isSuccess(result)) throw problemForReason(result.status)
     return reply.status(204).send()
   })

@@ -77,6 +77,10 @@ export interface ChangeDetail {
   twin?: RecipeTwin
   /** The title of the dish that was taken off, and the names of its rows that were left alone. */
   takenOff?: { title: string; untouched: string[] }
+  /** The task app that made the change, and what it sent that was not applied. */
+  app?: { id: string; ignored?: string[] }
+  /** The name of a to-do that an app deleted, and whose item has stayed under another. */
+  retiredTodo?: string
 }
 
 export interface RecipeTwin {

@@ -1,7 +1,7 @@
 // Bounded reads of a list's recent changes.
 
 import type { Db } from '../../store/db.ts'
-import type { ItemChange } from '../changes/diff.ts'
+import type { ChangeDetail, ItemChange } from '../changes/diff.ts'
 import { type HistoryScanLimits, historyQueries } from './queries.ts'
 
 /** How far back the history is searched for the changes of an item. */
@@ -20,14 +20,14 @@ export async function visitChangesSince(
   db: Db,
   list: { id: number; version: number },
   since: number,
-  visit: (entry: ItemChange) => void
+  visit: (entry: ItemChange, detail: ChangeDetail) => void
 ): Promise<boolean> {
   let remaining = list.version - since
   if (remaining > SYNC_LIMITS.maxRows) return false
   const search = { after: since, before: list.version + 1, ...SYNC_LIMITS }
   for await (const { detail } of historyQueries.iterateBackwards(db, list.id, search)) {
     remaining -= 1
-    for (const entry of detail.items) visit(entry)
+    for (const entry of detail.items) visit(entry, detail)
   }
   return remaining === 0
 }

@@ -75,7 +75,8 @@ type StepRejection = OutOfBounds | ButtonConflict
 type ConflictRejection = { status: 'conflict'; conflicts: FieldEditConflict[] }
 
 type EditContext = Pick<ListAccess, 'language' | 'localeCurrency'> &
-  Pick<EditOptions, 'currency' | 'seenAisleId' | 'isRate'> & { at: number }
+  Pick<EditOptions, 'currency' | 'seenAisleId' | 'isRate'> &
+  Pick<EditSettings, 'findTypedBasis'> & { at: number }
 
 export const toEditSettings = (language: EditSettings['language'] = 'en'): EditSettings => ({
   language,
@@ -91,12 +92,12 @@ export async function editLockedItem(
   list: LockedList,
   item: Item,
   fields: ItemEdits,
-  { at, language, localeCurrency, currency: typedCurrency, seenAisleId, isRate }: EditContext
+  { at, language, localeCurrency, currency: typedCurrency, seenAisleId, isRate, findTypedBasis }: EditContext
 ): Promise<ChangeDraft<EditReport>> {
   const before = toItemContent(item)
   const aisle = await toStoredAisleEdit(tx, list, item.aisle, { ...fields, seenAisleId })
   const { edited, sets, conflicts } = applyEdits(before, { ...fields, ...(aisle && { aisle }) }, at)
-  const after = completeEdit(before, edited, toEditSettings(language), { ...sets, isRate })
+  const after = completeEdit(before, edited, { ...toEditSettings(language), findTypedBasis }, { ...sets, isRate })
   const aisles = await updateAisle(tx, list, { before, after }, aisle !== undefined, language)
   const diff = diffItemContent(before, after)
   if (conflicts.length > 0 && !diff) throw new Rollback<ConflictRejection>({ status: 'conflict', conflicts })

@@ -15,6 +15,8 @@ export interface TodoExtras {
   /** The to-do's own components, which are usually alarms. */
   components: JcalComponent[]
   timeZones: JcalComponent[]
+  /** The changed or completed occurrences of a repeating to-do, without its UID. */
+  occurrences?: JcalComponent[] | undefined
   /** A description that is too long for a note. It applies while the note is its beginning. */
   longNote?: string
 }
@@ -48,11 +50,12 @@ export const todoExtrasQueries = {
 const SCHEDULE_PROPERTIES = ['dtstart', 'due', 'duration', 'rrule']
 
 /** Sorts the properties, because apps reorder them. */
-export const serializeExtras = ({ properties, components, timeZones, longNote }: TodoExtras): string =>
+export const serializeExtras = ({ properties, components, timeZones, occurrences, longNote }: TodoExtras): string =>
   JSON.stringify({
     properties: properties.toSorted(([a], [b]) => Number(a > b) - Number(a < b)),
     components,
     timeZones,
+    occurrences,
     longNote
   })
 
@@ -67,7 +70,8 @@ export const completeExtras = (own: TodoExtras, others: TodoExtras): TodoExtras 
   ...own,
   properties: addMissing(own.properties, others.properties),
   components: addMissing(own.components, others.components),
-  timeZones: addMissing(own.timeZones, others.timeZones)
+  timeZones: addMissing(own.timeZones, others.timeZones),
+  occurrences: (own.properties.some(([name]) => SCHEDULE_PROPERTIES.includes(name)) ? own : others).occurrences
 })
 
 /**

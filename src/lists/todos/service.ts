@@ -11,7 +11,6 @@ import type { ItemNotFound } from '../changes/item-change.ts'
 import { type ListRow, listWriter } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
 import { visitChangesSince } from '../history/scans.ts'
-import { removeFromLockedList } from '../items/bulk.ts'
 import { BATCH_TIMEOUT_MS } from '../items/read.ts'
 import { type KnownShopDeps, loadKnownShops, mayNameKnownShop } from '../shops/known-shops.ts'
 import type { ListStore } from '../store.ts'
@@ -22,10 +21,11 @@ import {
   type StoredTodo,
   type SubmittedTodo,
   type Todo,
+  type TodoApp,
   type TodoPreconditions,
   toTodo
 } from './todo.ts'
-import { addTodo, type TodoRejection, updateTodo } from './write.ts'
+import { addTodo, removeTodo, type TodoRejection, updateTodo } from './write.ts'
 
 /** With the largest extras, a batch has 4 MB. */
 const BATCH_SIZE = 64
@@ -40,6 +40,13 @@ export interface TodoList {
 export interface TodoEntry {
   name: string
   todo: Todo | undefined
+}
+
+export interface TodoChanges {
+  /** The items that were written or removed. */
+  ids: number[]
+  /** The earlier names of those that have got another. */
+  retiredNames: Set<string>
 }
 
 type PutRejection = TodoRejection | NothingToDoResult | { status: 'stale' | 'full' }
@@ -90,12 +97,16 @@ export function createTodoService(store: ListStore, shopDeps: KnownShopDeps) {
 
     findItemIds: (db: DbSession, { row }: TodoList): Promise<number[]> => todoQueries.findItemIds(db, row),
 
-    /** Returns the ids of the items that were written or removed since a sync token; undefined if it is not valid. */
-    async findChangedItemIds(db: DbSession, { row }: TodoList, syncToken: string): Promise<number[] | undefined> {
+    /** Returns what has changed since a sync token; undefined if it is not valid. */
+    async findChanges(db: DbSession, { row }: TodoList, syncToken: string): Promise<TodoChanges | undefined> {
       const since = parseSyncToken(row, syncToken)
-      const ids = new Set<number>()
-      const isComplete = since !== undefined && (await visitChangesSince(db, row, since, ({ id }) => ids.add(id)))
-      return isComplete ? [...ids] : undefined
+      if (since === undefined) return undefined
+      const [ids, retiredNames] = [new Set<number>(), new Set<string>()]
+      const isComplete = await visitChangesSince(db, row, since, ({ id }, { retiredTodo }) => {
+        ids.add(id)
+        if (retiredTodo) retiredNames.add(retiredTodo)
+      })
+      return isComplete ? { ids: [...ids], retiredNames } : undefined
     },
 
     async find(db: DbSession, list: TodoList, name: string): Promise<Todo | undefined> {
@@ -134,7 +145,8 @@ export function createTodoService(store: ListStore, shopDeps: KnownShopDeps) {
       db: DbSession,
       { access }: TodoList,
       submitted: SubmittedTodo,
-      preconditions: TodoPreconditions
+      preconditions: TodoPreconditions,
+      app: TodoApp
     ): Promise<ChangeApplied<{ isCreated: boolean }> | ChangeRejected | PutRejection> {
       const { actorId, language, localeCurrency } = access
       const needsShops = mayNameKnownShop(submitted.summary.slice(0, MAX_QUICK_ENTRY_LINE_LENGTH), language)
@@ -147,8 +159,7 @@ export function createTodoService(store: ListStore, shopDeps: KnownShopDeps) {
           throw new Rollback({ status: 'stale' })
         const context = { actorId, at: request.at, language, localeCurrency, knownShops, currency: locked.currency }
         if (!stored) return addTodo(store, tx, locked, submitted, context)
-        const isCopyCurrent = Array.isArray(preconditions.ifMatch)
-        return updateTodo(tx, locked, { stored, submitted, isCopyCurrent }, context)
+        return updateTodo(tx, locked, { stored, submitted, app }, context)
       })
       return toChangeResult(outcome, ({ detail }) => ({ isCreated: detail.items[0]?.before === null }))
     },
@@ -157,14 +168,16 @@ export function createTodoService(store: ListStore, shopDeps: KnownShopDeps) {
       db: DbSession,
       { access }: TodoList,
       name: string,
-      preconditions: TodoPreconditions
+      preconditions: TodoPreconditions,
+      appId: string
     ): Promise<ChangeApplied | ChangeRejected | RemoveRejection> {
       const request = createChangeRequest(access.actorId, undefined, 'remove to-do', access.id, name)
       const outcome = await changes.applyToList<RemoveRejection>(db, request, access, async (tx, locked) => {
         const [stored] = await findByNames(tx, { row: locked, access }, [name])
         if (!stored) throw new Rollback({ status: 'notFound' })
         if (!meetsPreconditions(preconditions, toTodo(stored, access.language))) throw new Rollback({ status: 'stale' })
-        return removeFromLockedList(tx, locked, [stored.item])
+        const isCopyCurrent = Array.isArray(preconditions.ifMatch)
+        return removeTodo(tx, locked, stored, { appId: isCopyCurrent ? undefined : appId, at: request.at })
       })
       return toChangeResult(outcome)
     }

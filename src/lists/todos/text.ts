@@ -17,6 +17,7 @@ import {
   CONTROL_CHARS_REGEX_CLASS,
   hasVisibleCharacters,
   MAX_TEXT_FIELD_LENGTH,
+  normalizeText,
   stripInvisible,
   truncate
 } from '../../shared/text.ts'
@@ -47,7 +48,7 @@ export function cleanDescription(text: string): string {
 export const cleanSummary = (text: string): string => cleanDescription(text).replace(/\s+/g, ' ')
 
 /** Compares cleaned texts. An app may return them in another Unicode form. */
-export const isSameText = (a: string, b: string): boolean => a.normalize() === b.normalize()
+export const isSameText = (a: string, b: string): boolean => a === b || normalizeText(a) === normalizeText(b)
 
 export const toItemNote = (description: string): string => truncate(description, MAX_NOTE_LENGTH)
 

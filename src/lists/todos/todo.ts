@@ -17,12 +17,34 @@ export interface SubmittedTodo extends TodoIdentity {
   summary: string
   description: string
   isDone: boolean
-  /** Home Assistant leaves this time in a to-do that it unticks. */
-  hasCompletionTime: boolean
+  /** By the app's clock. */
+  completedAt: number | undefined
+  productId: string
   extras: TodoExtras
 }
 
-export interface Todo extends Omit<SubmittedTodo, 'isDone' | 'hasCompletionTime'> {
+/** How an app comes by the to-do that it sends. */
+export interface TodoApp {
+  id: string
+  /** A `current` copy has the current ETag. A `merged` one was fetched just now, apart from the fields that its user edited. */
+  copy: 'current' | 'merged' | 'cached'
+  /** How long ago the app may have last read the list. */
+  maxAgeMs: number
+  /** Whether it reads a to-do that it has written before its user can change it again. */
+  rereads: boolean
+}
+
+/** An extra that changes whenever a write is not applied in full, and with it the ETag. Apps send it back. */
+const REVISION = 'x-carrinho-revision'
+
+export const findRevision = ({ properties }: TodoExtras): unknown => properties.find(([name]) => name === REVISION)?.[3]
+
+export function withRevision(extras: TodoExtras, revision: unknown): TodoExtras {
+  const others = extras.properties.filter(([name]) => name !== REVISION)
+  return { ...extras, properties: revision ? [...others, [REVISION, {}, 'unknown', String(revision)]] : others }
+}
+
+export interface Todo extends Omit<SubmittedTodo, 'isDone' | 'completedAt' | 'productId'> {
   itemId: number
   doneAt: number | null
   /**

@@ -1,33 +1,32 @@
-// Writes a to-do to a locked list, as an ordinary addition, edit or tick.
+// Writes a to-do to a locked list, as an ordinary addition, edit, tick or removal.
 
-import { getTranslatorForLanguage } from '../../i18n/index.ts'
+import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
+import type { NamedAmount } from '../../model/amounts/units.ts'
 import { MAX_TODO_EXTRAS_BYTES } from '../../model/limits.ts'
-import { toPricePer } from '../../model/prices/basis.ts'
+import { splitOffRest } from '../../model/merging/rest.ts'
+import { type PriceBasis, toPricePer } from '../../model/prices/basis.ts'
+import type { PriceBasisFinder } from '../../model/prices/pack-price.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
+import { guessPriceBasis } from '../../text/prices/packs.ts'
 import type { ChangeDraft } from '../changes/change-log.ts'
-import { changesList, getChangedItemId } from '../changes/diff.ts'
-import { type LockedList, listWriter } from '../changes/list-writer.ts'
+import { changesList, diffItemContent, getChangedItemId, type ItemChange, type ItemContent } from '../changes/diff.ts'
+import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import type { NothingToDoResult } from '../changes/results.ts'
 import { addToLockedList } from '../items/add/service.ts'
 import type { NewItem } from '../items/add/types.ts'
-import { editLockedItem, type ItemEdits } from '../items/edit.ts'
+import { removeFromLockedList } from '../items/bulk.ts'
+import { assertCapacity } from '../items/capacity.ts'
+import { type EditReport, editLockedItem, type ItemEdits } from '../items/edit.ts'
 import { NO_EXTRAS, serializeExtras, type TodoExtras, todoExtrasQueries } from '../items/todo-extras.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
 import type { ListStore } from '../store.ts'
+import { listStatesSinceOwnWrite, readTodoHistory } from './earlier-states.ts'
 import { generateIdentity, type TodoIdentity } from './identity.ts'
 import { todoQueries } from './queries.ts'
-import { refreshStaleTick } from './stale-ticks.ts'
-import {
-  cleanDescription,
-  isSameText,
-  joinNotes,
-  parseEditedSummary,
-  parseSummary,
-  type SummaryOptions,
-  toItemNote
-} from './text.ts'
-import { type StoredTodo, type SubmittedTodo, toTodo } from './todo.ts'
+import { reconcileTodo, type TodoUpdate } from './stale-copies.ts'
+import { cleanDescription, isSameText, joinNotes, parseSummary, type SummaryOptions, toItemNote } from './text.ts'
+import { type StoredTodo, type SubmittedTodo, type Todo, type TodoApp, toTodo, withRevision } from './todo.ts'
 
 export interface TodoWriteContext extends SummaryOptions {
   actorId: number
@@ -90,62 +89,111 @@ export async function addTodo(
 }
 
 /** Converts an edited summary to edits. A shop or a price that it does not name stays. */
-async function toSummaryEdits(tx: Db, list: LockedList, parsed: NewItem): Promise<ItemEdits> {
+function toSummaryEdits(parsed: NewItem, chosenBasis: PriceBasis | undefined): ItemEdits {
   const { name, thousandths, unit, shop, price, pricePer = null, shelfPrice, shelfUnit, isBasisAssumed } = parsed
   const edits: ItemEdits = { name: { value: name }, thousandths: { value: thousandths }, unit: { value: unit } }
   if (shop !== '') edits.shop = { value: shop }
   if (shelfPrice !== undefined) edits.shelfPrice = { value: shelfPrice }
   if (shelfUnit !== undefined) edits.shelfUnit = { value: shelfUnit }
   if (price === undefined) return edits
-  const key = toPriceBasisKey(parsed)
-  const basis = isBasisAssumed && (await priceBasisQueries.findByStems(tx, list.id, [key])).get(key)
+  const basis = isBasisAssumed && chosenBasis
   return { ...edits, price: { value: price }, pricePer: { value: basis ? toPricePer(basis, parsed) : pricePer } }
 }
 
+async function findChosenBasis(tx: Db, list: LockedList, item: NamedAmount): Promise<PriceBasis | undefined> {
+  const key = toPriceBasisKey(item)
+  return (await priceBasisQueries.findByStems(tx, list.id, [key])).get(key)
+}
+
+async function applyUpdate(
+  tx: Db,
+  list: LockedList,
+  { item, current, update }: { item: Item; current: Todo; update: TodoUpdate },
+  context: TodoWriteContext
+): Promise<ChangeDraft<EditReport>> {
+  const { summary, note, isDone } = update
+  const basis = summary && (await findChosenBasis(tx, list, summary))
+  const edits = summary ? toSummaryEdits(summary, basis) : {}
+  if (!isSameText(note, cleanDescription(current.description))) edits.note = { value: toItemNote(note) }
+  if (Object.keys(edits).length === 0) {
+    const items = await listWriter.tickAll(tx, list, [item], { done: isDone ? [item.id] : [], at: context.at })
+    return { kind: 'tick', detail: { items } }
+  }
+  const findTypedBasis: PriceBasisFinder = row => basis ?? guessPriceBasis(row)
+  const editContext = { ...context, currency: summary?.currency, findTypedBasis }
+  return editLockedItem(tx, list, item, { ...edits, done: { value: isDone } }, editContext)
+}
+
 /**
- * Applies what differs between a to-do and its item. A change of only the extras is recorded without an effect, so that
- * the account's other apps sync it.
- * @param isCopyCurrent whether the app has shown with an ETag that it edited the current to-do
+ * Moves what a just ticked item has beyond `seen` to a new row. Returns the entries of both, or undefined if that is nothing.
+ * @throws `Rollback` with status `full`
+ */
+async function keepRest(
+  tx: Db,
+  list: LockedList,
+  { item, ticked, seen }: { item: Item; ticked: ItemContent; seen: ItemContent },
+  language: Language
+): Promise<ItemChange[] | undefined> {
+  const basis = await findChosenBasis(tx, list, ticked)
+  const split = splitOffRest(ticked, seen, language, row => basis ?? guessPriceBasis(row))
+  if (!split) return undefined
+  assertCapacity(await listWriter.count(tx, list), 1)
+  const rest = { ...split.rest, uid: null, doneAt: null }
+  const [restId] = (await listWriter.add(tx, list, [rest])) as [number]
+  await listWriter.update(tx, list, item.id, split.bought)
+  return [
+    { id: item.id, before: {}, after: {}, ...diffItemContent(item, split.bought) },
+    { id: restId, before: null, after: rest }
+  ]
+}
+
+/**
+ * Applies an app's edits to an item. A change of only the extras is recorded without an effect, so that the account's
+ * apps sync it.
  * @throws `Rollback` with status `nothingToDo` if nothing differs
  */
 export async function updateTodo(
   tx: Db,
   list: LockedList,
-  { stored, submitted, isCopyCurrent }: { stored: StoredTodo; submitted: SubmittedTodo; isCopyCurrent: boolean },
+  { stored, submitted, app }: { stored: StoredTodo; submitted: SubmittedTodo; app: TodoApp },
   context: TodoWriteContext
 ): Promise<ChangeDraft<unknown>> {
   if (submitted.uid !== stored.uid) throw new Rollback<TodoRejection>({ status: 'uidConflict', name: stored.name })
   const { item } = stored
   const current = toTodo(stored, context.language)
-  // This includes a tick of what a partner has already ticked, and the retry of an untick.
-  const mayBeStaleTick = !isCopyCurrent && (submitted.isDone || submitted.hasCompletionTime || item.doneAt !== null)
-  const { summary, description, isDone, extras } = mayBeStaleTick
-    ? await refreshStaleTick(tx, list, { item, current, submitted }, context)
-    : submitted
+  const readHistory = () => readTodoHistory(tx, list, item)
+  const update = await reconcileTodo({ item, current, submitted, app, readHistory }, context)
+  let change = await applyUpdate(tx, list, { item, current, update }, context)
 
-  const parsed =
-    summary === '' || isSameText(summary, current.summary) ? undefined : parseEditedSummary(summary, item, context)
-  const edits = parsed ? await toSummaryEdits(tx, list, parsed) : {}
-  const note = joinNotes(parsed?.note ?? '', description)
-  if (!isSameText(note, cleanDescription(current.description))) edits.note = { value: toItemNote(note) }
-
-  const done = isDone ? [item.id] : []
-  const change: ChangeDraft<unknown> =
-    Object.keys(edits).length === 0
-      ? { kind: 'tick', detail: { items: await listWriter.tickAll(tx, list, [item], { done, at: context.at }) } }
-      : await editLockedItem(
-          tx,
-          list,
-          item,
-          { ...edits, done: { value: isDone } },
-          { ...context, currency: parsed?.currency }
-        )
-  const otherBytes = await writeExtras(
-    tx,
-    list,
-    { itemId: item.id, before: current.extras, after: extras, note },
-    context
-  )
+  const { note, seen, ignored } = update
+  const ticked = { ...toItemContent(item), ...change.detail.items[0]?.after }
+  const isNewTick = update.isDone && item.doneAt === null
+  const items = isNewTick && seen && (await keepRest(tx, list, { item, ticked, seen }, context.language))
+  if (items) {
+    change = { ...change, kind: 'edit', detail: { ...change.detail, items } }
+    ignored.push('rest')
+  }
+  const after = ignored.length > 0 ? withRevision(update.extras, list.version) : update.extras
+  const otherBytes = await writeExtras(tx, list, { itemId: item.id, before: current.extras, after, note }, context)
   if (otherBytes === 0 && !changesList(change.detail)) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
-  return { ...change, otherBytes }
+  const detail = { ...change.detail, app: { id: app.id, ...(ignored.length > 0 && { ignored }) } }
+  return { ...change, detail, otherBytes }
+}
+
+/**
+ * Removes an item, unless the app may still take it for completed, and be removing all of those. The item then stays as
+ * another to-do, which a retry does not find.
+ * @param appId undefined if the app has sent the current ETag
+ */
+export async function removeTodo(
+  tx: Db,
+  list: LockedList,
+  { item, name }: StoredTodo,
+  { appId, at }: { appId: string | undefined; at: number }
+): Promise<ChangeDraft> {
+  const unseen =
+    appId && item.doneAt === null ? listStatesSinceOwnWrite((await readTodoHistory(tx, list, item)).states, appId) : []
+  if (unseen.every(({ content }) => content.doneAt === null)) return removeFromLockedList(tx, list, [item])
+  await todoQueries.saveIdentity(tx, { ...generateIdentity(), listId: list.id, itemId: item.id, checkedAt: at })
+  return { kind: 'edit', detail: { items: [{ id: item.id, before: {}, after: {} }], retiredTodo: name } }
 }

@@ -26,6 +26,8 @@ export interface EditSettings {
   /** Decides the decimal separator in the note. */
   language: Language
   guessPriceBasis: PriceBasisFinder
+  /** Set if the amount was typed with the name, as in `12 eggs`, where it may be what one pack holds. */
+  findTypedBasis?: PriceBasisFinder | undefined
 }
 
 /** Whether the user gave the price's fields a value, which then stays. */
@@ -66,10 +68,10 @@ function completeAmounts<I extends Item>(before: Item, after: I, language: Langu
 }
 
 /** Gives an item whose amounts have changed the price that goes with them. */
-function followPrice<I extends Item>(before: Item, after: I, { guessPriceBasis }: EditSettings): I {
+function followPrice<I extends Item>(before: Item, after: I, settings: EditSettings): I {
   // The household's own row counts packs. On a recipe's `2 eggs`, the user may go on counting pieces.
   const isOwn = readNeeds(before).isListed || !isPackPrice(readStatedPrice(before))
-  return followAmounts(before, after, isOwn ? PRICE_FOR_EACH : guessPriceBasis)
+  return followAmounts(before, after, settings.findTypedBasis ?? (isOwn ? PRICE_FOR_EACH : settings.guessPriceBasis))
 }
 
 function completePrice<I extends Item>(before: Item, after: I, edit: PriceEdit, settings: EditSettings): I {

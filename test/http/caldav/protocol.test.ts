@@ -195,31 +195,35 @@ describe('CalDAV: protocol', () => {
       ['', 'valid-calendar-data'],
       [Buffer.from(buildTodo('a', 'SUMMARY:pão'), 'latin1'), 'valid-calendar-data'],
       [buildTodo('a').repeat(2), 'valid-calendar-data'],
-      [buildTodo('a', 'RRULE:FREQ=DAILY;UNTIL=202'), 'valid-calendar-data'],
-      [buildTodo('a', 'BEGIN:VTODO', 'END:VTODO'), 'valid-calendar-data'],
-      [buildTodo('a', 'DUE:soon'), 'valid-calendar-data'],
-      [buildTodo('a', 'END;X=1:VTODO'), 'valid-calendar-data'],
-      [buildTodo('a', ...Array(3000).fill('BEGIN:A'), ...Array(3000).fill('END:A')), 'valid-calendar-data'],
+      [buildTodo('a', 'DESCRIPTION:two', 'lines'), 'valid-calendar-data'],
+      [buildTodo('a', 'SUMMARY;X="a:milk'), 'valid-calendar-data'],
+      [buildTodo('a', 'BEGIN:VALARM'), 'valid-calendar-data'],
       [buildTodo('a').replaceAll('VTODO', 'VEVENT'), 'supported-calendar-component'],
       [buildCalendar(), 'valid-calendar-object-resource'],
       [buildTodo('a'.repeat(256)), 'valid-calendar-object-resource'],
       [buildTodo('a', 'END:VTODO', 'BEGIN:VTODO', 'UID:b'), 'valid-calendar-object-resource'],
+      [buildTodo('a', 'END:VTODO', 'BEGIN:VTODO', 'UID:a'), 'valid-calendar-object-resource'],
       [buildTodo('a', `X-LARGE:${'a'.repeat(65_000)}`), 'max-resource-size']
     ] as const)
       assertDavError(await app.send('PUT', 'a.ics', body), 403, condition)
     assert.deepEqual(await app.sync(), [])
   })
 
-  test('an empty property, or a fault in one that is not stored, does not refuse the to-do', async () => {
+  test('an empty or unreadable property is left out, and does not refuse the to-do', async () => {
     const app = await createApp()
-    const { data } = await app.create(
-      'a',
-      'SUMMARY:milk',
-      'DUE:',
-      'LAST-MODIFIED:today',
-      'STATUS;VALUE=RECUR:FREQ=DAILY'
-    )
-    assert.match(data, /SUMMARY:milk\s+STATUS:NEEDS-ACTION\s+END:VTODO/)
+    for (const [index, lines] of [
+      ['DUE:', 'LAST-MODIFIED:today', 'STATUS;VALUE=RECUR:FREQ=DAILY'],
+      ['DUE;VALUE=DATE:', 'DTSTART:soon'],
+      ['RRULE:FREQ=DAILY;UNTIL=202', 'RRULE:FREQ=SOMETIMES'],
+      ['X-A;B="c:d', 'END;X=1:VTODO'],
+      ['BEGIN:VTODO', 'END:VTODO']
+    ].entries()) {
+      const { data } = await app.create(`${index}`, 'SUMMARY:milk', ...lines, 'PRIORITY:1')
+      assert.match(data, /SUMMARY:milk\s+STATUS:NEEDS-ACTION\s+PRIORITY:1\s+END:VTODO\s+END:VCALENDAR/)
+    }
+    const nested = await app.create('nested', ...Array(3000).fill('BEGIN:A'), ...Array(3000).fill('END:A'))
+    assert.equal(nested.data.match(/BEGIN:A/g)?.length, 2)
+    assert.match((await app.create('rule', 'RRULE:FREQ=WEEKLY;')).data, /RRULE:FREQ=WEEKLY\r/)
   })
 
   test('a byte order mark, bare line feeds and a fold inside a character are read', async () => {

@@ -114,7 +114,7 @@ forEachEngine('CalDAV: writing to-dos', engine => {
     for (const write of [
       () => app.update(todo, { SUMMARY: 'tea' }),
       () => app.update(todo, { STATUS: 'COMPLETED' }),
-      () => app.send('DELETE', todo.href)
+      () => app.send('DELETE', todo.href, '', { 'if-match': todo.etag })
     ]) {
       await write()
       await ana.undo(await getVersion(ana))
@@ -144,14 +144,14 @@ forEachEngine('CalDAV: writing to-dos', engine => {
     const { app, rui } = await setUp()
     const cached = await app.create('a', 'SUMMARY:oranges 2kg', 'DESCRIPTION:ripe')
     await rui.edit('oranges', { quantity: 3 })
-    await rui.edit('oranges', { name: 'blood oranges', note: 'for juice' })
+    await rui.edit('oranges', { name: 'blood oranges', quantity: 1, note: 'for juice' })
     for (const [STATUS, SUMMARY] of [
       ['COMPLETED', '2 kg oranges'],
       ['COMPLETED', 'oranges 2kg'],
       ['NEEDS-ACTION', '3 kg oranges']
     ] as const) {
       await app.update(cached, { STATUS, SUMMARY })
-      await assertItem(rui, 'blood oranges', { quantity: 3, note: 'for juice', done: STATUS === 'COMPLETED' })
+      await assertItem(rui, 'blood oranges', { quantity: 1, note: 'for juice', done: STATUS === 'COMPLETED' })
     }
   })
 
@@ -160,10 +160,10 @@ forEachEngine('CalDAV: writing to-dos', engine => {
     const lines = ['SUMMARY:3 onions\\, chopped', 'DESCRIPTION:or unchopped']
     await app.create('a', ...lines)
     await assertItem(rui, 'onions', { note: 'chopped\nor unchopped' })
-    await rui.edit('onions', { quantity: 5, note: 'white' })
+    await rui.edit('onions', { quantity: 2, note: 'white' })
     for (const status of ['COMPLETED', 'NEEDS-ACTION', 'NEEDS-ACTION']) {
       await app.send('PUT', 'a.ics', buildTodo('a', ...lines, `STATUS:${status}`, 'COMPLETED:20270101T100000Z'))
-      await assertItem(rui, 'onions', { quantity: 5, note: 'white', done: status === 'COMPLETED' })
+      await assertItem(rui, 'onions', { quantity: 2, note: 'white', done: status === 'COMPLETED' })
     }
   })
 
@@ -174,14 +174,56 @@ forEachEngine('CalDAV: writing to-dos', engine => {
     assert.match((await app.get('a.ics')).data, /DESCRIPTION:whole.*STATUS:COMPLETED.*DUE.*VALARM/s)
   })
 
-  test('an earlier summary applies without a tick, or with a current ETag', async () => {
+  test('an earlier summary applies with a current ETag', async () => {
     const { app, rui } = await setUp()
-    const cached = await app.create('a', 'SUMMARY:2 milk')
+    const { href } = await app.create('a', 'SUMMARY:2 milk')
     await rui.edit('milk', { quantity: 3 })
-    const current = await app.update(cached, {})
-    await assertItem(rui, 'milk', { quantity: 2 })
-    await app.update(current, { SUMMARY: '3 milk', STATUS: 'COMPLETED' }, { 'if-match': current.etag })
-    await assertItem(rui, 'milk', { quantity: 3, done: true })
+    const current = await app.get(href)
+    await app.update(current, { SUMMARY: '2 milk', STATUS: 'COMPLETED' }, { 'if-match': current.etag })
+    await assertItem(rui, 'milk', { quantity: 2, done: true })
+  })
+
+  for (const [entry, summary, total] of [
+    ['eggs 2€', '12 eggs', 2],
+    ['eggs 2€', '2 eggs', 4],
+    ['milk 1€', '6 milk', 6],
+    ['6 eggs 2€', '12 eggs', 4]
+  ] as const) {
+    test(`“${entry}” renamed to “${summary}” costs ${total}€`, async () => {
+      const { app, ana } = await setUp()
+      await app.update(await app.create('a', `SUMMARY:${entry}`), { SUMMARY: summary })
+      assert.equal((await ana.getItems())[0]?.total, total)
+    })
+  }
+
+  test('a count in a new summary is one pack also for a price from the API', async () => {
+    const { app, ana } = await setUp()
+    await ana.add({ name: 'eggs', price: 2 })
+    await app.update(await app.find('eggs'), { SUMMARY: '12 eggs' })
+    await assertItem(ana, 'eggs', { quantity: 12, total: 2 })
+  })
+
+  test('a location reminder keeps its address as it was written, also through a tick', async () => {
+    const { app, ana } = await setUp()
+    const location = String.raw`X-APPLE-STRUCTURED-LOCATION;X-ADDRESS=Rua Nova 1\\nPorto\\nPortugal;X-TITLE=Mercado`
+    const alarm = ALARM.toSpliced(3, 0, 'X-APPLE-PROXIMITY:ARRIVE', `${location};VALUE=URI:geo:41.15,-8.61`)
+    const todo = await app.update(await app.create('a', 'SUMMARY:milk', ...alarm), { STATUS: 'COMPLETED' })
+    assert.ok(todo.data.replaceAll('\r\n ', '').includes(alarm.join('\r\n')), todo.data)
+    await assertItem(ana, 'milk', { done: true })
+  })
+
+  test('a completed occurrence is kept for its account, and the item stays to buy', async () => {
+    const { app, ana, rui } = await setUp()
+    const schedule = ['DTSTART:20270105T100000Z', 'RRULE:FREQ=WEEKLY']
+    const occurrence = ['BEGIN:VTODO', 'UID:a', 'RECURRENCE-ID:20270105T100000Z', 'STATUS:COMPLETED', 'END:VTODO']
+    const { href, etag } = await app.create('a', 'SUMMARY:milk', ...schedule)
+    const body = buildCalendar(...occurrence, 'BEGIN:VTODO', 'UID:a', 'SUMMARY:milk', ...schedule, 'END:VTODO')
+    assert.equal((await app.send('PUT', href, body, { 'if-match': etag })).status, 204)
+    await assertItem(ana, 'milk', { done: false })
+    await rui.edit('milk', { quantity: 2 })
+    const { data } = await app.update(await app.find('2 milk'), {})
+    assert.ok(data.includes([...schedule, 'END:VTODO', ...occurrence].join('\r\n')), data)
+    assert.doesNotMatch((await new TestTaskApp(rui).find('2 milk')).data, /RECURRENCE-ID/)
   })
 
   test('an ETag is outdated by a partner’s quantity, but not by a price', async () => {

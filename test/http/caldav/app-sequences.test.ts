@@ -1,0 +1,365 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { DAY_MS } from '../../../src/shared/time.ts'
+import { readTodoProperty } from '../../helper/caldav.ts'
+import { describeRow } from '../../helper/one-row-cases.ts'
+import { cookNew, describeRows, readRowRecipes, takeOff } from '../../helper/recipes.ts'
+import { Errands, HomeAssistant, ReplayedApp, readShownFields, TasksOrg, tickedAgo } from '../../helper/task-apps.ts'
+import { createSharedTestList, forEachEngine, setUpSuiteSite, type TestList } from '../../helper.ts'
+
+interface Scene {
+  app: ReplayedApp
+  /** The partner, who uses the page. */
+  rui: TestList
+  /** Moves everything that has happened into the past. */
+  wait(ms: number): Promise<unknown>
+}
+
+/** The app has read `200 g butter`, and retries each request. `rows` are those of the list afterwards. */
+type Sequence = [title: string, apps: (typeof ReplayedApp)[], run: (scene: Scene) => Promise<unknown>, rows: string[]]
+
+const CACHING = [HomeAssistant, Errands, ReplayedApp]
+const ALL = [...CACHING, TasksOrg]
+const HOUR_MS = 3_600_000
+const DUE = { DUE: '20270105T100000Z' }
+
+const raise = (rui: TestList) => rui.edit('butter', { quantity: 500, note: '+ 3 tbsp' })
+const RAISED = '500 g butter (+ 3 tbsp)'
+const SPLIT = ['300 g butter (+ 3 tbsp)', '✓ 200 g butter']
+
+const SEQUENCES: Sequence[] = [
+  [
+    'a date keeps a partner’s amounts',
+    ALL,
+    async ({ app, rui }) => {
+      await raise(rui)
+      await app.save(DUE)
+    },
+    [RAISED]
+  ],
+  [
+    'a new note keeps a partner’s amounts',
+    ALL,
+    async ({ app, rui }) => {
+      await raise(rui)
+      await app.save({ DESCRIPTION: 'salted' })
+    },
+    ['500 g butter (salted, + 3 tbsp)']
+  ],
+  [
+    'a new name keeps a partner’s amounts',
+    ALL,
+    async ({ app, rui }) => {
+      await raise(rui)
+      await app.save({ SUMMARY: '200 g ghee' })
+    },
+    ['500 g ghee (+ 3 tbsp)']
+  ],
+  [
+    'a new amount applies, and keeps a partner’s name and further amounts',
+    ALL,
+    async ({ app, rui }) => {
+      await rui.edit('butter', { name: 'ghee', note: '+ 3 tbsp' })
+      await app.save({ SUMMARY: '250 g butter' })
+    },
+    ['250 g ghee (+ 3 tbsp)']
+  ],
+  [
+    'saving without a change keeps a partner’s amount',
+    CACHING,
+    async ({ app, rui }) => {
+      await rui.edit('butter', { quantity: 500 })
+      await app.save({})
+    },
+    ['500 g butter']
+  ],
+  [
+    'a date keeps a partner’s tick',
+    [HomeAssistant, ReplayedApp, TasksOrg],
+    async ({ app, rui }) => {
+      await rui.edit('butter', { done: true })
+      await app.save(DUE)
+    },
+    ['✓ 200 g butter']
+  ],
+  [
+    'a date on a completed to-do leaves one that is wanted again',
+    [HomeAssistant, ReplayedApp, TasksOrg],
+    async ({ app, rui }) => {
+      await rui.edit('butter', { done: true })
+      await app.poll()
+      await rui.type('1 kg butter')
+      await app.save(DUE)
+    },
+    ['1 kg butter']
+  ],
+  [
+    'a partner’s tick can be taken back',
+    ALL,
+    async ({ app, rui }) => {
+      await rui.edit('butter', { done: true })
+      await app.poll()
+      await app.untick()
+    },
+    ['200 g butter']
+  ],
+
+  [
+    'a tick buys what it saw',
+    CACHING,
+    async ({ app, rui }) => {
+      await raise(rui)
+      await app.tick()
+    },
+    SPLIT
+  ],
+  [
+    'a tick in a shop without a connection buys what it saw',
+    [TasksOrg],
+    async ({ app, rui, wait }) => {
+      await wait(2 * HOUR_MS)
+      await raise(rui)
+      await app.tick(tickedAgo(HOUR_MS))
+    },
+    SPLIT
+  ],
+  [
+    'a tick leaves a further amount that it did not see',
+    CACHING,
+    async ({ app, rui }) => {
+      await rui.edit('butter', { note: '+ 3 tbsp' })
+      await app.tick()
+    },
+    ['3 tbsp butter', '✓ 200 g butter']
+  ],
+  [
+    'a tick buys all that it saw',
+    ALL,
+    async ({ app, rui }) => {
+      await raise(rui)
+      await app.poll()
+      await app.tick()
+    },
+    [`✓ ${RAISED}`]
+  ],
+  [
+    'a tick keeps an amount that a partner lowered',
+    ALL,
+    async ({ app, rui }) => {
+      await rui.edit('butter', { quantity: 100, note: 'salted' })
+      await app.tick()
+    },
+    ['✓ 100 g butter (salted)']
+  ],
+  [
+    'a tick of what a partner has bought changes nothing',
+    [HomeAssistant, ReplayedApp, TasksOrg],
+    async ({ app, rui }) => {
+      await rui.edit('butter', { quantity: 500, done: true })
+      await app.tick()
+    },
+    ['✓ 500 g butter']
+  ],
+  [
+    'an untick after a stale tick keeps a partner’s note',
+    CACHING,
+    async ({ app, rui }) => {
+      await rui.edit('butter', { note: 'salted' })
+      await app.tick()
+      await app.untick()
+    },
+    ['200 g butter (salted)']
+  ],
+  [
+    'a tick by voice, which has no note, keeps the note and buys its amounts',
+    [HomeAssistant],
+    async ({ app, rui }) => {
+      await raise(rui)
+      await app.poll()
+      await app.tick({ DESCRIPTION: null })
+    },
+    [`✓ ${RAISED}`]
+  ],
+
+  [
+    'an untick with an earlier title and without the note applies',
+    [TasksOrg],
+    async ({ app, rui }) => {
+      await rui.edit('butter', { quantity: 500, note: 'for the party', done: true })
+      await app.poll()
+      await app.untick({ SUMMARY: '200 g butter', DESCRIPTION: null })
+    },
+    ['200 g butter']
+  ],
+  [
+    'a tick with a removed date and note applies',
+    [TasksOrg],
+    async ({ app }) => {
+      await app.save({ ...DUE, DESCRIPTION: 'salted' })
+      await app.tick({ DUE: null, DESCRIPTION: null })
+      assert.equal(readTodoProperty((await app.client.get(app.todo.href)).data, 'DUE'), undefined)
+    },
+    ['✓ 200 g butter']
+  ],
+  [
+    'a user can take back their own edit',
+    ALL,
+    async ({ app }) => {
+      await app.save({ SUMMARY: '500 g butter', DESCRIPTION: 'salted' })
+      await app.save({ SUMMARY: '200 g butter', DESCRIPTION: null })
+    },
+    ['200 g butter']
+  ],
+  [
+    'a partner’s edit can be taken back at once',
+    [TasksOrg],
+    async ({ app, rui }) => {
+      await raise(rui)
+      await app.poll()
+      await app.save({ SUMMARY: '200 g butter', DESCRIPTION: null })
+    },
+    ['200 g butter']
+  ],
+  [
+    'a partner’s edit can be taken back at the second attempt',
+    [HomeAssistant, ReplayedApp],
+    async ({ app, rui }) => {
+      await rui.edit('butter', { quantity: 500 })
+      for (const attempt of [1, 2]) {
+        await app.poll()
+        assert.equal(app.fields.SUMMARY, '500 g butter', `before attempt ${attempt}`)
+        await app.save({ SUMMARY: '200 g butter' })
+      }
+    },
+    ['200 g butter']
+  ],
+  [
+    'a partner’s edit can be taken back a week later',
+    [HomeAssistant],
+    async ({ app, rui, wait }) => {
+      await raise(rui)
+      await wait(7 * DAY_MS)
+      await app.poll()
+      await app.save({ SUMMARY: '200 g butter', DESCRIPTION: null })
+    },
+    ['200 g butter']
+  ],
+  [
+    'a copy of a week ago keeps a partner’s amounts',
+    [Errands, ReplayedApp],
+    async ({ app, rui, wait }) => {
+      await raise(rui)
+      await wait(7 * DAY_MS)
+      await app.tick()
+    },
+    SPLIT
+  ],
+
+  [
+    'removing a completed to-do removes it',
+    ALL,
+    async ({ app, rui }) => {
+      await rui.edit('butter', { done: true })
+      await app.remove()
+    },
+    []
+  ],
+  [
+    'removing a completed to-do leaves one that is wanted again',
+    ALL,
+    async ({ app, rui }) => {
+      await app.tick()
+      await rui.type('1 kg butter')
+      await app.remove()
+    },
+    ['1 kg butter']
+  ],
+  [
+    'a to-do that a partner unticked is removed at the second attempt',
+    ALL,
+    async ({ app, rui }) => {
+      for (const done of [true, false]) await rui.edit('butter', { done })
+      await app.remove()
+      await app.poll()
+      assert.equal(app.client.cache.size, 1)
+      await app.remove()
+    },
+    []
+  ],
+  [
+    'a to-do that its user unticked is removed',
+    ALL,
+    async ({ app }) => {
+      await app.tick()
+      await app.untick()
+      await app.remove()
+    },
+    []
+  ]
+]
+
+const listRows = async (list: TestList) =>
+  (await list.getItems()).map(item => `${item.done ? '✓ ' : ''}${describeRow(item)}`).sort()
+
+forEachEngine('CalDAV: apps that write without If-Match', engine => {
+  const site = setUpSuiteSite(engine, { household: true, env: { API_LIMIT: '100000', WRITE_LIMIT: '100000' } })
+
+  async function setUp(App: typeof ReplayedApp, entry: string): Promise<Scene> {
+    const { ana, rui } = await createSharedTestList(site.users)
+    await rui.type(entry)
+    const app = new App(ana)
+    await app.poll()
+    return { app, rui, wait: ms => site.database.query(`update changes set at = at - ${ms} where list_id = ${ana.id}`) }
+  }
+
+  for (const [title, apps, run, rows] of SEQUENCES) {
+    // The other engines store the same decisions.
+    for (const App of engine === 'sqlite' ? apps : apps.slice(0, 1)) {
+      test(`${App.name}: ${title}`, async () => {
+        const scene = await setUp(App, '200 g butter')
+        await run(scene)
+        const { app, rui } = scene
+        assert.deepEqual(await listRows(rui), rows)
+        await app.poll()
+        assert.equal(app.client.cache.size, rows.length)
+        if (rows.length === 0) return
+        const shown = readShownFields((await app.client.get(app.todo.href)).data)
+        assert.deepEqual(app.fields, { ...app.fields, ...shown }, 'the app shows what is stored')
+        if (rows.length > 1) assert.equal(shown.STATUS, 'COMPLETED', 'the ticked to-do keeps its UID')
+      })
+    }
+  }
+
+  test('the rest of a tick is the recipe’s, and one undo joins both rows', async () => {
+    const { app, rui } = await setUp(HomeAssistant, '2 eggs @Lidl')
+    const recipe = await cookNew(rui, 'Pancakes', '12 eggs')
+    const whole = await describeRows(rui)
+    await app.tick()
+    assert.deepEqual(await listRows(rui), ['12 eggs', '✓ 2 eggs'])
+    assert.deepEqual(
+      (await rui.getItems()).map(({ shop }) => shop),
+      ['Lidl', 'Lidl']
+    )
+    const { version } = await rui.user.api.getChangesSince(0, rui.id)
+    await takeOff(rui, recipe)
+    assert.deepEqual(await listRows(rui), ['✓ 2 eggs'])
+    for (const undone of [version + 1, version]) await rui.undo(undone)
+    assert.deepEqual(await describeRows(rui), whole)
+    assert.match(String(readRowRecipes(await rui.getPage()).eggs), /Pancakes/)
+  })
+
+  for (const [first, second, totals] of [
+    ['2 kg oranges 2€/kg', '1 kg oranges', [2, 4]],
+    ['2 beers 1€ each', '4 beers', [4, 2]]
+  ] as const) {
+    test(`a tick divides the price of “${first}” and “${second}”`, async () => {
+      const { app, rui } = await setUp(HomeAssistant, first)
+      await rui.post('/add', { text: second, merge: true })
+      await app.tick()
+      assert.deepEqual(
+        (await rui.getItems()).map(({ total }) => total),
+        totals
+      )
+    })
+  }
+})
