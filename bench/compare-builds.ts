@@ -1,93 +1,92 @@
 /**
- * `npm run bench -- before FOLDER [RATIO]`: compares this build with an older one that was built in FOLDER. RATIO is the
- * target for the web server's CPU time. Each build runs as its `npm start` does, with its own database on the same server.
- * The builds are measured alternately.
+ * `npm run bench -- before FOLDER [WORD…]`: compares the web server's CPU time on SQLite with that of an older build in
+ * FOLDER. Words select the rows by their labels. Each build runs as its `npm start` does, with its own database, and
+ * the two are measured alternately.
  */
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { TestCleanupScope } from '../test/helper/scope.ts'
-import { type CpuCost, measureCpuCost } from './cpu.ts'
-import { type BenchDatabase, createBenchDatabase } from './database.ts'
-import { BENCH_ACCOUNT_EMAIL, getQuantityAndShop } from './fill.ts'
-import { requestListPages } from './page-load.ts'
-import { type BenchServerProcess, readNpmStartRuntime, startBenchDependencies, startBenchServer } from './processes.ts'
+import {
+  createAdditionWorkload,
+  createApiReadWorkload,
+  createApiTickWorkload,
+  createFirstSyncWorkload,
+  createPageWorkload,
+  createUidLookupWorkload,
+  type Deployment,
+  type Workload
+} from './build-workloads.ts'
+import { createBenchDatabase } from './database.ts'
+import { readNpmStartRuntime, startBenchServer } from './processes.ts'
 import { formatBenchNumber, median, recordBenchResult } from './results.ts'
 import { getMedian, getRatios, measureAlternately } from './rounds.ts'
-import { BenchHttpClient } from './visitor.ts'
-import { addItem, createWriteLoad, measureWriteCost, type WriteLoad } from './write-load.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 15)
-const PAGES = Number(process.env.BENCH_REQUESTS ?? 800)
 /** V8 takes some thousand requests to optimise the code. */
 const WARM_UP_ROUNDS = 5
-const WRITING_USERS = 4
-const ITEMS_PER_WRITER = 30
-/** Products from many aisles, so that the page has as many headings as a real one. */
-const ITEMS = `laranjas leite pão fiambre frango bacalhau gelado arroz bolachas cerveja
-  detergente champô fraldas ração bananas iogurtes azeite café ovos cebolas`.split(/\s+/)
 
-interface Deployment {
-  app: BenchServerProcess
-  db: BenchDatabase
-  visitor: BenchHttpClient
-  additions: WriteLoad
+interface Comparison {
+  label: string
+  maxRatio: number
+  /** Returns the measured workload and its reference. */
+  prepare(current: Deployment, older: Deployment): Promise<[Workload, Workload]>
 }
 
-/**
- * Compares the CPU cost of this build with the build in `folder`.
- * @throws Error if the folder contains no build, or the ratio is no positive number
- */
+const compareWithOlder = (
+  label: string,
+  maxRatio: number,
+  create: (deployment: Deployment) => Promise<Workload>
+): Comparison => ({
+  label: `${label}, relative to the older build`,
+  maxRatio,
+  prepare: async (current, older) => [await create(current), await create(older)]
+})
+
+/** The targets are relative to release 1.3. */
+const COMPARISONS: Comparison[] = [
+  compareWithOlder('GET of 20 items by the API', 0.7, deployment => createApiReadWorkload(deployment, 20)),
+  compareWithOlder('GET of 200 items by the API', 0.7, deployment => createApiReadWorkload(deployment, 200)),
+  compareWithOlder('a tick by the API', 0.85, createApiTickWorkload),
+  compareWithOlder('a first CalDAV sync of 200 items', 0.85, deployment => createFirstSyncWorkload(deployment, 200)),
+  {
+    label: 'a CalDAV lookup by UID among 1,000 items, relative to 20',
+    maxRatio: 2,
+    prepare: async current => [await createUidLookupWorkload(current, 1000), await createUidLookupWorkload(current, 20)]
+  },
+  compareWithOlder('the list page of 20 items', 1, createPageWorkload),
+  compareWithOlder('an addition by its form', 1, createAdditionWorkload)
+]
+
+/** @throws Error if the folder contains no build, or the words select no row */
 export async function benchmarkAgainstOlderBuild(
   scope: TestCleanupScope,
-  [folder = '', ratio = '1.05']: string[]
+  [folder = '', ...words]: string[]
 ): Promise<void> {
-  const older = resolve(folder)
-  if (folder === '' || !existsSync(`${older}/dist/cli.js`)) throw new Error(`no build in ${older}: npm run build there`)
-  const maxRatio = Number(ratio)
-  if (!(maxRatio > 0)) throw new Error(`the target must be a ratio such as 0.75, not ${ratio}`)
-  await startBenchDependencies(scope, ['mariadb'])
-  const deployments: [Deployment, Deployment] = [
-    await startDeployment(scope, 'bench_now'),
-    await startDeployment(scope, 'bench_older', older)
-  ]
-  await compare('the list page of 20 items', deployments, measurePageCost, maxRatio)
-  await compare('an addition, four users', deployments, ({ additions }) => measureWriteCost(additions), maxRatio)
+  const olderFolder = resolve(folder)
+  if (folder === '' || !existsSync(`${olderFolder}/dist/cli.js`))
+    throw new Error(`no build in ${olderFolder}: npm run build there`)
+  const selected = COMPARISONS.filter(({ label }) => words.length === 0 || words.some(word => label.includes(word)))
+  if (selected.length === 0) throw new Error(`no label contains ${words.join(' or ')}`)
+  const current = await startDeployment(scope)
+  const older = await startDeployment(scope, olderFolder)
+  for (const comparison of selected) await compare(comparison, await comparison.prepare(current, older))
 }
 
-async function startDeployment(scope: TestCleanupScope, databaseName: string, folder?: string): Promise<Deployment> {
-  const db = await createBenchDatabase(scope, 'mariadb', databaseName, folder)
-  const app = await startBenchServer(scope, db.env, folder, readNpmStartRuntime(folder))
-  const visitor = await new BenchHttpClient(app.url).signUp(BENCH_ACCOUNT_EMAIL)
-  for (const [n, name] of ITEMS.entries()) {
-    const { quantity, shop } = getQuantityAndShop(n)
-    await visitor.add(name, quantity, shop)
-  }
-  // Consumes the last addition's message, which every measured page would otherwise show.
-  await visitor.open('/carrinho/')
-  const additions = await createWriteLoad({ db, server: app, write: addItem }, WRITING_USERS, ITEMS_PER_WRITER)
-  return { app, db, visitor, additions }
+async function startDeployment(scope: TestCleanupScope, folder?: string): Promise<Deployment> {
+  const db = await createBenchDatabase(scope, 'sqlite', 'before', folder)
+  const env = { ...db.env, API_LIMIT: '1000000' }
+  return { db, server: await startBenchServer(scope, env, folder, readNpmStartRuntime(folder)) }
 }
 
-const measurePageCost = ({ app, db, visitor }: Deployment): Promise<CpuCost> =>
-  measureCpuCost({ webPid: app.pid, databasePid: db.pid }, PAGES, () => requestListPages(visitor, PAGES))
-
-async function compare(
-  label: string,
-  deployments: [Deployment, Deployment],
-  measure: (deployment: Deployment) => Promise<CpuCost>,
-  maxRatio: number
-): Promise<void> {
-  await measureAlternately(WARM_UP_ROUNDS, deployments, measure)
-  const [current, older] = await measureAlternately(ROUNDS, deployments, measure)
-  const getRatio = (metric: keyof CpuCost) => median(getRatios(metric, current, older))
-  const describe = (metric: keyof CpuCost) => {
-    const times = [current, older].map(costs => formatBenchNumber(getMedian(metric, costs)))
-    return `${formatBenchNumber(getRatio(metric))} (${times.join(' to ')} ms)`
-  }
+async function compare({ label, maxRatio }: Comparison, workloads: [Workload, Workload]): Promise<void> {
+  await measureAlternately(WARM_UP_ROUNDS, workloads, measure => measure())
+  const [measured, reference] = await measureAlternately(ROUNDS, workloads, measure => measure())
+  const ratio = median(getRatios('webMs', measured, reference))
+  const times = [measured, reference].map(costs => formatBenchNumber(getMedian('webMs', costs)))
   recordBenchResult(
-    `${label}: the web server's CPU time relative to the older build`,
-    `${describe('webMs')}; with the database ${describe('totalMs')}`,
+    label,
+    `${formatBenchNumber(ratio)} (${times.join(' to ')} ms)`,
     `at most ${maxRatio}`,
-    getRatio('webMs') <= maxRatio
+    ratio <= maxRatio
   )
 }
