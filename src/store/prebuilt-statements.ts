@@ -1,6 +1,6 @@
 // Statements whose SQL is built only once, because drizzle takes longer to build a query than the database takes to run
-// it. They are for what every page view, addition and tick runs; everything else uses ordinary drizzle. Only the text
-// is cached: the driver decides whether to prepare it.
+// it. They are for what every read of a list, addition and tick runs; everything else uses ordinary drizzle. Only the
+// text is cached: the driver decides whether to prepare it.
 
 import { is, Param, Placeholder, type SQL, type SQLWrapper, sql } from 'drizzle-orm'
 import type { PgInsertValue, PgSelectBuilder, SelectedFieldsFlat } from 'drizzle-orm/pg-core'

@@ -1,5 +1,6 @@
-import { and, asc, desc, eq, gt, isNull, lt, or } from 'drizzle-orm'
+import { and, asc, desc, eq, gt, isNull, lt, or, sql } from 'drizzle-orm'
 import type { Db } from '../../store/db.ts'
+import { definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import { accounts, tokens } from '../../store/tables.ts'
 
 type TokenRow = typeof tokens.$inferSelect
@@ -30,26 +31,21 @@ const isValidToken = (accountId: number, now: number) =>
     or(isNull(tokens.expiresAt), gt(tokens.expiresAt, now))
   )
 
+const selectByHash = definePrebuiltSqlQuery(db => {
+  const { id, accountId, scope, language, expiresAt, revokedAt, lastUsedAt } = tokens
+  const { name: accountName, email } = accounts
+  return db
+    .select({ id, accountId, accountName, email, scope, language, expiresAt, revokedAt, lastUsedAt })
+    .from(tokens)
+    .innerJoin(accounts, eq(accounts.id, accountId))
+    .where(eq(tokens.hash, sql.placeholder('hash')))
+})
+
 /** Queries on `tokens`, which stores each API token under its hash. */
 export const apiTokenQueries = {
   /** Finds revoked and expired tokens too, so that the caller can report why they are rejected. */
   async findByHash(db: Db, hash: string): Promise<ApiTokenWithAccount | undefined> {
-    const { id, accountId, scope, expiresAt, revokedAt, lastUsedAt } = tokens
-    const [token] = await db
-      .select({
-        id,
-        accountId,
-        accountName: accounts.name,
-        email: accounts.email,
-        scope,
-        language: tokens.language,
-        expiresAt,
-        revokedAt,
-        lastUsedAt
-      })
-      .from(tokens)
-      .innerJoin(accounts, eq(accounts.id, accountId))
-      .where(eq(tokens.hash, hash))
+    const [token] = await selectByHash(db, { hash })
     return token
   },
 
