@@ -36,13 +36,28 @@ describe('python-caldav, called as Home Assistant calls it', { skip: skipWithout
     await assertItems(list, [])
   })
 
-  test('a tick from a stale cache keeps the newer quantity and note', async t => {
+  test('a tick from a stale cache buys what it saw, and keeps the newer note', async t => {
     const { list, run } = await connect(t)
     await list.add({ name: 'milk', note: 'whole' })
     const [cached] = await run('poll')
     await list.edit('milk', { quantity: 6, note: 'skimmed' })
     await run('update', { ...cached, status: 'COMPLETED' })
-    await assertItems(list, ['✓ 6 milk (skimmed)'])
+    await assertItems(list, ['✓ 1 milk (skimmed)', '5 milk (skimmed)'])
+  })
+
+  test('a date from a stale cache keeps the newer amounts, and a removal spares what is wanted again', async t => {
+    const { list, run } = await connect(t)
+    await list.add({ name: 'milk' })
+    const [cached] = await run('poll')
+    await list.edit('milk', { quantity: 6, note: '+ 3 tbsp' })
+    const [dated] = await run('update', { ...cached, due: '2099-07-05' })
+    await assertItems(list, ['6 milk (+ 3 tbsp)'])
+    await run('update', { ...dated, summary: 'milk' })
+    await assertItems(list, ['1 milk (+ 3 tbsp)'])
+    await list.edit('milk', { done: true })
+    await list.type('2 milk')
+    assert.equal((await run('delete', dated)).length, 1)
+    await assertItems(list, ['2 milk'])
   })
 
   test('a tick by voice, which omits the note and the due date, keeps both', async t => {

@@ -70,6 +70,15 @@ globalThis.actions = {
     const task = await getTask(title)
     await getCalendar().modifyItem(setFields(task.clone(), fields), task)
   },
+  async completeFirstOccurrence(title) {
+    const task = await getTask(title)
+    const occurrence = task.recurrenceInfo.getOccurrenceFor(task.entryDate)
+    await getCalendar().modifyItem(Object.assign(occurrence.clone(), { isCompleted: true }), occurrence)
+  },
+  async isFirstOccurrenceCompleted(title) {
+    const task = await getTask(title)
+    return task.recurrenceInfo.getOccurrenceFor(task.entryDate).isCompleted
+  },
   async remove(title) {
     await getCalendar().deleteItem(await getTask(title))
   },

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { before, describe, type TestContext, test } from 'node:test'
+import { TestTaskApp } from '../helper/caldav.ts'
 import { createTestList, createTestUser, eventually, setUpSuiteSite } from '../helper.ts'
 import { assertItems, getCredentials, skipWithoutClient } from './clients.ts'
 import { type CallThunderbird, startThunderbird } from './thunderbird.ts'
@@ -55,6 +56,16 @@ describe('Thunderbird', { skip: skipWithoutClient('thunderbird') }, () => {
     await call('add', { title: 'milk', ...REMINDER })
     await list.edit('milk', { quantity: 2 })
     await assertTasksAfterSync({ title: '2 milk', ...REMINDER })
+  })
+
+  test('a completed occurrence of a repeating item survives an edit on the site', async t => {
+    const list = await subscribe(t)
+    await new TestTaskApp(list).create('a', 'SUMMARY:milk', 'DTSTART:20990105T100000Z', 'RRULE:FREQ=WEEKLY')
+    await assertTasksAfterSync({ title: 'milk' })
+    await call('completeFirstOccurrence', 'milk')
+    await list.edit('milk', { quantity: 2 })
+    await assertTasksAfterSync({ title: '2 milk' })
+    assert.equal(await call('isFirstOccurrenceCompleted', '2 milk'), true)
   })
 
   test('a due date in each of its largest time zones fits within the size limit', async t => {

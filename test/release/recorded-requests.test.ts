@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { withCorrectedResults } from './corrected-results.ts'
+import { withCorrectedResponse, withCorrectedResults } from './corrected-results.ts'
 import { readCompressedJson } from './dump-files.ts'
 import { assertMatchesRecording, type ResponseSummary, readStoredData, summarizeResponse } from './recorded-values.ts'
 import {
@@ -39,7 +39,8 @@ async function assertExchangesRepeat(t: TestContext, version: string, kind: stri
   await forEachExchange(version, kind, async exchange => {
     const { request, response, stored, retry } = exchange
     const first = summarizeResponse(await sendRecordedRequest(server, request))
-    assertMatchesRecording(first, getPromisedPart(exchange, response))
+    const expected = withCorrectedResponse(version, response, !request.body.includes('calendar-multiget'))
+    assertMatchesRecording(first, getPromisedPart(exchange, expected))
     assert.equal(first.replayed, undefined)
     const data = await readStoredData(database)
     if (stored) assertMatchesRecording(data, withCorrectedResults(version, stored))

@@ -1,25 +1,34 @@
 // Compiles the filter of a calendar-query (RFC 4791, section 9.7).
 
 import type { JcalComponent, JcalProperty } from '../../lists/items/todo-extras.ts'
+import { MAX_TODO_ID_LENGTH } from '../../model/limits.ts'
+import { memoize } from '../../shared/memoize.ts'
+import { normalizeText } from '../../shared/text.ts'
 import { DavConditionError } from './errors.ts'
 import { isTodoInRange, overlaps, parseTimeRange, toInstants } from './time-range.ts'
 import { findChild, findChildren, type XmlElement } from './xml.ts'
 
 /** Every element of a filter is evaluated for every item. */
 const MAX_FILTER_ELEMENTS = 32
+/** V8 may need quadratic time to search for a longer text. */
+const MAX_MATCH_LENGTH = MAX_TODO_ID_LENGTH
 
 export const COLLATIONS = new Map<string, (text: string) => string>([
   ['i;ascii-casemap', text => text.replace(/[A-Z]+/g, letters => letters.toLowerCase())],
   ['i;octet', text => text],
-  ['i;unicode-casemap', text => text.toLowerCase().normalize('NFKD')]
+  ['i;unicode-casemap', text => normalizeText(text.toLowerCase(), 'NFKD')]
 ])
+
+/** Several matches may read the same long property, which is then folded once. */
+const FOLDS = new Map([...COLLATIONS].map(([name, fold]) => [name, memoize(fold, 4)]))
 
 type Test<Subject> = (subject: Subject) => boolean
 
 function compileTextMatch({ attributes, text }: XmlElement): Test<unknown> {
-  const fold = COLLATIONS.get(attributes.collation ?? 'i;ascii-casemap')
+  const fold = FOLDS.get(attributes.collation ?? 'i;ascii-casemap')
   if (!fold) throw new DavConditionError('c:supported-collation')
   const wanted = fold(text)
+  if (wanted.length > MAX_MATCH_LENGTH) throw new DavConditionError('c:supported-filter')
   return value => fold(String(value)).includes(wanted) !== (attributes['negate-condition'] === 'yes')
 }
 
@@ -74,4 +83,19 @@ export function compileFilter(query: XmlElement): Test<JcalComponent> {
   if (filter.attributes.name?.toLowerCase() !== 'vcalendar') throw new DavConditionError('c:valid-filter')
   const test = compileComponentFilter(filter)
   return calendar => test([calendar])
+}
+
+const findNamedChild = (parent: XmlElement | undefined, element: string, name: string): XmlElement | undefined =>
+  parent?.children.find(child => child.name === element && child.attributes.name?.toLowerCase() === name)
+
+/** Returns a text that the UID of every matching to-do contains, apart from the case of ASCII letters. */
+export function findRequiredUidPart(query: XmlElement): string | undefined {
+  const todo = findNamedChild(findChild(findChild(query, 'c:filter'), 'c:comp-filter'), 'c:comp-filter', 'vtodo')
+  const uid = findNamedChild(todo, 'c:prop-filter', 'uid')
+  const match = findChild(uid, 'c:text-match')
+  const isNegated =
+    match?.attributes['negate-condition'] === 'yes' ||
+    findChild(todo, 'c:is-not-defined') ||
+    findChild(uid, 'c:is-not-defined')
+  return isNegated || match?.attributes.collation === 'i;unicode-casemap' ? undefined : match?.text
 }

@@ -1,5 +1,6 @@
 // The reports of RFC 4791 and 6578. Each yields the elements of a multistatus response.
 
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { FastifyRequest } from 'fastify'
 import { getApiCaller } from '../../http/api/bearer.ts'
 import { formatSyncToken } from '../../lists/todos/identity.ts'
@@ -7,13 +8,16 @@ import type { TodoList, TodoService } from '../../lists/todos/service.ts'
 import type { Todo } from '../../lists/todos/todo.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { DavConditionError, malformedRequestError } from './errors.ts'
-import { compileFilter } from './filter.ts'
+import { compileFilter, findRequiredUidPart } from './filter.ts'
 import { toCalendar } from './icalendar.ts'
 import { createResourceFormatter, formatNotFound } from './multistatus.ts'
 import { findTodoName, getTodoPath } from './paths.ts'
 import { loadTodo, loadTodoList, readXmlBody } from './request.ts'
 import { toTodoResource } from './resources.ts'
 import { findChild, findChildren, formatElement, type XmlElement } from './xml.ts'
+
+/** A filter may take long for one to-do. Other requests run after this much time. */
+const SLICE_MS = 10
 
 interface ReportContext {
   todoService: TodoService
@@ -28,8 +32,13 @@ async function* runQuery(
   ids: number[]
 ): AsyncGenerator<string> {
   const matches = compileFilter(body)
-  for await (const { todo } of todoService.iterateByIds(db, list, ids))
+  let sliceEnd = performance.now() + SLICE_MS
+  for await (const { todo } of todoService.iterateByIds(db, list, ids)) {
     if (todo && matches(toCalendar(list, todo))) yield format(todo)
+    if (performance.now() < sliceEnd) continue
+    await yieldToEventLoop()
+    sliceEnd = performance.now() + SLICE_MS
+  }
 }
 
 /** Each response has the path as the client spelled it, by which the client looks it up. */
@@ -81,7 +90,8 @@ async function readReport(request: FastifyRequest, todoService: TodoService): Pr
 export async function* reportOnList(request: FastifyRequest, todoService: TodoService): AsyncGenerator<string> {
   const context = await readReport(request, todoService)
   const { db, list, body } = context
-  if (body.name === 'c:calendar-query') yield* runQuery(context, await todoService.findItemIds(db, list))
+  if (body.name === 'c:calendar-query')
+    yield* runQuery(context, await todoService.findItemIds(db, list, findRequiredUidPart(body)))
   else if (body.name === 'c:calendar-multiget') yield* runMultiget(context)
   else if (body.name === 'd:sync-collection') yield* runSync(context)
   else throw new DavConditionError('d:supported-report')

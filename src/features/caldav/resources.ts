@@ -78,6 +78,7 @@ export const toTodoResource = (caller: ApiCaller, list: TodoList, todo: Todo): D
     'd:current-user-privilege-set': () => formatPrivileges(caller, list),
     'd:getetag': () => todo.etag,
     'd:getcontenttype': () => TODO_CONTENT_TYPE,
+    'd:getcontentlength': () => String(Buffer.byteLength(formatTodo(list, todo))),
     'c:calendar-data': () => escapeXml(formatTodo(list, todo))
   }
 })

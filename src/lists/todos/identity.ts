@@ -18,9 +18,10 @@ const getListTag = ({ id, createdAt }: ListIdentity): string => hash('sha256', `
 
 const toIdentity = (uid: string): TodoIdentity => ({ name: `${uid}.ics`, uid })
 
-/** Returns the identity of an item for which none is stored. */
-export const getDefaultIdentity = (list: ListIdentity, itemId: number): TodoIdentity =>
-  toIdentity(`carrinho-${getListTag(list)}-${itemId}`)
+/** Returns the text that, followed by an item's id, is the UID of an item for which none is stored. */
+export const getDefaultUidPrefix = (list: ListIdentity): string => `carrinho-${getListTag(list)}-`
+
+export const toDefaultIdentity = (prefix: string, itemId: number): TodoIdentity => toIdentity(prefix + itemId)
 
 export const generateIdentity = (): TodoIdentity => toIdentity(randomUUID())
 

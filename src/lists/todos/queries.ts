@@ -1,8 +1,16 @@
-import { and, asc, eq, inArray, isNull, type SQL, type SQLWrapper, sql } from 'drizzle-orm'
+import { and, asc, eq, inArray, isNull, like, type Placeholder, type SQL, type SQLWrapper, sql } from 'drizzle-orm'
+import { MAX_TODO_ID_LENGTH } from '../../model/limits.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { createArrayPlaceholders, definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import { accounts, items, type ListRole, lists, members, todoExtras, todoIdentities } from '../../store/tables.ts'
-import { ITEM_SELECT_COLUMNS, type ListRow, rowToItem, toLockedList } from '../changes/list-writer.ts'
-import { findDefaultItemId, getDefaultIdentity, type TodoIdentity } from './identity.ts'
+import {
+  ITEM_SELECT_COLUMNS,
+  isOnLockedListSql,
+  type ListRow,
+  rowToItem,
+  toLockedList
+} from '../changes/list-writer.ts'
+import { findDefaultItemId, getDefaultUidPrefix, type TodoIdentity, toDefaultIdentity } from './identity.ts'
 import type { StoredTodo } from './todo.ts'
 
 interface ListWithRole {
@@ -15,14 +23,49 @@ interface ListWithRole {
  * Compares a column without using its index. Until PostgreSQL's statistics show that a list has grown, it would read the
  * whole list for each batch, instead of looking up the batch's keys.
  */
-const eqWithoutIndex = (column: SQLWrapper, value: number): SQL => eq(sql`${column} + 0`, value)
+const eqWithoutIndex = (column: SQLWrapper, value: number | Placeholder): SQL => eq(sql`${column} + 0`, value)
 
-const isOnList = (list: ListRow, equals: typeof eqWithoutIndex = eq): SQL | undefined =>
-  and(equals(items.accountId, list.ownerId), equals(items.listId, toLockedList(list).itemListId))
+const isIdentityOfItem = and(eq(todoIdentities.listId, sql.placeholder('list.id')), eq(todoIdentities.itemId, items.id))
+
+const selectItemIds = definePrebuiltSqlQuery(db =>
+  db.select({ id: items.id }).from(items).where(isOnLockedListSql).orderBy(asc(items.id))
+)
+
+const selectItemIdsByUid = definePrebuiltSqlQuery(db => {
+  // The inner `lower` also tells PostgreSQL the parameter's type.
+  const uid = sql`coalesce(lower(${todoIdentities.uid}), concat(lower(${sql.placeholder('prefix')}), ${items.id}))`
+  return db
+    .select({ id: items.id })
+    .from(items)
+    .leftJoin(todoIdentities, isIdentityOfItem)
+    .where(and(isOnLockedListSql, like(uid, sql.placeholder('pattern'))))
+    .orderBy(asc(items.id))
+})
+
+const selectTodos = definePrebuiltSqlQuery((db, length: number) =>
+  db
+    .select({
+      ...ITEM_SELECT_COLUMNS,
+      todoName: todoIdentities.name,
+      todoUid: todoIdentities.uid,
+      extras: todoExtras.extras
+    })
+    .from(items)
+    .leftJoin(todoIdentities, isIdentityOfItem)
+    .leftJoin(todoExtras, and(eq(todoExtras.accountId, sql.placeholder('accountId')), eq(todoExtras.itemId, items.id)))
+    .where(
+      and(
+        inArray(items.id, createArrayPlaceholders('ids', length)),
+        eqWithoutIndex(items.accountId, sql.placeholder('list.ownerId')),
+        eqWithoutIndex(items.listId, sql.placeholder('list.itemListId'))
+      )
+    )
+)
 
 /** Returns the identities of items, whether or not they are still on the list. */
 async function getIdentities(db: Db, list: ListRow, ids: readonly number[]): Promise<Map<number, TodoIdentity>> {
-  const identities = new Map(ids.map(id => [id, getDefaultIdentity(list, id)]))
+  const prefix = getDefaultUidPrefix(list)
+  const identities = new Map(ids.map(id => [id, toDefaultIdentity(prefix, id)]))
   if (ids.length === 0) return identities
   const rows = await db
     .select()
@@ -55,29 +98,28 @@ export const todoQueries = {
     return [...owned.map(list => ({ list, role: 'owner' as const })), ...joined]
   },
 
-  async findItemIds(db: Db, list: ListRow): Promise<number[]> {
-    const rows = await db.select({ id: items.id }).from(items).where(isOnList(list)).orderBy(asc(items.id))
+  /** @param uidPart leaves out most items whose UID does not contain this text, in any case of its ASCII letters */
+  async findItemIds(db: Db, row: ListRow, uidPart?: string): Promise<number[]> {
+    const list = toLockedList(row)
+    const pattern = `%${uidPart
+      ?.slice(0, MAX_TODO_ID_LENGTH)
+      .replace(/[^a-zA-Z\d-]/gu, '_')
+      .toLowerCase()}%`
+    const rows = await (uidPart
+      ? selectItemIdsByUid(db, { list, prefix: getDefaultUidPrefix(list), pattern })
+      : selectItemIds(db, { list }))
     return rows.map(({ id }) => id)
   },
 
   /** Returns those of these items that are on the list, with the account's extras. */
   async findByIds(db: Db, list: ListRow, accountId: number, ids: readonly number[]): Promise<StoredTodo[]> {
     if (ids.length === 0) return []
-    const padded = padSqlParamsToPowerOfTwo(ids)
-    const rows = await db
-      .select(ITEM_SELECT_COLUMNS)
-      .from(items)
-      .where(and(inArray(items.id, padded), isOnList(list, eqWithoutIndex)))
-    const identities = await getIdentities(db, list, ids)
-    const ownExtras = await db
-      .select()
-      .from(todoExtras)
-      .where(and(inArray(todoExtras.itemId, padded), eqWithoutIndex(todoExtras.accountId, accountId)))
-    const extrasById = new Map(ownExtras.map(({ itemId, extras }) => [itemId, extras]))
-    return rows.map(row => ({
-      ...(identities.get(row.id) as TodoIdentity),
+    const [padded, prefix] = [padSqlParamsToPowerOfTwo(ids), getDefaultUidPrefix(list)]
+    const rows = await selectTodos(db, { list: toLockedList(list), accountId, ids: padded }, padded.length)
+    return rows.map(({ todoName: name, todoUid: uid, extras, ...row }) => ({
+      ...(name === null || uid === null ? toDefaultIdentity(prefix, row.id) : { name, uid }),
       item: rowToItem(row),
-      extras: extrasById.get(row.id) ?? null
+      extras
     }))
   },
 

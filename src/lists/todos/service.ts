@@ -95,7 +95,8 @@ export function createTodoService(store: ListStore, shopDeps: KnownShopDeps) {
       return row && isActive(row) ? { row, access } : undefined
     },
 
-    findItemIds: (db: DbSession, { row }: TodoList): Promise<number[]> => todoQueries.findItemIds(db, row),
+    findItemIds: (db: DbSession, { row }: TodoList, uidPart?: string): Promise<number[]> =>
+      todoQueries.findItemIds(db, row, uidPart),
 
     /** Returns what has changed since a sync token; undefined if it is not valid. */
     async findChanges(db: DbSession, { row }: TodoList, syncToken: string): Promise<TodoChanges | undefined> {

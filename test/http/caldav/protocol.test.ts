@@ -146,12 +146,20 @@ describe('CalDAV: protocol', () => {
     )
   })
 
+  test('a to-do’s length is that of its GET', async () => {
+    const app = await createApp()
+    const { href, data } = await app.create('a', 'SUMMARY:pão')
+    const [found] = parseMultistatus(await app.send('PROPFIND', href)).responses
+    assert.equal(Number(found?.getcontentlength), Buffer.byteLength(data))
+  })
+
   test('an unsupported request names its precondition', async () => {
     const app = await createApp()
     for (const [body, condition] of [
       [buildDavXml('C:free-busy-query', ''), 'supported-report'],
       [buildQuery(buildTextFilter('UID', 'a', 'collation="other"')), 'supported-collation'],
       [buildQuery(buildTextFilter('UID', 'a').repeat(20)), 'supported-filter'],
+      [buildQuery(buildTextFilter('SUMMARY', 'a'.repeat(256))), 'supported-filter'],
       [buildQuery('<C:time-range start="soon"/>'), 'valid-filter']
     ] as const)
       assertDavError(await app.send('REPORT', '', body), 403, condition)

@@ -1,6 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { assertDavError, buildCalendar, buildTodo, readTodoProperty, TestTaskApp } from '../../helper/caldav.ts'
+import {
+  assertDavError,
+  buildCalendar,
+  buildTodo,
+  parseMultistatus,
+  readTodoProperty,
+  TestTaskApp
+} from '../../helper/caldav.ts'
+import { buildUidQuery } from '../../helper/task-apps.ts'
 import {
   addTestItemWithPictures,
   createSharedTestList,
@@ -306,6 +314,27 @@ forEachEngine('CalDAV: writing to-dos', engine => {
       (await app.sync()).map(({ href }) => decodeURIComponent(href)).sort(),
       uids.map(uid => `${app.path}${uid}.ics`).sort()
     )
+  })
+
+  test('a query by UID finds every to-do whose UID contains the text', async () => {
+    const { app, ana } = await setUp()
+    await ana.add('tea')
+    const given = String(readTodoProperty((await app.find('tea')).data, 'UID'))
+    for (const uid of ['Q%', 'xQ%y', 'Qz', String.raw`É🍊\\`]) await app.create(uid, 'SUMMARY:milk')
+    for (const [query, expected] of [
+      [buildUidQuery(given), [given]],
+      [buildUidQuery(given.slice(3)), [given]],
+      [buildUidQuery('Q%'), ['Q%', 'xQ%y']],
+      [buildUidQuery('qz'), []],
+      [buildUidQuery('qZ', ''), ['Qz']],
+      [buildUidQuery('É🍊\\'), ['É🍊\\']],
+      [buildUidQuery('é', 'collation="i;unicode-casemap"'), ['É🍊\\']],
+      [buildUidQuery('Q', 'negate-condition="yes"'), [given, 'É🍊\\']]
+    ] as const) {
+      const { responses } = parseMultistatus(await app.send('REPORT', '', query))
+      const uids = responses.map(found => readTodoProperty(found['calendar-data'] ?? '', 'UID'))
+      assert.deepEqual(uids.sort(), expected, query)
+    }
   })
 
   test('a UID cannot be used twice or changed', async () => {

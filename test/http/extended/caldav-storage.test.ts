@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { getDefaultIdentity, parseSyncToken } from '../../../src/lists/todos/identity.ts'
+import { getDefaultUidPrefix, parseSyncToken, toDefaultIdentity } from '../../../src/lists/todos/identity.ts'
 import { pruneExpiredData } from '../../../src/pruning.ts'
 import { DAY_MS } from '../../../src/shared/time.ts'
 import { buildTodo, TestTaskApp } from '../../helper/caldav.ts'
@@ -36,7 +36,7 @@ forEachEngine('CalDAV: what a write leaves behind', engine => {
 
   test('identities, sync tokens and extras have their stored formats', async t => {
     const list = { id: 7, createdAt: 1_800_000_000_000 }
-    assert.deepEqual(getDefaultIdentity(list, 3), {
+    assert.deepEqual(toDefaultIdentity(getDefaultUidPrefix(list), 3), {
       name: 'carrinho-0f8cda553f7928d1-3.ics',
       uid: 'carrinho-0f8cda553f7928d1-3'
     })
