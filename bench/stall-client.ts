@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { createTestApiToken } from '../test/helper/api.ts'
-import { toBasicAuthorization } from '../test/helper/caldav.ts'
+import { buildTodo, toBasicAuthorization } from '../test/helper/caldav.ts'
 import { BenchHttpClient } from './visitor.ts'
 
 export type StallClient = Awaited<ReturnType<typeof createStallClient>>
@@ -30,6 +30,12 @@ export async function createStallClient(url: string, env: Record<string, string>
     return readBody(await fetch(`${url}/api/v1${path}`, { method: 'POST', headers, body }), refusals)
   }
 
+  async function sendDav(method: string, path: string, body: string): Promise<Buffer> {
+    const type = method === 'PUT' ? 'text/calendar' : 'application/xml'
+    const headers = { authorization: toBasicAuthorization(email, token), 'content-type': type }
+    return readBody(await fetch(`${url}/dav/${path}`, { method, headers, body }))
+  }
+
   return {
     post,
     createList: async (): Promise<string> => JSON.parse(String(await post('/lists', { name: 'Home' }))).id,
@@ -37,9 +43,14 @@ export async function createStallClient(url: string, env: Record<string, string>
     getItemIds: async (list: string, limit: number): Promise<string[]> =>
       (await getJson(`/lists/${list}/items?limit=${limit}`)).items.map(({ id }: { id: string }) => id),
 
-    async report(list: string, body: string): Promise<Buffer> {
-      const headers = { authorization: toBasicAuthorization(email, token) }
-      return readBody(await fetch(`${url}/dav/${list}/`, { method: 'REPORT', headers, body }))
+    report: (list: string, body: string): Promise<Buffer> => sendDav('REPORT', `${list}/`, body),
+    putTodo: (list: string, uid: string, ...lines: string[]): Promise<Buffer> =>
+      sendDav('PUT', `${list}/${uid}.ics`, buildTodo(uid, ...lines)),
+
+    async addOnPage(fields: Record<string, string>): Promise<void> {
+      const body = new URLSearchParams({ csrf_token: visitor.csrfToken, operation: randomUUID(), ...fields })
+      const headers = { cookie: visitor.cookie, accept: 'application/json' }
+      await readBody(await fetch(`${url}/carrinho/`, { method: 'POST', headers, body }))
     },
 
     async previewOnPage(file: Buffer): Promise<void> {

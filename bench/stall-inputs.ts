@@ -1,4 +1,5 @@
 /** The inputs of `npm run bench -- stalls`. Each is built at a scale of 1 and of 10. */
+import { MAX_OWN_AISLES, MAX_SHOPS_WITH_AISLE_ORDER } from '../src/model/limits.ts'
 import {
   buildBlankNumbersWorkbook,
   buildRowXml,
@@ -68,3 +69,30 @@ export const HARD_FILES: Record<string, (scale: number) => Buffer | string> = {
 
 /** The parser searches the open elements for each end tag. */
 export const buildSlowRecipePage = (scale: number): string => '<i>'.repeat(500) + '</b>'.repeat(125_000 * scale)
+
+const buildListsFile = (count: number, buildSettings: (list: number) => object): string =>
+  JSON.stringify({
+    lists: Array.from({ length: count }, (_, n) => ({
+      name: `List ${n}`,
+      settings: buildSettings(n),
+      items: [{ name: 'milk' }]
+    }))
+  })
+
+/** Files with this many lists, to be imported into one list. */
+export const LAYOUT_FILES: Record<string, (count: number) => string> = {
+  'JSON, many lists with the same aisles': count =>
+    buildListsFile(count, () => ({
+      aisles: Array.from({ length: MAX_OWN_AISLES }, (_, n) => ({
+        id: `own-${10_000_000 + n}`,
+        name: `${'ệ'.repeat(30)} ${n}`
+      }))
+    })),
+  'JSON, many lists with orders of aisles': count =>
+    buildListsFile(count, list => ({
+      aisleOrders: Array.from({ length: MAX_SHOPS_WITH_AISLE_ORDER }, (_, n) => ({
+        shop: `Shop ${list} ${n}`,
+        aisles: ['dairy']
+      }))
+    }))
+}

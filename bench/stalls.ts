@@ -4,30 +4,23 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { MAX_ITEMS_PER_LIST } from '../src/model/limits.ts'
-import { type MockRecipeSite, startMockRecipeSite } from '../test/helper/recipe-site.ts'
+import { startMockRecipeSite } from '../test/helper/recipe-site.ts'
 import type { TestCleanupScope } from '../test/helper/scope.ts'
 import { buildBlankNumbersWorkbook, buildSparseWorkbook, repeatText } from '../test/helper/workbooks.ts'
 import { createBenchDatabase } from './database.ts'
 import { measureLongestHealthCheck } from './health-checks.ts'
-import { type BenchServerProcess, startBenchServer } from './processes.ts'
+import { startBenchServer } from './processes.ts'
 import { formatBenchNumber, median, recordBenchResult } from './results.ts'
-import { createStallClient, type StallClient } from './stall-client.ts'
-import { buildOrdinaryFile, buildSlowRecipePage, HARD_FILES, NAMESAKE_FILES } from './stall-inputs.ts'
+import { CALDAV_SCENARIOS } from './stall-caldav.ts'
+import { createStallClient } from './stall-client.ts'
+import { buildOrdinaryFile, buildSlowRecipePage, HARD_FILES, LAYOUT_FILES, NAMESAKE_FILES } from './stall-inputs.ts'
+import { RECIPE_SCENARIOS } from './stall-recipes.ts'
+import type { Scenario, Site } from './stall-site.ts'
 
 const SCALES = [1, 10]
 const MAX_RATIO = 2
 const ADDED_LINES = 200
 const MOVED_ITEMS = 500
-
-interface Site {
-  app: BenchServerProcess
-  recipes: MockRecipeSite
-  ana: StallClient
-  rui: StallClient
-}
-
-/** Returns the longest delay of another request, in milliseconds, for each step. */
-type Scenario = (site: Site, scale: number) => Promise<Record<string, number>>
 
 async function measureOrdinaryImport({ app, ana }: Site): Promise<number> {
   const [list, file] = [await ana.createList(), buildOrdinaryFile(MAX_ITEMS_PER_LIST)]
@@ -115,8 +108,15 @@ const SCENARIOS: Record<string, Scenario> = {
       () => [1, 2, 3].map(() => ana.post('/recipes/read', { url }, [422, 503, 504])),
       () => rui.post('/recipes/read', { url: recipes.serveRecipe() })
     )
-  }
+  },
+  ...CALDAV_SCENARIOS,
+  ...RECIPE_SCENARIOS
 }
+for (const [label, build] of Object.entries(LAYOUT_FILES))
+  SCENARIOS[label] = async ({ app, ana }, scale) => {
+    const [list, file] = [await ana.createList(), build(70 * scale)]
+    return { import: await measureLongestHealthCheck(app, () => ana.post(`/import?to=${list}`, file, [409])) }
+  }
 for (const [label, build] of Object.entries(HARD_FILES))
   SCENARIOS[label] = (site, scale) => measureFile(site, build(scale))
 for (const [field, build] of Object.entries(NAMESAKE_FILES))
