@@ -22,8 +22,7 @@ import {
   diffItemContent,
   type ItemChange,
   type ItemContent,
-  type RecipeChange,
-  type RecipeTwin
+  type RecipeChange
 } from '../changes/diff.ts'
 import { type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { type RecipeSummary, recipeQueries } from './queries.ts'
@@ -54,16 +53,29 @@ export function findByLink(summaries: readonly RecipeSummary[], url: string): Re
   return key ? summaries.find(summary => toLinkKey(summary.url) === key) : undefined
 }
 
-/** Finds the kept recipe with these ingredients and servings, and with this link, or else this title. */
-export async function findSameRecipe(tx: Db, list: LockedList, recipe: Recipe): Promise<KeptRecipe | undefined> {
-  const { title, url } = recipe
-  const key = toLinkKey(url)
-  const isCandidate = (other: RecipeSummary) => (key ? toLinkKey(other.url) === key : other.title === title)
-  if (!(await recipeQueries.findSummaries(tx, list)).some(isCandidate)) return undefined
-  const digest = computeRecipeDigest(recipe)
-  const all = await recipeQueries.findAll(tx, list)
-  return all.find(kept => isCandidate(kept) && computeRecipeDigest({ ...kept, title, url }) === digest)
+/** Returns a key that is equal for recipes with the same ingredients and servings, and the same link, or else title. */
+function toRecipeKey(recipe: Recipe): string {
+  const url = toLinkKey(recipe.url)
+  return computeRecipeDigest({ ...recipe, url, title: url ? '' : recipe.title })
 }
+
+/** Reads a list's recipes once, for any number of lookups. Of several matches, the one that was used last is found. */
+async function readRecipeIndex(tx: Db, list: LockedList) {
+  const byId = new Map<string, KeptRecipe>()
+  const byKey = new Map<string, KeptRecipe>()
+  const byTitle = new Map<string, KeptRecipe>()
+  function add(recipe: KeptRecipe): void {
+    byId.set(recipe.id, recipe)
+    // A recipe without a link also matches one that has a link.
+    for (const url of new Set([recipe.url, ''])) byKey.set(toRecipeKey({ ...recipe, url }), recipe)
+    byTitle.set(foldCaseAndAccents(recipe.title), recipe)
+  }
+  for (const recipe of (await recipeQueries.findAll(tx, list)).reverse()) add(recipe)
+  return { byId, byKey, byTitle, add }
+}
+
+export const findSameRecipe = async (tx: Db, list: LockedList, recipe: Recipe): Promise<KeptRecipe | undefined> =>
+  (await readRecipeIndex(tx, list)).byKey.get(toRecipeKey(recipe))
 
 const isFull = async (tx: Db, list: LockedList): Promise<boolean> =>
   (await recipeQueries.findSummaries(tx, list)).length >= MAX_RECIPES_PER_LIST
@@ -75,35 +87,23 @@ const isFull = async (tx: Db, list: LockedList): Promise<boolean> =>
 export async function storeRecipeUses(tx: Db, list: LockedList, uses: readonly RecipeUse[]) {
   const dishes = new Map<number, Dish>()
   const detail: Pick<ChangeDetail, 'unkept' | 'twin'> = {}
+  if (uses.length === 0) return { dishes, detail }
+  const { byId, byKey, byTitle, add } = await readRecipeIndex(tx, list)
   for (const { id = '', recipe, items, chosenServings, unchecked } of uses) {
     const choices = { chosenServings, unchecked }
-    let kept = await (recipe ? findSameRecipe(tx, list, recipe) : recipeQueries.find(tx, list, id))
+    let kept = recipe ? byKey.get(toRecipeKey(recipe)) : byId.get(id)
     if (kept) await recipeQueries.recordUse(tx, list, kept.id, withValidChoices({ ...kept, ...choices }))
+    else if (recipe && byId.size >= MAX_RECIPES_PER_LIST) detail.unkept = [...(detail.unkept ?? []), recipe.title]
     else if (recipe) {
-      const summaries = await recipeQueries.findSummaries(tx, list)
-      if (summaries.length >= MAX_RECIPES_PER_LIST) detail.unkept = [...(detail.unkept ?? []), recipe.title]
-      else {
-        kept = withValidChoices({ ...createKeptRecipe(recipe), ...choices })
-        await recipeQueries.insert(tx, list, kept)
-        const twin = detail.twin ?? (await findTwin(tx, list, summaries, kept))
-        if (twin) detail.twin = twin
-      }
+      kept = withValidChoices({ ...createKeptRecipe(recipe), ...choices })
+      await recipeQueries.insert(tx, list, kept)
+      const twin = byTitle.get(foldCaseAndAccents(kept.title))
+      if (twin) detail.twin ??= { title: twin.title, id: twin.id, digest: computeRecipeDigest(twin), newId: kept.id }
+      add(kept)
     }
     if (kept) for (const index of items) dishes.set(index, { id: kept.id, title: kept.title })
   }
   return { dishes, detail }
-}
-
-/** Finds the last used of the earlier recipes that have a new one's title. */
-async function findTwin(
-  tx: Db,
-  list: LockedList,
-  earlier: readonly RecipeSummary[],
-  { id: newId, title }: KeptRecipe
-): Promise<RecipeTwin | undefined> {
-  const summary = earlier.find(other => foldCaseAndAccents(other.title) === foldCaseAndAccents(title))
-  const twin = summary && (await recipeQueries.find(tx, list, summary.id))
-  return twin && { title: twin.title, id: twin.id, digest: computeRecipeDigest(twin), newId }
 }
 
 export const toKeptDish = ({ id, title }: RecipeSummary, all: readonly RecipeSummary[]): KeptDish => ({
