@@ -3,9 +3,9 @@
 import type { ListData } from '../../formats/types.ts'
 import { isAisle } from '../../model/aisles/aisle.ts'
 import { getAisleId, withAisleId } from '../../model/aisles/item-aisle.ts'
-import type { AisleLayout } from '../../model/layout/layout.ts'
+import { type AisleLayout, listShopsWithOrder } from '../../model/layout/layout.ts'
 import { findAisleIdByName, listAisleIds, listOwnAisleIds } from '../../model/layout/names.ts'
-import { MAX_OWN_AISLES } from '../../model/limits.ts'
+import { MAX_OWN_AISLES, MAX_SHOPS_WITH_AISLE_ORDER } from '../../model/limits.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
@@ -22,13 +22,15 @@ function mergeLayout({ names, orders }: AisleLayout, list: ListData): ListData {
     if (!names.has(targetId)) names.set(targetId, name)
     ids.set(id, targetId)
   }
-  // This comes early, because a file's lists can have thousands of aisles in all.
+  // The limits are checked early, because a file's lists can have thousands of aisles and orders in all.
   if (listOwnAisleIds(names).length > MAX_OWN_AISLES) throw new Rollback({ status: 'tooManyAisles' })
   const toTargetId = (id: string) => ids.get(id) ?? id
   for (const order of list.layout.aisleOrders) {
     const key = foldCaseAndAccents(order.shop)
     if (!orders.has(key)) orders.set(key, { ...order, aisles: listAisleIds(names, order.aisles.map(toTargetId)) })
   }
+  if (listShopsWithOrder({ names, orders }).length > MAX_SHOPS_WITH_AISLE_ORDER)
+    throw new Rollback({ status: 'tooManyAisleOrders' })
   const toTargetAisle = (aisle = '') => withAisleId(aisle, toTargetId(getAisleId(aisle)))
   return { ...list, items: list.items.map(item => ({ ...item, aisle: toTargetAisle(item.aisle) })) }
 }

@@ -1,5 +1,6 @@
 // A list's aisles and their names.
 
+import { memoize } from '../../shared/memoize.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { AISLES } from '../aisles/aisle.ts'
 import { type AisleNames, isOwnAisleId } from '../aisles/item-aisle.ts'
@@ -17,8 +18,12 @@ export function listAisleIds(names: AisleNames, order: readonly string[] = AISLE
   return ids
 }
 
+/** An import compares each of its thousands of names with all of a list's, of which there are fewer than 100. */
+const foldName = memoize(foldCaseAndAccents, 1000)
+
 /** Finds the aisle to which a list has given this name, in any spelling. */
 export function findAisleIdByName(names: AisleNames, name: string): string | undefined {
-  const folded = foldCaseAndAccents(name)
-  return Array.from(names).find(([, other]) => foldCaseAndAccents(other) === folded)?.[0]
+  const folded = foldName(name)
+  for (const [id, other] of names) if (foldName(other) === folded) return id
+  return undefined
 }
