@@ -7,6 +7,7 @@ import { MAX_SHOPS_WITH_SORT_ORDER } from '../../src/model/limits.ts'
 import { groupItemsByShop } from '../../src/model/shops/groups.ts'
 import { EMPTY_SHOP_ORDERING } from '../../src/model/shops/sort-order-format.ts'
 import type { Store } from '../../src/open-store.ts'
+import { foldCaseAndAccents } from '../../src/shared/text.ts'
 import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 
 const MINUTE_MS = 60_000
@@ -227,6 +228,32 @@ forEachEngine('stored shop order', engine => {
     const { names } = await getOrdering(account)
     assert.equal(names.size, MAX_SHOPS_WITH_SORT_ORDER)
   })
+
+  test('is learned and removed for a shop whose name or folded name exceeds its column', async () => {
+    const account = await site.addAccount()
+    const readRows = () => site.database.query(`select shop, name from shop_orders where account_id = ${account}`)
+    for (const shop of ['ß'.repeat(140), 'x'.repeat(255)]) {
+      await recordTrip(account, 'b a', shop, now)
+      assert.deepEqual((await getOrdering(account)).names.get(foldCaseAndAccents(shop)), ['b', 'a'])
+      assert.ok((await readRows()).flatMap(Object.values).every(text => text.length <= 140))
+      assert.ok(await shops.removeOrder(store.createSession(), account, shop))
+    }
+    assert.deepEqual(await readRows(), [])
+  })
+
+  if (engine === 'sqlite')
+    test('that release 1.3 stored under too long a key is found, and fits its column after the next write', async () => {
+      const [account, shop] = [await site.addAccount(), 'ß'.repeat(140)]
+      await recordTrip(account, 'b a', shop, now)
+      await site.database.query(`update shop_orders set shop = '${'ss'.repeat(140)}' where account_id = ${account}`)
+      assert.ok(await shops.removeOrder(store.createSession(), account, shop, 'b'))
+      assert.equal(await getItemOrder(account, shop), 'a')
+      const rows = await site.database.query(`select shop from shop_orders where account_id = ${account}`)
+      assert.deepEqual(
+        rows.map(row => String(row.shop).length <= 140),
+        [true]
+      )
+    })
 
   test('is ignored when the stored JSON is invalid', async () => {
     const account = await site.addAccount()

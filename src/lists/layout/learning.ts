@@ -18,6 +18,7 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { aisleLayouts, changes, members, shopOrders } from '../../store/tables.ts'
 import type { Item, LockedList } from '../changes/list-writer.ts'
+import { listShopColumnValues } from '../shops/queries.ts'
 import { writeLayoutRow } from './queries.ts'
 
 /** How many trips a list keeps, through all its shops. */
@@ -30,7 +31,7 @@ async function findLearningUsers(tx: Db, list: LockedList, shopKey: string): Pro
   const joined = await tx.select({ id: members.accountId }).from(members).where(eq(members.listId, list.id))
   const userIds = [list.ownerId, ...joined.map(({ id }) => id)]
   const { accountId, shop, byHand, learns } = shopOrders
-  const isSetOrder = and(inArray(shop, [shopKey, ANY_SHOP_ROW_KEY]), eq(byHand, 1))
+  const isSetOrder = and(inArray(shop, [...listShopColumnValues(shopKey), ANY_SHOP_ROW_KEY]), eq(byHand, 1))
   const isOptOut = and(eq(shop, ORDER_OF_SHOPS_ROW_KEY), eq(learns, 0))
   const rows = await tx
     .select({ accountId, byHand })

@@ -1,4 +1,7 @@
 import { and, desc, eq, inArray, max, ne } from 'drizzle-orm'
+import { parseShopSortOrder } from '../../model/shops/sort-order-format.ts'
+import { computeSha256Digest } from '../../shared/crypto.ts'
+import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH, truncate } from '../../shared/text.ts'
 import type { Db } from '../../store/db.ts'
 import { items, rememberedItems, shopOrders } from '../../store/tables.ts'
 
@@ -7,23 +10,43 @@ export type ShopSortOrderRow = typeof shopOrders.$inferSelect
 /** The maximum number of an account's items that are scanned for item and shop names. */
 const MAX_SCANNED_ITEMS = 10_000
 
+/** No folded name has capitals. */
+const DIGEST_PREFIX = 'SHA:'
+
+/** Folding can make a name too long for the column, and cutting it would give two shops one row. */
+const toShopColumn = (key: string): string =>
+  hasMoreCodePointsThan(key, MAX_TEXT_FIELD_LENGTH) ? DIGEST_PREFIX + computeSha256Digest(key) : key
+
+/** Returns the values that `shop` may have for a folded name. On SQLite, earlier releases stored any name whole. */
+export const listShopColumnValues = (key: string): string[] => [...new Set([toShopColumn(key), key])]
+
+/** A shop of an adopted item may have a longer name than others. */
+const toColumns = ({ shop, name }: Pick<ShopSortOrderRow, 'shop' | 'name'>) => ({
+  shop: toShopColumn(shop),
+  name: truncate(name, MAX_TEXT_FIELD_LENGTH)
+})
+
+const withShopKey = <Row extends Pick<ShopSortOrderRow, 'shop' | 'ordered'>>(row: Row): Row =>
+  row.shop.startsWith(DIGEST_PREFIX) ? { ...row, shop: parseShopSortOrder(row.ordered)?.shop ?? row.shop } : row
+
 const matchesShop = (accountId: number, shop: string) =>
-  and(eq(shopOrders.accountId, accountId), eq(shopOrders.shop, shop))
+  and(eq(shopOrders.accountId, accountId), inArray(shopOrders.shop, listShopColumnValues(shop)))
 
 /** Queries for `shop_orders`, which stores each account's order of shops and of the items within each shop. */
 export const shopOrderQueries = {
   /** Returns all of an account's orders, with only the columns that pages need. */
   async findAll(db: Db, accountId: number) {
     const { shop, name, ordered, learns, version } = shopOrders
-    return db
+    const rows = await db
       .select({ shop, name, ordered, learns, version })
       .from(shopOrders)
       .where(eq(shopOrders.accountId, accountId))
+    return rows.map(withShopKey)
   },
 
   async find(db: Db, accountId: number, shop: string): Promise<ShopSortOrderRow | undefined> {
     const [row] = await db.select().from(shopOrders).where(matchesShop(accountId, shop))
-    return row
+    return row && { ...row, shop }
   },
 
   /**
@@ -31,15 +54,15 @@ export const shopOrderQueries = {
    * @throws a duplicate-key error if a concurrent request inserted it first
    */
   async add(db: Db, row: ShopSortOrderRow): Promise<void> {
-    await db.insert(shopOrders).values(row)
+    await db.insert(shopOrders).values({ ...row, ...toColumns(row) })
   },
 
   /** Overwrites the row if it is still at `expectedVersion`. Returns false otherwise. */
-  async replace(db: Db, { accountId, shop, ...row }: ShopSortOrderRow, expectedVersion: number): Promise<boolean> {
+  async replace(db: Db, { accountId, ...row }: ShopSortOrderRow, expectedVersion: number): Promise<boolean> {
     const { affectedRows } = await db
       .update(shopOrders)
-      .set(row)
-      .where(and(matchesShop(accountId, shop), eq(shopOrders.version, expectedVersion)))
+      .set({ ...row, ...toColumns(row) })
+      .where(and(matchesShop(accountId, row.shop), eq(shopOrders.version, expectedVersion)))
     return affectedRows > 0
   },
 

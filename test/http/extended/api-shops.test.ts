@@ -50,6 +50,20 @@ forEachEngine('API: order of shops and items', engine => {
   const addToShop = (api: TestApi, shop: string, ...names: string[]) =>
     api.post('/lists/first/add', { items: names.map(name => ({ name, shop })) })
 
+  test('shops whose folded names exceed the column have an order each', async t => {
+    const { api } = await createTestUser(t, site)
+    const [first, second] = ['ß'.repeat(140), `${'ß'.repeat(139)}a`]
+    await addToShop(api, first, 'Leite', 'Ovos')
+    parseOkJson(await put(api, itemOrderPath(first), { items: ['Sal'] }))
+    parseOkJson(await put(api, itemOrderPath(second), { items: ['Vela'] }))
+    for (const attempt of ['request', 'retry']) {
+      const response = await put(api, itemOrderPath(first), { items: ['Ovos', 'Leite'] }, withKey('long'))
+      assert.equal(parseOkJson<ItemOrder>(response).version, 2, attempt)
+    }
+    assert.deepEqual(await getItemsByShop(api), [[first, 'Ovos', 'Leite']])
+    assert.deepEqual(parseOkJson(await api.get(itemOrderPath(second))), { version: 1, shop: second, items: ['Vela'] })
+  })
+
   test('PUT replaces the order, which GET, the list and the shops page then reflect', async t => {
     const client = await createTestUser(t, site)
     assert.deepEqual(parseOkJson(await client.api.get('/shops')), { version: 0, shops: [], learns: true })
