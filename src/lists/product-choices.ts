@@ -12,7 +12,9 @@ export interface ChoiceChange<V> {
   after: V | null
 }
 
-interface VersionedList {
+const INSERT_BATCH_SIZE = 500
+
+export interface VersionedList {
   id: number
   version: number
 }
@@ -40,24 +42,32 @@ export function createChoiceQueries<V extends string>(
     return found
   }
 
-  async function write(tx: Db, list: VersionedList, change: ChoiceChange<V>): Promise<void> {
-    await tx.delete(table).where(and(eq(listId, list.id), eq(stem, change.stem)))
-    if (change.after === null) return
-    await tx
-      .insert(table)
-      .values({ listId: list.id, stem: change.stem, ...toColumns(change.after), version: list.version })
+  async function write(tx: Db, list: VersionedList, changes: readonly ChoiceChange<V>[]): Promise<void> {
+    if (changes.length === 0) return
+    for (const chunk of chunkSqlParams(changes.map(change => change.stem)).map(padSqlParamsToPowerOfTwo))
+      await tx.delete(table).where(and(eq(listId, list.id), inArray(stem, chunk)))
+    const rows = changes.flatMap(({ stem: key, after }) =>
+      after === null ? [] : { listId: list.id, stem: key, ...toColumns(after), version: list.version }
+    )
+    for (const chunk of chunkSqlParams(rows, INSERT_BATCH_SIZE)) await tx.insert(table).values(chunk)
+    await deleteOldestBeyondLimit(tx, table, list.id, MAX_PRODUCT_CHOICES_PER_LIST)
+  }
+
+  /** Stores as many choices as a list remembers, and returns the changes for the list's history. */
+  async function setAll(tx: Db, list: VersionedList, choices: Iterable<[string, V]>): Promise<ChoiceChange<V>[]> {
+    const kept = new Map([...choices].slice(0, MAX_PRODUCT_CHOICES_PER_LIST))
+    const current = await findByStems(tx, list.id, [...kept.keys()])
+    const changes = Array.from(kept, ([key, after]) => ({ stem: key, before: current.get(key) ?? null, after }))
+    await write(tx, list, changes)
+    return changes
   }
 
   return {
     findByStems,
+    setAll,
 
-    /** Stores a choice, and returns the change for the list's history. */
-    async set(tx: Db, list: VersionedList, key: string, after: V): Promise<ChoiceChange<V>> {
-      const change = { stem: key, before: (await findByStems(tx, list.id, [key])).get(key) ?? null, after }
-      await write(tx, list, change)
-      await deleteOldestBeyondLimit(tx, table, list.id, MAX_PRODUCT_CHOICES_PER_LIST)
-      return change
-    },
+    set: async (tx: Db, list: VersionedList, key: string, after: V): Promise<ChoiceChange<V>> =>
+      (await setAll(tx, list, [[key, after]]))[0] as ChoiceChange<V>,
 
     /** Reverts changes, given latest first, and returns the resulting changes. A choice that was made since stays. */
     async revert(tx: Db, list: VersionedList, changes: readonly ChoiceChange<V>[]): Promise<ChoiceChange<V>[]> {
@@ -69,8 +79,7 @@ export function createChoiceQueries<V extends string>(
         const state = reverted.get(key) ?? { after: original }
         if (state.after === after) reverted.set(key, { stem: key, before: original, after: before })
       }
-      for (const change of reverted.values()) await write(tx, list, change)
-      if (reverted.size > 0) await deleteOldestBeyondLimit(tx, table, list.id, MAX_PRODUCT_CHOICES_PER_LIST)
+      await write(tx, list, [...reverted.values()])
       return [...reverted.values()]
     }
   }

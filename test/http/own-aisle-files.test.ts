@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { MAX_PRODUCT_CHOICES_PER_LIST } from '../../src/model/limits.ts'
 import { parseSuccessJson } from '../helper/api-responses.ts'
 import {
   assertProblemResponse,
@@ -8,10 +9,12 @@ import {
   extractVisibleText,
   forEachEngine,
   type ListResponseBody,
+  needsManyRows,
   setUpSuiteSite,
   type TestApi,
   type TestCleanupScope,
-  TestClient
+  TestClient,
+  TestList
 } from '../helper.ts'
 
 const addAisle = async (api: TestApi, name: string) =>
@@ -126,6 +129,42 @@ forEachEngine('own aisles in texts and files', engine => {
     parseSuccessJson(await api.post(`/lists/first/changes/${lists[0].version}/undo`))
     assert.deepEqual(await readState(api), before)
   })
+
+  test('an imported own aisle is remembered after its item is cleared', async t => {
+    const { file } = await createArrangedList(t)
+    const user = await createTestUser(t, site)
+    for (const query of ['', '?to=first']) {
+      const list = new TestList(user, (await importFile(user.api, file, query)).lists[0].id)
+      await list.buy('honey')
+      await list.add('honey')
+      assert.deepEqual(await readItems(user.api, list.id), ['honey baby Farmácia', 'milk dairy Fridge'])
+    }
+  })
+
+  test(
+    'a clearing of more products in own aisles than a list remembers keeps as many as fit',
+    needsManyRows,
+    async t => {
+      const user = await createTestUser(t, site)
+      const aisles = createAisles(1)
+      const items = Array.from({ length: MAX_PRODUCT_CHOICES_PER_LIST + 1 }, (_, n) => ({
+        name: `x${n}x`,
+        done: true,
+        aisleId: aisles[0]?.id
+      }))
+      const { lists } = await importFile(
+        user.api,
+        JSON.stringify({ lists: [{ name: 'Casa', settings: { aisles }, items }] })
+      )
+      const list = new TestList(user, lists[0].id)
+      const stored = await site.database.query(`select id_compras, version from compras where list_id = ${list.id}`)
+      const was = stored.map(row => `${row.id_compras}:${row.version}`).join()
+      await user.post(`${list.base}/limpar`, { was })
+      assert.deepEqual(await list.getItems(), [])
+      const rows = await site.database.query(`select stem from aisle_corrections where list_id = ${list.id}`)
+      assert.equal(rows.length, MAX_PRODUCT_CHOICES_PER_LIST)
+    }
+  )
 
   test('two lists of a file may use one id for different aisles', async t => {
     const { api } = await createTestUser(t, site)

@@ -21,6 +21,7 @@ import {
   createTestUser,
   extractVisibleText,
   forEachEngine,
+  IF_MATCH_ANY_OPTIONS,
   needsOwnProcess,
   setUpSuiteSite,
   startTestServerProcess
@@ -95,6 +96,23 @@ forEachEngine("a list's own aisles", engine => {
     await ana.type('champô\nleite')
     await assertAisle(ana, 'champô', 'personal-care', pharmacy)
     await assertAisle(ana, 'leite', 'dairy')
+  })
+
+  test('are remembered for a product that was bought from one, until that is undone', async () => {
+    const list = await createTestList(site.users.ana)
+    const cellar = await addAisle(list, 'Cave')
+    await list.type('Cave:\ncerveja\nvinho\nsidra')
+    await list.edit('vinho', { done: true })
+    for (const name of ['vinho', 'sidra'])
+      await list.user.api.delete(`${list.apiPath}/items/${(await list.getItem(name)).id}`, IF_MATCH_ANY_OPTIONS)
+    const clearing = await list.buy('cerveja')
+    const addition = await list.add('cerveja', 'vinho', 'sidra')
+    for (const name of ['cerveja', 'vinho']) await assertAisle(list, name, 'drinks', cellar)
+    await assertAisle(list, 'sidra', 'drinks')
+
+    for (const version of [addition, clearing]) await list.undo(version)
+    await list.add('cervejas')
+    await assertAisle(list, 'cervejas', 'drinks')
   })
 
   test('keep an item whose client sends back what it read, and lose it to a changed member', async () => {

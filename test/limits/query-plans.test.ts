@@ -451,6 +451,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
     await rows.lockForWriter(tx, { ...other, actorId: id + 1 }).catch(error => assert.ok(error instanceof Rollback))
     await hiddenSuggestions.set(tx, { listId: id, stem: 'pao', boughtAt: now })
     await aisleCorrections.revert(tx, list, [await aisleCorrections.set(tx, list, 'Pão', 'frozen')])
+    await aisleCorrections.setAll(tx, list, Object.entries({ pao: 'frozen', leite: 'other' }))
     const priced = { ...item, price: 100 }
     await storeLastPrices(tx, { ...list, currency: 'EUR' }, [priced])
     await readLastPrices(tx, list, Array(100).fill(priced))

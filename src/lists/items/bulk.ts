@@ -2,6 +2,7 @@ import { ALL_SHOPS } from '../../model/layout/layout.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import { GUEST_ACTOR_ID, type ListAccess } from '../access.ts'
+import { storeOwnAisles } from '../aisles/corrections.ts'
 import {
   type ChangeDraft,
   createChangeRequest,
@@ -51,10 +52,11 @@ export interface TickReport {
   hasChanged: boolean
 }
 
-/** Removes items, and keeps their prices. Returns the change to record. */
+/** Removes items, and keeps their prices and own aisles. Returns the change to record. */
 export async function removeFromLockedList(tx: Db, list: LockedList, found: readonly Item[]): Promise<ChangeDraft> {
   const sideEffects = { lastPrices: await storeLastPrices(tx, list, found) }
-  return { kind: 'remove', detail: { items: await listWriter.removeAll(tx, list, found) }, sideEffects }
+  const aisles = await storeOwnAisles(tx, list, found)
+  return { kind: 'remove', detail: { items: await listWriter.removeAll(tx, list, found), ...aisles }, sideEffects }
 }
 
 /** Creates the operations that tick, remove or clear any number of items as one change. */
@@ -176,7 +178,12 @@ export function createBulkItemOperations({ changes, history }: ListStore) {
           await learnAisleOrder(tx, list, cleared, { actorId: changeRequest.actorId, shop })
           const removed = await listWriter.removeAll(tx, list, cleared)
           const kept = existing.filter(({ id }) => !unchangedIds.has(id))
-          return { kind: 'clear', detail: { items: [...removed, ...kept.map(toUnchangedEntry)] }, sideEffects }
+          const aisles = await storeOwnAisles(tx, list, cleared)
+          return {
+            kind: 'clear',
+            detail: { items: [...removed, ...kept.map(toUnchangedEntry)], ...aisles },
+            sideEffects
+          }
         }
       )
       return toChangeResult(outcome, ({ detail }) => {

@@ -46,8 +46,7 @@ const listDuplicates = ({ lines }: AdditionPlan, changes: Map<MergedRow, ItemCha
   })
 
 async function writeSideEffects(tx: Db, list: LockedList, plan: AdditionPlan): Promise<SideEffects> {
-  const priceBases = []
-  for (const [key, basis] of plan.priceBases) priceBases.push(await priceBasisQueries.set(tx, list, key, basis))
+  const priceBases = await priceBasisQueries.setAll(tx, list, plan.priceBases)
   // A row that gets another kind of unit, or a total that nobody stated, no longer holds its last price.
   const restated = plan.merged.flatMap(({ item, content }) =>
     item.price !== null && (!areUnitsRelated(item.unit, content.unit) || readStatedPrice(content).kind === 'total')
