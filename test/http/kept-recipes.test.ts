@@ -28,6 +28,7 @@ import {
   eventually,
   findHtmlTagAttributes,
   forEachEngine,
+  getChangeVersionFromResponse,
   needsOwnProcess,
   setUpSuiteSite,
   shareListViaApi,
@@ -228,6 +229,42 @@ forEachEngine('the recipes that a list keeps', engine => {
     assert.deepEqual(await getRecipes(list), before)
   })
 
+  test('return to their state at a moment when all since is undone, which can be undone in turn', async () => {
+    const list = await createTestList(site.users.ana)
+    const [pancakes, lasagne] = [await keepRecipe(list), await keepRecipe(list, LASAGNE)]
+    await cook(list, pancakes.id)
+    const readState = async () => [
+      (await getRecipes(list)).map(({ id, title, ingredients }) => `${id} ${title} ${ingredients}`).sort(),
+      readRowRecipes(await list.getPage())
+    ]
+    const [since, before] = [await list.add('soap'), await readState()]
+    for (const title of ['Waffles', 'Crêpes'])
+      await (await openForm(list, `/receitas/${pancakes.id}/editar`))({ title })
+    const removal = getChangeVersionFromResponse(await list.user.api.delete(`${list.apiPath}/recipes/${lasagne.id}`))
+    await keepRecipe(list, { title: 'Soup', ingredients: ['2 leeks'] })
+    const after = await readState()
+
+    const revert = await list.post('/undo', { since })
+    assert.deepEqual(await readState(), before)
+    assert.equal((await list.user.api.post(`${list.apiPath}/changes/${removal}/undo`)).status, 409)
+    const redo = await list.undo(revert)
+    assert.deepEqual(await readState(), after)
+    await list.undo(redo)
+    assert.deepEqual(await readState(), before)
+    await list.post('/undo', { since: revert - 1 })
+    assert.deepEqual(await readState(), after)
+  })
+
+  test('that a revert has restored are not deleted by its undo once they are edited', async () => {
+    const list = await createTestList(site.users.ana)
+    const { id } = await keepRecipe(list)
+    const removal = getChangeVersionFromResponse(await list.user.api.delete(`${list.apiPath}/recipes/${id}`))
+    const revert = await list.post('/undo', { since: removal - 1 })
+    await (await openForm(list, `/receitas/${id}/editar`))({ title: 'Crêpes' })
+    assertProblemResponse(await list.user.api.post(`${list.apiPath}/changes/${revert}/undo`), 409, 'overtaken')
+    assert.deepEqual(await getTitles(list), ['Crêpes'])
+  })
+
   test('lose nothing when a partner edits or deletes one meanwhile', async () => {
     const { ana, rui } = await createSharedTestList(site.users)
     const { id } = await keepRecipe(ana)
@@ -269,6 +306,15 @@ forEachEngine('the recipes that a list keeps', engine => {
       /Added 1 item for Soup\. Could not keep Soup, because the list already has 200/
     )
     assert.deepEqual([await describeRows(list), (await getRecipes(list)).length], [['2 leeks'], MAX_RECIPES_PER_LIST])
+
+    // A recipe that an addition has kept stays, so the deleted one has no room to return.
+    const path = `${list.apiPath}/recipes/${(await getRecipes(list))[0]?.id}`
+    const since = getChangeVersionFromResponse(await list.user.api.delete(path)) - 1
+    await submitPreview(
+      list,
+      (await list.user.post(`${list.base}/receitas/abrir`, { entry: 'Stew\nServes 2\n2 leeks' })).text
+    )
+    assertProblemResponse(await list.user.api.post(`${list.apiPath}/undo`, { since }), 409, 'recipes_full')
   })
 
   test('show a reader the link without any form, a guest only the rows, and a stranger nothing', async t => {

@@ -71,6 +71,8 @@ export interface ChangeDetail {
   aisles?: AisleCorrectionChange[]
   layout?: LayoutChange
   recipe?: RecipeChange
+  /** For a revert to a version, and for its undo. What a new title does to the rows is in `items`. */
+  recipes?: RecipeChange[]
   /** For an addition, the titles of the recipes that the list had no room for. */
   unkept?: string[]
   /** For an addition that kept a recipe, an earlier one with the same title. */
@@ -127,8 +129,8 @@ export const isEffectiveChange = ({ before, after }: ItemChange): boolean =>
   Object.keys(after).some(field => after[field as keyof ItemContent] !== before[field as keyof ItemContent])
 
 /** Returns whether a change affected the list's settings, aisles, recipes or items. */
-export const changesList = ({ list, layout, recipe, items }: ChangeDetail): boolean =>
-  (list ?? layout ?? recipe) !== undefined || items.some(isEffectiveChange)
+export const changesList = ({ list, layout, recipe, recipes, items }: ChangeDetail): boolean =>
+  (list ?? layout ?? recipe ?? recipes) !== undefined || items.some(isEffectiveChange)
 
 /**
  * Returns whether the fields that a change set still have those values. The time of a tick is ignored, because clocks

@@ -15,12 +15,18 @@ import {
   invertItemChanges,
   isEffectiveChange,
   type ListSettings,
+  type RecipeChange,
   revertChanges
 } from '../changes/diff.ts'
 import { indexItemContentsById, type LockedList, listWriter, toListSettings } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, toChangeResult } from '../changes/results.ts'
 import { type LayoutRejection, readLayout, updateLayout } from '../layout/queries.ts'
-import { type RecipeRejection, revertRecipeChange } from '../recipes/keeping.ts'
+import {
+  getChangedRecipeId,
+  type RecipeRejection,
+  revertRecipeChange,
+  revertRecipeChanges
+} from '../recipes/keeping.ts'
 import type { ListStore } from '../store.ts'
 import type { ChangeWithAuthor, HistoryChange } from './queries.ts'
 import { applyItemChanges, revertItemMove } from './undo-items.ts'
@@ -62,8 +68,8 @@ const undoError = (status: UndoRejection['status']) => new Rollback<UndoRejectio
 
 /** The kinds of change to a list's settings, which can be undone although they affect no item. */
 const LIST_SETTING_KINDS: readonly ListChangeKind[] = ['rename', 'template', 'aisles', 'currency', 'away', 'back']
-/** The kinds of change that stay in effect when a list is reverted to a version, which affects its items and aisles. */
-const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop', 'restore', 'member', 'recipe']
+/** The kinds of change that stay in effect when a list is reverted to a version, which affects its items, aisles and recipes. */
+const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop', 'restore', 'member']
 
 /**
  * Returns whether a change has an effect that this role may undo. Only the owner may change the list itself, so only
@@ -72,7 +78,7 @@ const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop',
 const isUndoable = ({ detail, kind }: HistoryChange, role: ListRole): boolean =>
   detail.list || kind === 'drop' || kind === 'restore'
     ? role === 'owner' && (LIST_SETTING_KINDS.includes(kind) || detail.items.some(isEffectiveChange))
-    : (detail.layout ?? detail.recipe) !== undefined || detail.items.some(isEffectiveChange)
+    : (detail.layout ?? detail.recipe ?? detail.recipes) !== undefined || detail.items.some(isEffectiveChange)
 
 /** Returns whether an undo may be attempted. It still fails if the same items were changed since. */
 export const canUndoChange = (change: HistoryChange, role: ListRole): boolean =>
@@ -226,7 +232,8 @@ export function createUndoOperations({ accounts, changes, history, items, member
         const listChange = change.detail.list && { before: change.detail.list.after, after: change.detail.list.before }
         if (change.detail.list) await revertListSettings(tx, list, change.detail.list)
         const aisles = await revertAisleCorrections(tx, list, change.detail.aisles ?? [])
-        const settings = { ...(listChange && { list: listChange }), ...aisles, ...layout }
+        const recipes = await revertRecipeChanges(tx, list, change.detail.recipes ?? [])
+        const settings = { ...(listChange && { list: listChange }), ...aisles, ...layout, ...recipes }
         return recordChange(list, await finishUndo(tx, list, change, reverted, settings))
       })
       return toChangeResult(outcome, ({ detail }) => ({
@@ -292,6 +299,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
         let oldest: Pick<HistoryChange, 'version' | 'at'> | undefined
         let isExempt = true
         const corrections: AisleCorrectionChange[] = []
+        const recipeChanges = new Map<string, RecipeChange>()
         const layoutThen = await readLayout(tx, list)
         for await (const { kind, detail, undoneBy, ...change } of history.iterateBackwards(tx, list.id, {
           after: version,
@@ -303,6 +311,10 @@ export function createUndoOperations({ accounts, changes, history, items, member
           revertChanges(snapshot, detail.items)
           if (detail.layout) revertLayoutChange(layoutThen, detail.layout)
           corrections.push(...(detail.aisles ?? []))
+          for (const recipe of [detail.recipe ?? detail.recipes ?? []].flat()) {
+            const id = getChangedRecipeId(recipe)
+            recipeChanges.set(id, { ...(recipeChanges.get(id) ?? recipe), before: recipe.before })
+          }
           if (!detail.pair) continue
           for (const { id } of detail.items)
             if (!moved.has(id)) moved.set(id, undoneBy === null ? detail.pair.listId : undefined)
@@ -325,8 +337,10 @@ export function createUndoOperations({ accounts, changes, history, items, member
         await history.markUndone(tx, list, { after: version, before: list.version }, NON_ITEM_KINDS)
         const aisles = await revertAisleCorrections(tx, list, corrections)
         const layout = await updateLayout(tx, list, present => Object.assign(present, layoutThen))
+        const recipes = await revertRecipeChanges(tx, list, [...recipeChanges.values()])
         const sideEffects = await revertSideEffects(tx, list, { first: version + 1, last: list.version - 1 }, applied)
-        return { kind: 'undo', detail: { items: applied, since: version, ...aisles, ...layout }, sideEffects, isExempt }
+        const detail = { items: applied, since: version, ...aisles, ...layout, ...recipes }
+        return { kind: 'undo', detail, sideEffects, isExempt }
       })
       return toChangeResult(outcome, ({ detail }) => ({ kind: 'undo' as const, items: detail.items }))
     }

@@ -77,8 +77,10 @@ async function readRecipeIndex(tx: Db, list: LockedList) {
 export const findSameRecipe = async (tx: Db, list: LockedList, recipe: Recipe): Promise<KeptRecipe | undefined> =>
   (await readRecipeIndex(tx, list)).byKey.get(toRecipeKey(recipe))
 
-const isFull = async (tx: Db, list: LockedList): Promise<boolean> =>
-  (await recipeQueries.findSummaries(tx, list)).length >= MAX_RECIPES_PER_LIST
+async function assertRecipesFit(tx: Db, list: LockedList): Promise<void> {
+  if ((await recipeQueries.findSummaries(tx, list)).length > MAX_RECIPES_PER_LIST)
+    throw new Rollback<RecipeRejection>({ status: 'recipesFull' })
+}
 
 /**
  * Keeps the recipes of an addition, and stores the choices of those that are kept. A recipe that was edited or deleted
@@ -139,27 +141,55 @@ async function renameInItems(tx: Db, list: LockedList, recipe: KeptRecipe, title
   return changes
 }
 
+async function writeRecipe(tx: Db, list: LockedList, { before, after }: RecipeChange): Promise<void> {
+  if (after) await recipeQueries[before ? 'update' : 'insert'](tx, list, after)
+  else if (before) await recipeQueries.remove(tx, list, before.id)
+}
+
 /**
  * Creates, edits or deletes a recipe. Its rows follow a new title. Returns the change's detail.
  * @throws `Rollback` with a `RecipeRejection`
  */
 export async function applyRecipeChange(tx: Db, list: LockedList, recipe: RecipeChange): Promise<RecipeDetail> {
   const { before, after } = recipe
-  if (!before && (await isFull(tx, list))) throw new Rollback<RecipeRejection>({ status: 'recipesFull' })
-  if (after) await recipeQueries[before ? 'update' : 'insert'](tx, list, after)
-  else if (before) await recipeQueries.remove(tx, list, before.id)
+  await writeRecipe(tx, list, recipe)
+  if (!before) await assertRecipesFit(tx, list)
   const isRenamed = before && after && before.title !== after.title
   return { items: isRenamed ? await renameInItems(tx, list, before, after.title) : [], recipe }
 }
 
+export const getChangedRecipeId = ({ before, after }: RecipeChange): string => (before ?? after)?.id ?? ''
+
+const isSameRecipe = (a: Recipe | null, b: Recipe | null): boolean =>
+  (a && computeRecipeDigest(a)) === (b && computeRecipeDigest(b))
+
+/** @throws `Rollback` if the recipe was edited since */
+async function invertRecipeChange(tx: Db, list: LockedList, change: RecipeChange): Promise<RecipeChange> {
+  const current = (await recipeQueries.find(tx, list, getChangedRecipeId(change))) ?? null
+  if (!isSameRecipe(current, change.after)) throw new Rollback({ status: 'overtaken' })
+  return { before: current, after: change.before }
+}
+
 /** @throws `Rollback` if the recipe was edited since, or the list has no room for it */
-export async function revertRecipeChange(
+export const revertRecipeChange = async (tx: Db, list: LockedList, change: RecipeChange): Promise<RecipeDetail> =>
+  applyRecipeChange(tx, list, await invertRecipeChange(tx, list, change))
+
+/**
+ * Reverts changes, at most one for each recipe, and leaves the rows to the caller. Returns the members of the detail.
+ * @throws `Rollback` as `revertRecipeChange` does
+ */
+export async function revertRecipeChanges(
   tx: Db,
   list: LockedList,
-  { before, after }: RecipeChange
-): Promise<RecipeDetail> {
-  const current = (await recipeQueries.find(tx, list, (before ?? after)?.id ?? '')) ?? null
-  const [present, expected] = [current, after].map(recipe => recipe && computeRecipeDigest(recipe))
-  if (present !== expected) throw new Rollback({ status: 'overtaken' })
-  return applyRecipeChange(tx, list, { before: current, after: before })
+  changes: readonly RecipeChange[]
+): Promise<Pick<ChangeDetail, 'recipes'>> {
+  const recipes: RecipeChange[] = []
+  for (const change of changes.filter(({ before, after }) => !isSameRecipe(before, after))) {
+    const inverse = await invertRecipeChange(tx, list, change)
+    await writeRecipe(tx, list, inverse)
+    recipes.push(inverse)
+  }
+  if (recipes.length === 0) return {}
+  await assertRecipesFit(tx, list)
+  return { recipes }
 }
