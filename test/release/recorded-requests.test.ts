@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
+import { eventually } from '../helper.ts'
 import { withCorrectedResponse, withCorrectedResults } from './corrected-results.ts'
 import { readCompressedJson } from './dump-files.ts'
 import { assertMatchesRecording, type ResponseSummary, readStoredData, summarizeResponse } from './recorded-values.ts'
@@ -42,9 +43,13 @@ async function assertExchangesRepeat(t: TestContext, version: string, kind: stri
     const expected = withCorrectedResponse(version, response, !request.body.includes('calendar-multiget'))
     assertMatchesRecording(first, getPromisedPart(exchange, expected))
     assert.equal(first.replayed, undefined)
-    const data = await readStoredData(database)
-    if (stored) assertMatchesRecording(data, withCorrectedResults(version, stored))
+    // A shop's order is learned after the response.
+    if (stored)
+      await eventually(async () =>
+        assertMatchesRecording(await readStoredData(database), withCorrectedResults(version, stored))
+      )
     if (!retry) return
+    const data = await readStoredData(database)
     const second = summarizeResponse(await sendRecordedRequest(server, request))
     if (retry.status < 400) assert.equal(second.status, retry.status)
     if (retry.replayed) assert.equal(second.replayed, 'true')

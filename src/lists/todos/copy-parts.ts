@@ -13,7 +13,7 @@ export const PARTS = ['name', 'amount', 'words', 'lines', 'shop', 'price'] as co
 export type Part = (typeof PARTS)[number]
 
 /** Values that can be compared with `===`. Undefined if a copy leaves the part out. */
-export type Parts = Record<Part, string | number | null | undefined>
+export type PartValues = Record<Part, string | number | null | undefined>
 
 /** The parts of a to-do's summary, and of its description. */
 export const FIELDS: Part[][] = [
@@ -35,7 +35,7 @@ export function joinNote(words: string, lines: string): string {
   return toItemNote(note) === note ? note : `${lines}\n${words}`.trim()
 }
 
-export const toParts = ({ name, thousandths, unit, shop, price, note }: Copy): Parts => ({
+export const toPartValues = ({ name, thousandths, unit, shop, price, note }: Copy): PartValues => ({
   name: normalizeText(cleanSummary(name)),
   amount: `${thousandths} ${toUnitComparisonKey(unit)}`,
   ...splitNote(normalizeText(cleanDescription(toItemNote(note)))),

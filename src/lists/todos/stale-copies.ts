@@ -5,7 +5,16 @@ import type { ItemContent } from '../changes/diff.ts'
 import type { Item } from '../changes/list-writer.ts'
 import type { NewItem } from '../items/add/types.ts'
 import { completeExtras, serializeExtras, type TodoExtras } from '../items/todo-extras.ts'
-import { type Copy, FIELDS, joinNote, PARTS, type Part, type Parts, splitNote, toParts } from './copy-parts.ts'
+import {
+  type Copy,
+  FIELDS,
+  joinNote,
+  PARTS,
+  type Part,
+  type PartValues,
+  splitNote,
+  toPartValues
+} from './copy-parts.ts'
 import { type EarlierState, listStatesSinceOwnWrite, type TodoHistory } from './earlier-states.ts'
 import {
   cleanDescription,
@@ -20,7 +29,7 @@ import { findRevision, type SubmittedTodo, type Todo, type TodoApp, withRevision
 /** How far a phone's clock may lag behind. */
 const CLOCK_TOLERANCE_MS = 5000
 
-type State = EarlierState & { parts: Parts }
+type State = EarlierState & { parts: PartValues }
 
 interface Submission {
   item: Item
@@ -53,14 +62,14 @@ function readSummary(summary: string, item: Item, states: State[], options: Summ
 }
 
 /** Nobody types by chance what an item became later, so a copy with such a value was not read from this state. */
-const mayBeSource = (sent: Parts, now: Parts, { parts }: State): boolean =>
+const mayBeSource = (sent: PartValues, now: PartValues, { parts }: State): boolean =>
   FIELDS.flat().every(part => sent[part] !== now[part] || parts[part] === now[part])
 
-const repeatsOutdatedField = (sent: Parts, now: Parts, { parts }: State): boolean =>
+const repeatsOutdatedField = (sent: PartValues, now: PartValues, { parts }: State): boolean =>
   FIELDS.some(field => field.every(part => sent[part] === parts[part]) && field.some(part => sent[part] !== now[part]))
 
 /** A merge leaves an outdated part only in a field whose other part the user has edited. */
-function survivesMerge(part: Part, sent: Parts, now: Parts, { parts }: State): boolean {
+function survivesMerge(part: Part, sent: PartValues, now: PartValues, { parts }: State): boolean {
   const other = FIELDS.find(field => field.includes(part))?.find(candidate => candidate !== part)
   return other !== undefined && sent[other] !== now[other] && sent[other] !== parts[other]
 }
@@ -107,7 +116,7 @@ export async function reconcileTodo(
   const history = needsHistory ? await readHistory() : { states: [] }
   const states = history.states
     .filter(({ replacedAt }) => options.at - replacedAt < app.maxAgeMs)
-    .map(state => ({ ...state, parts: toParts(state.content) }))
+    .map(state => ({ ...state, parts: toPartValues(state.content) }))
   const unseen = listStatesSinceOwnWrite(states, app.id, hasReread && app.rereads)
   const wasUnseenDone = (value: boolean) => unseen.some(({ content }) => (content.doneAt !== null) === value)
 
@@ -118,7 +127,10 @@ export async function reconcileTodo(
 
   const parsed = hasOtherSummary ? readSummary(summary, item, states, options) : undefined
   const copy: Copy = { ...item, ...parsed, note: joinNotes(parsed?.note ?? '', description) }
-  const [sent, now] = [{ ...toParts(copy), ...(omitsNote && { words: undefined, lines: undefined }) }, toParts(item)]
+  const [sent, now] = [
+    { ...toPartValues(copy), ...(omitsNote && { words: undefined, lines: undefined }) },
+    toPartValues(item)
+  ]
   const differing = PARTS.filter(part => sent[part] !== undefined && sent[part] !== now[part])
   const hasNews =
     !isSameExtras(extras, current.extras) ||
