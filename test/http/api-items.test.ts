@@ -304,6 +304,19 @@ forEachEngine('API: items', engine => {
     )
   })
 
+  test("a page is full although another list's items were added between its own", async t => {
+    const { api } = await createTestUser(t, site)
+    const { id } = (await api.post('/lists', { name: 'Festa' })).json() as ListResponseBody
+    for (const name of ['pão', 'leite', 'ovos'])
+      for (const list of [id, 'first']) await api.post(`/lists/${list}/items`, { name })
+    const getPage = async (path: string) => (await api.get(path)).json() as { items: ItemResponseBody[]; next: string }
+    for (const list of [id, 'first']) {
+      const page = await getPage(`/lists/${list}/items?limit=2`)
+      assert.deepEqual(pluckNames(page.items), ['ovos', 'leite'])
+      assert.deepEqual(pluckNames((await getPage(page.next.replace('/api/v1', ''))).items), ['pão'])
+    }
+  })
+
   test('PATCH returns 428 without If-Match, and 412 with the current item for a stale ETag', async t => {
     const { api } = await createTestUser(t, site)
     const item = parseItemResponse(await api.post('/lists/first/items', { name: 'Queijo', quantity: 1 }))

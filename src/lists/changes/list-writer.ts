@@ -114,7 +114,8 @@ export const isOnLockedListSql: SQL | undefined = isOnList({
 
 const STORED_KEYS = [...CONTENT_KEYS, 'ownAisle', 'quantity', 'version'] as const
 
-const createListPlaceholders = (isFirst: boolean): ListRefParams => ({
+/** Creates the placeholders of a prebuilt statement for the `ListRef` in its value `ref`. */
+export const createListPlaceholders = (isFirst: boolean): ListRefParams => ({
   ownerId: sql.placeholder('ref.ownerId'),
   id: isFirst ? 'first' : sql.placeholder('ref.id')
 })

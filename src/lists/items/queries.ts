@@ -3,7 +3,7 @@ import { withExistingAisle } from '../../model/aisles/item-aisle.ts'
 import { type AisleLayout, parseLayout } from '../../model/layout/layout.ts'
 import type { StoredShopOrder } from '../../model/shops/sort-order-format.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
-import { definePrebuiltSqlQuery, definePrebuiltSqlUnion } from '../../store/prebuilt-statements.ts'
+import { definePrebuiltSqlQuery, definePrebuiltSqlUnion, type UnionPart } from '../../store/prebuilt-statements.ts'
 import { accounts, aisleLayouts, changes, items, lists, shopOrders } from '../../store/tables.ts'
 import {
   GUEST_ACTOR_ID,
@@ -12,9 +12,11 @@ import {
   itemListIdSql,
   type ListAccess,
   type ListRef,
+  type ListRefParams,
   matchesListSql
 } from '../access.ts'
 import {
+  createListPlaceholders,
   ITEM_SELECT_COLUMNS,
   type Item,
   type ListRow,
@@ -34,6 +36,7 @@ export interface ViewerState {
 
 interface ListWithItems {
   list: ListRow
+  layout: AisleLayout
   items: Item[]
 }
 
@@ -62,12 +65,10 @@ export function createItemQueries() {
 
     /**
      * Returns a list with its items, newest first, or undefined if the list does not exist. With `since`, returns only
-     * the items modified after that version.
+     * the items modified after that version. No item's version is below 0.
      */
-    async findListWithItems(db: Db, list: ListRef, since?: number): Promise<ListWithItems | undefined> {
-      const condition = since === undefined ? undefined : gt(items.version, since)
-      return toListWithItems(db, await selectListWithItems(db, list, condition), list)
-    },
+    findListWithItems: async (db: Db, list: ListRef, since = -1): Promise<ListWithItems | undefined> =>
+      toListWithItems(list, await selectModifiedItems(db, { ref: list, since }, isFirstListId(list.id))),
 
     /** Returns the distinct shop fields of a list's items. */
     async findShopFields(db: Db, list: ListRef): Promise<string[]> {
@@ -90,15 +91,19 @@ export function createItemQueries() {
     findPage: async (
       db: Db,
       list: ListRef,
-      { before, limit }: { before: number; limit: number }
+      range: { before: number; limit: number }
     ): Promise<ListWithItems | undefined> =>
-      toListWithItems(db, await selectListWithItems(db, list, lt(items.id, before)).limit(limit), list),
+      toListWithItems(list, await selectItemRange(db, { ref: list, range }, isFirstListId(list.id))),
 
     /** Returns the items of a list that have one of these ids. */
     async findByIds(db: Db, list: ListRef, ids: readonly number[]): Promise<Item[]> {
-      return ids.length === 0
-        ? []
-        : extractItems(db, list, await selectListWithItems(db, list, inArray(items.id, padSqlParamsToPowerOfTwo(ids))))
+      if (ids.length === 0) return []
+      const rows = await db
+        .select(ITEM_SELECT_COLUMNS)
+        .from(items)
+        .where(and(inArray(items.id, padSqlParamsToPowerOfTwo(ids)), isOnList(db, list)))
+        .orderBy(desc(items.id))
+      return resolveItemAisles(db, list, rows.map(rowToItem))
     },
 
     /** Maps these item ids to their uids, across all of the account's lists. */
@@ -115,23 +120,16 @@ export function createItemQueries() {
     async findListWithOrders(
       db: Db,
       list: ListAccess
-    ): Promise<
-      | (ListWithItems & { isShared: boolean; orders: StoredShopOrder[]; layout: AisleLayout; viewer: ViewerState })
-      | undefined
-    > {
-      const page = await selectPage(db, { ...list }, isFirstListId(list.id))
-      const [header] = page.header
-      if (!header) return undefined
-      const { accountId: _, isShared, lastListId, invitationExpiry, storedLayout, ...joinedList } = header
-      const layout = parseLayout(storedLayout)
-      const listRow = joinedList.id === null ? findPlaceholderList(list) : joinedList
+    ): Promise<(ListWithItems & { isShared: boolean; orders: StoredShopOrder[]; viewer: ViewerState }) | undefined> {
+      const page = await selectListPage(db, { ref: list }, isFirstListId(list.id))
+      if (!page.header[0]) return undefined
+      const { isShared, lastListId, invitationExpiry, ...header } = page.header[0]
+      const found = toListWithItems(list, { header: [header], items: page.items })
       return (
-        listRow && {
-          list: listRow,
+        found && {
+          ...found,
           isShared: Boolean(isShared),
-          items: page.items.map(row => withExistingAisle(rowToItem(row), layout.names)).sort((a, b) => b.id - a.id),
           orders: page.orders.map(({ ordered, byHand }) => ({ ordered, byHand: Number(byHand) })),
-          layout,
           viewer: { lastListId, mayHaveInvitations: Number(invitationExpiry) > Date.now() }
         }
       )
@@ -148,13 +146,10 @@ export function createItemQueries() {
 
     /** Finds an item of a list by its id or uid. */
     async find(db: Db, list: ListRef, ref: number | string): Promise<ItemWithSharedFlag | undefined> {
-      const matchesRef = typeof ref === 'number' ? eq(items.id, ref) : eq(items.uid, ref)
-      const [found] = await db
-        .select({ item: ITEM_SELECT_COLUMNS, isShared: hasMemberOrGuestLinkSql(db).mapWith(Boolean) })
-        .from(items)
-        .leftJoin(lists, matchesListSql(list))
-        .where(and(matchesRef, isOnList(list)))
-      return found && (await resolveItemAisles(db, list, [{ ...rowToItem(found.item), isShared: found.isShared }]))[0]
+      const select = typeof ref === 'number' ? selectItemById : selectItemByUid
+      const [found] = await select(db, { ref: list, item: ref }, isFirstListId(list.id))
+      if (!found) return undefined
+      return (await resolveItemAisles(db, list, [{ ...rowToItem(found), isShared: Boolean(found.isShared) }]))[0]
     },
 
     /** Returns the item ids that belong to another account. Only the security log may use this. */
@@ -169,58 +164,42 @@ export function createItemQueries() {
   }
 }
 
-/** Builds the SQL condition that an item is on this list. The query must join the list's row of `lists`. */
-const isOnList = ({ ownerId, id }: ListRef) =>
-  and(eq(items.accountId, ownerId), eq(items.listId, isFirstListId(id) ? 0 : itemListIdSql))
-
-/**
- * Selects a list and its items in one statement, so that they are consistent. Either may be missing: a first list can
- * have items before it has a row.
- */
-const selectListWithItems = (db: Db, list: ListRef, condition?: SQL) =>
-  db
-    .select({ list: lists, item: ITEM_SELECT_COLUMNS })
-    .from(sql`(select 1 as one) as one`)
-    .leftJoin(lists, matchesListSql(list))
-    .leftJoin(items, and(isOnList(list), condition))
-    .orderBy(desc(items.id))
-
-type JoinedRows = Awaited<ReturnType<typeof selectListWithItems>>
-
-const extractItems = (db: Db, list: ListRef, rows: JoinedRows): Promise<Item[]> =>
-  resolveItemAisles(
-    db,
-    list,
-    rows.flatMap(({ item }) => (item ? [rowToItem(item)] : []))
-  )
-
-async function toListWithItems(db: Db, rows: JoinedRows, list: ListRef): Promise<ListWithItems | undefined> {
-  const row = rows[0]?.list ?? findPlaceholderList(list)
-  return row && { list: row, items: await extractItems(db, list, rows) }
-}
-
 const findPlaceholderList = ({ ownerId, id }: ListRef) =>
   isFirstListId(id) ? placeholderFirstList(ownerId) : undefined
 
+/** Builds the SQL condition that an item is on this list. A first list can have items before it has a row. */
+function isOnList(db: Db, list: ListRefParams): SQL | undefined {
+  const itemListId = isFirstListId(list.id)
+    ? 0
+    : db.select({ place: itemListIdSql }).from(lists).where(matchesListSql(list))
+  return and(eq(items.accountId, list.ownerId), eq(items.listId, itemListId))
+}
+
+const defineItemLookup = (column: typeof items.id | typeof items.uid) =>
+  definePrebuiltSqlQuery((db, isFirst: boolean) => {
+    const list = createListPlaceholders(isFirst)
+    return db
+      .select({ ...ITEM_SELECT_COLUMNS, isShared: hasMemberOrGuestLinkSql(db) })
+      .from(items)
+      .leftJoin(lists, matchesListSql(list))
+      .where(and(eq(column, sql.placeholder('item')), isOnList(db, list)))
+  })
+
+const selectItemById = defineItemLookup(items.id)
+const selectItemByUid = defineItemLookup(items.uid)
+
+const HEADER_FIELDS = { accountId: accounts.id, ...getTableColumns(lists), storedLayout: aisleLayouts.layout }
+
 /**
- * Selects all that the list page shows. It is a union, because a join would repeat the list for each item, which took
- * 50% longer on MariaDB.
+ * Builds the parts of a union that selects a list and its items, which one statement reads consistently. A join would
+ * repeat the list for each item, which took 50% longer on MariaDB.
  */
-const selectPage = definePrebuiltSqlUnion((db, isFirst: boolean) => {
-  const list = { ownerId: sql.placeholder('ownerId'), id: isFirst ? ('first' as const) : sql.placeholder('id') }
-  const actorId = sql.placeholder('actorId')
-  const itemListId = isFirst ? 0 : db.select({ place: itemListIdSql }).from(lists).where(matchesListSql(list))
+function buildListParts(db: Db, isFirst: boolean, itemCondition?: SQL) {
+  const list = createListPlaceholders(isFirst)
   return {
     // Selected from the owner's account, because a first list has no row until its first change.
     header: {
-      fields: {
-        accountId: accounts.id,
-        ...getTableColumns(lists),
-        storedLayout: aisleLayouts.layout,
-        isShared: hasMemberOrGuestLinkSql(db),
-        lastListId: sql<number | null>`${selectLastListId(db, actorId)}`,
-        invitationExpiry: sql`${selectLatestInvitationExpiry(db, actorId)}`
-      },
+      fields: HEADER_FIELDS,
       query: select =>
         select
           .from(accounts)
@@ -230,14 +209,59 @@ const selectPage = definePrebuiltSqlUnion((db, isFirst: boolean) => {
     },
     items: {
       fields: ITEM_SELECT_COLUMNS,
-      query: select => select.from(items).where(and(eq(items.accountId, list.ownerId), eq(items.listId, itemListId)))
-    },
+      query: select => select.from(items).where(and(isOnList(db, list), itemCondition))
+    }
+  } satisfies Record<string, UnionPart>
+}
+
+const selectModifiedItems = definePrebuiltSqlUnion((db, isFirst: boolean) =>
+  buildListParts(db, isFirst, gt(items.version, sql.placeholder('since')))
+)
+
+const selectItemRange = definePrebuiltSqlUnion((db, isFirst: boolean) => {
+  const isOlder = lt(items.id, sql.placeholder('range.before'))
+  // SQLite allows no LIMIT on a part of a union, so the first id after the range ends it.
+  const nextId = db
+    .select({ id: items.id })
+    .from(items)
+    .where(and(isOnList(db, createListPlaceholders(isFirst)), isOlder))
+    .orderBy(desc(items.id))
+    .limit(1)
+    .offset(sql.placeholder('range.limit'))
+  return buildListParts(db, isFirst, and(isOlder, gt(items.id, sql`coalesce(${nextId}, 0)`)))
+})
+
+/** Selects all that the list page shows. */
+const selectListPage = definePrebuiltSqlUnion((db, isFirst: boolean) => {
+  const parts = buildListParts(db, isFirst)
+  const actorId = sql.placeholder('ref.actorId')
+  const fields = {
+    ...HEADER_FIELDS,
+    isShared: hasMemberOrGuestLinkSql(db),
+    lastListId: sql<number | null>`${selectLastListId(db, actorId)}`,
+    invitationExpiry: sql`${selectLatestInvitationExpiry(db, actorId)}`
+  }
+  return {
+    header: { ...parts.header, fields },
+    items: parts.items,
     orders: {
       fields: { ordered: shopOrders.ordered, byHand: sql`case when ${shopOrders.byHand} = 1 then '1' else '0' end` },
       query: select => select.from(shopOrders).where(eq(shopOrders.accountId, actorId))
     }
   }
 })
+
+function toListWithItems(
+  ref: ListRef,
+  { header: [header], items: rows }: Awaited<ReturnType<typeof selectItemRange>>
+): ListWithItems | undefined {
+  if (!header) return undefined
+  const { accountId: _, storedLayout, ...joinedList } = header
+  const list = joinedList.id === null ? findPlaceholderList(ref) : joinedList
+  const layout = parseLayout(storedLayout)
+  const listItems = rows.map(row => withExistingAisle(rowToItem(row), layout.names))
+  return list && { list, layout, items: listItems.sort((a, b) => b.id - a.id) }
+}
 
 const selectTickAuthors = definePrebuiltSqlQuery(db =>
   db
