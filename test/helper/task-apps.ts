@@ -119,7 +119,13 @@ export class Errands extends ReplayedApp {
 
   override async save(changes: Fields): Promise<void> {
     const { STATUS, ...text } = Object.assign(this.fields, changes)
-    const own = { PRIORITY: '0', 'X-ERRANDS-COLOR': '', 'X-ERRANDS-EXPANDED': '0', 'X-ERRANDS-TOOLBAR-SHOWN': '0' }
+    const own = {
+      PRIORITY: '0',
+      'PERCENT-COMPLETE': '0',
+      'X-ERRANDS-COLOR': '',
+      'X-ERRANDS-EXPANDED': '0',
+      'X-ERRANDS-TOOLBAR-SHOWN': '0'
+    }
     const data = withTodoProperties(await this.fetchByUid(), { ...text, ...own })
     await this.send('PUT', data)
     await this.send('PUT', withTodoProperties(data, { STATUS: 'NEEDS-ACTION', COMPLETED: null }))

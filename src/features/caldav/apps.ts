@@ -14,14 +14,15 @@ export const getAppId = (request: FastifyRequest): string =>
 
 export function identifyApp(
   request: FastifyRequest,
-  { productId, extras }: SubmittedTodo,
+  { productId, propertyNames }: SubmittedTodo,
   { ifMatch }: TodoPreconditions
 ): TodoApp {
   const app: TodoApp = { id: getAppId(request), copy: 'cached', maxAgeMs: Infinity, rereads: true }
   if (Array.isArray(ifMatch)) return { ...app, copy: 'current' }
   if (productId.startsWith('+//IDN tasks.org//')) return { ...app, copy: 'merged' }
-  // Errands also uses python-caldav, and reads an item that it has written only at its next sync.
-  if (extras.properties.some(([name]) => name.startsWith('x-errands-'))) return { ...app, rereads: false }
+  // Any app sends back the kept properties of Errands, but progress is not kept.
+  const isErrands = ['x-errands-expanded', 'percent-complete'].every(name => propertyNames.includes(name))
+  if (isErrands) return { ...app, rereads: false }
   const isPythonCalDav = request.headers['user-agent']?.startsWith('python-caldav/')
   return isPythonCalDav ? { ...app, maxAgeMs: HOME_ASSISTANT_MAX_AGE_MS } : app
 }

@@ -31,6 +31,7 @@ function parseProperty(line: string): JcalProperty {
 /** @throws Error unless the line is a property, and readable if the item needs it */
 function readProperty(line: string): JcalProperty[] {
   const name = /^[\w.-]+(?=[;:])/.exec(line)?.[0].toLowerCase()
+  if (!name && /^x-/i.test(line)) return []
   if (!name) throw new Error('not a property')
   // An empty property, such as `DUE:`, counts as missing.
   if (line.length === name.length + 1) return []
@@ -145,6 +146,7 @@ export function parseTodo(name: string, body: Buffer): SubmittedTodo {
     isDone: isDone(todo),
     completedAt: Date.parse(findValue(todo, 'completed') ?? '') || undefined,
     productId: findValue(calendar, 'prodid') ?? '',
+    propertyNames: todo[1].map(([key]) => key),
     extras: toExtras(todo, occurrences, timeZones)
   }
 }

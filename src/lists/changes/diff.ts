@@ -79,10 +79,17 @@ export interface ChangeDetail {
   twin?: RecipeTwin
   /** The title of the dish that was taken off, and the names of its rows that were left alone. */
   takenOff?: { title: string; untouched: string[] }
-  /** The task app that made the change, and what it sent that was not applied. */
-  app?: { id: string; ignored?: string[] }
+  app?: AppWrite
   /** The name of a to-do that an app deleted, and whose item has stayed under another. */
   retiredTodo?: string
+}
+
+/** The task app that made a change, as `TodoApp` describes it. */
+export interface AppWrite {
+  id: string
+  copy: string
+  /** What it sent that was not applied. */
+  ignored?: string[]
 }
 
 export interface RecipeTwin {

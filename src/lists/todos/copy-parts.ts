@@ -2,6 +2,7 @@
 
 import { toUnitComparisonKey } from '../../model/amounts/quantity.ts'
 import { removeAmountLines } from '../../model/amounts/row-amounts.ts'
+import { MAX_FURTHER_AMOUNTS } from '../../model/limits.ts'
 import { normalizeText } from '../../shared/text.ts'
 import type { NewItem } from '../items/add/types.ts'
 import { cleanDescription, cleanSummary, toItemNote } from './text.ts'
@@ -15,21 +16,25 @@ export type Part = (typeof PARTS)[number]
 /** Values that can be compared with `===`. Undefined if a copy leaves the part out. */
 export type PartValues = Record<Part, string | number | null | undefined>
 
-/** The parts of a to-do's summary, and of its description. */
-export const FIELDS: Part[][] = [
-  ['name', 'amount'],
-  ['words', 'lines']
-]
+const NOTE_PARTS: Part[] = ['words', 'lines']
+
+export const isInNote = (part: Part): boolean => NOTE_PARTS.includes(part)
 
 export function splitNote(note: string): Record<'words' | 'lines', string> {
-  const stored = toItemNote(note)
-  const words = removeAmountLines(stored).split('\n')
-  const lines = stored.split('\n').filter(line => /^[+≈] /.test(line) && !words.includes(line))
-  const others = note.split('\n').filter(line => !lines.includes(line))
-  return { words: others.join('\n').trim(), lines: lines.join('\n') }
+  const all = note.split('\n')
+  const candidates = all.filter(line => /^[+≈] .{1,30}$/u.test(line)).slice(-MAX_FURTHER_AMOUNTS - 1)
+  const others = removeAmountLines(candidates.join('\n')).split('\n')
+  const lines = candidates.filter(line => !others.includes(line))
+  return {
+    words: all
+      .filter(line => !lines.includes(line))
+      .join('\n')
+      .trim(),
+    lines: lines.join('\n')
+  }
 }
 
-export function joinNote(words: string, lines: string): string {
+export function joinNote({ words, lines }: Record<'words' | 'lines', string>): string {
   const note = `${words}\n${lines}`.trim()
   // An item holds only the beginning of a long note.
   return toItemNote(note) === note ? note : `${lines}\n${words}`.trim()

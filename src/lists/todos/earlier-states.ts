@@ -1,7 +1,7 @@
 // The states of an item of which an app may still have a copy.
 
 import type { Db } from '../../store/db.ts'
-import type { ChangeDetail, ItemContent } from '../changes/diff.ts'
+import type { AppWrite, ItemContent } from '../changes/diff.ts'
 import type { Item, LockedList } from '../changes/list-writer.ts'
 import { historyQueries } from '../history/queries.ts'
 import { ITEM_SEARCH_LIMITS } from '../history/scans.ts'
@@ -10,7 +10,7 @@ export interface EarlierState {
   content: ItemContent
   replacedAt: number
   /** Set if an app's write replaced the state. */
-  app: ChangeDetail['app']
+  app: AppWrite | undefined
 }
 
 export interface TodoHistory {
@@ -34,11 +34,8 @@ export async function readTodoHistory(tx: Db, list: LockedList, item: Item): Pro
   return { states }
 }
 
-/**
- * Returns the states since an app last showed, by a write of its own, that it had the current one.
- * @param hasReread whether it has also read the result of a write that was not applied in full
- */
-export function listStatesSinceOwnWrite<S extends EarlierState>(states: S[], appId: string, hasReread = false): S[] {
-  const index = states.findIndex(({ app }) => app?.id === appId && (hasReread || !app.ignored))
+/** Returns the states since the latest of these writes. An app that wrote the whole of a state has no older copy. */
+export function listStatesSince<S extends EarlierState>(states: S[], matches: (write: AppWrite) => boolean): S[] {
+  const index = states.findIndex(({ app }) => app && matches(app))
   return index < 0 ? states : states.slice(0, index)
 }

@@ -20,6 +20,7 @@ export interface SubmittedTodo extends TodoIdentity {
   /** By the app's clock. */
   completedAt: number | undefined
   productId: string
+  propertyNames: string[]
   extras: TodoExtras
 }
 
@@ -44,7 +45,7 @@ export function withRevision(extras: TodoExtras, revision: unknown): TodoExtras 
   return { ...extras, properties: revision ? [...others, [REVISION, {}, 'unknown', String(revision)]] : others }
 }
 
-export interface Todo extends Omit<SubmittedTodo, 'isDone' | 'completedAt' | 'productId'> {
+export interface Todo extends Omit<SubmittedTodo, 'isDone' | 'completedAt' | 'productId' | 'propertyNames'> {
   itemId: number
   doneAt: number | null
   /**

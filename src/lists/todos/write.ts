@@ -21,11 +21,19 @@ import { type EditReport, editLockedItem, type ItemEdits } from '../items/edit.t
 import { NO_EXTRAS, serializeExtras, type TodoExtras, todoExtrasQueries } from '../items/todo-extras.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
 import type { ListStore } from '../store.ts'
-import { listStatesSinceOwnWrite, readTodoHistory } from './earlier-states.ts'
+import { listStatesSince, readTodoHistory } from './earlier-states.ts'
 import { generateIdentity, type TodoIdentity } from './identity.ts'
 import { todoQueries } from './queries.ts'
 import { reconcileTodo, type TodoUpdate } from './stale-copies.ts'
-import { cleanDescription, isSameText, joinNotes, parseSummary, type SummaryOptions, toItemNote } from './text.ts'
+import {
+  cleanDescription,
+  formatSummary,
+  isSameText,
+  joinNotes,
+  parseSummary,
+  type SummaryOptions,
+  toItemNote
+} from './text.ts'
 import { type StoredTodo, type SubmittedTodo, type Todo, type TodoApp, toTodo, withRevision } from './todo.ts'
 
 export interface TodoWriteContext extends SummaryOptions {
@@ -166,17 +174,22 @@ export async function updateTodo(
   let change = await applyUpdate(tx, list, { item, current, update }, context)
 
   const { note, seen, ignored } = update
-  const ticked = { ...toItemContent(item), ...change.detail.items[0]?.after }
+  const edited = { ...toItemContent(item), ...change.detail.items[0]?.after }
+  // A restated amount follows the quantity.
+  if (edited.note !== item.note && edited.note !== toItemNote(note)) ignored.push('lines')
   const isNewTick = update.isDone && item.doneAt === null
-  const items = isNewTick && seen && (await keepRest(tx, list, { item, ticked, seen }, context.language))
+  const items = isNewTick && seen && (await keepRest(tx, list, { item, ticked: edited, seen }, context.language))
   if (items) {
     change = { ...change, kind: 'edit', detail: { ...change.detail, items } }
     ignored.push('rest')
   }
-  const after = ignored.length > 0 ? withRevision(update.extras, list.version) : update.extras
+  // A summary that sets only a price or a shop must also be replaced in the app.
+  const isSummaryRestored =
+    update.summary && changesList(change.detail) && formatSummary(edited, context.language) === current.summary
+  const after = ignored.length > 0 || isSummaryRestored ? withRevision(update.extras, list.version) : update.extras
   const otherBytes = await writeExtras(tx, list, { itemId: item.id, before: current.extras, after, note }, context)
   if (otherBytes === 0 && !changesList(change.detail)) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
-  const detail = { ...change.detail, app: { id: app.id, ...(ignored.length > 0 && { ignored }) } }
+  const detail = { ...change.detail, app: { id: app.id, copy: app.copy, ...(ignored.length > 0 && { ignored }) } }
   return { ...change, detail, otherBytes }
 }
 
@@ -191,8 +204,8 @@ export async function removeTodo(
   { item, name }: StoredTodo,
   { appId, at }: { appId: string | undefined; at: number }
 ): Promise<ChangeDraft> {
-  const unseen =
-    appId && item.doneAt === null ? listStatesSinceOwnWrite((await readTodoHistory(tx, list, item)).states, appId) : []
+  const states = appId && item.doneAt === null ? (await readTodoHistory(tx, list, item)).states : []
+  const unseen = listStatesSince(states, ({ id, ignored }) => id === appId && !ignored)
   if (unseen.every(({ content }) => content.doneAt === null)) return removeFromLockedList(tx, list, [item])
   await todoQueries.saveIdentity(tx, { ...generateIdentity(), listId: list.id, itemId: item.id, checkedAt: at })
   return { kind: 'edit', detail: { items: [{ id: item.id, before: {}, after: {} }], retiredTodo: name } }

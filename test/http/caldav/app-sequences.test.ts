@@ -27,6 +27,9 @@ const raise = (rui: TestList) => rui.edit('butter', { quantity: 500, note: '+ 3 
 const RAISED = '500 g butter (+ 3 tbsp)'
 const SPLIT = ['300 g butter (+ 3 tbsp)', '✓ 200 g butter']
 
+const listRows = async (list: TestList) =>
+  (await list.getItems()).map(item => `${item.done ? '✓ ' : ''}${describeRow(item)}`).sort()
+
 const SEQUENCES: Sequence[] = [
   [
     'a date keeps a partner’s amounts',
@@ -63,6 +66,84 @@ const SEQUENCES: Sequence[] = [
       await app.save({ SUMMARY: '250 g butter' })
     },
     ['250 g ghee (+ 3 tbsp)']
+  ],
+  [
+    'a typed price keeps a partner’s amounts',
+    ALL,
+    async ({ app, rui }) => {
+      await raise(rui)
+      await app.save({ SUMMARY: '200 g butter 3€' })
+    },
+    ['500 g butter (+ 3 tbsp) = 7.5']
+  ],
+  [
+    'a typed shop is not shown in the title afterwards',
+    ALL,
+    async ({ app, rui }) => {
+      await app.save({ SUMMARY: '200 g butter @Lidl' })
+      assert.equal((await rui.getItem('butter')).shop, 'Lidl')
+    },
+    ['200 g butter']
+  ],
+  [
+    'a typed title that is sent again keeps a partner’s shop and price',
+    [Errands, ReplayedApp],
+    async ({ app, rui }) => {
+      await app.save({ SUMMARY: 'butter 200g 3€ @Lidl' })
+      await rui.edit('butter', { shop: 'Aldi', price: 4 })
+      await app.save(DUE)
+      assert.equal((await rui.getItem('butter')).shop, 'Aldi')
+    },
+    ['200 g butter = 4']
+  ],
+  [
+    'an earlier name with a number is not read as an amount',
+    [HomeAssistant],
+    async ({ app, rui }) => {
+      await rui.edit('butter', { name: '19 Crimes', quantity: 1, unit: '' })
+      await app.poll()
+      await rui.edit('19 Crimes', { name: 'wine', quantity: 2 })
+      await app.save(DUE)
+    },
+    ['2 wine']
+  ],
+  [
+    'a new further amount keeps a partner’s note',
+    ALL,
+    async ({ app, rui }) => {
+      await rui.edit('butter', { note: 'salted' })
+      await app.save({ DESCRIPTION: '+ 1 tbsp' })
+    },
+    ['200 g butter (salted, + 1 tbsp)']
+  ],
+  [
+    'a long note keeps the amounts below it',
+    ALL,
+    async ({ app, rui }) => {
+      await raise(rui)
+      await app.poll()
+      await app.save({ DESCRIPTION: `${'x'.repeat(600)}\n+ 3 tbsp` })
+    },
+    [`500 g butter (+ 3 tbsp, ${'x'.repeat(490)}…)`]
+  ],
+  [
+    'a restated amount follows a new one',
+    ALL,
+    async ({ app, rui }) => {
+      await rui.edit('butter', { note: '≈ 1 cup' })
+      await app.poll()
+      await app.save({ SUMMARY: '400 g butter' })
+    },
+    ['400 g butter (≈ 2 cups)']
+  ],
+  [
+    'an empty title and progress change nothing',
+    [ReplayedApp],
+    async ({ app }) => {
+      await app.save({ SUMMARY: null, 'PERCENT-COMPLETE': '50' })
+      assert.doesNotMatch((await app.client.get(app.todo.href)).data, /PERCENT/)
+    },
+    ['200 g butter']
   ],
   [
     'saving without a change keeps a partner’s amount',
@@ -124,6 +205,29 @@ const SEQUENCES: Sequence[] = [
     SPLIT
   ],
   [
+    'a tick after a note, before the app has read the result, buys what it saw',
+    CACHING,
+    async ({ app, rui }) => {
+      await raise(rui)
+      const { fields } = app
+      await app.save({ DESCRIPTION: 'salted' })
+      await app.tick({ ...fields, STATUS: 'COMPLETED' })
+    },
+    ['300 g butter (salted, + 3 tbsp)', '✓ 200 g butter (salted)']
+  ],
+  [
+    'a tick with its own amount, or from a wrong clock, leaves no rest',
+    [TasksOrg],
+    async ({ app, rui, wait }) => {
+      await wait(2 * HOUR_MS)
+      await rui.edit('butter', { quantity: 500 })
+      await app.tick({ SUMMARY: '600 g butter', ...tickedAgo(HOUR_MS) })
+      await app.untick()
+      await app.tick(tickedAgo(DAY_MS))
+    },
+    ['✓ 600 g butter']
+  ],
+  [
     'a tick leaves a further amount that it did not see',
     CACHING,
     async ({ app, rui }) => {
@@ -182,6 +286,16 @@ const SEQUENCES: Sequence[] = [
   ],
 
   [
+    'a tick by voice of what a partner has bought keeps the note',
+    [HomeAssistant],
+    async ({ app, rui }) => {
+      await app.save({ DESCRIPTION: 'salted' })
+      await rui.edit('butter', { done: true })
+      await app.tick({ DESCRIPTION: null })
+    },
+    ['✓ 200 g butter (salted)']
+  ],
+  [
     'an untick with an earlier title and without the note applies',
     [TasksOrg],
     async ({ app, rui }) => {
@@ -207,6 +321,29 @@ const SEQUENCES: Sequence[] = [
     async ({ app }) => {
       await app.save({ SUMMARY: '500 g butter', DESCRIPTION: 'salted' })
       await app.save({ SUMMARY: '200 g butter', DESCRIPTION: null })
+    },
+    ['200 g butter']
+  ],
+  [
+    'a user can take back their own edit together with another',
+    ALL,
+    async ({ app }) => {
+      await app.save({ SUMMARY: '500 g butter', DESCRIPTION: 'salted' })
+      await app.save({ SUMMARY: '200 g ghee', DESCRIPTION: null, ...DUE })
+    },
+    ['200 g ghee']
+  ],
+  [
+    'a partner’s edit can be taken back after another edit',
+    [Errands],
+    async ({ app, rui }) => {
+      await rui.edit('butter', { quantity: 500 })
+      for (const changes of [{ SUMMARY: '200 g butter' }, { SUMMARY: '200 g butter' }, DUE]) {
+        await app.poll()
+        await app.save(changes)
+        assert.deepEqual(await listRows(rui), ['500 g butter'])
+      }
+      await app.save({ SUMMARY: '200 g butter' })
     },
     ['200 g butter']
   ],
@@ -297,9 +434,6 @@ const SEQUENCES: Sequence[] = [
     []
   ]
 ]
-
-const listRows = async (list: TestList) =>
-  (await list.getItems()).map(item => `${item.done ? '✓ ' : ''}${describeRow(item)}`).sort()
 
 forEachEngine('CalDAV: apps that write without If-Match', engine => {
   const site = setUpSuiteSite(engine, { household: true, env: { API_LIMIT: '100000', WRITE_LIMIT: '100000' } })

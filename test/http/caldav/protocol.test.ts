@@ -223,7 +223,7 @@ describe('CalDAV: protocol', () => {
       ['DUE:', 'LAST-MODIFIED:today', 'STATUS;VALUE=RECUR:FREQ=DAILY'],
       ['DUE;VALUE=DATE:', 'DTSTART:soon'],
       ['RRULE:FREQ=DAILY;UNTIL=202', 'RRULE:FREQ=SOMETIMES'],
-      ['X-A;B="c:d', 'END;X=1:VTODO'],
+      ['X-A B:c', 'X-A', 'X-A;B="c:d', 'END;X=1:VTODO'],
       ['BEGIN:VTODO', 'END:VTODO']
     ].entries()) {
       const { data } = await app.create(`${index}`, 'SUMMARY:milk', ...lines, 'PRIORITY:1')

@@ -182,6 +182,24 @@ forEachEngine('CalDAV: writing to-dos', engine => {
     assert.match((await app.get('a.ics')).data, /DESCRIPTION:whole.*STATUS:COMPLETED.*DUE.*VALARM/s)
   })
 
+  test('each ignored summary changes the ETag, the sync token and the revision, but not the item', async () => {
+    const { app, rui } = await setUp()
+    const cached = await app.create('a', 'SUMMARY:2 milk')
+    await rui.edit('milk', { quantity: 3 })
+    const item = await rui.getItem('milk')
+    for (const attempt of [1, 2]) {
+      const { etag, data } = await app.find('3 milk')
+      await app.update(cached, {})
+      const [changed] = await app.sync()
+      assert.notEqual(changed?.getetag ?? etag, etag, `attempt ${attempt}`)
+      const revisions = [data, String(changed?.['calendar-data'])].map(text =>
+        readTodoProperty(text, 'X-CARRINHO-REVISION')
+      )
+      assert.notEqual(revisions[0], revisions[1])
+    }
+    assert.deepEqual(await rui.getItem('milk'), item)
+  })
+
   test('an earlier summary applies with a current ETag', async () => {
     const { app, rui } = await setUp()
     const { href } = await app.create('a', 'SUMMARY:2 milk')
