@@ -107,7 +107,7 @@ export class TasksOrg extends ReplayedApp {
     await this.poll()
     Object.assign(this.fields, Object.fromEntries(edits))
     const { COMPLETED = formatTime(Date.now()), ...fields } = this.fields
-    const tick = fields.STATUS === 'COMPLETED' ? { COMPLETED } : { COMPLETED: null, STATUS: null }
+    const tick: Fields = fields.STATUS === 'COMPLETED' ? { COMPLETED } : { COMPLETED: null, STATUS: null }
     const data = withTodoProperties(this.todo.data, { ...fields, ...tick, CREATED: '20270101T100000Z' })
     await this.send('PUT', data.replace(/^PRODID:.*/m, 'PRODID:+//IDN tasks.org//android-150000//EN'))
   }

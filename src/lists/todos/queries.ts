@@ -25,7 +25,10 @@ interface ListWithRole {
  */
 const eqWithoutIndex = (column: SQLWrapper, value: number | Placeholder): SQL => eq(sql`${column} + 0`, value)
 
-const isIdentityOfItem = and(eq(todoIdentities.listId, sql.placeholder('list.id')), eq(todoIdentities.itemId, items.id))
+const isIdentityOfItem = and(
+  eqWithoutIndex(todoIdentities.listId, sql.placeholder('list.id')),
+  eq(todoIdentities.itemId, items.id)
+)
 
 const selectItemIds = definePrebuiltSqlQuery(db =>
   db.select({ id: items.id }).from(items).where(isOnLockedListSql).orderBy(asc(items.id))
@@ -42,25 +45,27 @@ const selectItemIdsByUid = definePrebuiltSqlQuery(db => {
     .orderBy(asc(items.id))
 })
 
-const selectTodos = definePrebuiltSqlQuery((db, length: number) =>
-  db
-    .select({
-      ...ITEM_SELECT_COLUMNS,
-      todoName: todoIdentities.name,
-      todoUid: todoIdentities.uid,
-      extras: todoExtras.extras
-    })
+const selectTodos = definePrebuiltSqlQuery((db, length: number) => {
+  // Each table is restricted to the batch, or PostgreSQL may read all of it for the join.
+  const isInBatch = (column: SQLWrapper) => inArray(column, createArrayPlaceholders('ids', length))
+  const isOwnExtras = and(
+    eqWithoutIndex(todoExtras.accountId, sql.placeholder('accountId')),
+    eq(todoExtras.itemId, items.id)
+  )
+  const { name: todoName, uid: todoUid } = todoIdentities
+  return db
+    .select({ ...ITEM_SELECT_COLUMNS, todoName, todoUid, extras: todoExtras.extras })
     .from(items)
-    .leftJoin(todoIdentities, isIdentityOfItem)
-    .leftJoin(todoExtras, and(eq(todoExtras.accountId, sql.placeholder('accountId')), eq(todoExtras.itemId, items.id)))
+    .leftJoin(todoIdentities, and(isIdentityOfItem, isInBatch(todoIdentities.itemId)))
+    .leftJoin(todoExtras, and(isOwnExtras, isInBatch(todoExtras.itemId)))
     .where(
       and(
-        inArray(items.id, createArrayPlaceholders('ids', length)),
+        isInBatch(items.id),
         eqWithoutIndex(items.accountId, sql.placeholder('list.ownerId')),
         eqWithoutIndex(items.listId, sql.placeholder('list.itemListId'))
       )
     )
-)
+})
 
 /** Returns the identities of items, whether or not they are still on the list. */
 async function getIdentities(db: Db, list: ListRow, ids: readonly number[]): Promise<Map<number, TodoIdentity>> {

@@ -43,7 +43,7 @@ interface Submission {
 }
 
 export interface TodoUpdate {
-  /** Undefined if it is the current one. */
+  /** Undefined if it has no edit. */
   summary: NewItem | undefined
   note: string
   isDone: boolean
@@ -153,12 +153,14 @@ export async function reconcileTodo(
     return isMerged && !hasOwnAmounts ? findStateAtTick(history, submitted.completedAt) : undefined
   }
 
+  const isSummaryStale = !stale.every(isInNote) && edited.every(isInNote)
+  const newSummary = parsed && !isSummaryStale ? toNewSummary(parsed, item, stale) : undefined
   const ignored: string[] = [...stale]
   if (hasStaleTick) ignored.push('tick')
   if (summary === '' || omitsNote || !isSameExtras(extras, sentExtras)) ignored.push('omission')
   return {
-    summary: parsed && toNewSummary(parsed, item, stale),
-    note: omitsNote ? joinNotes(parsed?.note ?? '', currentNote) : toNewNote(copy.note, currentNote, edited, stale),
+    summary: newSummary,
+    note: omitsNote ? joinNotes(newSummary?.note ?? '', currentNote) : toNewNote(copy.note, currentNote, edited, stale),
     isDone: hasStaleTick ? !isDone : isDone,
     extras,
     ignored,

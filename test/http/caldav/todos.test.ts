@@ -161,6 +161,10 @@ forEachEngine('CalDAV: writing to-dos', engine => {
       await app.update(cached, { STATUS, SUMMARY })
       await assertItem(rui, 'blood oranges', { quantity: 1, note: 'for juice', done: STATUS === 'COMPLETED' })
     }
+    assert.match(
+      await rui.getPage('/historico', { 'accept-language': 'en' }),
+      /Put “.?blood oranges.?” back on the list/
+    )
   })
 
   test('a stale tick in the app’s own wording, and a repeated untick, keep a partner’s edits', async () => {
