@@ -58,14 +58,20 @@ forEachEngine('a server with a heap of 256 MB', engine => {
     for (const page of pages) assert.equal((await ana.get(`${base}/${page}`)).status, 200, page)
     assert.equal((await ana.get(`${base}/artigo/2000000000`)).status, 404)
 
-    const concurrentRequests = [
-      () => ana.get(`${base}/artigo/${item?.id}`),
-      () => ana.get(`${base}/historico?antes=${latest}`),
-      () => ana.api.get(`/lists/${list}/changes?since=${latest - 1}`),
-      () => ana.api.get(`/lists/${list}/history?before=${latest}`)
-    ]
-    for (const send of concurrentRequests) {
-      const statuses = (await Promise.all(Array.from({ length: 30 }, send))).map(({ status }) => status)
+    // The last of these requests waits for all others, which may take longer than the test client does.
+    const cookie = [...ana.cookies].map(pair => pair.join('=')).join('; ')
+    for (const [path, headers] of [
+      [`${base}/artigo/${item?.id}`, { cookie }],
+      [`${base}/historico?antes=${latest}`, { cookie }],
+      [`/api/v1/lists/${list}/changes?since=${latest - 1}`, { authorization: `Bearer ${ana.api.token}` }],
+      [`/api/v1/lists/${list}/history?before=${latest}`, { authorization: `Bearer ${ana.api.token}` }]
+    ] as const) {
+      const send = async () => {
+        const response = await fetch(site.server.url + path, { headers, redirect: 'manual' })
+        await response.arrayBuffer()
+        return response.status
+      }
+      const statuses = await Promise.all(Array.from({ length: 30 }, send))
       assert.ok(statuses.includes(200) && statuses.every(status => [200, 503].includes(status)), statuses.join())
     }
 
@@ -79,9 +85,7 @@ forEachEngine('a server with a heap of 256 MB', engine => {
     const since = await ana.api.getChangesSince(1, list)
     assert.deepEqual([since.full, since.items.length], [true, ITEM_COUNT])
 
-    const dataExport = await fetch(`${site.server.url}/conta/copia.json`, {
-      headers: { cookie: [...ana.cookies].map(pair => pair.join('=')).join('; ') }
-    })
+    const dataExport = await fetch(`${site.server.url}/conta/copia.json`, { headers: { cookie } })
     let [bytes, end] = [0, '']
     for await (const chunk of dataExport.body ?? []) {
       bytes += chunk.length
