@@ -15,6 +15,9 @@ export const SAMPLE_ROWS = 60
 /** Returns whether a line is a Markdown heading or list item, which is not a table row even if it contains commas. */
 export const isMarkdownLine = (line: string): boolean => /^\s*(?:#{1,6}(?: |$)|[-*+>] )/.test(line)
 
+/** Turns `14,- €` into `14,00 €`. Split at its comma, it would end in `- €`, which looks like the title of a price column. */
+export const withDigitsForCents = (text: string): string => text.replace(/(\d,)[-–—]{1,2}(?= ?(?:€|eur|chf))/gi, '$100')
+
 const isValue = (cell: string): boolean => /^ *(?:[€$£]?[\d.,]+(?: ?\S{1,3})?|true|false) *$/i.test(cell)
 
 /** Returns the delimiter of a line that is a row even without others like it: `leite⇥2`, `| leite | 2 |`, `leite;2;l`. */
@@ -32,7 +35,9 @@ export function findRowDelimiter(line: string): string | undefined {
 
 /** A sentence has a space after its commas, and neither bare numbers nor only capitalised words between them. */
 function mayBeRow(line: string): boolean {
-  const cells = line.replace(/(\d),(\d)/g, '$1.$2').split(/[,;|]/)
+  const cells = withDigitsForCents(line)
+    .replace(/(\d),(\d)/g, '$1.$2')
+    .split(/[,;|]/)
   if (cells.length < 2 || isMarkdownLine(line.replace(/^# *[,;|]/, ''))) return false
   return (
     cells.slice(1).some(cell => /^\S/.test(cell)) ||

@@ -1,5 +1,11 @@
 import { stripMarkdownEmphasis } from '../../../text/markup/bullets-and-checkboxes.ts'
-import { findRowDelimiter, isMarkdownLine, mayBeTable, SAMPLE_ROWS } from '../../../text/markup/table-hint.ts'
+import {
+  findRowDelimiter,
+  isMarkdownLine,
+  mayBeTable,
+  SAMPLE_ROWS,
+  withDigitsForCents
+} from '../../../text/markup/table-hint.ts'
 import { isMarkdownRule, iterateCsvRows, MAX_CELLS, splitMarkdownRow, trimCell } from './cells.ts'
 import { areProducts, assignColumnKinds, createColumns, findPlaceKind, isNumberCell, isVagueAmount } from './columns.ts'
 import { countFilledCells, findFirstHeader, findFirstItem, isOwnExport, rateTitles } from './headers.ts'
@@ -81,7 +87,7 @@ function isHeaderlessTable({ rows: allRows, delimiter, prose }: DetectedImportTa
 function findTable(source: string): DetectedImportTable | undefined {
   const [, declared] = SEP_DIRECTIVE.exec(source) ?? []
   const text = source.replace(SEP_DIRECTIVE, '')
-  const lines = text.slice(0, 200_000).split('\n', SAMPLE_ROWS)
+  const lines = withDigitsForCents(text.slice(0, 200_000)).split('\n', SAMPLE_ROWS)
   const isMarkdown = lines.some(line => isMarkdownRule(line) || /^\s*\|.*\|\s*$/.test(line))
   const parse = (table: string, delimiter: string) =>
     delimiter === '|' && isMarkdown
