@@ -29,7 +29,7 @@ const SAVED_ANCHORS = {
     'the-code',
     'documentation'
   ],
-  'docs/upgrading.md': ['steps', 'rolling-back', 'from-11', 'from-10', 'from-03', 'from-01']
+  'docs/upgrading.md': ['steps', 'rolling-back', 'from-13', 'from-12', 'from-11', 'from-10', 'from-03', 'from-01']
 }
 
 /** Counts words as `wc -w` does. */
