@@ -27,7 +27,12 @@ function checkFormat(upload: Uint8Array): 'supported' | PictureRejectionReason {
   return /^.{4}ftyp(hei[cmsx]|hev[cmsx]|mif1|msf1)/s.test(head) ? 'heic' : 'kind'
 }
 
-/** Converts an upload to an upright JPEG of at most 1,600 px per side, and a square thumbnail. Metadata is dropped. */
+/**
+ * Converts an upload to an upright JPEG of at most 1,600 px per side, and a square thumbnail. Metadata is dropped.
+ *
+ * At 50 megapixels, the process's resident memory peaks at 100 MB for a plain JPEG, 400 MB for a rotated progressive one
+ * without chroma subsampling, and 550 MB for an interlaced 16-bit PNG with transparency (Linux x86-64, rounded up).
+ */
 export async function scalePicture(upload: Uint8Array): Promise<ScaleResult> {
   const format = checkFormat(upload)
   if (format !== 'supported') return { status: 'rejected', reason: format }
