@@ -1,4 +1,7 @@
-/** Scores the aisle guesses and the icons on the labelled names in bench/aisle-names/. docs/aisles.md describes the two sets. */
+/**
+ * Scores the aisle guesses and the icons on the model-labelled names in bench/aisle-names/. The lexicon may be tuned to
+ * the development set, but never to the held-out one. docs/performance.md has the results.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import type { Language } from '../src/i18n/index.ts'
 import { guessAisle } from '../src/model/aisles/guess.ts'

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- recipe-weeks FILE`: adds the recipes of each week to an empty list, and counts the products with
- * several rows, and the rows with several products. docs/recipes.md describes the file, which is not in the repository.
+ * several rows, and the rows with several products. FILE is JSON in the form of `Week`, and is not in the repository.
  */
 
 import { readFileSync } from 'node:fs'

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- recipes`: scores the quick-entry parser on the model-labelled ingredient lines in
- * bench/recipe-lines/. docs/typing.md describes the method.
+ * bench/recipe-lines/. The rules were written for these lines, so the score only detects regressions.
  */
 
 import { readFileSync } from 'node:fs'

@@ -1,4 +1,4 @@
-// Reads the translations, which are in i18next's JSON v4 format. docs/languages.md describes them.
+// Reads the translations, which are in i18next's JSON v4 format. CONTRIBUTING.md describes them.
 
 import { readdirSync } from 'node:fs'
 import { IS_BUNDLED, readPackageText, resolveFromPackageRoot } from '../shared/release.ts'

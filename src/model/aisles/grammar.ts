@@ -1,4 +1,4 @@
-// The rules by which a lexicon reads names. They come from its grammar.txt, which docs/aisles.md describes.
+// The rules by which a lexicon reads names. They come from its grammar.txt, which resources/aisles/README.md describes.
 
 import { cacheByLanguage } from '../../i18n/languages.ts'
 import { memoize } from '../../shared/memoize.ts'

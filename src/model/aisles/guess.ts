@@ -1,4 +1,4 @@
-// Guesses an item's aisle from its name. docs/aisles.md describes the rules.
+// Guesses an item's aisle from its name. resources/aisles/README.md describes the rules.
 
 import { type Language, PARSER_LANGUAGES } from '../../i18n/languages.ts'
 import type { Aisle } from './aisle.ts'

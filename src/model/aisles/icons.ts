@@ -1,5 +1,5 @@
 // Finds the icon that depicts an item: an emoji, or one of PRODUCT_PICTURES. A wrong icon is worse than none.
-// docs/aisles.md describes the rules.
+// resources/aisles/README.md describes the rules.
 
 import { cacheByLanguage, type Language } from '../../i18n/languages.ts'
 import { memoize } from '../../shared/memoize.ts'

@@ -1,4 +1,4 @@
-// Reads the word lists in resources/aisles/. docs/aisles.md describes their format.
+// Reads the word lists in resources/aisles/. The README there describes their format.
 
 import { readdirSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
