@@ -31,6 +31,7 @@ export function printMigrationReport(
       `cannot log in, as an older account has their e-mail or they have none: ${idsWithoutKey.length} account(s), id_cliente ${sampleIds}${idsWithoutKey.length > 20 ? ', …' : ''}`
     )
   }
+  // This is no failure, because the rollout must continue. No flag forces it: a dead server's registration soon expires.
   for (const { name, serves, servers } of deferred) {
     print(
       `held back ${name}, which serves releases from ${serves} on: ${servers.join(', ')} still serving; run carrinho migrate again when there is none (one that died counts for ${getServerHeartbeatTimeoutMs(engine) / 1000} s)`

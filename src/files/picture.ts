@@ -10,7 +10,7 @@ const MAX_PIXELS = 8192 * 6144
 const MAX_SIDE_PX = 1600
 const THUMBNAIL_SIDE_PX = 240
 
-// Allows only JPEG, PNG and WebP. The library could also read SVG, PDF and more.
+// Allows only JPEG, PNG and WebP. The library could also read SVG, PDF and more. It reads no HEIC, because of patents.
 sharp.block({ operation: ['VipsForeignLoad'] })
 sharp.unblock({
   operation: ['VipsForeignLoadJpegBuffer', 'VipsForeignLoadPngBuffer', 'VipsForeignLoadWebpBuffer']

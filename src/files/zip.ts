@@ -19,7 +19,10 @@ interface ZipWriter {
   end(): Uint8Array[]
 }
 
-/** Creates a writer whose methods each return the next bytes of a ZIP archive. It keeps no entry's content. */
+/**
+ * Creates a writer whose methods each return the next bytes of a ZIP archive. It keeps no entry's content, whereas yazl
+ * would hold all of an account's pictures in memory.
+ */
 export function createZipWriter(): ZipWriter {
   // fflate calls back synchronously, from `add`, `ondata` and `end`.
   const chunks: Uint8Array[] = []

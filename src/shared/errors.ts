@@ -79,6 +79,7 @@ export const databaseUnavailableError = (cause?: unknown) =>
 
 /**
  * Creates the 503 for a write that no database node has disk space for. Acknowledged writes are intact and can be read.
+ * The status is not 507, because proxies and clients know how to handle a 503.
  */
 export const storageFullError = (cause?: unknown) =>
   new AppError('storage_full', 503, 'full', { cause, retryAfterSeconds: 10 })

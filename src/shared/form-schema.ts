@@ -161,7 +161,10 @@ interface FormOptions<V> {
   validators?: { [K in keyof V]?: (raw: unknown, form: RawFormValues) => FieldValidationResult<V[K]> }
 }
 
-/** Defines a form from a TypeBox schema, deriving its field names, constraints and error messages. */
+/**
+ * Defines a form from a TypeBox schema, deriving its field names, constraints and error messages. It is not a Fastify
+ * body schema, because an invalid form must return the page with the user's input.
+ */
 export function defineForm<P extends Record<string, FormFieldJsonSchema>>(
   schema: TObject<P>,
   { hidden = [], validators = {} }: FormOptions<Static<TObject<P>>> = {}

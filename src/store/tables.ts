@@ -138,7 +138,10 @@ export const todoIdentities = table('todo_identities', {
   checkedAt: number('checked_at').notNull()
 })
 
-/** The due dates, alarms and other properties that an account's task apps gave to items. Only that account reads them. */
+/**
+ * The due dates, alarms and other properties that an account's task apps gave to items. Only that account reads them.
+ * They are stored beside the items, so that undo, moves and older servers need not know them, and no history shows them.
+ */
 export const todoExtras = table('todo_extras', {
   accountId: number('account_id').notNull(),
   itemId: number('item_id').notNull(),

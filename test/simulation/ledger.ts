@@ -6,14 +6,23 @@ import type { SimulatedSite, SimulationDbChange, SimulationDbItem } from './site
 import type { SimulatedItemActionKind, SimulatedUserName } from './steps.ts'
 
 export type SimulationInvariantName =
+  /** Each action is applied once, or still waits, or is shown on its list as not done until the user dismisses it. */
   | 'one state'
+  /** Each action is applied to the list and item that the user meant. */
   | 'right target'
+  /** "All saved" appears only once the application has confirmed every action that was not withdrawn or dismissed. */
   | 'saved is true'
+  /** One user's actions on one item keep their order. */
   | 'order'
+  /** The list shown offline includes the user's own actions. */
   | 'offline view'
+  /** No control stays locked while offline. */
   | 'no locked control'
+  /** A visible page that is online sends each action within 30 s, or shows a notice with a choice. */
   | 'no silent wait'
+  /** A page that was left holds no lock and no uncommitted transaction. */
   | 'nothing held'
+  /** Once the network is back, every tab shows the server's list, name and role, or says that its session has ended. */
   | 'convergence'
   | 'no script error'
 

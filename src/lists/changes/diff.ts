@@ -12,7 +12,10 @@ export type ItemContent = Omit<
   'id' | 'accountId' | 'listId' | 'version' | 'quantity' | 'thousandths' | 'ownAisle'
 > & { thousandths: number }
 
-/** The effect of a change on one item. `before` and `after` hold only the fields that changed. */
+/**
+ * The effect of a change on one item. `before` and `after` hold only the fields that changed, so that another user's
+ * tick does not prevent undoing a quantity.
+ */
 export interface ItemChange {
   id: number
   /** Null if the change added the item. */

@@ -44,7 +44,8 @@ export function createItemMoveCopyOperations(store: ListStore) {
   return {
     /**
      * Moves items to another list that the actor may write to. An item loses its uid if that is in use there. With
-     * `strict`, a uid conflict is rejected, and either all items are moved or none.
+     * `strict`, a uid conflict is rejected, and either all items are moved or none. A move is two changes in one
+     * transaction, so that a client that follows one list never has to read another.
      */
     async move<R extends ItemRef>(
       db: DbSession,

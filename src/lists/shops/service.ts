@@ -66,7 +66,9 @@ type ListItems = readonly { name: string; shop: string }[]
 export type ShopService = ReturnType<typeof createShopService>
 
 /**
- * Creates the service for an account's order of shops, and of the items within each shop.
+ * Creates the service for an account's order of shops, and of the items within each shop. Orders are learned when
+ * the basket is cleared, so nothing moves during shopping. Reordering is not a numbered change, because it would clutter
+ * the history. A move names the shop that follows it rather than a position, so that concurrent moves both hold.
  * @param onError receives errors from background learning, which no request waits for
  */
 export function createShopService(store: ListStore, onError: (error: unknown) => void) {

@@ -42,7 +42,8 @@ export async function findSharedRegulars(
 
 /**
  * Creates the service that suggests items for one list. A list that other users can see suggests what was bought on it,
- * and nothing from other lists. Any other list suggests what its owner buys.
+ * and nothing from other lists. Any other list suggests what its owner buys. A shared list's purchases are read from
+ * its history, so they need no second copy, follow undo, and reveal only what members can already see.
  */
 export function createListSuggestionService(store: ListStore, accountSuggestions: Pick<SuggestionService, 'suggest'>) {
   const { items, members, hiddenSuggestions } = store

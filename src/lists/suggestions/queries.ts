@@ -131,6 +131,7 @@ export const suggestionQueries = {
     const begins = beginsWith(prefix)
     const hasWord = and(sql`${folded} like ${`% ${literal}%`} escape '!'`, not(begins))
     // Both subqueries stop at the limit: the first scans a range of names, the second scans by score.
+    // No index finds the middle of a name on all three engines, so a word without a match scans all the account's names.
     const selectRanked = (condition: SQL | undefined, rank: SQL<number>) => {
       const best = db
         .select({ folded })

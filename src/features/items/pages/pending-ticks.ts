@@ -17,7 +17,7 @@ const MAX_PENDING_AGE_MS = 30 * 60_000
 
 /**
  * Registers the page shown after a login, which offers to save the ticks that were submitted, without scripts, after
- * the session had ended.
+ * the session had ended. They are not saved at once, because their URL may be old or come from another site.
  */
 export function registerPreLoginTicksPage(scope: FastifyInstance, { itemService }: { itemService: ItemService }): void {
   scope.get<{ Querystring: RawFormValues }>(`/${PRE_LOGIN_TICKS_PAGE_PATH}`, async (request, reply) => {

@@ -10,7 +10,10 @@ import { openXmlArchive } from './xlsx/archive.ts'
 import { type NumberFormat, openXlsxWorkbook, type XlsxCell, type XlsxRow, type XlsxWorkbook } from './xlsx/reader.ts'
 import { selectVisibleCells } from './xlsx/visible-cells.ts'
 
-/** Converts an .xlsx workbook to text, as if its visible cells had been copied. Limits count for all sheets together. */
+/**
+ * Converts an .xlsx workbook to text, as if its visible cells had been copied. Limits count for all sheets together.
+ * The library hucre is not used, because it streams cells without their formats and takes some currencies for dates.
+ */
 
 /** The maximum uncompressed size of a workbook. 10,000 rows take about 3 MB. */
 const MAX_UNCOMPRESSED_MB = 24
