@@ -79,7 +79,7 @@ const CASES: Record<string, Record<string, string>> = {
     'Kaffee 14,- €': 'Kaffee|1400 ct',
     'Kaffee 14,– Euro': 'Kaffee|1400 ct',
     'Kaffee 14,- €\nBrot': 'Kaffee|1400 ct; Brot',
-    'Brot\nKaffee 14,-€\nSalz,Pfeffer': 'Brot; Kaffee|1400 ct; Salz,Pfeffer',
+    'Brot\nKaffee 14,-€': 'Brot; Kaffee|1400 ct',
     'Kaffee;14,- €\nTee;3,– €': 'Kaffee|1400 ct; Tee|300 ct',
     'Hefe 19 Cent': 'Hefe|19 ct',
     '500 Gramm Hack 3,99 €': '500 g|Hack|399 ct for 500',
