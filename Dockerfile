@@ -1,4 +1,4 @@
-# The production image: see docs/docker.md. It uses Node 24, which Debian 13 lacks, so Node is installed with npm. The
+# The production image: see docs/service.md. It uses Node 24, which Debian 13 lacks, so Node is installed with npm. The
 # optional secret npm_ca is an extra CA certificate, for networks that need one.
 FROM debian:trixie-slim AS node
 # Debian's npm would install 360 packages; Corepack installs only npm.

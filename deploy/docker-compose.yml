@@ -1,5 +1,5 @@
 # carrinho with HTTPS, on one machine. Write DOMAIN=shop.example into the file .env in this folder, and run
-# `docker compose up -d`. See docs/docker.md.
+# `docker compose up -d`. See docs/service.md.
 name: carrinho-home
 
 x-service: &service

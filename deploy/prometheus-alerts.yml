@@ -10,7 +10,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ $labels.instance }} cannot be scraped'
-          manual: docs/running.md#health
+          manual: docs/troubleshooting.md#the-server-does-not-start
 
       - alert: CarrinhoNotReady
         expr: carrinho_ready == 0
@@ -19,7 +19,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ $labels.server }} is not ready; /health/ready gives the reasons'
-          manual: docs/running.md#health
+          manual: docs/troubleshooting.md#health-returns-503
 
       # A series of these counters appears with its first event, which increase() misses. The part after "or" finds
       # a new series, unless it only seems new because the server could not be scraped.
@@ -37,7 +37,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ $labels.server }} cannot write, because the database has no disk space'
-          manual: docs/running.md#a-full-disk
+          manual: docs/troubleshooting.md#the-disk-is-full
 
       - alert: CarrinhoDatabaseReadOnly
         expr: |
@@ -53,7 +53,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ $labels.server }} cannot write, because the database is read-only'
-          manual: docs/running.md#a-read-only-database
+          manual: docs/troubleshooting.md#nothing-can-be-saved
 
       - alert: CarrinhoCausalReadsTimedOut
         expr: |
@@ -69,7 +69,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.server }} timed out reading from a database node that lags behind'
-          manual: docs/running.md#a-slow-node
+          manual: docs/troubleshooting.md#every-write-is-slow
 
       # Each value comes from a sample of one second, which may miss a slow node or catch a burst of writes.
       - alert: CarrinhoDatabaseNodeSlow
@@ -79,7 +79,7 @@ groups:
           severity: warning
         annotations:
           summary: 'The writes of {{ $labels.server }} wait for a slow database node; carrinho status names it'
-          manual: docs/running.md#a-slow-node
+          manual: docs/troubleshooting.md#every-write-is-slow
 
       - alert: CarrinhoDatabaseNodeOut
         expr: carrinho_database_nodes_out > 0
@@ -88,7 +88,7 @@ groups:
           severity: critical
         annotations:
           summary: 'A database node is out of service, so a commit may be on one disk only; carrinho status names it'
-          manual: docs/running.md#a-slow-node
+          manual: docs/troubleshooting.md#every-write-is-slow
 
       # Restarting one of three Galera members leaves two voters for a moment, which must not fire this.
       - alert: CarrinhoUnsafeConfiguration
@@ -107,7 +107,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.server }} cannot use its picture folder'
-          manual: docs/running.md#pictures
+          manual: docs/troubleshooting.md#pictures-are-missing
 
       - alert: CarrinhoPicturesFull
         expr: increase(carrinho_pictures_failed_total{reason="full"}[10m]) > 0
@@ -115,7 +115,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.server }} cannot store pictures, because their folder has no disk space'
-          manual: docs/running.md#pictures
+          manual: docs/troubleshooting.md#the-disk-is-full
 
       - alert: CarrinhoPictureCorrupt
         expr: increase(carrinho_pictures_failed_total{reason="corrupt"}[10m]) > 0
@@ -123,7 +123,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.server }} read a corrupt picture; the log names the file to restore from a backup'
-          manual: docs/running.md#backup
+          manual: docs/troubleshooting.md#pictures-are-missing
 
       # Greylisting delays a mail for some minutes, and a mistyped recipient is no fault of the site.
       - alert: CarrinhoMailDelayed
@@ -133,7 +133,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.server }} has a mail that could not be sent for 20 minutes; the log gives the reason'
-          manual: docs/running.md#mail
+          manual: docs/troubleshooting.md#mail-does-not-arrive
 
       # Health checks get a 503 during every graceful shutdown, and API clients a 502 or 504 if a recipe's site fails.
       - alert: CarrinhoServerErrors
@@ -172,7 +172,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.server }} cannot deliver hints to a peer, so live updates are slower'
-          manual: docs/live-updates.md#if-updates-take-a-second
+          manual: docs/troubleshooting.md#updates-take-a-second-to-arrive
 
       - alert: CarrinhoHintsInvalid
         expr: rate(carrinho_hints_received_total{result="invalid"}[5m]) > 0
@@ -181,7 +181,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.server }} receives invalid hints; SESSION_SECRET may differ between the servers'
-          manual: docs/live-updates.md#if-updates-take-a-second
+          manual: docs/troubleshooting.md#updates-take-a-second-to-arrive
 
       # A server deletes at most 10,000 rows of a table every ten minutes: 360,000 in six hours.
       - alert: CarrinhoPruningNearLimit
@@ -190,4 +190,4 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.server }} may not keep up with deleting expired rows'
-          manual: docs/sizing.md
+          manual: docs/limits.md#limits-to-growth

@@ -25,7 +25,7 @@ import {
   type TestDatabase
 } from '../helper.ts'
 
-/** Creates the user of docs/installing.md, and returns a function that gives its environment for a port. */
+/** Creates the user of docs/service.md, and returns a function that gives its environment for a port. */
 async function createDocumentedUser({ engine, url, query }: TestDatabase) {
   const { protocol, pathname, port: ownPort } = new URL(String(url))
   const name = pathname.slice(1)

@@ -67,7 +67,7 @@ test('status, /cluster and the metrics report the CPU-starved Galera node, and n
   )
   await eventually(async () => assert.deepEqual(await getSlowNodes(), ['two']))
   await eventually(async () => assert.equal(await readTestMetric(server, 'database_slow_nodes'), 1))
-  // The remedy from docs/running.md: writes no longer wait for a desynced node, although it is still slow.
+  // The remedy from docs/troubleshooting.md: writes no longer wait for a desynced node, although it is slow.
   await second.query({ sql: 'set global wsrep_desync = on', timeout: TIMEOUTS.recovery })
   await eventually(async () =>
     assert.doesNotMatch((await runCliInChildProcess(['status'], env)).stdout, SLOW_NODE_LINE)

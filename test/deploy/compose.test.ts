@@ -195,7 +195,7 @@ describe('the installation in deploy/', { skip: skipWithoutDocker() || BROWSER_S
     // Like git, replace the file. The running container still sees the old one.
     await rm(file)
     await writeFile(file, changed)
-    const manual = await readFile(join(REPO_ROOT, 'docs/docker.md'), 'utf8')
+    const manual = await readFile(join(REPO_ROOT, 'docs/service.md'), 'utf8')
     const steps = /`git pull && docker compose pull caddy && (.+?)`/.exec(manual)?.[1] ?? assert.fail('no upgrade')
     for (const step of steps.split(' && ')) await site.compose(...step.replace('docker compose ', '').split(' '))
     await waitUntilServing()

@@ -7,7 +7,7 @@ import { skipUnlessInCi, type TestDatabaseEngine } from './engines.ts'
 import { CLI_PATH, runCliInChildProcess } from './processes.ts'
 import { createTempFolder, type TestCleanupScope } from './scope.ts'
 
-/** The dump and restore commands from docs/running.md, for the database at a URL. */
+/** The dump and restore commands from docs/backup.md, for the database at a URL. */
 const commands = {
   mariadb: {
     dump: (url: URL) => ['mariadb-dump', ...buildMariadbClientArgs(url), '--single-transaction', url.pathname.slice(1)],

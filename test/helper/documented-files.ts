@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { REPO_ROOT } from './processes.ts'
 
 /**
- * Reads the file in deploy/ that docs/installing.md tells operators to copy to the path `name`. Its first line names
+ * Reads the file in deploy/ that docs/service.md tells operators to copy to the path `name`. Its first line names
  * that path.
  */
 export async function readInstallGuideFile(name: string): Promise<string> {

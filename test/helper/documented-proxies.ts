@@ -96,7 +96,7 @@ ${text.replace(/^localhost \{$/m, `$&\n  tls ${setup.folder}/carrinho.pem ${setu
 type InstallGuideProxyName = keyof typeof configBuilders
 export const INSTALL_GUIDE_PROXY_NAMES = Object.keys(configBuilders) as InstallGuideProxyName[]
 
-/** Starts a proxy configured as in docs/installing.md. `url` is its HTTPS URL. */
+/** Starts a proxy configured as in docs/service.md. `url` is its HTTPS URL. */
 export async function startInstallGuideProxy(
   t: TestCleanupScope,
   name: InstallGuideProxyName,

@@ -66,7 +66,7 @@ async function getByHttp2(url: string, path: string, headers: Record<string, str
 }
 
 forEachEngine(
-  'behind the proxies configured as in docs/installing.md',
+  'behind the proxies configured as in docs/service.md',
   engine => {
     const scope = createSuiteCleanupScope()
     let database: TestDatabase

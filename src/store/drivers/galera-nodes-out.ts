@@ -4,7 +4,7 @@ const QUERY_TIMEOUT_MS = 3000
 
 /**
  * Returns the names of the Galera nodes that are out of service. A load balancer hides such a node, and Galera does not
- * report a peer's state, so the operator's tooling lists them in a table (docs/running.md).
+ * report a peer's state, so the operator's tooling lists them in a table (lab/REFERENCE.md).
  * @throws the driver's error if that optional table is missing or not readable
  */
 export async function findGaleraNodesOut(connect: () => Promise<DbConnection>): Promise<string[]> {
