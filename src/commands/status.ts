@@ -18,6 +18,7 @@ import { UNFINISHED_RESTORE_PROBLEM } from '../store/migrations/compatibility.ts
 import { inspectSchema, migrateIfEmptySqlite } from '../store/migrations/migrate.ts'
 import { countListsWithStuckVersion } from '../store/migrations/stuck-lists.ts'
 import { print, withStore } from './context.ts'
+import { printPlaintextAccountCount } from './migrate.ts'
 
 /** The time within which every running server writes a heartbeat. */
 const NEXT_HEARTBEAT_MS = 1.5 * HEARTBEAT_INTERVAL_MS
@@ -68,9 +69,11 @@ async function printDatabase(store: Store): Promise<DurabilityReport | undefined
   print(`cluster size: ${durability?.clusterSize ?? 'unknown'}`)
   const { slowNodes, nodesOut } = await fetchSlowDbNodeReport(store)
   if (slowNodes.length > 0)
-    print(`all writes wait for a slow node: ${slowNodes.join(', ')} (see "Running" in the manual)`)
+    print(`all writes wait for a slow node: ${slowNodes.join(', ')} (see "Troubleshooting" in the manual)`)
   if (nodesOut.length > 0)
-    print(`out of service, so a commit may be on one disk only: ${nodesOut.join(', ')} (see "Running" in the manual)`)
+    print(
+      `out of service, so a commit may be on one disk only: ${nodesOut.join(', ')} (see "Troubleshooting" in the manual)`
+    )
   return durability
 }
 
@@ -103,9 +106,7 @@ async function printSchemaAndServers(store: Store, config: Config): Promise<void
 async function printAccountCounts(store: Store): Promise<void> {
   const { accounts, plaintext, withoutKey } = await store.accounts.count(store.createSession())
   print(`accounts: ${accounts}`)
-  if (plaintext > 0) {
-    print(`accounts with a plaintext password, which cannot log in: ${plaintext} (carrinho user passwd EMAIL)`)
-  }
+  printPlaintextAccountCount(plaintext)
   if (withoutKey > 0) {
     print(
       `accounts that are not adopted yet, or cannot log in as an older one has their e-mail: ${withoutKey} (carrinho migrate)`

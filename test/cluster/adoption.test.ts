@@ -161,10 +161,11 @@ forEachEngine(
 
     test('a plaintext password is rejected until `carrinho user passwd` replaces it', async t => {
       const database = await createLegacyDatabase(t, engine)
-      await migrateTestDatabase(database.env)
-      const before = await runCliInChildProcess(['status'], database.env)
-      assert.equal(before.code, 0, before.stderr)
-      assert.match(before.stdout, /plain.*\b2\b|\b2\b.*plain/i, 'status counts plaintext passwords')
+      for (const command of ['migrate', 'status']) {
+        const { code, stdout, stderr } = await runCliInChildProcess([command], database.env)
+        assert.equal(code, 0, stderr)
+        assert.match(stdout, /plaintext password, which cannot log in: 2\b/, command)
+      }
       const server = await startTestServerProcess(t, database.env)
       assert.notEqual((await new TestClient(t, server).tryLogin(users.plain)).status, 303)
       const newPassword = 'uma palavra-passe nova'
