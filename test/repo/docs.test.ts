@@ -47,8 +47,8 @@ const getHeadingAnchors = (path: string) =>
 describe('documentation', () => {
   for (const page of pages) {
     test(`${page} links only to existing files and headings`, () => {
-      for (const [, target = ''] of read(page).matchAll(/\]\(([^)\s]+)\)|(?:src|srcset)="([^"]+)"/g)) {
-        if (/^https?:/.test(target) || target === '') continue
+      for (const target of collectMatches(read(page), /(?:\]\(|src="|srcset=")([^)"\s]+)/g)) {
+        if (/^https?:/.test(target)) continue
         const [path = '', heading] = target.split('#')
         const file = path === '' ? page : join(dirname(page), path)
         assert.ok(existsSync(join(REPO_ROOT, file)), target)
