@@ -130,8 +130,11 @@ describe('who needs how much, in a browser', BROWSER_SUITE_OPTIONS, () => {
     await rui.type('12 eggs')
     await page.context().setOffline(false)
     await clickButton(locateNoticeByText(page, 'eggs'), 'Keep 12 on the list')
-    await expectStored(ana, ['12 eggs'])
-    assert.equal((await ana.getItem('eggs')).done, false)
+    await expectStored(ana, ['12 eggs', '2 eggs'])
+    assert.deepEqual(
+      (await ana.getItems()).flatMap(({ quantity, done }) => (done ? quantity : [])),
+      [2]
+    )
   })
 
   test('an offline + on a row that has since got a unit is a further amount', async t => {

@@ -136,7 +136,7 @@ describe('one product, one row, in a browser', BROWSER_SUITE_OPTIONS, () => {
     await rui.type('3 pacotes de leite')
     await reconnect(page)
     await clickButton(page.locator('#questions'), translateToPortuguese('offer.keepRest', { amount: '3 pacotes' }))
-    await expectItemsOnServer(ana, ['200 manteiga', '3 leite'])
+    await expectItemsOnServer(ana, ['200 manteiga', '3 leite', '✓ 2 leite'])
   })
 
   test('one piece stays an amount if another line of the preview is unchecked', async t => {

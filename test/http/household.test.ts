@@ -2,6 +2,8 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { describe, test } from 'node:test'
 import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
+import { describeRow } from '../helper/one-row-cases.ts'
+import { cookNew } from '../helper/recipes.ts'
 import { buildTickedItemsFormFields, submitFollowUpButton, submitRowForm } from '../helper/row-forms.ts'
 import { readTiles } from '../helper/tiles.ts'
 import {
@@ -230,7 +232,7 @@ forEachEngine('a household', engine => {
       assert.match(extractVisibleText(page), /«arroz» passou entretanto de 1 para 3/)
       assert.match(page, /class="note success"/, 'clients read any other kind of message as not saved')
       await submitFollowUpButton(client, 'Deixar 2 na lista')
-      assert.deepEqual(await describeItems(ana), ['2 arroz', '2 leite ✓'])
+      assert.deepEqual(await describeItems(ana), ['1 arroz ✓', '2 arroz', '2 leite ✓'])
     })
 
     test('offers the rest of several items with one button', async () => {
@@ -243,7 +245,32 @@ forEachEngine('a household', engine => {
       await submitRowForm(client, `${rui.base}/marcar`, form)
       await rui.getPage()
       await submitFollowUpButton(client, 'Deixar o resto na lista')
-      assert.deepEqual(await describeItems(ana), ['0.5kg arroz', '5 leite'])
+      assert.deepEqual(await describeItems(ana), ['0.5kg arroz', '1 leite ✓', '1kg arroz ✓', '5 leite'])
+    })
+
+    test('leaves what was bought in the basket with its price, as the shopper’s, until one undo joins both rows', async () => {
+      const { ana, rui } = await createSharedTestList(site.users)
+      await ana.type('3 iogurtes 0,49 €\nfarinha 1,20 €')
+      const form = await buildTickedItemsFormFields(rui.user, `${rui.base}/`, 'iogurtes', 'farinha')
+      await ana.edit('iogurtes', { quantity: 4 })
+      await cookNew(ana, 'Bolo', '500 g farinha')
+      await submitRowForm(rui.user, `${rui.base}/marcar`, form)
+      const ticked = await ana.getItems()
+      await rui.getPage()
+      await submitFollowUpButton(rui.user, 'Deixar o resto na lista')
+
+      const totals = (await ana.getItems()).map(row => `${describeRow(row)}${row.done ? ' ✓' : ''}`)
+      assert.deepEqual(totals.sort(), [
+        '1 farinha = 1.2 ✓',
+        '1 iogurtes = 0.49',
+        '3 iogurtes = 1.47 ✓',
+        '500 g farinha = 1.2'
+      ])
+      assert.match(extractVisibleText(await ana.getPage()), /iogurtes[^✓]*Rui/)
+
+      const { version } = (await rui.user.api.get(rui.apiPath)).json() as { version: number }
+      await rui.undo(version)
+      assert.deepEqual((await ana.getItems()).map(describeRow), ticked.map(describeRow))
     })
 
     test('tells the script, also on a retry, unless the item has changed since the tick', async () => {

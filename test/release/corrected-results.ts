@@ -1,6 +1,7 @@
 // The recordings stay as their releases wrote them. These are the results in them that were wrong, and what is stored instead.
 
 import type { ResponseSummary, StoredData } from './recorded-values.ts'
+import type { RecordedButton } from './recording-files.ts'
 
 interface CorrectedRow {
   release: string
@@ -58,4 +59,10 @@ export function withCorrectedResults(release: string, recorded: StoredData): Sto
     return { ...row, ...CORRECTED_ROWS.find(isMatch)?.corrected }
   }
   return { ...stored, compras: (stored.compras ?? []).map(correct) }
+}
+
+/** Up to release 1.3, keeping the rest took the two pieces that were bought out of the basket. They now stay, in new rows. */
+export function withCorrectedButtonItems(release: string, { key, items }: RecordedButton): object[] {
+  if (!['1.2', '1.3'].includes(release) || !key.startsWith('offer.keepRest')) return items
+  return [...items.map(({ name }) => ({ name, quantity: 2, shop: 'Lidl', done: true })), ...items]
 }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { TestClient } from '../helper.ts'
+import { withCorrectedButtonItems } from './corrected-results.ts'
 import { readCompressedJson } from './dump-files.ts'
 import { assertMatchesRecording, readStoredData, summarizeResponse } from './recorded-values.ts'
 import {
@@ -54,7 +55,9 @@ for (const { version } of listRecordedReleasesSince('1.2')) {
     test('get the recorded responses, give the recorded items, and are applied once', async t => {
       const { buttons, press, readItems } = await start(t, version, 'buttons-offered')
       await forEachButton(buttons, async button => {
-        const items = hasUnknownOffer(version, button) ? await readItems(button) : button.items
+        const items = hasUnknownOffer(version, button)
+          ? await readItems(button)
+          : withCorrectedButtonItems(version, button)
         assertMatchesRecording(withoutIds(await press(button), button), withoutIds(button.response, button))
         assert.equal((await press(button)).status, button.retry.status)
         assertMatchesRecording(withoutIds(await readItems(button), button), withoutIds(items, button))

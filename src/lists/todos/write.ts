@@ -1,7 +1,6 @@
 // Writes a to-do to a locked list, as an ordinary addition, edit, tick or removal.
 
 import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
-import type { NamedAmount } from '../../model/amounts/units.ts'
 import { MAX_TODO_EXTRAS_BYTES } from '../../model/limits.ts'
 import { splitOffRest } from '../../model/merging/rest.ts'
 import { type PriceBasis, toPricePer } from '../../model/prices/basis.ts'
@@ -19,7 +18,7 @@ import { removeFromLockedList } from '../items/bulk.ts'
 import { assertCapacity } from '../items/capacity.ts'
 import { type EditReport, editLockedItem, type ItemEdits } from '../items/edit.ts'
 import { NO_EXTRAS, serializeExtras, type TodoExtras, todoExtrasQueries } from '../items/todo-extras.ts'
-import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
+import { findChosenBasis } from '../prices/basis-choices.ts'
 import type { ListStore } from '../store.ts'
 import { listStatesSince, readTodoHistory } from './earlier-states.ts'
 import { generateIdentity, type TodoIdentity } from './identity.ts'
@@ -106,11 +105,6 @@ function toSummaryEdits(parsed: NewItem, chosenBasis: PriceBasis | undefined): I
   if (price === undefined) return edits
   const basis = isBasisAssumed && chosenBasis
   return { ...edits, price: { value: price }, pricePer: { value: basis ? toPricePer(basis, parsed) : pricePer } }
-}
-
-async function findChosenBasis(tx: Db, list: LockedList, item: NamedAmount): Promise<PriceBasis | undefined> {
-  const key = toPriceBasisKey(item)
-  return (await priceBasisQueries.findByStems(tx, list.id, [key])).get(key)
 }
 
 async function applyUpdate(

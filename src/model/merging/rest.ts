@@ -3,6 +3,7 @@
 import type { Language } from '../../i18n/languages.ts'
 import { listIncreases } from '../amounts/further-amounts.ts'
 import { subtractRowAmounts } from '../amounts/row-amounts.ts'
+import type { Amount } from '../amounts/units.ts'
 import type { PriceBasisFinder } from '../prices/pack-price.ts'
 import { computeRowTotal } from '../prices/price.ts'
 import { applyTotal } from '../prices/row-price.ts'
@@ -19,6 +20,19 @@ const subtractShares = (shares: readonly Share[], earlier: readonly Share[]): Sh
     const { parts } = subtractRowAmounts({ parts: share.amounts }, { parts: known?.amounts ?? [] })
     return known && parts.length === 0 ? [] : { ...share, amounts: parts }
   })
+
+/** Returns what was bought of a ticked row, if these amounts were not. Returns undefined if that is nothing. */
+export function subtractRest<I extends MergeableItem>(
+  item: I,
+  rest: Amount[],
+  language: Language,
+  findBasis: PriceBasisFinder
+): I | undefined {
+  const needs = readNeeds(item)
+  const total = subtractRowAmounts(needs.total, { parts: rest })
+  const bought = (total.parts.length > 0 || needs.isOpenEnded) && formatNeeds({ ...needs, total }, language)
+  return bought ? keepPrice(item, { ...item, ...bought }, findBasis) : undefined
+}
 
 /** Returns undefined if none of the row's amounts has gone up since `seen`. */
 export function splitOffRest<I extends MergeableItem>(

@@ -107,6 +107,12 @@ const adds = (coffee: number, tea = 0, refusedAfter: Edit[] = []): Expectation =
   creates: edit => (REMOVAL.includes(edit) ? ['coffee'] : [])
 })
 
+/** What was bought stays in the basket, as a new row. */
+const keepsRest = (...names: string[]): Expectation => ({
+  ...adds(1, names.length - 1, [...AMOUNT, 'tick']),
+  creates: edit => names.map(name => (edit === 'name' && name === 'coffee' ? 'espresso' : name))
+})
+
 const switchesBasis = (basis: 'all' | 'each'): Expectation => ({
   refusedAfter: ['price', 'pricePer', 'unit', ...REMOVAL],
   change: ({ quantity }, { isItem }) => isItem && { pricePer: basis === 'all' ? quantity : 1 }
@@ -131,8 +137,8 @@ const EXPECTATIONS: Record<ConfirmationButtonKey, Expectation> = {
   'offer.sum': adds(5),
   'offer.sums': adds(5, 1),
   'offer.quantity': { refusedAfter: [...AMOUNT, ...REMOVAL], change: (_, { isItem }) => isItem && { quantity: 5 } },
-  'offer.keepRest': adds(1, 0, [...AMOUNT, 'tick']),
-  'offer.keepRests': adds(1, 1, [...AMOUNT, 'tick']),
+  'offer.keepRest': keepsRest('coffee'),
+  'offer.keepRests': keepsRest('coffee', 'tea'),
   'offer.merge': {
     refusedAfter: ['name', 'aisle', 'tick', ...SHOP, ...REMOVAL],
     change({ id, name, quantity }, { isItem, item, edit }) {
@@ -305,7 +311,10 @@ describe('a button that is pressed after several changes', () => {
     await pressButton(list, press)
     assert.deepEqual(
       (await readRows(list)).map(({ quantity, note }) => [quantity, note]),
-      [[1, 'ground']]
+      [
+        [1, 'ground'],
+        [2, 'ground']
+      ]
     )
   })
 

@@ -1,14 +1,20 @@
 // The buttons that add to listed items: one more, adding up, and keeping the rest of a ticked item. They name each item
 // by the name and shop that it had when they were offered.
 
+import type { Language } from '../../../i18n/languages.ts'
 import { areUnitsRelated } from '../../../model/amounts/units.ts'
+import { subtractRest } from '../../../model/merging/rest.ts'
 import { toIngredientFields } from '../../../model/recipes/adding.ts'
 import { createRestMark } from '../../../model/recipes/marks.ts'
 import { readShares } from '../../../model/recipes/shares.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import type { Db } from '../../../store/db.ts'
-import { type Item, type LockedList, listWriter } from '../../changes/list-writer.ts'
+import { guessPriceBasis } from '../../../text/prices/packs.ts'
+import type { ItemChange, ItemContent } from '../../changes/diff.ts'
+import { type Item, type LockedList, listWriter, toItemContent } from '../../changes/list-writer.ts'
+import { findChosenBasis } from '../../prices/basis-choices.ts'
 import type { NewItem } from '../add/types.ts'
+import { assertCapacity } from '../capacity.ts'
 import { readNamesakes } from '../namesakes.ts'
 import { type ButtonGuard, guardButton, outdatedError } from './guard.ts'
 import { type ActorPress, inferIncrementOffer } from './unversioned.ts'
@@ -46,7 +52,8 @@ function findOfferedDish(item: Item, line: NewItem): Partial<NewItem> | undefine
 }
 
 /**
- * Gives each of a button's lines the name and shop that its item has now.
+ * Gives each of a button's lines the name and shop that its item has now. `rests` has the lines that are the rest of a
+ * ticked item.
  * @throws `Rollback` if a line would replace an amount that has changed since
  */
 export async function followListedItems(
@@ -54,11 +61,12 @@ export async function followListedItems(
   list: LockedList,
   lines: readonly NewItem[],
   press: ActorPress
-): Promise<NewItem[]> {
+): Promise<{ lines: NewItem[]; rests: Map<Item, NewItem[]> }> {
   const toKey = ({ name, shop }: Pick<Item, 'name' | 'shop'>) => `${name}\n${shop}`
   const { named, guard } = await readNamedItems(tx, list, new Set(lines.map(({ name }) => name)), press)
   const itemsByKey = groupBy(named, ({ offered }) => toKey(offered))
-  return lines.map(line => {
+  const rests = new Map<Item, NewItem[]>()
+  const followed = lines.map(line => {
     const items = itemsByKey.get(toKey(line)) ?? []
     // The rest of a further amount has another unit than its row.
     const item = items.find(({ offered }) => areUnitsRelated(offered.unit, line.unit)) ?? (press.isFromPage && items[0])
@@ -68,6 +76,7 @@ export async function followListedItems(
     const isRest = offered.doneAt !== null && (current.doneAt !== null || press.isFromPage)
     if (isRest) guard.assertUnchanged(current, ['thousandths', 'unit'], 'amount')
     if (isRest && current.doneAt === null) throw outdatedError('item', current.name)
+    if (isRest) rests.set(current, [...(rests.get(current) ?? []), line])
     // A rest repeats its item's note, which must not come back if it was edited.
     const note = current.note === offered.note ? line.note : ''
     return {
@@ -78,4 +87,36 @@ export async function followListedItems(
       ...(isRest ? { recipes: createRestMark(current) } : findOfferedDish(current, line))
     }
   })
+  return { lines: followed, rests }
+}
+
+/**
+ * Puts what was bought of each item into the basket as a row of its own, if `changes` has returned the item to the list
+ * with its rest. Returns the entries of the new rows.
+ * @throws `Rollback` with status `full`
+ */
+export async function keepBoughtParts(
+  tx: Db,
+  list: LockedList,
+  rests: ReadonlyMap<Item, NewItem[]>,
+  changes: readonly ItemChange[],
+  language: Language = 'en'
+): Promise<ItemChange[]> {
+  const returnedIds = new Set(changes.flatMap(({ id, after }) => (after?.doneAt === null ? id : [])))
+  const rows: ItemContent[] = []
+  for (const [item, rest] of rests) {
+    if (!returnedIds.has(item.id)) continue
+    const basis = await findChosenBasis(tx, list, item)
+    const bought = subtractRest(toItemContent(item), rest, language, row => basis ?? guessPriceBasis(row))
+    if (bought) rows.push({ ...bought, uid: null })
+  }
+  if (rows.length === 0) return []
+  assertCapacity(await listWriter.count(tx, list), rows.length)
+  const entries: ItemChange[] = []
+  // The change has written other rows, so `add` can tell only the id of a single new one.
+  for (const row of rows) {
+    const [id] = (await listWriter.add(tx, list, [row])) as [number]
+    entries.push({ id, before: null, after: row })
+  }
+  return entries
 }
