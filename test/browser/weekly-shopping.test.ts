@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { mkdirSync } from 'node:fs'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { launchChromium } from '../helper/chromium.ts'
@@ -21,9 +20,6 @@ import {
   locateQuickEntryButton,
   locateQuickEntryField
 } from './list-page.ts'
-
-/** Set `CARRINHO_STILLS=docs/week` to retake the screenshots of docs/list.md. */
-const SCREENSHOT_DIR = process.env.CARRINHO_STILLS
 
 /** Emulates a poor 3G connection and the CPU of a five-year-old phone. */
 async function emulateSlowPhone(page: Page): Promise<void> {
@@ -48,13 +44,6 @@ describe('a week’s shopping', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWitho
     const phone = { viewport: { width: 360, height: 740 }, deviceScaleFactor: 1, isMobile: true, hasTouch: true }
     const page = await openIsolatedPage(t, { browser, server: proxy }, { ...phone, allowsNetworkErrors: true })
     await emulateSlowPhone(page)
-    let screenshotCount = 0
-    const screenshot = async (name: string) => {
-      if (!SCREENSHOT_DIR) return
-      mkdirSync(SCREENSHOT_DIR, { recursive: true })
-      await page.evaluate('scrollTo(0, 0)')
-      await page.screenshot({ path: `${SCREENSHOT_DIR}/${++screenshotCount}-${name}.png` })
-    }
 
     await page.goto('/')
     await page
@@ -63,7 +52,6 @@ describe('a week’s shopping', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWitho
       .tap()
     await submitSignupForm(page, generateAccountDetails())
     await page.getByText(translateToPortuguese('list.empty.title')).waitFor()
-    await screenshot('empty')
 
     const addEntries = async (text: string) => {
       await locateQuickEntryField(page).fill(text)
@@ -78,7 +66,6 @@ describe('a week’s shopping', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWitho
       'arroz 1kg @Pingo Doce\nmassa @Pingo Doce\natum 4 latas\n7up @Lidl\npilhas AA\niogurtes x8 @Lidl\nqueijo 200 g @Lidl\novos 12'
     )
     await eventually(async () => assert.equal(await page.locator('#items li').count(), 12))
-    await screenshot('written')
     await locateQuantityButton(page, 'leite').tap()
     await page
       .locator('.panel')
@@ -92,10 +79,8 @@ describe('a week’s shopping', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWitho
       if (n === 4) void servers[0]?.kill()
       await locateItemCheckbox(page, name).tap()
       assert.equal(await locateItemCheckbox(page, name).isChecked(), true)
-      if (n === 2) await screenshot('shopping')
     }
     await eventually(async () => assert.equal(await page.locator('.done li').count(), rows.length))
-    await screenshot('bought')
     await page.getByRole('button', { name: translateToPortuguese('list.clear') }).tap()
     await page.getByText(translateToPortuguese('list.empty.title')).waitFor()
     await page.reload()
@@ -104,7 +89,6 @@ describe('a week’s shopping', { skip: BROWSER_SUITE_OPTIONS.skip || (skipWitho
     await locateQuickEntryField(page).pressSequentially('lar')
     const suggestion = page.locator('quick-hints').getByRole('button', { name: 'laranjas 2 kg' })
     await suggestion.waitFor()
-    await screenshot('next-week')
     await suggestion.tap()
     assert.equal(await locateQuickEntryField(page).inputValue(), '2 kg laranjas @Pingo Doce')
     await locateQuickEntryButton(page).tap()
