@@ -18,6 +18,8 @@ export interface LineParseOptions {
   mayBeOwnLine?: boolean
   /** Set if the line has a price as we write it. Without a basis, that is the price of each, even for eggs. */
   hasOwnPrice?: boolean
+  /** False if words such as `per kg` before a price stay in the name. */
+  readsLeadingBasis?: boolean
   /** The currency of the list, or else of the user's locale. It decides between the meanings of `$`. */
   expectedCurrency?: string | undefined
 }

@@ -9,6 +9,7 @@ import {
   MAX_TEXT_FIELD_LENGTH,
   stripInvisible
 } from '../../shared/text.ts'
+import { isWeightOrVolume } from '../amounts/units.ts'
 import {
   ONLY_CHECK_MARKS_REGEX,
   ONLY_LIST_MARKERS_REGEX,
@@ -128,6 +129,10 @@ function parseItem(line: NormalizedLine, options: LineParseOptions, sharedShops:
 
 const OWN_MONEY = /\d[.,]\d\d (?:€|[A-Z]{3})(?:$|\/| — )/
 
+/** Returns whether an amount before a price is what that buys, and not a size as in `3 Joghurt je 150 g 0,49 €`. */
+const isBasisAmount = (number: string | undefined, { unit, explicit }: ParsedQuickEntryItem): boolean =>
+  number === undefined || isWeightOrVolume(unit) || (number === '100' && !explicit.quantity)
+
 /**
  * Parses a line, or a part of it, with its price. A price that does not fit the item stays in the name.
  * @param sharedShops the shops of an item that names none
@@ -138,6 +143,9 @@ function parsePart(line: NormalizedLine, options: LineParseOptions, sharedShops:
   const pricedOptions = priced && !OWN_MONEY.test(line.text) ? { ...options, mayBeOwnLine: false } : options
   const item = priced && parseItem({ ...line, text: priced.rest }, pricedOptions, sharedShops).value
   const fields = priced && item && toPriceFields(priced.price, item, priced.rest, options.hasOwnPrice)
+  const leading = priced?.price.leadingBasis
+  if (leading && !(item && fields && isBasisAmount(leading.number, item)))
+    return parsePart(line, { ...options, readsLeadingBasis: false }, sharedShops)
   if (!item || !fields) return parseItem(line, options, sharedShops)
   // A known name must not replace the unit or the pack that the price refers to.
   const needsAmount = item.unit !== '' || (fields.isBasisAssumed && fields.pricePer)

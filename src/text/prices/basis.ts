@@ -4,6 +4,7 @@ import { isValidQuantity, parseThousandthsWithUnitHint, QUANTITY_SCALE } from '.
 import type { Amount } from '../../model/amounts/units.ts'
 import { convertQuantity } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
+import { getNumbersByWord } from '../amounts/number-words.ts'
 import { QUANTITY_REGEX_SOURCE } from '../amounts/quantity-pattern.ts'
 import { findUnitByAlias, isKnownUnit, isWeightOrVolume, toUnitKey } from '../amounts/units.ts'
 import { createLatinRegex, PRICE_WORDS, toPattern } from '../words/index.ts'
@@ -45,6 +46,35 @@ export function parsePriceBasis(text: string): { basis?: WrittenBasis; rest: str
     return { basis: { number, unit, ...(mayBeSize && { mayBeSize }) }, rest: text.slice(amount.length) }
   // A slash before anything else is a basis that fits no item.
   return /^ ?\//.test(text) ? { basis: { number: '', unit }, rest: text } : { rest: text }
+}
+
+const getLeadingBasisRegex = cacheByVocabulary(() => {
+  // In `half a pound`, the article is a number.
+  const articles = toPattern([...PRICE_WORDS.article].filter(word => !getNumbersByWord().has(word)))
+  return new RegExp(
+    String.raw`(?:^|[ (])(?:${toPattern(PRICE_WORDS.per)}|(${articles})) (?:(\d{1,4}(?:[.,]\d{1,3})?) ?)?([A-Za-zÀ-ÿ]{1,12})\.?$`
+  )
+})
+
+/**
+ * Parses the end of the text before a price: `per kg`, `el kilo`, `je 100 g`. Its first word must be in lower case,
+ * because of names such as `Whey Pro 100 g`.
+ */
+export function parseLeadingBasis(
+  text: string
+): { basis: WrittenBasis; number: string | undefined; rest: string } | undefined {
+  const match = getLeadingBasisRegex().exec(text)
+  if (!match) return undefined
+  const [written, article, number, unit = ''] = match
+  const isUnit = article || number ? isWeightOrVolume(unit) : isKnownUnit(unit) || PRICE_WORDS.piece.has(unit)
+  // A single capital letter is a size: `camiseta la L`.
+  if (!isUnit || (!number && /^[A-Z]$/.test(unit))) return undefined
+  const rest = text.slice(0, match.index)
+  return {
+    basis: { number: number ?? '1', unit },
+    number,
+    rest: written.startsWith('(') ? `${rest}(` : rest.replace(/[,;:]$/, '')
+  }
 }
 
 /**

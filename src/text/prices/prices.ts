@@ -7,7 +7,7 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { LineParseOptions } from '../items/line-options.ts'
 import { getLastWord, ITEM_WORDS, PRICE_WORDS, toPattern } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
-import { parsePriceBasis, type WrittenBasis } from './basis.ts'
+import { parseLeadingBasis, parsePriceBasis, type WrittenBasis } from './basis.ts'
 import { findMoney, getCurrenciesByName } from './money.ts'
 
 export interface WrittenPrice {
@@ -18,6 +18,8 @@ export interface WrittenPrice {
   basis: WrittenBasis | undefined
   /** Set after a word that multiplies a count: `12 eggs at 25p`. */
   isMultiplied?: boolean
+  /** Set if the basis stands before the price, with its number if it has one: `per 100 g £1.49`. */
+  leadingBasis?: { number: string | undefined }
   /** The second price in `1,50 € · 1,99 €/kg`. */
   byMeasure?: WrittenPrice
 }
@@ -57,7 +59,15 @@ function joinAroundPrice(before: string, after: string): string {
 
 function extractOnePrice(
   text: string,
-  { knownShops, expectedCurrency = '', readsPrices = true, isOwnFormat }: LineParseOptions
+  {
+    knownShops,
+    expectedCurrency = '',
+    readsPrices = true,
+    isOwnFormat,
+    hasOwnPrice,
+    mayBeOwnLine,
+    readsLeadingBasis = true
+  }: LineParseOptions
 ): PriceResult {
   const amounts = readsPrices
     ? findMoney(text, expectedCurrency, false, isOwnFormat ? isPriceInExports : undefined)
@@ -84,7 +94,14 @@ function extractOnePrice(
   else if (ITEM_WORDS.prepositions.has(lastWord) || PRICE_WORDS.limit.has(lastWord)) return { value: undefined }
   const { cents, currency, end } = second ?? found
   const after = (label?.[1] ? `/${label[1]}` : '') + text.slice(end)
-  const { basis = PRICE_WORDS.for.has(leadWord) ? 'total' : undefined, rest } = parsePriceBasis(after)
+  const { basis: trailingBasis, rest } = parsePriceBasis(after)
+  const mayLead = readsLeadingBasis && !trailingBasis && !isOwnFormat && !hasOwnPrice && !mayBeOwnLine
+  const leading = mayLead ? parseLeadingBasis(before) : undefined
+  if (leading) {
+    const price = { cents, currency, basis: leading.basis, leadingBasis: { number: leading.number } }
+    return { value: { price, rest: joinAroundPrice(leading.rest, rest).trim() } }
+  }
+  const basis = trailingBasis ?? (PRICE_WORDS.for.has(leadWord) ? 'total' : undefined)
   const isMultiplied = PRICE_WORDS.at.has(leadWord) || leadIn.includes('@')
   return { value: { price: { cents, currency, basis, isMultiplied }, rest: joinAroundPrice(before, rest).trim() } }
 }

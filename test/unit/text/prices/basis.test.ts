@@ -43,6 +43,11 @@ test('a stated basis, a dozen, a table and our own lines keep their totals, what
   const totals = {
     '6 ovos 0,25€ cada': 150,
     '3 limes for $1': 100,
+    '2 kg apples per kg £2.49': 498,
+    '200 g ham per 100g £1.49': 298,
+    '2 kg maçãs o kg 2,49 €': 498,
+    '2 kg maçãs, o quilo a 2,49 €': 498,
+    '2 kg manzanas el kilo 2,49 €': 498,
     '6 apples £2 for all': 200,
     '12 eggs @ 25p': 300,
     '12 eggs x £0.25': 300,
