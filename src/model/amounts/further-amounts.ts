@@ -14,7 +14,7 @@ import {
   inflectUnit,
   parseQuantityToThousandths
 } from './quantity.ts'
-import { type Amount, addAmounts, convertQuantity, findDimension, isOnePiece, toUnitGroupKey } from './units.ts'
+import { type Amount, addAmounts, convertQuantity, findDimension, isOnePiece, toRelatedUnitsKey } from './units.ts'
 
 export type AmountWithNote = Amount & { note: string }
 
@@ -63,7 +63,7 @@ export const listAmounts = ({ thousandths, unit, note }: AmountWithNote): Amount
 export function sumByUnitGroup(amounts: readonly Amount[]): Map<string, Amount> {
   const sums = new Map<string, Amount>()
   for (const amount of amounts) {
-    const group = toUnitGroupKey(amount.unit)
+    const group = toRelatedUnitsKey(amount.unit)
     const sum = sums.get(group)
     sums.set(group, sum ? addAmounts(sum, amount) : amount)
   }
@@ -74,7 +74,7 @@ export function sumByUnitGroup(amounts: readonly Amount[]): Map<string, Amount> 
 export function listIncreases(before: AmountWithNote, after: AmountWithNote): Amount[] {
   const earlier = sumByUnitGroup(listAmounts(before))
   const later = sumByUnitGroup(listAmounts(after))
-  const hasLostUnit = !isOnePiece(before) && !later.has(toUnitGroupKey(before.unit))
+  const hasLostUnit = !isOnePiece(before) && !later.has(toRelatedUnitsKey(before.unit))
   return Array.from(later).flatMap(([group, { thousandths, unit }], index) => {
     const seen = earlier.get(group)
     const known = seen && convertQuantity(seen.thousandths, seen.unit, unit)

@@ -83,17 +83,35 @@ export const isPackageUnit = (unit: string): boolean => PACKAGES.has(toUnitCompa
 /** Returns one name for all spellings of a unit: `lb` for `Pounds`. */
 export const toCanonicalUnit = (unit: string): string => findUnit(unit)?.name ?? toUnitComparisonKey(unit)
 
+/** Names of one container, in the form of `toUnitComparisonKey`. `pack` is missing, because `6 pack` is a size. */
+const CONTAINER_SYNONYMS = [
+  ['tin', 'can'],
+  ['packet', 'package'],
+  ['packung', 'packchen', 'paket']
+]
+
+const synonymsByName = new Map(CONTAINER_SYNONYMS.flatMap(names => names.map(name => [name, names])))
+
+function listSynonyms(unit: string): string[] {
+  const key = toUnitComparisonKey(unit)
+  return synonymsByName.get(key) ?? [key]
+}
+
 /** Returns the canonical names of the units that a unit converts to, including its own. */
 export function listRelatedUnits(unit: string): string[] {
   const dimension = findDimension(unit)
   const related = UNITS.filter(other => other.dimension === dimension)
-  return dimension ? related.map(({ name }) => name) : [toUnitComparisonKey(unit)]
+  return dimension ? related.map(({ name }) => name) : listSynonyms(unit)
 }
 
-/** Returns a key that is equal for units that convert to each other. */
+/** Like `toRelatedUnitsKey`, but keeps the synonyms of a container apart. It is stored, so it must not change. */
 export const toUnitGroupKey = (unit: string): string => findDimension(unit) ?? `unit ${toUnitComparisonKey(unit)}`
 
-export const areUnitsRelated = (a: string, b: string): boolean => a === b || toUnitGroupKey(a) === toUnitGroupKey(b)
+/** Returns a key that is equal for units that convert to each other. */
+export const toRelatedUnitsKey = (unit: string): string => findDimension(unit) ?? `unit ${listSynonyms(unit)[0]}`
+
+export const areUnitsRelated = (a: string, b: string): boolean =>
+  a === b || toRelatedUnitsKey(a) === toRelatedUnitsKey(b)
 
 const getFactor = (unit: string): number => findUnit(unit)?.factor ?? 1
 

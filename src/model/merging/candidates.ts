@@ -2,7 +2,7 @@
 
 import { memoize } from '../../shared/memoize.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { toCanonicalUnit, toUnitGroupKey } from '../amounts/units.ts'
+import { toCanonicalUnit, toRelatedUnitsKey } from '../amounts/units.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
 import type { MergeableItem } from './field-rules.ts'
 
@@ -33,7 +33,7 @@ const foldName = memoize(foldCaseAndAccents, 100)
 const toTraits = ({ shop, doneAt, unit, name, note }: MergeableItem): Traits => ({
   shop: toShopsComparisonKey(shop),
   isTicked: doneAt !== null,
-  unitGroup: toUnitGroupKey(unit),
+  unitGroup: toRelatedUnitsKey(unit),
   unit: toCanonicalUnit(unit),
   name: foldName(name),
   note

@@ -3,7 +3,7 @@
 
 import { groupBy } from '../../shared/group-by.ts'
 import { toProductKey } from '../aisles/product-key.ts'
-import { type Amount, toUnitGroupKey } from '../amounts/units.ts'
+import { type Amount, toRelatedUnitsKey } from '../amounts/units.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
 import { findShelfUnit, shelfPriceToPriceInUnit } from './conversion.ts'
 import { hasAnyPrice, type ShelfPrice } from './price.ts'
@@ -46,7 +46,7 @@ const toKey = ({ name, shop }: ProductAtShop, group: string): string =>
   [toProductKey(name), toShopsComparisonKey(shop), group].join('\n')
 
 /** Equal for the prices that replace each other. */
-export const toLastPriceKey = (item: ProductAtShop): string => toKey(item, toUnitGroupKey(item.unit))
+export const toLastPriceKey = (item: ProductAtShop): string => toKey(item, toRelatedUnitsKey(item.unit))
 
 /**
  * Creates a function that returns the prices that can serve an item, newest first: those of its product and shop in a

@@ -5,6 +5,7 @@ import { mergeAdditions } from '../../../../src/lists/items/merge.ts'
 import { formatQuantityWithUnit, inflectUnit, toUnitComparisonKey } from '../../../../src/model/amounts/quantity.ts'
 import { NO_FACTS } from '../../../../src/model/items/facts.ts'
 import { withItemFieldDefaults } from '../../../../src/model/items/fields.ts'
+import { computeRowTotal } from '../../../../src/model/prices/price.ts'
 import { parseQuickEntryText } from '../../../../src/text/entries.ts'
 import { guessPriceBasis } from '../../../../src/text/prices/packs.ts'
 
@@ -134,12 +135,21 @@ describe('merging added items into a list', () => {
     assert.equal(sum('1 garrafao', '2 garrafões'), '3 garrafões')
     assert.equal(sum('1 dúzia', '2 duzias'), '3 dúzias')
     assert.equal(sum('1 box', '2 boxes'), '3 boxes')
+    assert.equal(sum('2 tins', '1 can'), '3 tins')
+    assert.equal(sum('1 packet', '1 package'), '2 packets')
+    assert.equal(sum('1 Packung', '1 Päckchen', '2 Pakete'), '4 Packungen')
     assert.equal(sum('1 caja', '2 cajas'), '3 cajas')
     assert.equal(sum('1 pacote', '2 pacotes', '1 pacote'), '4 pacotes')
     assert.equal(sum('1 caixa', '1 caja'), '1 caixa, 1 caja', 'units of different languages do not merge')
     assert.equal(sum('1 palete', '2 paletes'), '1 palete, 2 paletes', 'an unknown unit is compared literally')
     assert.equal(sum('1 kg', '2 kg'), '3 kg')
     assert.equal(sum('1 ', '2 '), '3')
+  })
+
+  test('applies a price to all synonyms of its container', () => {
+    const listed = item('Nudeln', { thousandths: 2000, unit: 'Päckchen', price: 99 })
+    const rows = merge([listed], [item('Nudeln', { thousandths: 2000, unit: 'Packungen' })])
+    assert.deepEqual(rows.map(computeRowTotal), [396])
   })
 
   test('knows the singular and plural of every container unit that quick entry parses', () => {
