@@ -69,7 +69,13 @@ function isHandling(words: readonly string[]): boolean {
   const text = words.join(' ')
   const isPartOfFruit = words.every(word => ITEM_WORDS.citrusParts.has(word) || ITEM_WORDS.and.has(word))
   const isKnownPreparation = isPreparation(text) && (!isRemark(text) || words.some(isPreparationWord))
-  return isPartOfFruit || isKnownPreparation || ITEM_WORDS.partHandling.has(words[words.length - 1] ?? '')
+  // Unlike `freshly`, the German `frisch` is also a variety, so it does not count as an adverb.
+  const rest = words.slice(1).join(' ')
+  const isFreshlyDone =
+    PRODUCT_WORDS.freshly.has(words[0] ?? '') && (isPreparation(rest) || PRODUCT_WORDS.ground.has(rest))
+  return (
+    isPartOfFruit || isKnownPreparation || isFreshlyDone || ITEM_WORDS.partHandling.has(words[words.length - 1] ?? '')
+  )
 }
 
 /** The first rule that fits decides. */

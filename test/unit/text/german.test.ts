@@ -97,6 +97,12 @@ const CASES: Record<string, Record<string, string>> = {
     '3 Gurken 0,79 € pro Stück': '3|Gurken|79 ct',
     'Brot 2,50 €\nMilch 1,20 €\nSumme: 3,70 €': 'Brot|250 ct; Milch|120 ct'
   },
+  'preparations in a recipe': {
+    'Zutaten:\n50 g Parmesan, frisch gerieben': '50 g|Parmesan',
+    'Zutaten:\n1 EL Petersilie (frisch gehackt)': '1 EL|Petersilie',
+    'Zutaten:\n1 TL Pfeffer, frisch gemahlen': '1 TL|Pfeffer',
+    'Zutaten:\n20 g Hefe, frisch': '20 g|Hefe, frisch'
+  },
   'headings and column titles': {
     'Einkaufsliste\nMilch\nBrot': 'Milch; Brot',
     'Getränke:\nSaft': 'Saft|drinks',
