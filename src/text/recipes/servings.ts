@@ -18,10 +18,10 @@ export function findServings(content: string): Servings | undefined {
   for (const { 0: written, index = 0 } of content.matchAll(COUNT)) {
     const [before, after] = [content.slice(0, index), content.slice(index + written.length)]
     const neighbours = [/(\p{L}+)[:* ]*$/u.exec(before)?.[1], /^ ?(\p{L}+)(?!:.|\p{L}| \d)/u.exec(after)?.[1]]
-    const isBareCount =
+    const followsLead =
       OUTLINE_WORDS.servingsLeads.has(foldCaseAndAccents(/(\p{L}+) $/u.exec(before)?.[1] ?? '')) &&
-      /^[):* ]*$/.test(after)
-    if (isBareCount || neighbours.some(isServingsWord)) return { count: Number.parseInt(written, 10), before, after }
+      (/^[):* ]*$/.test(after) || OUTLINE_WORDS.servingPieces.has(foldCaseAndAccents(neighbours[1] ?? '')))
+    if (followsLead || neighbours.some(isServingsWord)) return { count: Number.parseInt(written, 10), before, after }
   }
   return undefined
 }

@@ -168,7 +168,8 @@ export const outlineWords = {
   factUnits: 'portionen, portion, personen, person, pers, minuten, stunde, stunden, std',
   factLeads: 'fur, ca, ca., etwa, rezept fur',
   servings: 'portionen, portion, personen, person, pers',
-  servingsLeads: 'fur',
+  servingsLeads: 'fur, ergibt',
+  servingPieces: 'stuck, stucke, stk',
 
   sums: 'summe, gesamt, insgesamt, gesamtsumme, zwischensumme, endsumme, gesamtbetrag, gesamtpreis, zusammen',
   costs: 'kosten, gesamtkosten, betrag, zahlen',

@@ -302,6 +302,8 @@ export const outlineWords = {
   servings: 'serves, servings, serving, feeds, portions, people, persons',
   /** So do these, before a number that ends its line. */
   servingsLeads: 'for',
+  /** After such a lead and its number, these count as servings: `for 12 pieces`. */
+  servingPieces: 'pieces',
 
   /** Words that mark a total even without an amount. */
   sums: 'total, totals, subtotal, subtotals, sum',

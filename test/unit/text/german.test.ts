@@ -178,6 +178,17 @@ describe('German text', () => {
     assert.equal(recipes?.[0]?.title, 'Pfanne')
   })
 
+  test('states its servings in pieces', () => {
+    for (const [lines, count] of [
+      ['Zutaten für 12 Stücke', 12],
+      ['Zutaten für 12 Stück:', 12],
+      ['Zutaten (für 12 Stk.):', 12],
+      ['Ergibt 12 Stück\nZutaten', 12],
+      ['Backzeit: 20 Minuten je 12 Stück\nZutaten', undefined]
+    ] as const)
+      assert.equal(parse(`Kuchen\n${lines}\n3 Eier\n200 g Mehl`).recipes?.[0]?.servings?.count, count, lines)
+  })
+
   test('is shopping below the method', () => {
     const { entries, recipes } = parse('Zutaten\n2 Eier\nZubereitung\nDie Eier kochen.\nKlopapier\nMilch')
     assert.deepEqual([entries.map(format), recipes?.[0]?.lastLine], [['2|Eier', 'Klopapier', 'Milch'], 4])
