@@ -3,6 +3,7 @@
 import type { Language } from '../../i18n/languages.ts'
 import { formatQuantity, formatQuantityWithUnit, inflectUnit, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { LARGE_UNITS } from '../amounts/units.ts'
+import { findShelfUnit } from './conversion.ts'
 import { formatMoney, type MoneyFormat } from './currency.ts'
 import {
   computeRowTotal,
@@ -32,7 +33,7 @@ export function formatPriceWithBasis(cents: number, item: PricedAmount, format: 
       ? `${price}/${LARGE_UNITS.get(unit) ?? inflectUnit(QUANTITY_SCALE, unit)}`
       : t('price.js.each', { price })
   return unit
-    ? `${price}/${formatQuantityWithUnit(per, unit, language)}`
+    ? `${price}/${findShelfUnit(item) ?? formatQuantityWithUnit(per, unit, language)}`
     : t('price.js.forCount', { price, amount: formatQuantity(per, language) })
 }
 

@@ -121,6 +121,17 @@ test('printed money, labels and sent lines are read back, in every currency and 
     }
 })
 
+test('a label names the shelf unit that its price buys', () => {
+  const format = { language: 'de', currency: 'EUR', moneyLocale: 'de', t: getTranslatorForLanguage('de') }
+  for (const [unit, pricePer, basis] of [
+    ['Pfund', 2000, 'kg'],
+    ['cl', 100_000, 'l'],
+    ['oz', 16_000, 'lb'],
+    ['Pfund', 3000, '3 Pfund']
+  ] as const)
+    assert.equal(formatItemPriceLabel({ thousandths: 1000, unit, price: 999, pricePer }, format).split('/')[1], basis)
+})
+
 test('a no-break space separates thousands, except in a quoted name', () => {
   assert.deepEqual(readItems('sofá 12\u00a0345,00\u00a0€', 'EUR'), ['1|sofá|1234500 EUR/1'])
   assert.deepEqual(readItems('"vale 12\u00a0345 €"', 'EUR'), ['1|vale 12\u00a0345 €|'])
