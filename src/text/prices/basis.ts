@@ -56,13 +56,17 @@ const getLeadingBasisRegex = cacheByVocabulary(() => {
   )
 })
 
+const getLeadingTotalRegex = cacheByVocabulary(() => new RegExp(`[,;:]? ${toPattern(PRICE_WORDS.total)}$`))
+
 /**
- * Parses the end of the text before a price: `per kg`, `el kilo`, `je 100 g`. Its first word must be in lower case,
+ * Parses the end of the text before a price: `per kg`, `je 100 g`, `in total`. Its first word must be in lower case,
  * because of names such as `Whey Pro 100 g`.
  */
 export function parseLeadingBasis(
   text: string
 ): { basis: WrittenBasis; number: string | undefined; rest: string } | undefined {
+  const total = getLeadingTotalRegex().exec(text)
+  if (total) return { basis: 'total', number: undefined, rest: text.slice(0, total.index) }
   const match = getLeadingBasisRegex().exec(text)
   if (!match) return undefined
   const [written, article, number, unit = ''] = match

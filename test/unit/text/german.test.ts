@@ -81,6 +81,8 @@ const CASES: Record<string, Record<string, string>> = {
     'Kaffee 14,- €\nBrot': 'Kaffee|1400 ct; Brot',
     'Brot\nKaffee 14,-€': 'Brot; Kaffee|1400 ct',
     'Kaffee;14,- €\nTee;3,– €': 'Kaffee|1400 ct; Tee|300 ct',
+    '3 Gurken insgesamt 2 €': '3|Gurken|200 ct for 3',
+    '3 Gurken, zusammen 2 €': '3|Gurken|200 ct for 3',
     'Hefe 19 Cent': 'Hefe|19 ct',
     '500 Gramm Hack 3,99 €': '500 g|Hack|399 ct for 500',
     '2 Dosen Mais 0,99 €': '2 Dosen|Mais|99 ct',
