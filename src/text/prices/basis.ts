@@ -56,7 +56,7 @@ const getLeadingBasisRegex = cacheByVocabulary(() => {
   )
 })
 
-const getLeadingTotalRegex = cacheByVocabulary(() => new RegExp(`[,;:]? ${toPattern(PRICE_WORDS.total)}$`))
+const getLeadingTotalRegex = cacheByVocabulary(() => new RegExp(`(?:^|[,;:]? )${toPattern(PRICE_WORDS.total)}$`))
 
 /**
  * Parses the end of the text before a price: `per kg`, `je 100 g`, `in total`. Its first word must be in lower case,
