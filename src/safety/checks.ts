@@ -78,7 +78,7 @@ async function checkFolderOwner({
   const { siteId } = await store.pictures.getSite(createSession(store))
   const paths = new Set((await findRunningServers(store)).flatMap(({ rejectedFolder }) => rejectedFolder ?? []))
   const unknown: string[] = []
-  if (files && !(await isFolderUnused(files))) {
+  if (files && (!(await isFolderUnused(files)) || (await store.pictures.hasAny(createSession(store))))) {
     const status = await checkOwnFolder().catch(() => undefined)
     if (status === undefined) unknown.push(`which site ${files.path} belongs to`)
     if (status === 'rejected') paths.add(files.path)
@@ -88,7 +88,7 @@ async function checkFolderOwner({
   const warnings = Array.from(
     paths,
     path =>
-      `the picture folder ${path} does not belong to this database: pictures uploaded now can be lost, because the site that owns it deletes unknown files; correct DB_HOST, DATA_DIR or FILES_DIR. Only if that site's pictures may be deleted, reassign the folder with: echo ${siteId} > ${quoteForShell(getSiteIdPath(path))}`
+      `the picture folder ${path} does not belong to this database, or is not mounted: earlier pictures may be missing, and those uploaded now can be lost; mount it, or correct DB_HOST, DATA_DIR or FILES_DIR. Only if any other site's pictures in it may be deleted, reassign the folder with: echo ${siteId} > ${quoteForShell(getSiteIdPath(path))}`
   )
   return { warnings, unknown }
 }

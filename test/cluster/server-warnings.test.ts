@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { execSync } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { mkdir, writeFile } from 'node:fs/promises'
+import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { RELEASE_VERSION } from '../../src/shared/release.ts'
@@ -22,6 +22,12 @@ import {
   signUpUserForPictureTest,
   startTestServerProcess
 } from '../helper.ts'
+import {
+  createEmptySite,
+  dumpToNewFile,
+  runCliSuccessfully,
+  startSiteWithPictures
+} from '../release/archive-helpers.ts'
 
 const OLD = 'the old secret of this site'
 const NEW = 'the new secret of this site'
@@ -92,6 +98,29 @@ test('a new embedded database warns about the pictures that its predecessor left
   await writeFile(join(shard, 'a'.repeat(64)), '')
   const { warnings } = await assertStatusWarnings(env, /does not belong to this database/)
   await waitForLoggedWarnings(await startTestServerProcess(t, env), warnings)
+})
+
+test('an empty folder of a site with pictures is a warning, even after an upload, unless a restore chose it', async t => {
+  const { site, server: first } = await startSiteWithPictures(t)
+  await first.stop()
+  const env = { ...site.env, FILES_DIR: await createTempFolder(t) }
+  const { warnings } = await assertStatusWarnings(env, /or is not mounted/)
+  const server = await startTestServerProcess(t, env)
+  await waitForLoggedWarnings(server, warnings)
+  const { client, id } = await signUpUserForPictureTest(t, server)
+  await addPictureViaForm(client, id, await generateTestJpeg())
+  await assertStatusWarnings(env, /or is not mounted/)
+  await server.stop()
+  await assertStatusWarnings(site.env)
+
+  const restored = await createEmptySite(t, 'sqlite')
+  const file = await dumpToNewFile(t, site.env, '--without-pictures')
+  await runCliSuccessfully(['restore', file, '--without-pictures'], restored.env)
+  await assertStatusWarnings(restored.env)
+
+  await rm(site.filesDir, { recursive: true })
+  await startTestServerProcess(t, site.env)
+  await eventually(() => assertStatusWarnings(site.env, /files does not belong/))
 })
 
 test('database variables without DB_HOST give a warning that does not quote them', async t => {

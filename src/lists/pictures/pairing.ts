@@ -27,7 +27,10 @@ export async function inspectFolderPairing(store: ListStore, files: FileStore): 
   let owner = await files.readOwner(site.siteId)
   let isMatch = false
   if (owner.ownerId !== site.siteId && mayPair(owner)) {
-    isMatch = await isFolderEmptyOrKnown(store, files)
+    // An unmounted volume leaves an empty folder without an id. The database is read first, as a file precedes its row.
+    const mayBeEmpty = owner.ownerId !== undefined || !(await store.pictures.hasAny(createSession(store)))
+    const content = await classifyFolderContent(store, files)
+    isMatch = content === 'known' || (content === 'empty' && mayBeEmpty)
     // Another server may have decided meanwhile, and then stored a picture.
     owner = await files.readOwner(site.siteId)
   }
@@ -56,13 +59,13 @@ export async function pairPictureFolder(store: ListStore, files: FileStore): Pro
   return 'paired'
 }
 
-async function isFolderEmptyOrKnown(store: ListStore, files: FileStore): Promise<boolean> {
+async function classifyFolderContent(store: ListStore, files: FileStore): Promise<'empty' | 'known' | 'unknown'> {
   let isEmpty = true
   for (const shard of await files.listShards()) {
     const hashes = await files.list(shard)
     const known = await store.pictures.findReferencedHashes(createSession(store), hashes)
-    if (known.size > 0) return true
+    if (known.size > 0) return 'known'
     isEmpty &&= hashes.length === 0
   }
-  return isEmpty
+  return isEmpty ? 'empty' : 'unknown'
 }

@@ -122,6 +122,9 @@ export const pictureQueries = {
     await db.update(pictures).set({ addedBy: 0 }).where(eq(pictures.addedBy, accountId))
   },
 
+  hasAny: async (db: Db): Promise<boolean> =>
+    (await db.select({ hash: pictures.hash }).from(pictures).limit(1)).length > 0,
+
   /** Returns up to `limit` pictures of all accounts after `afterHash`, ordered by hash. */
   findBatchAfter: async (db: Db, afterHash: string, limit: number): Promise<CheckedPicture[]> =>
     db
