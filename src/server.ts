@@ -9,8 +9,9 @@ import { SHARED_ADDRESS_REMEDY } from './cluster/server-addresses.ts'
 import { ServerState } from './cluster/server-state.ts'
 import type { Config } from './config/config.ts'
 import { describeDatabase, findWrongEngineHint } from './config/database-url.ts'
-import { isSessionSecretGenerated, loadOrCreateSessionSecret } from './config/session-secret.ts'
+import { getSessionSecretPath, isSessionSecretGenerated, loadOrCreateSessionSecret } from './config/session-secret.ts'
 import { openFileStore } from './files/files.ts'
+import { inheritFolderOwner } from './files/owner.ts'
 import { createBackgroundFailureLogger } from './http/logging/background-log.ts'
 import { withStoreLogging } from './http/logging/database-log.ts'
 import { createPrometheusMetrics } from './http/logging/metrics.ts'
@@ -239,7 +240,9 @@ function serializeError(error: Error): SerializedError {
 
 function loadSessionSecret(dataDir: string): string {
   try {
-    return loadOrCreateSessionSecret(dataDir)
+    const secret = loadOrCreateSessionSecret(dataDir)
+    inheritFolderOwner(getSessionSecretPath(dataDir))
+    return secret
   } catch (error) {
     if (error instanceof ConfigError) throw error
     const reason = error instanceof Error ? error.message : String(error)

@@ -13,6 +13,7 @@ import {
 } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { fsyncFolder } from './fsync.ts'
+import { inheritFolderOwner } from './owner.ts'
 
 /**
  * Stores files under the hash of their content, in 256 subfolders named after its first two digits. All calls are
@@ -62,6 +63,7 @@ export function ensureFolder(path: string): void {
     if (getErrorCode(error) === 'EEXIST') return
     throw error
   }
+  inheritFolderOwner(path)
   fsyncFolder(dirname(path))
 }
 
@@ -76,6 +78,7 @@ export function writeAtomically(path: string, content: Uint8Array): void {
   try {
     const descriptor = openSync(tempPath, 'wx', 0o600)
     try {
+      inheritFolderOwner(tempPath)
       for (let written = 0; written < content.length; ) written += writeSync(descriptor, content, written)
       fsyncSync(descriptor)
     } finally {

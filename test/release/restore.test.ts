@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { chownSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import {
@@ -188,6 +188,33 @@ describe('carrinho restore', () => {
     assert.equal(readFolderId(target), await readSiteId(target))
     assert.notEqual(await readSiteId(target), await readSiteId(old))
     await assertCliFails(['status', '--strict'], old.env, /1 warning/)
+  })
+
+  const needsRoot = { skip: process.geteuid?.() !== 0 && 'needs root' }
+  test('as root, leaves its files to the owner of the folder, as other commands do', needsRoot, async t => {
+    const createFolder = async () => {
+      const folder = await createTempFolder(t)
+      chownSync(folder, 900, 901)
+      return folder
+    }
+    const assertOwned = (folder: string) => {
+      const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      assert.notEqual(names.length, 0)
+      for (const name of names) {
+        const { uid, gid } = statSync(join(folder, name))
+        assert.deepEqual([name, uid, gid], [name, 900, 901])
+      }
+    }
+    for (const args of [['restore', source.file], ['migrate'], ['status']]) {
+      const DATA_DIR = await createFolder()
+      await runCliSuccessfully(args, { DATA_DIR })
+      assertOwned(DATA_DIR)
+    }
+    const [FILES_DIR, DATA_DIR] = [await createFolder(), await createFolder()]
+    await runCliSuccessfully(['restore', source.file], { DATA_DIR: await createTempFolder(t), FILES_DIR })
+    assertOwned(FILES_DIR)
+    await (await startTestServerProcess(t, { DATA_DIR })).kill()
+    assertOwned(DATA_DIR)
   })
 
   test('refuses a FILES_DIR that does not exist', async t => {

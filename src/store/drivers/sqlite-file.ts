@@ -1,4 +1,5 @@
 import { accessSync, chmodSync, closeSync, constants, existsSync, openSync, statSync } from 'node:fs'
+import { inheritFolderOwner } from '../../files/owner.ts'
 import { ConfigError } from '../../shared/errors.ts'
 
 export const PRIVATE_FILE_MODE = 0o600
@@ -59,6 +60,8 @@ export function areDatabaseFilesReadOnly(file: string): boolean {
 function createPrivateFile(file: string): void {
   try {
     closeSync(openSync(file, 'wx', PRIVATE_FILE_MODE))
+    // SQLite gives the -wal and -shm files the same owner.
+    inheritFolderOwner(file)
   } catch (error) {
     if (getErrorCode(error) !== 'EEXIST') throw error // another server created it meanwhile
   }
