@@ -12,6 +12,7 @@ import type { FolderPairing } from '../lists/pictures/pairing.ts'
 import type { Store } from '../open-store.ts'
 import type { DbSession } from '../store/db-session.ts'
 import type { DurabilityReport } from '../store/dialect.ts'
+import { parseFolderReport } from './folder-report.ts'
 
 const QUERY_TIMEOUT_MS = 3000
 
@@ -76,7 +77,18 @@ async function checkFolderOwner({
   checkOwnFolder
 }: SafetyCheckDeps): Promise<SafetyFindings> {
   const { siteId } = await store.pictures.getSite(createSession(store))
-  const paths = new Set((await findRunningServers(store)).flatMap(({ rejectedFolder }) => rejectedFolder ?? []))
+  const paths = new Set<string>()
+  const accessWarnings = new Set<string>()
+  for (const { name, rejectedFolder } of await findRunningServers(store)) {
+    if (!rejectedFolder) continue
+    const { path, errorCode } = parseFolderReport(rejectedFolder)
+    if (errorCode === undefined) paths.add(path)
+    else {
+      accessWarnings.add(
+        `${name} cannot use the picture folder ${path} (${errorCode}): pictures can be neither shown nor uploaded; mount it, and give it and its files to the service's user`
+      )
+    }
+  }
   const unknown: string[] = []
   if (files && (!(await isFolderUnused(files)) || (await store.pictures.hasAny(createSession(store))))) {
     const status = await checkOwnFolder().catch(() => undefined)
@@ -90,7 +102,7 @@ async function checkFolderOwner({
     path =>
       `the picture folder ${path} does not belong to this database, or is not mounted: earlier pictures may be missing, and those uploaded now can be lost; mount it, or correct DB_HOST, DATA_DIR or FILES_DIR. Only if any other site's pictures in it may be deleted, reassign the folder with: echo ${siteId} > ${quoteForShell(getSiteIdPath(path))}`
   )
-  return { warnings, unknown }
+  return { warnings: [...warnings, ...accessWarnings], unknown }
 }
 
 /**

@@ -1,8 +1,10 @@
 import type { FastifyBaseLogger } from 'fastify'
+import { isFolderConfigError } from '../lists/pictures/folder-watch.ts'
 import { pairPictureFolder } from '../lists/pictures/pairing.ts'
 import type { ServiceDeps } from '../services.ts'
 import { type Poller, startPolling } from '../shared/polling.ts'
 import { runSafetyChecks } from './checks.ts'
+import { formatFolderReport } from './folder-report.ts'
 
 const CHECK_INTERVAL_MS = 30_000
 
@@ -15,7 +17,12 @@ export function startSafetyMonitor(
   const checkOwnFolder = async () => {
     // Checking a private folder again would keep a worker process running. The sweep always checks for itself.
     if (folderStatus === 'paired' && files.folder?.isOwn) return folderStatus
-    folderStatus = await pairPictureFolder(store, files)
+    folderStatus = await pairPictureFolder(store, files).catch(error => {
+      if (files.folder && isFolderConfigError(error)) {
+        serverState.rejectedFolder = formatFolderReport({ path: files.folder.path, errorCode: error.code })
+      }
+      throw error
+    })
     serverState.rejectedFolder = folderStatus === 'rejected' ? (files.folder?.path ?? null) : null
     return folderStatus
   }

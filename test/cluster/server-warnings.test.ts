@@ -6,6 +6,7 @@ import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { RELEASE_VERSION } from '../../src/shared/release.ts'
+import { skipWithoutProgram } from '../helper/engines.ts'
 // @ts-expect-error: plain JavaScript, because servers under test load it too
 import { forwardSockets } from '../helper/forward-sockets.mjs'
 import { assertStatusWarnings, readLoggedField, waitForLoggedWarnings } from '../helper/status.ts'
@@ -121,6 +122,19 @@ test('an empty folder of a site with pictures is a warning, even after an upload
   await rm(site.filesDir, { recursive: true })
   await startTestServerProcess(t, site.env)
   await eventually(() => assertStatusWarnings(site.env, /files does not belong/))
+})
+
+const needsSetpriv = { skip: process.geteuid?.() === 0 && skipWithoutProgram('setpriv') }
+test('a server that may not read its folder is a warning, although `status` can read it', needsSetpriv, async t => {
+  const database = await createTestDatabase(t, 'sqlite')
+  const env = { ...database.env, FILES_DIR: await createTempFolder(t), SERVER_NAME: 'web01' }
+  await runCliSuccessfully(['migrate'], env)
+  const [site] = await database.query('select site_id from site_identity')
+  await writeFile(join(env.FILES_DIR, '.site-id'), String(site?.site_id), { mode: 0 })
+  // Root ignores a file's mode unless it lacks these capabilities.
+  const launcher = process.geteuid?.() === 0 ? ['setpriv', '--bounding-set=-dac_override,-dac_read_search'] : []
+  await startTestServerProcess(t, env, { launcher })
+  await eventually(() => assertStatusWarnings(env, /^web01 cannot use the picture folder .* \(EACCES\)/))
 })
 
 test('database variables without DB_HOST give a warning that does not quote them', async t => {

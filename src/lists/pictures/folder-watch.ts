@@ -89,7 +89,7 @@ export async function monitorSharedPictureFolder({
     await check()
     isVerified = true
   } catch (error) {
-    if (error instanceof FileStoreError && error.code !== undefined && CONFIG_ERROR_CODES.has(error.code)) {
+    if (isFolderConfigError(error)) {
       throw new ConfigError([
         `FILES_DIR: cannot write into ${folder.path} (${error.code}), expects a folder that this server may write into, the same for all servers`
       ])
@@ -178,6 +178,9 @@ const createCheckSession = (store: ListStore): DbSession =>
 
 /** Error codes that indicate a misconfiguration rather than an outage. */
 const CONFIG_ERROR_CODES = new Set(['ENOENT', 'ENOTDIR', 'EACCES', 'EPERM', 'EROFS', 'ENAMETOOLONG'])
+
+export const isFolderConfigError = (error: unknown): error is FileStoreError =>
+  error instanceof FileStoreError && error.code !== undefined && CONFIG_ERROR_CODES.has(error.code)
 
 const MAX_NAMES_LENGTH = 400
 /** Joins as many whole names as fit the column. */
