@@ -2,9 +2,11 @@
 
 import { accessSync, constants, existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Config } from '../config/config.ts'
 import { listFileHashes, listShards, MARKER_FOLDER, readStoredFile } from '../files/folder.ts'
-import { findFolderOwnerId } from '../files/markers.ts'
+import { findFolderOwnerId, readMarkerTimes } from '../files/markers.ts'
+import { MAX_HEARTBEAT_GAP_MS } from '../lists/pictures/folder-watch.ts'
 import { CliError, ConfigError } from '../shared/errors.ts'
 import type { SiteArchive } from './reader.ts'
 
@@ -52,5 +54,25 @@ export function assertFolderRestorable({ path, isOwn }: NonNullable<Config['file
   const stored = [...listStoredPictures(path)]
   if (stored.length > 0 && !stored.some(hash => archive.referencedPictures.has(hash))) {
     throw new CliError(`${path} holds the pictures of another site: move it away, or set FILES_DIR to an empty folder`)
+  }
+}
+
+const MARKER_POLL_INTERVAL_MS = 250
+
+/**
+ * Checks that no web server uses the folder. A marker outlasts its server, so this waits until the newest one is updated
+ * or overdue.
+ * @throws CliError if a server is running
+ */
+export async function assertFolderNotInUse(path: string, report: (line: string) => void): Promise<void> {
+  const initialTimes = readMarkerTimes(path)
+  const overdueAt = Math.min(Math.max(0, ...initialTimes.values()), Date.now()) + MAX_HEARTBEAT_GAP_MS
+  const seconds = Math.ceil((overdueAt - Date.now()) / 1000)
+  if (seconds > 0) report(`waiting up to ${seconds} s to see whether a web server still uses ${path}`)
+  while (Date.now() < overdueAt) {
+    await sleep(MARKER_POLL_INTERVAL_MS)
+    if ([...readMarkerTimes(path)].some(([id, time]) => time > (initialTimes.get(id) ?? 0))) {
+      throw new CliError(`${path} is in use by a running web server: stop it, or set FILES_DIR to an empty folder`)
+    }
   }
 }

@@ -7,7 +7,8 @@ import { CliError } from '../shared/errors.ts'
 import { type RestoreIdGapReport, skipIdsAndVersions } from '../store/after-restore.ts'
 import type { DatabaseDialect, RawSqlRunnerFn } from '../store/dialect.ts'
 import { raiseLastIds } from '../store/id-counters.ts'
-import { type MigrationReport, migrateUnderLock } from '../store/migrations/migrate.ts'
+import { isUnfinishedRestore } from '../store/migrations/compatibility.ts'
+import { findAppliedMigrations, type MigrationReport, migrateUnderLock } from '../store/migrations/migrate.ts'
 import {
   assertRestorable,
   markRestoreFinished,
@@ -17,7 +18,7 @@ import {
 } from '../store/transfer/restore-target.ts'
 import { fillTable } from '../store/transfer/write-rows.ts'
 import type { ProgressListener } from './format.ts'
-import { assertFolderRestorable, listStoredPictures } from './picture-folder.ts'
+import { assertFolderNotInUse, assertFolderRestorable, listStoredPictures } from './picture-folder.ts'
 import type { SiteArchive } from './reader.ts'
 
 export interface RestoreOptions {
@@ -25,7 +26,7 @@ export interface RestoreOptions {
   config: Config
   withoutPictures: boolean
   onProgress: ProgressListener
-  /** Receives messages about waiting for the migration lock. */
+  /** Receives messages about waiting for the migration lock or the picture folder. */
   report: (line: string) => void
 }
 
@@ -51,7 +52,18 @@ export async function startRestore(archive: SiteArchive, options: RestoreOptions
   else if (archive.includedPictures.length > 0 && !withoutPictures) {
     throw new CliError('the archive has pictures, but FILES_DIR is not set: set it, or pass --without-pictures')
   }
+  if (config.files && (await isFolderOfSite(config.files.path, dialect))) {
+    await assertFolderNotInUse(config.files.path, report)
+  }
   await dialect.migrator.withMigrationLock(report, run => markRestoreUnfinished(dialect, run))
+}
+
+/** Whether a restore would take the folder from a site. The servers in any other folder are waiting for this restore. */
+async function isFolderOfSite(path: string, dialect: DatabaseDialect): Promise<boolean> {
+  if (findFolderOwnerId(path) !== undefined) return true
+  // Pictures without an id come from release 1.3 or older, or from an interrupted restore.
+  const applied = await dialect.migrator.withConnection(run => findAppliedMigrations(dialect, run))
+  return !applied.some(isUnfinishedRestore) && listStoredPictures(path).size > 0
 }
 
 /** Loads an archive into the database that `startRestore` has marked, and into the picture folder. */

@@ -40,6 +40,12 @@ export function writeMarkerAndFindMissingPeers(
   return peerIds.filter(id => ignoreMissing(() => statSync(getMarkerPath(folder, id))) === undefined)
 }
 
+/** Returns the modification time of each server's marker, by the server's id. */
+export function readMarkerTimes(folder: string): Map<string, number> {
+  const path = join(folder, MARKER_FOLDER)
+  return new Map(listFolder(path).map(name => [name, findModifiedTime(join(path, name)) ?? 0]))
+}
+
 export function deleteExpiredMarkers(folder: string): void {
   const path = join(folder, MARKER_FOLDER)
   for (const name of listFolder(path)) deleteIfOlder(join(path, name), MARKER_TTL_MS)

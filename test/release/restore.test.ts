@@ -190,6 +190,21 @@ describe('carrinho restore', () => {
     await assertCliFails(['status', '--strict'], old.env, /1 warning/)
   })
 
+  test('refuses the folder of a running site and changes nothing, but waits for one that has just stopped', async t => {
+    const live = withPictureFolder(await createEmptySite(t, 'sqlite'), await createTempFolder(t))
+    await runCliSuccessfully(['restore', source.file], live.env)
+    const server = await startTestServerProcess(t, live.env)
+    const target = withPictureFolder(await createEmptySite(t, 'sqlite'), live.filesDir)
+    await assertCliFails(['restore', source.file], target.env, /in use by a running web server.*nothing was restored/)
+    assert.equal(readFolderId(live), await readSiteId(live))
+    await runCliSuccessfully(['migrate'], target.env)
+
+    await server.stop()
+    const { stderr } = await runCliSuccessfully(['restore', source.file], target.env)
+    assert.match(stderr, /^waiting up to \d+ s/)
+    assert.equal(readFolderId(target), await readSiteId(target))
+  })
+
   const needsRoot = { skip: process.geteuid?.() !== 0 && 'needs root' }
   test('as root, leaves its files to the owner of the folder, as other commands do', needsRoot, async t => {
     const createFolder = async () => {

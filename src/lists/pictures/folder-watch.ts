@@ -11,8 +11,8 @@ const CHECK_INTERVAL_MS = 15_000
 const LIVE_WINDOW_MS = 5 * CHECK_INTERVAL_MS
 const QUERY_TIMEOUT_MS = 2000
 const DEREGISTER_TIMEOUT_MS = 500
-/** The longest time between two heartbeats of a running server. */
-const MAX_HEARTBEAT_GAP_MS = 1.25 * CHECK_INTERVAL_MS + QUERY_TIMEOUT_MS
+/** The longest time between two heartbeats of a running server, and between two updates of its marker. */
+export const MAX_HEARTBEAT_GAP_MS = 1.25 * CHECK_INTERVAL_MS + QUERY_TIMEOUT_MS
 const POLL_INTERVAL_MS = 250
 
 /** Returns the `file_folders` rows of the servers that have sent a heartbeat recently. */
