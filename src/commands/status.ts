@@ -153,6 +153,7 @@ async function describePictureFolders(
     if (isMissingTableOrColumnError('table', error)) return []
     throw error
   })
+  if (folders.length === 0 && servers.length === 0 && files) return [`pictures: in ${files.path}`]
   if (folders.length === 0) return ['pictures: no server has FILES_DIR set']
   // The row of a folder outlasts its server for a minute.
   const reported = folders.filter(({ name, unseen }) => unseen !== '' || servers.some(server => server.name === name))

@@ -204,6 +204,13 @@ forEachEngine(
       assert.match(stdout, /check DB_HOST first\nno web server has written a heartbeat/)
     })
 
+    test('names its own FILES_DIR while no server runs', async t => {
+      const { env } = await createTestDatabase(t, engine)
+      const FILES_DIR = await createTempFolder(t)
+      const { stdout } = await assertStatusWarnings({ ...env, FILES_DIR })
+      assert.ok(stdout.includes(`\npictures: in ${FILES_DIR}\n`), stdout)
+    })
+
     test('lists the picture folder of a server once after its crash and restart', async t => {
       const { env, query } = await createTestDatabase(t, engine)
       const seenAt = Date.now() + 3_600_000
