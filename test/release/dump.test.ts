@@ -169,7 +169,12 @@ describe('carrinho dump', () => {
     await site.query("insert into schema_migrations values (9999, '9999-future', 0, '0.2.0')")
     await assertCliFails(['dump', file], site.env, /a newer release applied 9999-future/)
     const emptyFolder = join(dirname(file), 'data')
-    await assertCliFails(['dump', file], { DATA_DIR: emptyFolder }, /^DATA_DIR: there is no database/, 2)
+    await assertCliFails(
+      ['dump', file],
+      { DATA_DIR: emptyFolder },
+      /^DATA_DIR: there is no database at .*the site's DATA_DIR/,
+      2
+    )
     assert.deepEqual(readdirSync(dirname(file)), [])
 
     writeFileSync(file, 'something of value')

@@ -6,7 +6,10 @@ export const PRIVATE_FILE_MODE = 0o600
 
 /** For commands that only read the embedded database: opening it would create an empty one. */
 export function assertDatabaseFileExists(file: string): void {
-  if (!existsSync(file)) throw new ConfigError([`DATA_DIR: there is no database ${file}, expects the folder of one`])
+  if (!existsSync(file))
+    throw new ConfigError([
+      `DATA_DIR: there is no database at ${file}; run this command with the site's DATA_DIR or DB_HOST`
+    ])
 }
 
 /**
