@@ -96,6 +96,11 @@ describe('schema compatibility', () => {
     )
   })
 
+  test('counts the missing migrations if there are many', () => {
+    const many = [1, 2, 3, 4].map(version => step(version))
+    assert.match(String(evaluateSchemaCompatibility(many, []).problem), /needs 4 migrations: run carrinho migrate$/)
+  })
+
   test('accepts a newer schema only if each newer migration is compatible with this release', () => {
     const ownSteps = applied([1, null], [2, '0.1.0'], [3, '0.2.0'])
     const problem = (...newer: [number, string | null][]) =>

@@ -30,6 +30,10 @@ export const UNFINISHED_RESTORE_PROBLEM =
   'a restore into this database has not finished: wait for it, or run carrinho restore again'
 export const isUnfinishedRestore = ({ version }: AppliedMigration): boolean => version === UNFINISHED_RESTORE.version
 
+const MAX_LISTED_MIGRATIONS = 3
+const describeMigrations = (names: string[]): string =>
+  names.length > MAX_LISTED_MIGRATIONS ? `${names.length} migrations` : names.join(', ')
+
 export function evaluateSchemaCompatibility(
   known: readonly Migration[],
   applied: readonly AppliedMigration[],
@@ -44,7 +48,7 @@ export function evaluateSchemaCompatibility(
     problem:
       explainUnusableSchema(known, applied, ownRelease) ??
       (missing.length > 0
-        ? `the schema is at version ${found}, and this release (${ownRelease}) needs ${missing.join(', ')}: run carrinho migrate`
+        ? `the schema is at version ${found}, and this release (${ownRelease}) needs ${describeMigrations(missing)}: run carrinho migrate`
         : undefined),
     pendingContracts: pending.filter(({ kind }) => kind === 'contract').map(({ name }) => name)
   }
