@@ -57,7 +57,7 @@ export class ServerState {
   peerCount = 0
   /** The latest process at each peer's address. */
   peers: readonly Peer[] = []
-  /** The path of this server's picture folder, while that belongs to another site. */
+  /** This server's picture folder while it cannot be used, in the format of `safety/folder-report.ts`. */
   rejectedFolder: string | null = null
   readonly #readyGraceMs: number
   #phase: 'starting' | 'serving' | 'draining' = 'starting'

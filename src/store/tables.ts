@@ -409,7 +409,7 @@ export const servers = table('servers', {
   /** See `secret-fingerprints.ts`. Both are null for a release before 1.4. */
   publicKey: text('public_key'),
   fingerprints: text('fingerprints'),
-  /** The path of the server's picture folder, if that belongs to another site. */
+  /** The server's picture folder if it cannot be used, in the format of `safety/folder-report.ts`. */
   rejectedFolder: text('rejected_folder')
 })
 
