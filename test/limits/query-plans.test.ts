@@ -87,6 +87,8 @@ const ALLOWED_SCANS = [
   /^select .id. from .push_subscriptions. limit /,
   /^select count\(\*\) from .push_messages.$/,
   /^select count\(\*\), min\(.*\) from .mails.$/,
+  // The check of the picture folder: reads one picture if there is any.
+  /^select .hash. from .pictures. limit /,
   // Pruning, every ten minutes: deletes the subscriptions that have ended.
   /^delete from .push_subscriptions. where (?!.*.account_id. = )/,
   // Pruning, every ten minutes: finds accounts whose deletion was interrupted.
@@ -259,6 +261,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
 
   await pictures.touch(db, id, hash)
   await pictures.findBatchAfter(db, hash, 10)
+  await pictures.hasAny(db)
   await pictures.findByAccount(db, id, '', 10)
   await pictures.isReferencedByItem(db, id, hash)
   await pictures.isReferencedByChange(db, id, hash, now)
