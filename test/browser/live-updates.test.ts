@@ -90,9 +90,32 @@ describe('a list that two members have open', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await tapped, 'Sal')
     const row = locateItemCheckbox(page, 'Sal')
     assert.ok(!(await row.isChecked()))
+    assert.equal(
+      await page.locator('toast-region[role="status"] p').textContent(),
+      translateToPortuguese('list.js.tapAgain')
+    )
     await page.waitForTimeout(500)
     await page.locator('#items li label').first().tap()
     assert.ok(await row.isChecked())
+  })
+
+  test('accepts a tap on a row that stayed in place while others moved', async t => {
+    const { ana, rui, base, page } = await openSharedList(t, 20)
+    const items = await ana.items()
+    const tick = (name: string) =>
+      rui.postJson(`${base}/marcar`, { done: [items.find(({ tipo }) => tipo === name)?.id], open: [] })
+    await rui.get(`${base}/`)
+    await tick('Produto 1')
+    await page.locator('item-list .done').getByText('Produto 1').waitFor()
+    await page.reload()
+    await page.evaluate(`document.addEventListener('items-changed', () => {
+      const label = document.querySelector('#items li label')
+      const options = { bubbles: true, cancelable: true, detail: 1 }
+      for (const type of ['pointerdown', 'pointerup', 'click']) label.dispatchEvent(new PointerEvent(type, options))
+    }, { once: true })`)
+    await tick('Produto 17')
+    await page.locator('item-list .done').getByText('Produto 17').waitFor()
+    assert.ok(await locateItemCheckbox(page, 'Produto 20').isChecked())
   })
 
   test('fetches the list again if it is older than the live update', async t => {

@@ -29,7 +29,7 @@ export function showFreshRows(
   const focusedRow = findEnclosingRowElement(focused)
   const nextOpen = focusedRow && !focusedRow.closest('.done') ? findNextOpenCheckbox(focusedRow) : null
   const wasAllDone = list.querySelector('.all-done') !== null
-  const hasMoved = keepRowsInPlace(list, () => {
+  const movedIds = keepRowsInPlace(list, () => {
     copyAttributes(list, fresh)
     replace()
     restoreRowFocus(list, focused)
@@ -39,7 +39,7 @@ export function showFreshRows(
   // The end of the trip is announced at the top of the list.
   if (!wasAllDone && list.querySelector('.all-done')) scrollBy(0, -scrollY)
   if (before) {
-    if (hasMoved) list.taps.recordMovement()
+    list.taps.recordMovement(movedIds)
     const changes = findRemoteChanges(before, snapshotDisplayedItems(list), findAuthor)
     announceRemoteChanges(changes)
     document.querySelector('unseen-changes')?.add(changes)

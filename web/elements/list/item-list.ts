@@ -224,8 +224,9 @@ export class ItemListElement extends RefreshingListElement {
 
   /** Runs a change to the content above the list, and scrolls so that the rows stay where they are. */
   withStableScroll(change: () => void): void {
+    const movedIds = keepRowsInPlace(this, change)
     // Notices that appear while the page loads must not cancel the user's first tap.
-    if (keepRowsInPlace(this, change) && document.readyState === 'complete') this.taps.recordMovement()
+    if (document.readyState === 'complete') this.taps.recordMovement(movedIds)
   }
 
   /** Records the version of this page's own change, so that its live update is ignored. */

@@ -1,3 +1,6 @@
+/** A row that has shifted by less is still under the user's finger. */
+const MIN_MOVEMENT_PX = 4
+
 const isInBasket = (row: Element): boolean => row.closest('.done') !== null
 
 const measureVisibleRows = (list: Element) =>
@@ -6,14 +9,12 @@ const measureVisibleRows = (list: Element) =>
     return bottom > 0 && top < innerHeight ? { id: row.id, wasInBasket: isInBasket(row), top } : []
   })
 
-const describeRows = (rows: { id: string; top: number }[]): string =>
-  rows.map(({ id, top }) => `${id} ${Math.round(top)}`).join()
-
 /**
  * Runs `change`, and scrolls the list's visible rows back to where they were. Some browsers lack scroll anchoring, and
- * others follow the focused row into the basket. Returns true if a row on the screen has moved even so.
+ * others follow the focused row into the basket. Returns the ids of the rows that have moved on the screen even so,
+ * including those that have entered or left it.
  */
-export function keepRowsInPlace(list: Element, change: () => void): boolean {
+export function keepRowsInPlace(list: Element, change: () => void): string[] {
   const isAtTop = scrollY <= 0
   const rows = measureVisibleRows(list)
   change()
@@ -24,5 +25,11 @@ export function keepRowsInPlace(list: Element, change: () => void): boolean {
     scrollBy(0, isAtTop ? -scrollY : row.getBoundingClientRect().top - top)
     break
   }
-  return describeRows(measureVisibleRows(list)) !== describeRows(rows)
+  const both = [...rows, ...measureVisibleRows(list)]
+  return both
+    .filter(
+      row =>
+        !both.some(other => other !== row && other.id === row.id && Math.abs(other.top - row.top) < MIN_MOVEMENT_PX)
+    )
+    .map(({ id }) => id)
 }

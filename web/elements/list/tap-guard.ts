@@ -1,3 +1,4 @@
+import { t } from '../../shared/texts.ts'
 import { findEnclosingRowElement } from './item-rows.ts'
 
 /** How long rows stay in place after a tap, so that the next tap does not hit another row. */
@@ -13,13 +14,15 @@ export class MovingRowTapGuard {
   private isPressed = false
   /** The row in which a tap began, or the list itself if the tap is to be cancelled. */
   private pressed: Element | null = null
-  private movedAt = Number.NEGATIVE_INFINITY
+  /** When each row last moved, by its id. The key `undefined` is for the controls between the rows, which move with any. */
+  private readonly movedAt = new Map<string | undefined, number>()
 
   /** Must be created before other click listeners are added to the list. */
   constructor(list: HTMLElement) {
     list.addEventListener('pointerdown', event => {
       this.isPressed = true
-      this.pressed = performance.now() - this.movedAt < REACTION_MS ? list : findEnclosingRowElement(event.target)
+      const row = findEnclosingRowElement(event.target)
+      this.pressed = performance.now() - (this.movedAt.get(row?.id) ?? -REACTION_MS) < REACTION_MS ? list : row
       this.pause()
     })
     for (const type of ['pointerup', 'pointercancel']) {
@@ -49,8 +52,8 @@ export class MovingRowTapGuard {
     this.pausedUntil = 0
   }
 
-  recordMovement(): void {
-    this.movedAt = performance.now()
+  recordMovement(rowIds: readonly string[]): void {
+    for (const id of rowIds) this.movedAt.set(id, performance.now()).set(undefined, performance.now())
   }
 
   /** Cancels a tap that ends on another row than it began on. Keyboard clicks have `detail` 0. */
@@ -60,5 +63,6 @@ export class MovingRowTapGuard {
     if (!startRow || startRow === findEnclosingRowElement(event.target) || event.detail === 0) return
     event.preventDefault()
     event.stopImmediatePropagation()
+    document.querySelector('toast-region')?.show(t('list.js.tapAgain'), 'info')
   }
 }
