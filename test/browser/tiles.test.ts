@@ -58,6 +58,24 @@ describe('the sheet of tiles', BROWSER_SUITE_OPTIONS, () => {
     return family
   }
 
+  test('adds fresh tomatoes beside tinned ones, and undoes only that', async t => {
+    const { page, ana } = await openFamilyList(t, site, ['Milch'], { locale: 'de-DE' })
+    await page.locator('#quick textarea').fill('2 Dosen Tomaten')
+    await page.locator('#quick .send').click()
+    await locateRow(page, 'Tomaten').waitFor()
+    await page.locator('.open-tiles').first().click()
+    const tile = locateTile(page, 'Tomaten')
+    assert.equal(await tile.getAttribute('aria-pressed'), 'false')
+    for (const count of [2, 1]) {
+      await tile.click()
+      await eventually(async () =>
+        assert.equal((await ana.items()).filter(({ tipo }) => tipo === 'Tomaten').length, count)
+      )
+      await expectOutboxDrained(page)
+      assert.equal(await tile.getAttribute('aria-pressed'), String(count === 2))
+    }
+  })
+
   test('adds ten regulars with eleven taps, while no tile moves or is covered', async t => {
     const { page, ana } = await openAfterTrip(t, WEEKLY_LIST)
     await openSheet(page)

@@ -72,6 +72,20 @@ describe('the sheet of tiles without scripts', () => {
     assert.deepEqual(await describeItems(list), ['1 parafusos', '6 ovos @Mercado'])
   })
 
+  test('does not take tinned tomatoes for the fresh ones of a tile', async t => {
+    const { ana: list } = await createFamilyList(t)
+    await list.add('tomate')
+    await list.buy('tomate')
+    await list.type('2 latas de tomate')
+    const page = await list.getPage('/habituais')
+    const fresh = readTiles(page).find(({ name, details }) => name === 'tomate' && details === '')
+    assert.equal(fresh?.isMarked, false)
+    const marked = await tap(list, page, 'tomate')
+    assert.deepEqual(await describeItems(list), ['1 tomate', '2 tomate'])
+    await tap(list, marked, 'tomate')
+    assert.deepEqual(await describeItems(list), ['2 tomate'])
+  })
+
   test('keeps a regular in its aisle too, where it has the same state and adds once', async t => {
     const list = await createPrivateList(t)
     await buy(list, { name: 'bananas', quantity: 6 })

@@ -5,6 +5,7 @@ import { searchForm } from '../../http/request/search-form.ts'
 import { toShopQuery } from '../../http/request/shop-query.ts'
 import type { FormErrors } from '../../http/response/respond.ts'
 import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
+import { getMergeKey } from '../../lists/items/merge-key.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import type { KeptRecipeService } from '../../lists/recipes/service.ts'
 import { type Purchase, toPurchaseId } from '../../lists/suggestions/purchases.ts'
@@ -14,7 +15,6 @@ import type { TileProduct, TileSection } from '../../lists/suggestions/tiles.ts'
 import { findProductIcon } from '../../model/aisles/icons.ts'
 import { type AisleNames, getBuiltInAisle } from '../../model/aisles/item-aisle.ts'
 import { formatAisle } from '../../model/aisles/labels.ts'
-import { toProductKey } from '../../model/aisles/product-key.ts'
 import { splitIcon } from '../../model/aisles/product-pictures.ts'
 import { formatItemQuantityLabel } from '../../model/amounts/quantity.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
@@ -48,7 +48,7 @@ const toEntry = ({ name, thousandths, unit, shop }: PurchasedItem, language: Lan
 function presentTile(product: TileProduct, section: TileSection, sheet: TileSheet, language: Language) {
   const { sections, listedKeys, undoableVersions } = sheet
   const { name, shop, thousandths, unit } = product
-  const key = toProductKey(name)
+  const key = getMergeKey(language)(product)
   const isSecond = sections.find(({ products }) => products.includes(product)) !== section
   return {
     id: toTileId(name, isSecond),
@@ -70,7 +70,7 @@ const presentPurchase = (purchase: Purchase, { listedKeys }: TileSheet, language
   amount: formatItemQuantityLabel(purchase.thousandths, purchase.unit, language),
   details: purchase.note.split('\n').filter(Boolean).join(' · '),
   shop: purchase.shop,
-  isListed: listedKeys.has(toProductKey(purchase.name))
+  isListed: listedKeys.has(getMergeKey(language)(purchase))
 })
 
 /** Renders the sheet of tiles. It is a page of its own, which a list's script shows on top of the list. */

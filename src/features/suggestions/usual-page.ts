@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { requireExistingList } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
-import { getRequestTranslator } from '../../http/request/language.ts'
+import { getInputLanguage, getRequestTranslator } from '../../http/request/language.ts'
 import { toShopQuery } from '../../http/request/shop-query.ts'
 import { sendConfirmation } from '../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
@@ -10,6 +10,7 @@ import type { MessageDescriptor } from '../../i18n/index.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import { parseListVersion } from '../../lists/ids.ts'
+import { getMergeKey } from '../../lists/items/merge-key.ts'
 import {
   type AddedItem,
   type Item,
@@ -21,7 +22,6 @@ import {
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
 import { parseEpochMs } from '../../lists/suggestions/schema.ts'
 import { MAX_SHOWN_REGULARS } from '../../lists/suggestions/tiles.ts'
-import { toProductKey } from '../../model/aisles/product-key.ts'
 import { hasHouseholdAmount, readNeeds } from '../../model/merging/needs.ts'
 import { badRequestError, nothingToUndoError } from '../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
@@ -125,9 +125,8 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const { db, list } = request
     const state = parseSheetState(getFormBody(request))
     const listed = (await itemService.findListView(db, list))?.items ?? []
-    const isListed = listed.some(
-      row => row.doneAt === null && toProductKey(row.name) === toProductKey(item.name) && !lacksOwnAmount(row)
-    )
+    const toKey = getMergeKey(getInputLanguage(request))
+    const isListed = listed.some(row => row.doneAt === null && toKey(row) === toKey(item) && !lacksOwnAmount(row))
     const { shop = '' } = state
     // The tiles of release 1.2 send no `vista`, and give their product the view's shop.
     const shops = getFormBody(request).vista === undefined ? { shop } : { viewedShop: shop }

@@ -8,6 +8,7 @@ import { applyAisleCorrections, withGuessedAisle } from '../aisles/assign.ts'
 import { type ItemContent, revertChanges } from '../changes/diff.ts'
 import { type Item, indexItemContentsById } from '../changes/list-writer.ts'
 import type { HistoryChange } from '../history/queries.ts'
+import { getMergeKey } from '../items/merge-key.ts'
 import type { ListStore } from '../store.ts'
 import { findSharedRegulars } from './list-service.ts'
 import { mergeProductForms } from './products.ts'
@@ -50,9 +51,9 @@ export interface TileSheet {
   sections: TileSection[]
   regulars: ItemSuggestion[]
   lastTrip: Purchase[]
-  /** The keys of the products that the household has listed, and that are still to buy. */
+  /** The merge keys of the products that the household has listed, and that are still to buy. */
   listedKeys: Set<string>
-  /** By product key, the versions of the tiles' additions whose items are unchanged, and can be undone. */
+  /** By merge key, the versions of the tiles' additions whose items are unchanged, and can be undone. */
   undoableVersions: Map<string, number>
 }
 
@@ -165,14 +166,15 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
         return { regulars, sections: regulars.length > 0 ? [{ key: 'found' as const, products: regulars }] : [] }
       }
 
+      const toKey = getMergeKey(language)
       const versions = new Set(inEffect.map(({ version }) => version))
       const added = items.filter(({ version, doneAt }) => doneAt === null && versions.has(version))
       return {
         ...(await (query === '' ? browse() : search())),
         isVisibleToOthers,
         lastTrip: selectLastTrip(past, language),
-        listedKeys: toOpenKeys(items.filter(isListedByHousehold)),
-        undoableVersions: new Map(added.map(({ name, version }) => [toProductKey(name), version]))
+        listedKeys: new Set(items.filter(item => item.doneAt === null && isListedByHousehold(item)).map(toKey)),
+        undoableVersions: new Map(added.map(item => [toKey(item), item.version]))
       }
     }
   }

@@ -3,6 +3,7 @@
 import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
 import { isListedByHousehold } from '../../../src/model/recipes/marks.ts'
 import { formatItemAsQuickEntry } from '../../../src/text/exports/format.ts'
+import { createMergeKey } from '../../../src/text/product-names.ts'
 import {
   type AddedItemResult,
   createOutboxEntry,
@@ -12,7 +13,7 @@ import {
   type OutboxEntry
 } from '../../outbox/entry.ts'
 import { parseQuantityLabel } from '../../outbox/optimistic-row-states.ts'
-import { getPageLanguage } from '../../shared/texts.ts'
+import { getInputLanguage, getPageLanguage } from '../../shared/texts.ts'
 import { predictResults } from '../entry/planned-rows.ts'
 import type { ItemListElement } from '../list/item-list.ts'
 import { type DisplayedItem, readDisplayedItem, readListVersion } from '../list/item-rows.ts'
@@ -33,6 +34,12 @@ interface Addition {
   firstRow?: DisplayedItem
 }
 
+/** Tiles and typed text have one rule for what is the same product: tinned tomatoes are not fresh ones. */
+const toItemKey = createMergeKey(toDistinctFormKey, getInputLanguage())
+
+const toTileKey = ({ type, amount }: EnteredNameAndAmount): string =>
+  toItemKey({ name: type, unit: parseQuantityLabel(amount).unit })
+
 /** The server rejects an undo after an edit of any other field of a new item. */
 const EDITABLE_FIELDS = ['unit', 'note', 'price'] as const
 
@@ -49,7 +56,7 @@ function isChanged({ entry, firstRow }: Addition, row: DisplayedItem): boolean {
 
 export class TileAdditions {
   private readonly list: ItemListElement
-  /** By product key, as are the other collections. */
+  /** By merge key, as are the other collections. */
   private readonly additions = new Map<string, Addition>()
   private openRows = new Map<string, DisplayedItem[]>()
   /** What is to buy, but has no row in this shop's view or on this page of a long list. */
@@ -67,11 +74,11 @@ export class TileAdditions {
     return this.list.getAttribute('src')?.includes('?') === true || this.list.querySelector('[rel="next"]') !== null
   }
 
-  /** Takes the names that a server reports as listed, for those that the page has no rows for. */
-  setListedNames(names: readonly string[], version: number): void {
-    // Changes that wait in the outbox may have corrected this version's names.
+  /** Takes the products that a server reports as listed, for those that the page has no rows for. */
+  setListedProducts(products: readonly EnteredNameAndAmount[], version: number): void {
+    // Changes that wait in the outbox may have corrected this version's products.
     if (version === this.elsewhereVersion) return
-    this.elsewhere = new Set(names.map(toDistinctFormKey))
+    this.elsewhere = new Set(products.map(toTileKey))
     this.elsewhereVersion = version
     this.readList()
   }
@@ -80,7 +87,7 @@ export class TileAdditions {
     this.openRows = new Map()
     for (const row of this.list.querySelectorAll('li[data-item]')) {
       const item = readDisplayedItem(row)
-      const key = toDistinctFormKey(item.name)
+      const key = toItemKey(item)
       this.elsewhere.delete(key)
       if (!item.isTicked && !row.matches('.going')) this.openRows.set(key, [...(this.openRows.get(key) ?? []), item])
     }
@@ -95,8 +102,8 @@ export class TileAdditions {
     }
   }
 
-  getState(name: string): TileState {
-    const key = toDistinctFormKey(name)
+  getState(product: EnteredNameAndAmount): TileState {
+    const key = toTileKey(product)
     const addition = this.additions.get(key)
     const isListed = this.openRows.get(key)?.some(isListedByHousehold) || this.elsewhere.has(key)
     if (!addition || !this.list.changes.findUndo(addition.entry)) return isListed ? 'listed' : 'absent'
@@ -107,8 +114,8 @@ export class TileAdditions {
     return isListed ? 'listed' : 'absent'
   }
 
-  isForRecipe(name: string): boolean {
-    return this.openRows.get(toDistinctFormKey(name))?.some(({ recipes }) => recipes !== '') ?? false
+  isForRecipe(product: EnteredNameAndAmount): boolean {
+    return this.openRows.get(toTileKey(product))?.some(({ recipes }) => recipes !== '') ?? false
   }
 
   /**
@@ -116,7 +123,7 @@ export class TileAdditions {
    * In a shop's view, it leaves out the usual shop that `text` names.
    */
   async add(text: string, row: EnteredNameAndAmount): Promise<OutboxEntry | undefined> {
-    const key = toDistinctFormKey(row.type)
+    const key = toTileKey(row)
     const vista = readViewedShop()
     const item = { name: row.type, shop: row.shop ?? '', note: '', done: false, ...parseQuantityLabel(row.amount) }
     const [expected] = predictResults([item])
@@ -138,8 +145,8 @@ export class TileAdditions {
   }
 
   /** Undoes a tile's addition, whether or not it was sent. */
-  async undo(name: string): Promise<void> {
-    const key = toDistinctFormKey(name)
+  async undo(product: EnteredNameAndAmount): Promise<void> {
+    const key = toTileKey(product)
     const addition = this.additions.get(key)
     this.additions.delete(key)
     this.elsewhere.delete(key)

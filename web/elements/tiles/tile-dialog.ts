@@ -1,7 +1,7 @@
 // The sheet of tiles (views/items/suggestions.njk) on top of a list. Its tiles are those of one copy, so none moves.
 
 import { isolateBidi } from '../../../src/shared/text.ts'
-import { createOutboxEntry, getOutboxEntryListVersion } from '../../outbox/entry.ts'
+import { createOutboxEntry, type EnteredNameAndAmount, getOutboxEntryListVersion } from '../../outbox/entry.ts'
 import { createElement, querySelectorOrThrow, setElementTextIfChanged, updateAttribute } from '../../shared/dom.ts'
 import { showModal } from '../../shared/modal.ts'
 import type { MessageKey } from '../../shared/texts.ts'
@@ -24,7 +24,11 @@ interface TileDialogDeps {
 }
 
 const readText = (tile: Element, selector: string): string => tile.querySelector(selector)?.textContent ?? ''
-const readName = (tile: Element): string => readText(tile, '.tile-name')
+const readProduct = (tile: Element): EnteredNameAndAmount => ({
+  type: readText(tile, '.tile-name'),
+  amount: readText(tile, '.tile-amount'),
+  shop: readText(tile, '.tile-shop')
+})
 
 export class TileDialog {
   private readonly deps: TileDialogDeps
@@ -100,8 +104,8 @@ export class TileDialog {
   private async markItemsElsewhere(): Promise<void> {
     const copy = await this.deps.source.refresh()
     if (!copy) return
-    const names = Array.from(copy.sheet.querySelectorAll('.tile[aria-pressed="true"]'), readName)
-    this.deps.additions.setListedNames(names, copy.version)
+    const products = Array.from(copy.sheet.querySelectorAll('.tile[aria-pressed="true"]'), readProduct)
+    this.deps.additions.setListedProducts(products, copy.version)
     this.markTiles()
   }
 
@@ -109,12 +113,14 @@ export class TileDialog {
     const { additions } = this.deps
     additions.readList()
     for (const tile of this.sheet.querySelectorAll('.tile')) {
-      const state = additions.getState(readName(tile))
+      const state = additions.getState(readProduct(tile))
       tile.setAttribute('aria-pressed', String(state !== 'absent'))
       tile.classList.toggle('added', state === 'added')
     }
-    for (const row of this.sheet.querySelectorAll('.last-trip label'))
-      querySelectorOrThrow(row, 'small').hidden = additions.getState(readText(row, 'bdi')) === 'absent'
+    for (const row of this.sheet.querySelectorAll('.last-trip label')) {
+      const product = { type: readText(row, 'bdi'), amount: readText(row, 'b') }
+      querySelectorOrThrow(row, 'small').hidden = additions.getState(product) === 'absent'
+    }
   }
 
   private onClick(event: MouseEvent): void {
@@ -185,14 +191,15 @@ export class TileDialog {
 
   private async toggle(tile: HTMLButtonElement): Promise<void> {
     const { additions } = this.deps
-    const name = readName(tile)
+    const product = readProduct(tile)
+    const name = product.type
     additions.readList()
-    const state = additions.getState(name)
+    const state = additions.getState(product)
     if (state === 'listed') this.say('flash.again', name)
     else if (state === 'changed') this.say('tiles.js.changed', name)
     else {
-      const undone = additions.isForRecipe(name) ? 'tiles.js.forRecipe' : 'list.js.removed'
-      const changing = state === 'added' ? additions.undo(name) : this.add(tile)
+      const undone = additions.isForRecipe(product) ? 'tiles.js.forRecipe' : 'list.js.removed'
+      const changing = state === 'added' ? additions.undo(product) : this.add(tile)
       this.say(state === 'added' ? undone : 'flash.added', name)
       this.markTiles()
       await changing
@@ -202,12 +209,7 @@ export class TileDialog {
 
   private async add(tile: HTMLButtonElement): Promise<void> {
     const { additions, list } = this.deps
-    const row = {
-      type: readName(tile),
-      amount: readText(tile, '.tile-amount'),
-      shop: readText(tile, '.tile-shop')
-    }
-    const outcome = (await additions.add(tile.value, row))?.outcome
+    const outcome = (await additions.add(tile.value, readProduct(tile)))?.outcome
     if (!outcome || (outcome.isAccepted && outcome.json.status !== 'again')) return
     // The list is full, or had the product already.
     setElementTextIfChanged(this.status, String(outcome.json.message ?? ''))
