@@ -18,6 +18,20 @@ async function run(list: TestList, step: string): Promise<unknown> {
 forEachEngine('what a price was stated for', engine => {
   const site = setUpSuiteSite(engine, { household: true })
 
+  for (const steps of [
+    ['10 eggs £2.99', '(3 eggs)'],
+    ['10 eggs £2.99', '3 eggs\ntea'],
+    ['500 g flour £0.79', 'buy', '(200 g flour)']
+  ]) {
+    test(`is not asked for without a typed price: ${JSON.stringify(steps)}`, async () => {
+      const list = await createTestList(site.users.ana)
+      for (const step of steps) await run(list, step)
+      const page = await list.getPage()
+      assert.match(page, /class="plain act/)
+      assert.doesNotMatch(page, /\/preco"/)
+    })
+  }
+
   const cases: [steps: string[], total: number | null][] = [
     [['flour £1.20', '(25 g flour)'], 1.2],
     [['flour £1.20', '(25 g flour)', 'buy', '1.5 kg flour'], 1.2],

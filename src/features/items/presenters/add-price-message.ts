@@ -26,8 +26,8 @@ export function describeAddedPrices(items: readonly AddedItem[], format: PriceFo
 }
 
 /**
- * Builds a button for each row whose total depends on what its price buys. Those with a doubt are in the order of the
- * text. Of the others, the dearest comes first, and among equals the newest of the rows that were already listed.
+ * Builds a button for each row whose total depends on what its typed price buys. Those with a doubt are in the order of
+ * the text. Of the others, the dearest comes first, and among equals the newest of the rows that were already listed.
  */
 export function buildPriceBasisButtons(
   base: string,
@@ -44,6 +44,7 @@ export function buildPriceBasisButtons(
     !(item.status === 'duplicate' && isQuantityDropped(item))
   const rows = listRowChanges(items).flatMap(({ id, row, before }) => {
     const priced = pricedByRow.get(id) ?? []
+    if (priced.length === 0) return []
     // Such a row's price may come from a sum of totals, which has no basis to switch.
     if (!row || priced.length > 1 || readFurtherAmounts(row.note).length > 0) return []
     const button = buildPriceBasisButton(
