@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { computeSha256Digest } from '../../src/shared/crypto.ts'
-import { cookNew, takeOff } from '../helper/recipes.ts'
+import { cookNew, readListText, takeOff } from '../helper/recipes.ts'
 import { createTestList, forEachEngine, setUpSuiteSite, type TestList } from '../helper.ts'
 
 /** A step is typed text, a recipe's ingredient in brackets, `+`, `tick`, `buy`, or `= PRICE` for the item's page. */
@@ -31,6 +31,17 @@ forEachEngine('what a price was stated for', engine => {
       assert.doesNotMatch(page, /\/preco"/)
     })
   }
+
+  test('is not in the history when only the amount has changed', async () => {
+    const list = await createTestList(site.users.ana)
+    for (const step of ['flour £0.79', 'buy', '(200 g flour)', '(250 g flour)', '(550 g flour)', '(300 g flour)'])
+      await run(list, step)
+    const history = await readListText(list, '/historico')
+    assert.match(history, /quantity: \W?200 g/)
+    assert.doesNotMatch(history, /price per/)
+    await list.edit('flour', { pricePer: 0.5 })
+    assert.match(await readListText(list, '/historico'), /price per/)
+  })
 
   const cases: [steps: string[], total: number | null][] = [
     [['flour £1.20', '(25 g flour)'], 1.2],

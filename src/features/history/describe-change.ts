@@ -12,6 +12,7 @@ import type { ChangeWithUndoFlag } from '../../lists/history/service.ts'
 import { isLayoutOnly } from '../../lists/history/undo-layout.ts'
 import type { AisleNames } from '../../model/aisles/item-aisle.ts'
 import { formatItemQuantityLabel, formatQuantityWithUnit, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { type Amount, convertQuantity } from '../../model/amounts/units.ts'
 import {
   formatItemFieldValue,
   getItemFieldSpec,
@@ -19,6 +20,7 @@ import {
   type ItemFieldValue
 } from '../../model/items/fields.ts'
 import { invertLayoutChange } from '../../model/layout/layout.ts'
+import { getPricePer } from '../../model/prices/price.ts'
 import { formatRecipeTitles } from '../../model/recipes/marks.ts'
 import { isolateBidi } from '../../shared/text.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
@@ -217,6 +219,7 @@ function describeEdit(change: ItemChange, { t, lang, findItem, aisleNames }: His
     const { historyText } = getItemFieldSpec(key)
     const [from, to] = [before?.[key], after?.[key]]
     if (historyText === null || to === undefined || from === to) continue
+    if (key === 'pricePer' && followsAmount(change, oldAmount, newAmount)) continue
     const format = (value: ItemFieldValue = '') =>
       formatItemFieldValue(key, value, lang, aisleNames) || t('history.field.none')
     parts.push(
@@ -234,6 +237,15 @@ function describeEdit(change: ItemChange, { t, lang, findItem, aisleNames }: His
   const name = content.name ?? t('history.someItem')
   // Only the row's mark changed, because its product was entered again.
   return parts.length === 0 ? t('history.added', { name }) : t('history.edited', { name, what: parts.join('; ') })
+}
+
+/** Whether `pricePer` changed only with the amount: the price is still for all of it, or for as much in another unit. */
+function followsAmount({ before, after }: ItemChange, oldAmount: Amount, newAmount: Amount): boolean {
+  if (before?.price !== after?.price) return false
+  const from = getPricePer({ pricePer: before?.pricePer ?? null, unit: oldAmount.unit })
+  const to = getPricePer({ pricePer: after?.pricePer ?? null, unit: newAmount.unit })
+  const isForAll = from === oldAmount.thousandths && to === newAmount.thousandths
+  return isForAll || convertQuantity(from, oldAmount.unit, newAmount.unit) === to
 }
 
 const pickAmount = (content: Partial<ItemContent> | null) => ({
