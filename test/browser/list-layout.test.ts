@@ -43,6 +43,28 @@ describe('the layout of a list', BROWSER_SUITE_OPTIONS, () => {
     assert.ok(onPhone >= 12 && onLaptop >= 9)
   })
 
+  test('keeps a recipe’s row with a long name on the screen, with its checkbox beside its icon', async t => {
+    const { page } = await openFamilyList(t, site, ['Milch'], { locale: 'de-DE' })
+    const names = ['Vanillepuddingpulver', 'Bourbonvanillepuddingpulverzubereitungsmischung']
+    const readWidth = () => page.evaluate('document.documentElement.scrollWidth')
+    const ingredients = names.map(name => `1 Pck. ${name}`).join('\n')
+    await page
+      .locator('#quick textarea')
+      .fill(`Käsekuchen\nZutaten für 4 Personen\n${ingredients}\n200 g Mehl\n1 EL Zucker`)
+    await page.locator('entry-preview .pinned').waitFor()
+    assert.equal(await readWidth(), 390)
+    await page.locator('entry-preview .pinned').click()
+    for (const name of names) {
+      const row = locateRow(page, name)
+      await row.locator('.for').waitFor()
+      const [rowBox, checkbox] = [await row.boundingBox(), await row.getByRole('checkbox').boundingBox()]
+      assert.equal(checkbox?.height, rowBox?.height)
+    }
+    assert.equal(await readWidth(), 390)
+    await locateRow(page, 'Mehl').tap({ position: { x: 68, y: 22 } })
+    assert.ok(await locateItemCheckbox(page, 'Mehl').isChecked(), 'a tap on the icon ticks')
+  })
+
   test('shows an icon that screen readers do not get', async t => {
     const { page } = await openFamilyList(t, site, ['bananas'])
     const row = locateRow(page, 'bananas')
