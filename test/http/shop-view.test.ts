@@ -46,6 +46,13 @@ forEachEngine('a shop’s view', engine => {
     await expectShops(list, ['cake@', 'coffee@', 'figs@', 'kiwis@'])
   })
 
+  test('names a shop once in a message, however its items spell it', async () => {
+    const list = await createList()
+    await list.add({ name: 'tea', shop: 'aldi' }, { name: 'ham', shop: 'Aldi' })
+    await typeAtLidl(list, 'tea\nham')
+    assert.match(await readText(list), /2 were for \W*Aldi\W*, and are now for any shop/)
+  })
+
   test('gives no shop to what is repeated from the last trip', async () => {
     const list = await createList()
     await list.add({ name: 'figs', shop: 'Market' })

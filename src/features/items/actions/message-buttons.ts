@@ -11,7 +11,7 @@ import { BASIS_BUTTON_TARGET, buildPriceBasisButton, parseBasisButtonValue } fro
 import { readButtonPress } from '../forms/button-press.ts'
 import { LABEL_BUTTON_TARGET, parseLabelButtonValue } from '../forms/label-button.ts'
 import { ONLY_HERE_BUTTON_TARGET, parseOnlyHereButtonValue } from '../forms/only-here-button.ts'
-import { joinFirstFew } from '../presenters/add-message.ts'
+import { joinFirstShops } from '../presenters/add-message.ts'
 import { type ActionContext, type ActionResult, defineListAction } from './handler.ts'
 
 /** Returns the route and the `parse` of a button that posts one value. */
@@ -34,7 +34,7 @@ export const labelsToShopsAction = defineListAction({
     const result = await itemService.convertLabelsToShops(db, list, groups, press)
     if (result.status === 'nothingToDo') return { ...result, message: { key: 'flash.noLabels' } }
     if (!isSuccess(result)) return result
-    const shops = joinFirstFew(groups.map(({ label }) => label))
+    const shops = joinFirstShops(groups.map(({ label }) => label))
     return { ...result, message: { key: 'flash.madeShop', params: { count: result.count, shops } } }
   }
 })

@@ -7,6 +7,7 @@ import { type Amount, areUnitsRelated, convertQuantity, isOnePiece } from '../..
 import { hasEnteredAmount } from '../../../model/items/line-facts.ts'
 import { readNeeds } from '../../../model/merging/needs.ts'
 import { formatRecipeTitles } from '../../../model/recipes/marks.ts'
+import { pickShopSpelling, toShopsComparisonKey } from '../../../model/shops/shop-names.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { isolateBidi, truncate } from '../../../shared/text.ts'
 import type { QuickEntryParseResult } from '../../../text/entries.ts'
@@ -152,7 +153,7 @@ function describeOtherShops(items: readonly AddedItem[]): MessageDescriptor[] {
 
 function describeLostShops(items: readonly AddedItem[]): MessageDescriptor[] {
   const shops = listRowChanges(items).flatMap(({ before, after }) => (after?.shop === '' && before?.shop) || [])
-  const params = { count: shops.length, shops: joinFirstFew(shops) }
+  const params = { count: shops.length, shops: joinFirstShops(shops) }
   return shops.length > 0 ? [{ key: items.length > 1 ? 'flash.manyLostShop' : 'flash.lostShop', params }] : []
 }
 
@@ -166,7 +167,7 @@ function describeGainedShops(changed: readonly RowChange[]): MessageDescriptor[]
 
 const describeManyGainedShops = (shops: readonly string[]): MessageDescriptor => ({
   key: 'flash.manyGotShop',
-  params: { count: shops.length, shops: joinFirstFew(shops) }
+  params: { count: shops.length, shops: joinFirstShops(shops) }
 })
 
 /**
@@ -182,6 +183,12 @@ export function joinFirstFew(texts: readonly string[]): string {
   const named = unique.slice(0, MAX_NAMED_ITEMS).map(text => isolateBidi(truncateName(text)))
   return named.join(' · ') + (unique.length > MAX_NAMED_ITEMS ? ' …' : '')
 }
+
+/** Like `joinFirstFew`, but names a shop once, however its items spell it. */
+export const joinFirstShops = (shops: readonly string[]): string =>
+  joinFirstFew(
+    Array.from(groupBy(shops, toShopsComparisonKey).values(), spellings => spellings.reduce(pickShopSpelling))
+  )
 
 function describeSingleAddition(item: AppliedItem, language: Language, isQuick: boolean): MessageDescriptor {
   const { status, completed, change } = item
@@ -222,7 +229,7 @@ function describeMultipleAdditions(items: readonly AppliedItem[]): MessageDescri
   if (shops.length > 0) also.push(describeManyGainedShops(shops))
   const mergedShops = listRowChanges(items.filter(getMergedShop)).map(({ row }) => row?.shop ?? '')
   if (mergedShops.length > 0) {
-    also.push({ key: 'flash.manyKeptShop', params: { count: mergedShops.length, shops: joinFirstFew(mergedShops) } })
+    also.push({ key: 'flash.manyKeptShop', params: { count: mergedShops.length, shops: joinFirstShops(mergedShops) } })
   }
   return { key: 'flash.quickMany', params: { count: items.length }, ...(also.length > 0 && { also }) }
 }
