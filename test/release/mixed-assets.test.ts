@@ -13,7 +13,7 @@ import {
   skipWithoutCommit,
   startTestServerProcess
 } from '../helper.ts'
-import { type EarlierRelease, RELEASE_1_0, RELEASE_1_1, RELEASE_1_2 } from './releases.ts'
+import { type EarlierRelease, RELEASE_1_0, RELEASE_1_1, RELEASE_1_2, RELEASE_1_3 } from './releases.ts'
 
 function defineTests(release: EarlierRelease): void {
   const site = setUpSuiteSite('sqlite', { chromium: true })
@@ -24,7 +24,10 @@ function defineTests(release: EarlierRelease): void {
     ports.new = site.server.port
   })
 
-  test('the new list page works as a plain form if the old release gets all requests for its scripts', async t => {
+  const skip = release.hasFeaturesOf13 === true && 'this release has a script for every language'
+  test('the new list page works as a plain form if the old release gets all requests for its scripts', {
+    skip
+  }, async t => {
     const proxy = await startInterceptingHttpProxy(t, ports.new)
     proxy.intercept(({ url = '' }) => {
       proxy.target = url.endsWith('.js') ? ports.old : ports.new
@@ -32,7 +35,7 @@ function defineTests(release: EarlierRelease): void {
     })
     const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Leite' })
-    // No earlier release has a German script.
+    // No release before 1.3 has a German script.
     const options = { baseURL: proxy.url, locale: 'de', allowsNetworkErrors: true, allowsMissingAssets: /\.js$/ }
     const page = await openIsolatedPage(t, site, { as: client, ...options })
     await page.goto('/carrinho/')
@@ -101,7 +104,7 @@ function defineTests(release: EarlierRelease): void {
   }
 }
 
-for (const release of [RELEASE_1_0, RELEASE_1_1, RELEASE_1_2]) {
+for (const release of [RELEASE_1_0, RELEASE_1_1, RELEASE_1_2, RELEASE_1_3]) {
   const skip = BROWSER_SUITE_OPTIONS.skip || (skipWithoutCommit(release.commit) ?? false)
   describe(`a page with files of both ${release.commit} and this release`, { ...BROWSER_SUITE_OPTIONS, skip }, () =>
     defineTests(release)

@@ -1,4 +1,4 @@
-// Follows docs/upgrading.md from each release since 1.0, while their tabs, offline devices and API clients stay in use.
+// Follows docs/upgrading.md from each release since 1.0, while their tabs, offline devices, API clients and task apps stay in use.
 
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
@@ -29,6 +29,7 @@ import {
   triggerBackgroundSync,
   waitUntilTappable
 } from '../browser/outbox.ts'
+import { TestTaskApp } from '../helper/caldav.ts'
 import { launchChromium } from '../helper/chromium.ts'
 import { openEventStream } from '../helper/event-stream.ts'
 import type { InterceptingHttpProxy } from '../helper/http-proxy.ts'
@@ -36,6 +37,7 @@ import {
   cloneDatabaseViaBackup,
   createInvitationLinkViaForm,
   createListViaApi,
+  createTestList,
   eventually,
   forEachEngine,
   IF_MATCH_ANY_OPTIONS,
@@ -55,7 +57,7 @@ import {
 } from '../helper.ts'
 import { startEarlierCluster, startWriting } from './cluster.ts'
 import { toTestUser } from './household-data.ts'
-import { type EarlierRelease, RELEASE_1_0, RELEASE_1_1, RELEASE_1_2 } from './releases.ts'
+import { type EarlierRelease, RELEASE_1_0, RELEASE_1_1, RELEASE_1_2, RELEASE_1_3 } from './releases.ts'
 import { omitNewlyAddedProperties } from './sample-data.ts'
 
 type Cluster = Awaited<ReturnType<typeof startEarlierCluster>>
@@ -256,6 +258,32 @@ async function startSyncClient(t: TestContext, { release, site, servers, signUp 
   }
 }
 
+/** Returns one round of a task app behind HAProxy, which keeps its sync token and its cached to-dos throughout. */
+async function startTaskApp({ database, signUp }: Cluster) {
+  const { client, token } = await signUp()
+  const list = await createTestList(await toTestUser(database, client, token))
+  const app = new TestTaskApp(list, token)
+  await app.create('eggs', 'SUMMARY:2 eggs', 'DUE:20270105T100000Z')
+  let eggs = await app.find('2 eggs')
+  const bought: string[] = []
+
+  return async () => {
+    const round = bought.length + 1
+    const summary = `${round + 2} eggs`
+    await app.update(eggs, { SUMMARY: summary }, { 'if-match': eggs.etag })
+    const name = `tea no. ${round}`
+    await list.add(name)
+    await app.update(await app.find(name), { STATUS: 'COMPLETED' })
+    bought.push(name)
+
+    assert.deepEqual(await app.syncSummaries(), [summary, ...bought])
+    const items = (await list.getItems()).map(({ quantity, name, done }) => `${done ? '✓' : quantity} ${name}`)
+    assert.deepEqual(items.sort(), [summary, ...bought.map(name => `✓ ${name}`)])
+    eggs = await app.find(summary)
+    assert.match(eggs.data, /DUE:20270105T100000Z/)
+  }
+}
+
 /** Creates a list, as each server serves it. Needs the first server to be replaced, and the second one not. */
 async function createListOnBothReleases(
   t: TestContext,
@@ -327,10 +355,16 @@ function defineUpgradeTest(engine: TestDatabaseEngine, release: EarlierRelease, 
     const early = await openOfflineDevice(t, browser, cluster)
     for (const { page } of [reopened, closed]) await page.goto('about:blank')
     const synchronise = await startSyncClient(t, cluster)
+    const synchroniseTaskApp = release.hasFeaturesOf13 ? await startTaskApp(cluster) : undefined
     const writer = await signUp()
     const writing = startWriting(t, site, writer.client, writer.token)
     const expectService = async (itemName: string) => {
-      await Promise.all([writing.waitForProgress(), synchronise(), tabs.expectLiveUpdate(itemName)])
+      await Promise.all([
+        writing.waitForProgress(),
+        synchronise(),
+        synchroniseTaskApp?.(),
+        tabs.expectLiveUpdate(itemName)
+      ])
     }
 
     await cloneDatabaseViaBackup(t, database, oldCli)
@@ -391,8 +425,9 @@ function defineUpgradeTest(engine: TestDatabaseEngine, release: EarlierRelease, 
 const RELEASES = {
   '1.0.0': RELEASE_1_0,
   '1.1.0': RELEASE_1_1,
-  // The released commit, which is later than that of the fixtures.
-  '1.2.0': { ...RELEASE_1_2, commit: '17d0ec1c' }
+  // The released commits, which are later than those of the fixtures.
+  '1.2.0': { ...RELEASE_1_2, commit: '17d0ec1c' },
+  '1.3.0': { ...RELEASE_1_3, commit: 'f6df3137' }
 }
 
 for (const [version, release] of Object.entries(RELEASES)) {

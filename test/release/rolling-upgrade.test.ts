@@ -15,7 +15,7 @@ import {
   TestClient
 } from '../helper.ts'
 import { startEarlierCluster, startWriting } from './cluster.ts'
-import { EARLIER_RELEASES, RELEASE_1_0, RELEASE_1_1, RELEASE_1_2 } from './releases.ts'
+import { EARLIER_RELEASES, RELEASE_1_0, RELEASE_1_1, RELEASE_1_2, RELEASE_1_3 } from './releases.ts'
 import {
   addItemsWithUnusualNames,
   callApiInReleaseTest,
@@ -28,7 +28,8 @@ import {
 const REINTERPRETED_TEXTS = new Map([
   [RELEASE_1_0, ['2 tbsp olive oil\n1/3 cup milk', '3 iogurtes 0,35€', 'vale 1,299€']],
   [RELEASE_1_1, ['nappies size 4 £10', '12 eggs £2.80', 'fiambre £8.99/kg', 'Lemon drizzle:\n2 dz limões', 'pão 89p']],
-  [RELEASE_1_2, ['milk', '2 l milk', 'crisps (150 g bag) £1.50', 'Serves 4\n1 large onion\n2 leeks (300 g)']]
+  [RELEASE_1_2, ['milk', '2 l milk', 'crisps (150 g bag) £1.50', 'Serves 4\n1 large onion\n2 leeks (300 g)']],
+  [RELEASE_1_3, ['limes\n6 limes', 'loo roll\ntoilet roll', '3 tomatoes\n2 tins tomatoes', '- crisps (150 g bag)']]
 ])
 
 for (const release of EARLIER_RELEASES) {
