@@ -38,7 +38,7 @@ const READ_ENTRIES = `(async () => {
 export async function recordOutbox(
   t: TestContext,
   { database, server }: Pick<TestSite, 'database' | 'server'>,
-  { users, hasFeaturesOf11, hasFeaturesOf12, idsSince13, photo }: RecordingContext
+  { users, hasFeaturesOf11, hasFeaturesOf12, hasFeaturesOf14, idsSince13, photo }: RecordingContext
 ): Promise<RecordedOutbox> {
   const { client } = users.ana
   const browser = await launchChromium()
@@ -126,6 +126,16 @@ export async function recordOutbox(
         await page.getByRole('link', { name: 'Panquecas' }).click()
         await page.locator('entry-preview').getByRole('checkbox', { name: 'manteiga' }).uncheck()
         await locateQuickEntryButton(page).click()
+      }
+    )
+  }
+  if (hasFeaturesOf14) {
+    actions.push(
+      () => locateItemCheckbox(page, 'farinha').click(),
+      async () => {
+        await page.locator('.open-tiles').first().click()
+        await page.getByRole('link', { name: 'Panquecas' }).click()
+        await page.getByRole('button', { name: translateToPortuguese('recipe.takeOff') }).click()
       }
     )
   }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { test } from 'node:test'
+import { type TestContext, test } from 'node:test'
 import { TestTaskApp } from '../helper/caldav.ts'
 import {
   acceptInvitationViaForm,
@@ -28,12 +28,13 @@ import {
   runCliSuccessfully,
   withPictureFolder
 } from './archive-helpers.ts'
-import { restoreReleaseDump } from './dump-files.ts'
+import { getReleaseArchivePath, restoreReleaseDump } from './dump-files.ts'
 import { assertHouseholdDataWorks, createHouseholdData } from './household-data.ts'
 import { assertPriceChoiceDataWorks, createPriceChoiceData } from './price-choice-data.ts'
 import { assertPushDataWorks, createPushData, replaceDumpedPushService, startDumpPushService } from './push-data.ts'
 import { assertRecipeDataWorks, createRecipeData } from './recipe-data.ts'
 import { EARLIER_RELEASES } from './releases.ts'
+import { assertRowFactDataWorks, createRowFactData } from './row-fact-data.ts'
 import { addItemsWithUnusualNames, callApiInReleaseTest, createSampleLists } from './sample-data.ts'
 import { createTaskAppData } from './task-app-data.ts'
 
@@ -79,6 +80,7 @@ forEachEngine(
       const aisles = await createAisleData(owner)
       const recipes = await createRecipeData(owner)
       const taskApp = await createTaskAppData(owner)
+      const rowFacts = await createRowFactData(owner)
       const household = await createHouseholdData(home, { ...members, leaver: await signUp() })
       assert.equal(await server.stop(), 0)
       await runCliSuccessfully(['user', 'reset-link', partner.account.email], home.env)
@@ -112,6 +114,7 @@ forEachEngine(
       await assertPushDataWorks(pushService, members, push)
       await assertAisleDataWorks(owner, aisles)
       await assertRecipeDataWorks(owner, recipes)
+      await assertRowFactDataWorks(owner, rowFacts)
 
       const appList = new TestList(owner, taskApp.list)
       const app = new TestTaskApp(appList, taskApp.password)
@@ -141,6 +144,18 @@ forEachEngine(
 
 const NEXT_ENGINE = { sqlite: 'postgres', postgres: 'mariadb', mariadb: 'sqlite' } as const
 
+/** Restores an archive on the next engine, and compares the result with the site that it was taken from, once that is migrated. */
+async function assertRestoreMatchesMigration(t: TestContext, file: string, source: ArchiveTestSite): Promise<void> {
+  const target = await createEmptySite(t, NEXT_ENGINE[source.engine])
+  await runCliSuccessfully(['migrate'], target.env)
+  await runCliSuccessfully(['restore', file], target.env)
+  await runCliSuccessfully(['migrate', '--after-restore'], source.env)
+  // The rows of lists that a migration creates have the time of that migration.
+  for (const site of [source, target]) await site.query("update lists set created_at = 0 where name = ''")
+  assert.deepEqual(await readSiteRows(target), await readSiteRows(source))
+  assert.deepEqual(await readVerifiedPictures(target), await readVerifiedPictures(source))
+}
+
 forEachEngine('an archive of a database that an earlier release left', engine => {
   // Each engine takes every third release, and all take the first and the last.
   const share = Object.keys(NEXT_ENGINE).indexOf(engine)
@@ -155,14 +170,21 @@ forEachEngine('an archive of a database that an earlier release left', engine =>
       const file = await dumpToNewFile(t, source.env)
       assert.deepEqual(await readVersions(), versions, 'dump does not migrate')
 
-      const target = await createEmptySite(t, NEXT_ENGINE[engine])
-      await runCliSuccessfully(['migrate'], target.env)
-      await runCliSuccessfully(['restore', file], target.env)
-      await runCliSuccessfully(['migrate', '--after-restore'], source.env)
-      // The rows of lists that a migration creates have the time of that migration.
-      for (const site of [source, target]) await site.query("update lists set created_at = 0 where name = ''")
-      assert.deepEqual(await readSiteRows(target), await readSiteRows(source))
-      assert.deepEqual(await readVerifiedPictures(target), await readVerifiedPictures(source))
+      await assertRestoreMatchesMigration(t, file, source)
+    })
+  }
+})
+
+forEachEngine('an archive that an earlier release wrote', engine => {
+  for (const { commit } of EARLIER_RELEASES.filter(({ hasFeaturesOf14 }) => hasFeaturesOf14)) {
+    const skip = skipWithoutDumpProgram(engine) ?? false
+    test(`of ${commit} restores on ${NEXT_ENGINE[engine]} to what migrating gives`, { skip }, async t => {
+      const { database, filesDir } = await restoreReleaseDump(t, commit, engine)
+      await assertRestoreMatchesMigration(
+        t,
+        getReleaseArchivePath(commit, engine),
+        withPictureFolder(database, filesDir)
+      )
     })
   }
 })

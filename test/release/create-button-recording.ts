@@ -15,7 +15,7 @@ import {
   sendRecordedRequest,
   startServerOnRecordedDump
 } from './recording-files.ts'
-import { listRecordedReleasesSince } from './releases.ts'
+import { isRecordedSince, listRecordedReleasesSince } from './releases.ts'
 
 for (const { version, commit } of listRecordedReleasesSince('1.2')) {
   const path = getRecordingPath(version, 'buttons.json.gz')
@@ -29,7 +29,8 @@ for (const { version, commit } of listRecordedReleasesSince('1.2')) {
     const cookie = [...household.ana.cookies].map(pair => pair.join('=')).join('; ')
 
     const offers = []
-    for (const client of ['outbox', 'form', 'scripted form'] as const) {
+    const outbox = isRecordedSince(version, '1.4') ? 'current outbox' : 'outbox'
+    for (const client of [outbox, 'form', 'scripted form'] as const) {
       for (const key of CONFIRMATION_BUTTON_KEYS) {
         const list = await createButtonList(household, client)
         offers.push({ client, key, list, ...(await offerButton(list, key)) })

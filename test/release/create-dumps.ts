@@ -1,5 +1,5 @@
 // `npm test -- test/release/create-dumps.ts` builds each release that has no stored dump from the git history, fills it through its
-// own pages and API, and dumps its database. Existing dumps are never rewritten.
+// own pages and API, and dumps its database and its site. Existing dumps are never rewritten.
 
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
@@ -22,6 +22,7 @@ import {
 } from '../helper.ts'
 import { createAisleData } from './aisle-data.ts'
 import {
+  getReleaseArchivePath,
   getReleaseDumpManifestPath,
   RELEASE_DUMP_CLOCK_EPOCH_MS,
   type ReleaseDumpManifest,
@@ -33,6 +34,7 @@ import { createPriceChoiceData } from './price-choice-data.ts'
 import { createPushData, startDumpPushService } from './push-data.ts'
 import { createRecipeData } from './recipe-data.ts'
 import { EARLIER_RELEASES } from './releases.ts'
+import { createRowFactData } from './row-fact-data.ts'
 import {
   addItemsWithUnusualNames,
   callApiInReleaseTest,
@@ -49,7 +51,8 @@ async function readFiles(folder: string): Promise<Record<string, string>> {
   )
 }
 
-for (const { commit, hasApi, hasSharing, hasHouseholdData, hasFeaturesOf12, hasFeaturesOf13 } of EARLIER_RELEASES) {
+for (const release of EARLIER_RELEASES) {
+  const { commit, hasApi, hasSharing, hasHouseholdData, hasFeaturesOf12, hasFeaturesOf13, hasFeaturesOf14 } = release
   forEachEngine(`the dump of ${commit}`, engine => {
     test("is created from the release's own pages and API", {
       skip: existsSync(getReleaseDumpManifestPath(commit, engine)) && 'it exists'
@@ -110,6 +113,7 @@ for (const { commit, hasApi, hasSharing, hasHouseholdData, hasFeaturesOf12, hasF
         extras.recipes = await createRecipeData(owner)
         extras.taskApp = await createTaskAppData(owner)
       }
+      if (hasFeaturesOf14) extras.rowFacts = await createRowFactData(owner)
       // This is last, because it notes rows and ids that any later change would affect.
       if (hasHouseholdData) {
         const leaver = await signUp('Eva Lopes', 'eva@example.org')
@@ -129,6 +133,7 @@ for (const { commit, hasApi, hasSharing, hasHouseholdData, hasFeaturesOf12, hasF
       const users: ReleaseDumpManifest['users'] = [await describeUser(owner), await describeUser(partner)]
       assert.equal(await restarted.stop(), 0)
       await writeReleaseDump(t, commit, database, { users, sentForm, ...extras, files: await readFiles(filesDir) })
+      if (hasFeaturesOf14) await run('dump', getReleaseArchivePath(commit, engine))
     })
   })
 }

@@ -82,6 +82,7 @@ async function createInitialDump(t: TestContext, version: string, cli: string): 
   }
   const hasFeaturesOf11 = isRecordedSince(version, '1.1')
   const hasFeaturesOf12 = isRecordedSince(version, '1.2')
+  const hasFeaturesOf14 = isRecordedSince(version, '1.4')
   const idsSince13 = isRecordedSince(version, '1.3')
     ? {
         aisle: await call('POST', '/lists/first/aisles', { name: 'Farmácia' }),
@@ -98,7 +99,8 @@ async function createInitialDump(t: TestContext, version: string, cli: string): 
   await writeSqliteDump(t, database, getRecordingPath(version, 'before.db.gz'))
   const anonymous = new TestClient(t, server)
   const photo = await generateTestJpeg({ width: 48, height: 36 })
-  return { hasFeaturesOf11, hasFeaturesOf12, idsSince13, users: { ana, rui, eva, ivo }, anonymous, lists, links, photo }
+  const users = { ana, rui, eva, ivo }
+  return { hasFeaturesOf11, hasFeaturesOf12, hasFeaturesOf14, idsSince13, users, anonymous, lists, links, photo }
 }
 
 for (const { version, commit } of RECORDED_RELEASES) {

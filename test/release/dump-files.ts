@@ -1,5 +1,5 @@
 // The stored dumps: for each release and engine a database, and a JSON file with what that release returned for it.
-// All are compressed with gzip.
+// All are compressed with gzip. From release 1.4 on, there is also the archive that `carrinho dump` wrote of that database.
 
 import assert from 'node:assert/strict'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
@@ -22,6 +22,7 @@ import type { DumpedHousehold } from './household-data.ts'
 import type { DumpedPriceChoices } from './price-choice-data.ts'
 import type { DumpedPush } from './push-data.ts'
 import type { DumpedRecipes } from './recipe-data.ts'
+import type { DumpedRowFacts } from './row-fact-data.ts'
 import type { fetchAccountTestSnapshot } from './sample-data.ts'
 import type { DumpedTaskApp } from './task-app-data.ts'
 
@@ -47,6 +48,7 @@ export interface ReleaseDumpManifest {
   aisles?: DumpedAisles
   recipes?: DumpedRecipes
   taskApp?: DumpedTaskApp
+  rowFacts?: DumpedRowFacts
   /** The pictures in FILES_DIR: base64 by relative path. */
   files: Record<string, string>
 }
@@ -71,6 +73,8 @@ const getDumpPath = (commit: string, engine: TestDatabaseEngine) =>
   join(getFolder(commit), engine === 'sqlite' ? 'sqlite.db.gz' : `${engine}.sql.gz`)
 export const getReleaseDumpManifestPath = (commit: string, engine: TestDatabaseEngine): string =>
   join(getFolder(commit), `${engine}.json.gz`)
+export const getReleaseArchivePath = (commit: string, engine: TestDatabaseEngine): string =>
+  join(getFolder(commit), `${engine}.zip`)
 const getEmbeddedPath = ({ env }: TestDatabase) => join(String(env.DATA_DIR), 'carrinho.db')
 
 const readCompressed = async (path: string) => gunzipSync(await readFile(path))

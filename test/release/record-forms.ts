@@ -17,7 +17,8 @@ interface SubmitOptions {
 }
 
 export async function recordForms({ record }: Recorder, context: RecordingContext): Promise<void> {
-  const { hasFeaturesOf11, hasFeaturesOf12, idsSince13, users, anonymous, lists, links, photo } = context
+  const { hasFeaturesOf11, hasFeaturesOf12, hasFeaturesOf14, idsSince13, users, anonymous, lists, links, photo } =
+    context
   const [ana, rui, eva, ivo] = [users.ana.client, users.rui.client, users.eva.client, users.ivo.client]
   const since11 = (values: Record<string, string>) => (hasFeaturesOf11 ? values : {})
 
@@ -175,14 +176,23 @@ export async function recordForms({ record }: Recorder, context: RecordingContex
     await submit(anonymous, links.guest, `${links.guest}/anular`)
   }
 
+  if (hasFeaturesOf14) {
+    const recipes = '/carrinho/receitas'
+    const pancakes = `${recipes}/${idsSince13?.recipe}`
+    await submit(ana, list, list, { entry: 'manteiga 2,40 €' })
+    await submit(ana, pancakes, `${recipes}/adicionar`, { picked: ['0', '2'] })
+    await submit(ana, pancakes, '/carrinho/retirar-receita')
+    await submit(ana, '/conta/desligar', '/conta/desligar')
+  }
+
   await submit(ana, '/listas/', '/listas/', { name: 'Férias' })
   const options = `${party}/opcoes`
   await submit(ana, options, `${party}/nome`, { name: 'Festa de anos' })
   await submit(ana, options, '/listas/encher')
   await submit(ana, `${party}/historico/5`, `${party}/historico/5/repor`)
   if (hasFeaturesOf11) {
-    await submit(ana, options, `${party}/corredores`)
-    await submit(ana, options, `${party}/corredores`)
+    const grouping = hasFeaturesOf14 ? `${party}/corredores` : options
+    for (const choose of ['0', '1']) await submit(ana, grouping, `${party}/corredores`, {}, { choose })
     await submit(ana, '/carrinho/opcoes', '/carrinho/moeda', { currency: 'GBP' })
   }
   await submit(ana, options, `${party}/modelo`)
@@ -192,11 +202,13 @@ export async function recordForms({ record }: Recorder, context: RecordingContex
   await submit(ana, options, `${party}/apagar-lista`)
   await submit(ana, '/listas/', `${party}/recuperar`)
 
-  await submit(ana, '/lojas', '/lojas/mover', {}, { choose: 'Mercado' })
-  await submit(ana, '/lojas?loja=Mercado', '/lojas/mover', {}, { choose: 'Leite' })
-  await submit(ana, '/lojas?loja=Mercado', '/lojas/esquecer', {}, { choose: 'Sal' })
-  await submit(ana, '/lojas?loja=Mercado', '/lojas/esquecer', {}, { choose: 'Mercado' })
-  await submit(ana, '/lojas', '/lojas/aprender')
+  const shops = hasFeaturesOf14 ? '/carrinho/corredores' : '/lojas'
+  const market = `${shops}?loja=Mercado`
+  await submit(ana, shops, /\/lojas\/mover/, {}, { choose: 'Mercado' })
+  await submit(ana, market, /\/lojas\/mover/, {}, { choose: 'Leite' })
+  await submit(ana, market, /\/lojas\/esquecer/, {}, { choose: 'Sal' })
+  await submit(ana, market, /\/lojas\/esquecer/, {}, { choose: 'Mercado' })
+  await submit(ana, shops, /\/lojas\/aprender/)
 
   await submit(anonymous, links.guest, links.guest, { entry: '2 gelados' })
   await submit(anonymous, links.guest, links.guest, { done: `${eggsId}` })

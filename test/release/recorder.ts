@@ -9,6 +9,8 @@ export interface RecordingContext {
   hasFeaturesOf11: boolean
   /** False before release 1.2, which added notifications, tiles, the preview, price choices and merging. */
   hasFeaturesOf12: boolean
+  /** False before release 1.4, which can take a dish off the list, and has the shops on each list's page of aisles. */
+  hasFeaturesOf14: boolean
   /** The ids of an own aisle and of a recipe on Ana's first list. They are missing before release 1.3, which added both. */
   idsSince13?: Record<'aisle' | 'recipe', string> | undefined
   /** Ana owns all lists. Rui is a writer of her first list and her template. Eva and Ivo are members of none. */

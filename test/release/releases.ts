@@ -12,6 +12,8 @@ export interface EarlierRelease {
   hasFeaturesOf12?: boolean
   /** True from 1.3 on: the data of aisle-data.ts, recipe-data.ts and task-app-data.ts. */
   hasFeaturesOf13?: boolean
+  /** True from 1.4 on: the data of row-fact-data.ts, and `carrinho dump`. */
+  hasFeaturesOf14?: boolean
 }
 
 export const RELEASE_1_0: EarlierRelease = {
@@ -38,6 +40,8 @@ export const RELEASE_1_2: EarlierRelease = {
 
 export const RELEASE_1_3: EarlierRelease = { ...RELEASE_1_2, commit: '8b81c787', hasFeaturesOf13: true }
 
+export const RELEASE_1_4: EarlierRelease = { ...RELEASE_1_3, commit: 'a08d06b2', hasFeaturesOf14: true }
+
 /** The releases whose data every later release must open. After adding one, run create-dumps.ts. */
 export const EARLIER_RELEASES: EarlierRelease[] = [
   { commit: '1ab4e49', hasApi: false, hasSharing: false, hasHouseholdData: false },
@@ -47,7 +51,8 @@ export const EARLIER_RELEASES: EarlierRelease[] = [
   { commit: '338326b', hasApi: true, hasSharing: true, hasHouseholdData: true },
   RELEASE_1_1,
   RELEASE_1_2,
-  RELEASE_1_3
+  RELEASE_1_3,
+  RELEASE_1_4
 ]
 
 export interface RecordedRelease {
@@ -60,7 +65,8 @@ export const RECORDED_RELEASES: RecordedRelease[] = [
   { version: '1.0', commit: RELEASE_1_0.commit },
   { version: '1.1', commit: RELEASE_1_1.commit },
   { version: '1.2', commit: RELEASE_1_2.commit },
-  { version: '1.3', commit: RELEASE_1_3.commit }
+  { version: '1.3', commit: RELEASE_1_3.commit },
+  { version: '1.4', commit: RELEASE_1_4.commit }
 ]
 
 /** Returns the recorded releases from this version on. */

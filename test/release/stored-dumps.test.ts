@@ -24,6 +24,7 @@ import { assertPriceChoiceDataWorks } from './price-choice-data.ts'
 import { assertPushDataWorks, replaceDumpedPushService } from './push-data.ts'
 import { assertRecipeDataWorks } from './recipe-data.ts'
 import { EARLIER_RELEASES } from './releases.ts'
+import { assertRowFactDataWorks } from './row-fact-data.ts'
 import { callApiInReleaseTest, fetchAccountTestSnapshot, omitNewlyAddedProperties } from './sample-data.ts'
 import { assertTaskAppDataWorks } from './task-app-data.ts'
 
@@ -76,6 +77,7 @@ for (const { commit } of EARLIER_RELEASES) {
         if (aisles) await assertAisleDataWorks(members.owner, aisles)
         if (recipes) await assertRecipeDataWorks(members.owner, recipes)
         if (taskApp) await assertTaskAppDataWorks(members.owner, taskApp)
+        if (manifest.rowFacts) await assertRowFactDataWorks(members.owner, manifest.rowFacts)
       }
 
       assert.equal((await owner.addItem({ tipo: 'Mel' })).status, 303)
