@@ -188,17 +188,11 @@ export async function bundleBrowserAssets(root, toDir, { isDevelopment = false }
   const builds = await listScriptBuilds(root)
   const otherScripts = scripts.filter(({ out }) => !builds.some(({ script }) => script === out))
   const sourcemap = isDevelopment && 'inline'
-  // The tiles have one build for all languages, and need each language's words to tell products apart.
-  const tileScripts = otherScripts.filter(({ out }) => out === 'tiles')
-  await bundleEntries(tileScripts, { sourcemap })
-  await bundleEntries(
-    otherScripts.filter(script => !tileScripts.includes(script)),
-    {
-      sourcemap,
-      plugins: [furtherWordsPlugin()],
-      define: { ICON_URL: JSON.stringify(`${PUBLIC_PATH}/${hashedNames['icon.png']}`) }
-    }
-  )
+  await bundleEntries(otherScripts, {
+    sourcemap,
+    plugins: [furtherWordsPlugin()],
+    define: { ICON_URL: JSON.stringify(`${PUBLIC_PATH}/${hashedNames['icon.png']}`) }
+  })
   for (const { script, language, inputLanguage, vocabulary, texts } of builds) {
     // Release 1.2 has `app.pt.js`, but only one `hints.js`. It can stand in only for a URL with the same plain name.
     const out = script === 'app' && language ? `${script}.${language}` : script

@@ -57,6 +57,8 @@ const LIST_PAGE_PREFIXES = [
 const PREFIXES_BY_SCRIPT = {
   // The main script of release 1.2 lacks `list.editItem`.
   hints: ['recipe.', 'list.editItem', 'flash.added'],
+  // The sheet brings its own texts, but the script needs the input language's words to tell products apart.
+  tiles: [],
   app: LIST_PAGE_PREFIXES
 }
 

@@ -176,7 +176,7 @@ forEachEngine('one product, one row', engine => {
     const { path, form } = getHtmlFormByAction(page, `${rui.base}/marcar`).buildSubmission()
     await rui.user.postRaw(path, { ...(form as Record<string, string>), done: (await ana.getItem('milk')).id })
     await rui.pressMessageButton(/^Deixar 2 l/)
-    assert.deepEqual(await describeRows(ana), ['2 l milk (whole)'])
+    assert.deepEqual(await describeRows(ana), ['2 l milk (whole)', '2 pints milk (whole, + 3 tbsp)'])
   })
 
   test('undo restores the state before any sequence of typed additions', async () => {

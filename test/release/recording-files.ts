@@ -45,7 +45,7 @@ export interface RecordedButton extends Required<Omit<RecordedExchange, 'stored'
   key: string
   listId: string
   itemId: string
-  items: object[]
+  items: { name: string }[]
 }
 
 export interface RecordedButtons {

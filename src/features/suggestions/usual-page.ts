@@ -10,7 +10,6 @@ import type { MessageDescriptor } from '../../i18n/index.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import { parseListVersion } from '../../lists/ids.ts'
-import { getMergeKey } from '../../lists/items/merge-key.ts'
 import {
   type AddedItem,
   type Item,
@@ -19,6 +18,7 @@ import {
   type TypedRequest,
   toNewItem
 } from '../../lists/items/service.ts'
+import { getMergeKey } from '../../lists/merge-key.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
 import { parseEpochMs } from '../../lists/suggestions/schema.ts'
 import { MAX_SHOWN_REGULARS } from '../../lists/suggestions/tiles.ts'

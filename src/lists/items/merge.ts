@@ -32,7 +32,7 @@ import { mergeRecipeMarks } from '../../model/recipes/marks.ts'
 import { guessPriceBasis } from '../../text/prices/packs.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { type Item, toItemContent } from '../changes/list-writer.ts'
-import { getMergeKey } from './merge-key.ts'
+import { getMergeKey } from '../merge-key.ts'
 
 export type MergedRow = MergeRow<ItemContent, Item>
 export type ItemTarget = MergeTarget<ItemContent, Item>

@@ -9,8 +9,8 @@ import { createArrayPlaceholders, definePrebuiltSqlUnion, type UnionPart } from 
 import { aisleCorrections, items } from '../../store/tables.ts'
 import { type AisleCorrections, aisleCorrectionQueries, correctedAisleSql } from '../aisles/corrections.ts'
 import { type Item, isOnLockedListSql, type LockedList, listWriter } from '../changes/list-writer.ts'
+import { getMergeKey } from '../merge-key.ts'
 import { buildRememberedPart, type SuggestionRow } from '../suggestions/queries.ts'
-import { getMergeKey } from './merge-key.ts'
 
 export interface Namesakes {
   /** The list's items that are one of the named products, newest first. They are locked. */

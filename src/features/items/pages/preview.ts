@@ -10,7 +10,7 @@ import {
   presentColumnChooser
 } from '../../../http/request/column-choices.ts'
 import { getRequestTranslator } from '../../../http/request/language.ts'
-import { getMergeKey } from '../../../lists/items/merge-key.ts'
+import { getMergeKey } from '../../../lists/merge-key.ts'
 import { quickEntryForm } from '../../../model/items/schema.ts'
 import { MAX_INGREDIENTS } from '../../../model/limits.ts'
 import { hasBasisChoice } from '../../../model/prices/basis.ts'

@@ -1,9 +1,9 @@
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import { buildMergeButton } from '../../../http/response/merge-button.ts'
 import type { Language } from '../../../i18n/languages.ts'
-import { getMergeKey } from '../../../lists/items/merge-key.ts'
 import { planMergesAmong } from '../../../lists/items/merge-rows.ts'
 import type { Item } from '../../../lists/items/service.ts'
+import { getMergeKey } from '../../../lists/merge-key.ts'
 import { joinFirstFew } from './add-message.ts'
 import type { ListPageView } from './list-view.ts'
 

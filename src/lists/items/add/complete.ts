@@ -9,7 +9,7 @@ import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { findKnownNameWithNumber, findParsesWithNumberInName } from '../../../text/amounts/numbered-names.ts'
 import { listNamesWithSize } from '../../../text/recipes/sizes.ts'
 import type { ItemContent } from '../../changes/diff.ts'
-import { getMergeKey } from '../merge-key.ts'
+import { getMergeKey } from '../../merge-key.ts'
 import type { Addition, AdditionContext, ListState, NewItem } from './types.ts'
 
 type KnownItems = Pick<ListState, 'listed' | 'replaced'> & Pick<AdditionContext, 'language'>

@@ -11,7 +11,7 @@ import { createRetryRecognizer, type TypedRequest } from '../add/retries.ts'
 import { type AddRejection, addToLockedList } from '../add/service.ts'
 import type { Addition, AdditionContext, AdditionReport, NewItem } from '../add/types.ts'
 import { type ButtonConflict, type ButtonPress, guardButton, outdatedError } from './guard.ts'
-import { followListedItems, keepBoughtParts } from './increments.ts'
+import { addBoughtRows, followListedItems } from './increments.ts'
 import { inferReplacementOffer } from './unversioned.ts'
 
 type ButtonAddition = Addition & Required<Pick<Addition, 'insteadOf'>>
@@ -76,7 +76,7 @@ export function createAdditionButtonOperations(store: ListStore) {
         if (insteadOf.length > 0) return replace(tx, list, { ...addition, viewedShop }, press, context)
         const { lines, rests } = await followListedItems(tx, list, items, { ...press, actorId })
         const change = await addToLockedList(store, tx, list, { ...addition, items: lines }, context)
-        const bought = await keepBoughtParts(tx, list, rests, change.detail.items, language)
+        const bought = await addBoughtRows(tx, list, rests, change.detail.items, language)
         return { ...change, detail: { ...change.detail, items: [...change.detail.items, ...bought] } }
       })
     }

@@ -95,7 +95,7 @@ export async function followListedItems(
  * with its rest. Returns the entries of the new rows.
  * @throws `Rollback` with status `full`
  */
-export async function keepBoughtParts(
+export async function addBoughtRows(
   tx: Db,
   list: LockedList,
   rests: ReadonlyMap<Item, NewItem[]>,
