@@ -49,7 +49,8 @@ const hashedImportsPlugin = (hashedNames, language) => ({
   name: 'hashed-dynamic-imports',
   setup(build) {
     build.onResolve({ filter: /./ }, ({ kind, path }) => {
-      if (kind !== 'dynamic-import') return undefined
+      // Any other module is bundled, even if it is imported dynamically.
+      if (kind !== 'dynamic-import' || !hashedNames[`${getAssetName(path)}.js`]) return undefined
       return { path: getScriptUrl(getAssetName(path), hashedNames, language), external: true }
     })
   }
