@@ -46,6 +46,17 @@ const waitUntilAddressIsUsable = (address: string) =>
     listener.close()
   })
 
+const TENTATIVE_ADDRESS_FLAG = 0x40
+
+/** Chromium aborts its requests when that check ends on an interface that Docker has just created. */
+const waitUntilInterfacesSettle = () =>
+  eventually(async () => {
+    // A host without IPv6 has no such file.
+    const addresses = await readFile('/proc/net/if_inet6', 'utf8').catch(() => '')
+    for (const [line, flags = ''] of addresses.matchAll(/ (\w\w) +(?:veth|br-)\w+$/gm))
+      assert.equal(Number.parseInt(flags, 16) & TENTATIVE_ADDRESS_FLAG, 0, line)
+  })
+
 describe('the installation in deploy/', { skip: skipWithoutDocker() || BROWSER_SUITE_OPTIONS.skip }, () => {
   const scope = createSuiteCleanupScope()
   let site: ComposeInstallation
@@ -62,6 +73,7 @@ describe('the installation in deploy/', { skip: skipWithoutDocker() || BROWSER_S
 
   /** Starts a browser that trusts only Caddy's authority beyond the usual ones, and returns a function that opens a window. */
   async function launchTrustingBrowser() {
+    await waitUntilInterfacesSettle()
     const pem = await site.compose('exec', '-T', 'caddy', 'cat', '/data/caddy/pki/authorities/local/intermediate.crt')
     const key = new X509Certificate(pem).publicKey.export({ type: 'spki', format: 'der' })
     const browser = await launchChromium([
