@@ -151,6 +151,32 @@ async function lockItems(t: TestCleanupScope, { engine, url = '' }: TestDatabase
 
 const cookieHeader = (client: TestClient) => [...client.cookies].map(([name, value]) => `${name}=${value}`).join('; ')
 
+/**
+ * Sends the headers of a form that asks for interim responses. `finish` sends the body, and returns the status and the
+ * peer that the response names.
+ */
+function startSlowPost(server: TestServer, client: TestClient, headers: Record<string, string> = {}) {
+  const request = http.request(`${server.url}/carrinho/`, {
+    method: 'POST',
+    agent: false,
+    headers: {
+      ...headers,
+      'content-type': 'application/x-www-form-urlencoded',
+      'x-carrinho-interim': '102',
+      cookie: cookieHeader(client)
+    }
+  })
+  const responsePromise = once(request, 'response') as Promise<[http.IncomingMessage]>
+  request.flushHeaders()
+  const finish = async () => {
+    request.end(new URLSearchParams(buildAddItemFormFields(client, { tipo: 'Cerejas' })).toString())
+    const [response] = await responsePromise
+    response.resume()
+    return [response.statusCode, response.headers['x-carrinho-elsewhere']]
+  }
+  return { request, finish }
+}
+
 describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, () => {
   forEachEngine(
     'a web server that is cut off from the database while its peer is not',
@@ -249,6 +275,24 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         assert.equal(response.statusCode, 200)
       })
 
+      test('sends no interim response to a request that the peer must serve, so that it can be retried', async t => {
+        const { proxies, first, second } = await startSite(t, engine)
+        const client = await createSignedInClient(t, first)
+        await client.get('/carrinho/')
+        const control = startSlowPost(first, client)
+        await once(control.request, 'information')
+        proxies[0].freeze()
+        await eventually(async () =>
+          assert.match(await getReadiness(first), new RegExp(`^503 .*no database here, ${second.name} has one`))
+        )
+        const slowPost = startSlowPost(first, client)
+        // The control has had an interim response, so it gets more. By its third, one was due for the other request too.
+        for (let count = 0; count < 3; count++) await once(control.request, 'information')
+        assert.deepEqual(await slowPost.finish(), [504, second.name])
+        await proxies[0].restore()
+        await control.finish()
+      })
+
       test('returns 503, not 504, after an interim response, because the balancer would replace the page', async t => {
         const { proxies, first, second } = await startSite(t, engine)
         const client = await createSignedInClient(t, first)
@@ -257,19 +301,15 @@ describe('behind the lab’s HAProxy', { skip: skipWithoutHaproxy() ?? false }, 
         await eventually(async () =>
           assert.match(await getReadiness(first), new RegExp(`^503 .*no database here, ${second.name} has one`))
         )
-        const headers = { 'content-type': 'application/x-www-form-urlencoded', 'x-carrinho-interim': '102' }
-        const slowPost = http.request(`${first.url}/carrinho/`, {
-          method: 'POST',
-          agent: false,
-          headers: { ...headers, cookie: cookieHeader(client) }
-        })
-        const responsePromise = once(slowPost, 'response') as Promise<[http.IncomingMessage]>
-        slowPost.flushHeaders()
-        await once(slowPost, 'information')
-        slowPost.end(new URLSearchParams(buildAddItemFormFields(client, { tipo: 'Cerejas' })).toString())
-        const [response] = await responsePromise
-        response.resume()
-        assert.deepEqual([response.statusCode, response.headers['x-carrinho-elsewhere']], [503, second.name])
+        const slowPost = startSlowPost(first, client, { expect: '100-continue' })
+        // The request is aborted when it arrives. Its interim responses begin once the database is back.
+        await once(slowPost.request, 'continue')
+        const processing = new Promise<void>(resolve =>
+          slowPost.request.on('information', ({ statusCode }) => statusCode === 102 && resolve())
+        )
+        await proxies[0].restore()
+        await processing
+        assert.deepEqual(await slowPost.finish(), [503, second.name])
       })
 
       test('returns 504 database_elsewhere to API clients, and the peer applies the retry idempotently', async t => {

@@ -61,10 +61,13 @@ export function registerInterimResponses(
   })
 
   const timer = setInterval(() => {
-    if (serverState.databaseReachability === 'unknown') return
+    const reachability = serverState.databaseReachability
+    if (reachability === 'unknown') return
     const now = performance.now()
     for (const [response, dueAt] of pending) {
       if (dueAt > now) continue
+      // This request has been aborted, and its 504 is about to be sent. A 102 would prevent the retry on the peer.
+      if (reachability === 'peerOnly' && !hasSentInterim(response)) continue
       if (response.destroyed || response.headersSent) pending.delete(response)
       else {
         response.writeProcessing()
