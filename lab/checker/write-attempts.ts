@@ -26,7 +26,8 @@ export interface WriteWithRetries {
 
 /**
  * Combines a history's write attempts into writes, ordered by start time. A write with an unknown attempt stays unknown
- * even if a later attempt is rejected. A write that the server explicitly rejected counts as failed.
+ * if a later attempt merely fails. If the server explicitly refuses that attempt, the write counts as failed: had it
+ * been applied, its idempotency key would have returned its result.
  */
 export function groupAttemptsIntoWrites(history: readonly RequestRecord[]): WriteWithRetries[] {
   const writes = new Map<string, WriteWithRetries>()
@@ -65,7 +66,9 @@ function addAttempt(writes: Map<string, WriteWithRetries>, attempt: RequestRecor
     })
   } else if (outcome === 'ok' && isBetterAcknowledgement(attempt, existing)) {
     Object.assign(existing, { endMs: at + ms, outcome, request: attempt })
-  } else if (outcome === 'unknown' && existing.outcome === 'fail') existing.outcome = outcome
+  } else if (existing.outcome !== 'ok' && (outcome === 'unknown' || attempt.refused !== undefined)) {
+    existing.outcome = outcome
+  }
 }
 
 /**

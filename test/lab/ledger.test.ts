@@ -83,6 +83,15 @@ test('checkWriteDurability accepts either result of an unknown removal, even if 
   assert.equal(checkWriteDurability([...history, final(['a', 'b'])]).verdict, 'good')
 })
 
+test('checkWriteDurability requires an unknown write to have had no effect once the server refuses its retry', () => {
+  const history = [add('a'), add('b'), remove('b', 'unknown'), record('remove', 'ok', { item: 'b', refused: '409' })]
+  const { ledger, verdict } = checkWriteDurability([...history, final(['a', 'b'])])
+  assert.deepEqual([verdict, ledger.unknown], ['good', 0])
+  assert.equal(checkWriteDurability([...history, final(['a'])]).ledger.lost, 1)
+  // A refusal leaves the idempotency key free, so a later attempt may take effect.
+  assert.equal(checkWriteDurability([...history, remove('b', 'unknown'), final(['a'])]).ledger.unknown, 1)
+})
+
 test('checkWriteDurability requires an item to remain after a failed removal', () => {
   assert.equal(checkWriteDurability([add('a'), remove('a', 'fail'), final([])]).ledger.lost, 1)
 })
