@@ -75,6 +75,24 @@ forEachEngine(
       assert.equal((await client.items()).length, 0)
     })
 
+    test('gets no read of live updates or of a sharing page, although a union begins with a parenthesis', async t => {
+      const database = await createTestDatabase(t, engine)
+      assert.ok(database.url)
+      let sent = ''
+      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), chunk => {
+        sent += chunk.toString('latin1')
+        return undefined
+      })
+      const server = await startTestServerProcess(t, database.envWithPort(proxy.port))
+      const client = await createSignedInClient(t, server)
+      await client.addItem()
+      const { lists } = JSON.parse((await client.get('/eventos', { accept: 'application/json' })).text)
+      assert.equal((await client.get(`/listas/${lists[0].list}/partilhar`)).status, 200)
+      const unions = sent.split('\0').filter(statement => statement.includes(') union '))
+      assert.ok(unions.length >= 2)
+      for (const statement of unions) assert.match(statement, /^\/\*NO LOAD BALANCE\*\/ /)
+    })
+
     test('is read from with CAUSAL_READS=off', async t => {
       const database = await createTestDatabase(t, engine)
       assert.ok(database.url)

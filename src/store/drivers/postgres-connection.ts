@@ -31,7 +31,8 @@ export function buildIdleTransactionTimeoutSql(ms: number, scope: 'session' | 't
   return `${PGPOOL_PRIMARY_HINT}select ${calls.join(', ')}`
 }
 
-const SELECT_PATTERN = /^\s*select\b/i
+/** drizzle puts each part of a union in parentheses. */
+const SELECT_PATTERN = /^[\s(]*select\b/i
 
 /**
  * Opens a PostgreSQL connection. With `onPrimary`, pgpool sends all its reads to the primary.
