@@ -204,5 +204,7 @@ export const scenario: LabScenario = {
       await waitForAllPgpoolBackends(context)
       // A primary that was cut off must not remain primary alongside its replacement.
       await waitForSinglePostgresPrimary(context)
+      // pgpool also reports a standby as up if it does not follow the primary.
+      for (const host of POSTGRES_HOSTS) await context.lab.waitUntilHealthy(host)
     })
 }

@@ -24,7 +24,8 @@ export async function checkPostgresRestartRecovery(context: ScenarioContext): Pr
   try {
     if (!(await interruptFirstStart(context, lab))) return
     if (!(await promoteLaggingStandby(context, lab))) return
-    await promoteEachInTurn(context, lab)
+    if (!(await promoteEachInTurn(context, lab))) return
+    await promoteBehindRunningStandby(context, lab)
   } finally {
     await remove()
     await runDocker(['volume', 'rm', ...POSTGRES_HOSTS.map(host => `${lab.project}-${SCENARIO}-${host}`)])
@@ -67,6 +68,18 @@ async function promoteEachInTurn(context: ScenarioContext, lab: LabCluster): Pro
   await promote(context, lab, 'pg03')
   await lab.compose(['stop', 'pg03'])
   return checkClusterForms(context, lab, 'pg03', 'the hosts start again when each was primary as it stopped')
+}
+
+/**
+ * Promotes pg01 although only pg02, which keeps running, received the primary's last WAL record. That can happen when a
+ * failover overtakes the primary's shutdown.
+ */
+async function promoteBehindRunningStandby(context: ScenarioContext, lab: LabCluster): Promise<boolean> {
+  await lab.compose(['stop', 'pg01'])
+  await lab.compose(['stop', 'pg03'])
+  await runDocker(['start', lab.container('pg01')])
+  await promote(context, lab, 'pg01')
+  return checkClusterForms(context, lab, 'pg01', 'a running standby that is ahead of the promoted one follows it')
 }
 
 const startPostgresHosts = (lab: LabCluster) => lab.compose(['up', '--detach', '--no-deps', ...POSTGRES_HOSTS])

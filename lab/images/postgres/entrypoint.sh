@@ -57,20 +57,31 @@ timeline() {
 
 position() { echo $((0x${1%/*} << 32 | 0x${1#*/})); }
 
+# Prints the location at which the latest known timeline forked from this one, or nothing if it did not.
+fork_of() {
+  history=$(ls "$data"/pg_wal/*.history 2>/dev/null | sort | tail -n 1)
+  [ -z "$history" ] || awk -v timeline="$1" '$1 == timeline { print $2 }' "$history"
+}
+
 # Succeeds if this standby is past the point at which the new primary's timeline forked, because it alone received the
 # old primary's last record. PostgreSQL would not start it ("requested timeline is not a child of this server's
 # history").
 diverged() {
-  history=$(ls "$data"/pg_wal/*.history 2>/dev/null | sort | tail -n 1)
-  [ -n "$history" ] || return 1
   control=$(as_postgres pg_controldata "$data")
   field() { echo "$control" | sed -n "s/^$1: *//p"; }
-  fork_of() { awk -v timeline="$1" '$1 == timeline { print $2 }' "$history"; }
   # A checkpoint's location is the start of its record, so a checkpoint exactly at the fork is already past it.
   fork=$(fork_of "$(field "Latest checkpoint's TimeLineID")")
   [ -n "$fork" ] && [ "$(position "$(field 'Latest checkpoint location')")" -ge "$(position "$fork")" ] && return
   fork=$(fork_of "$(field "Min recovery ending loc's timeline")")
   [ -n "$fork" ] && [ "$(position "$(field 'Minimum recovery ending location')")" -gt "$(position "$fork")" ]
+}
+
+# The same for a running standby. It would request its old timeline for ever, and acknowledge no commit.
+diverged_while_running() {
+  receiver=$(ask 127.0.0.1 "select received_tli || ' ' || pg_last_wal_replay_lsn() from pg_stat_wal_receiver")
+  [ -n "$receiver" ] || return 1
+  fork=$(fork_of "${receiver% *}")
+  [ -n "$fork" ] && [ "$(position "${receiver#* }")" -gt "$(position "$fork")" ]
 }
 
 # A waiting host has no server running, so it announces on this port the timeline on which it was primary, or 0.
@@ -156,19 +167,24 @@ sed -i '/^primary_conninfo/d' "$data/postgresql.auto.conf"
 # Do not use as_postgres: $! would be a subshell that ignores INT, so the server would never get the signal.
 setpriv --reuid postgres --regid postgres --init-groups postgres -D "$data" -c config_file=/etc/postgresql/lab.conf &
 server=$!
-# A primary that finds another with a later timeline was partitioned during a promotion. It stops and restarts as a
-# standby.
+# Re-executes instead of exiting: after a container restart, new connections to the primary were reset and the copy hung.
+start_again() {
+  say "$1: ending"
+  kill -INT "$server"
+  wait "$server" || true
+  exec "$0"
+}
+
+# A primary that finds another with a later timeline was partitioned during a promotion. It stops, rewinds and restarts as a
+# standby, and so does a standby that has diverged.
 while kill -0 "$server" 2>/dev/null; do
   sleep 4 & wait $!
-  case $(look 127.0.0.1) in primary*) ;; *) continue ;; esac
-  look_around
-  if [ -n "$primary" ] && [ "$latest" -gt "$(timeline)" ]; then
-    say "$primary is primary with timeline $latest: ending"
-    kill -INT "$server"
-    wait "$server" || true
-    # Re-execute instead of exiting: after a container restart, new connections to the primary were reset and the copy
-    # hung.
-    exec "$0"
-  fi
+  case $(look 127.0.0.1) in
+    primary*)
+      look_around
+      if [ -n "$primary" ] && [ "$latest" -gt "$(timeline)" ]; then start_again "$primary is primary with timeline $latest"; fi
+      ;;
+    standby*) if diverged_while_running; then start_again 'this standby is ahead of the promoted one'; fi ;;
+  esac
 done
 wait "$server"
