@@ -25,7 +25,8 @@ export async function checkPostgresRestartRecovery(context: ScenarioContext): Pr
     if (!(await interruptFirstStart(context, lab))) return
     if (!(await promoteLaggingStandby(context, lab))) return
     if (!(await promoteEachInTurn(context, lab))) return
-    await promoteBehindRunningStandby(context, lab)
+    if (!(await promoteBehindRunningStandby(context, lab))) return
+    await interruptRewind(context, lab)
   } finally {
     await remove()
     await runDocker(['volume', 'rm', ...POSTGRES_HOSTS.map(host => `${lab.project}-${SCENARIO}-${host}`)])
@@ -47,10 +48,7 @@ async function interruptFirstStart(context: ScenarioContext, lab: LabCluster): P
  * stopped.
  */
 async function promoteLaggingStandby(context: ScenarioContext, lab: LabCluster): Promise<boolean> {
-  await lab.compose(['stop', 'pg02'])
-  await lab.compose(['stop', 'pg01'])
-  await runDocker(['start', lab.container('pg02')])
-  await promote(context, lab, 'pg02')
+  await promoteWithoutLastRecord(context, lab, 'pg01', 'pg02')
   await context.waitFor('pg03 learns of the promotion', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () =>
     (await queryLabPostgresHost(lab, 'pg03', 'select name from pg_ls_waldir()')).includes('.history')
   )
@@ -75,11 +73,23 @@ async function promoteEachInTurn(context: ScenarioContext, lab: LabCluster): Pro
  * failover overtakes the primary's shutdown.
  */
 async function promoteBehindRunningStandby(context: ScenarioContext, lab: LabCluster): Promise<boolean> {
-  await lab.compose(['stop', 'pg01'])
-  await lab.compose(['stop', 'pg03'])
-  await runDocker(['start', lab.container('pg01')])
-  await promote(context, lab, 'pg01')
+  await promoteWithoutLastRecord(context, lab, 'pg03', 'pg01')
   return checkClusterForms(context, lab, 'pg01', 'a running standby that is ahead of the promoted one follows it')
+}
+
+/** Stops the former primary while it rewinds, as a rolling restart can. */
+async function interruptRewind(context: ScenarioContext, lab: LabCluster): Promise<boolean> {
+  const container = lab.container('pg01')
+  await promoteWithoutLastRecord(context, lab, 'pg01', 'pg02')
+  // These rows make the rewind last long enough.
+  await queryLabPostgresHost(lab, 'pg02', 'create table filler as select generate_series(1, 1000000)')
+  const since = new Date().toISOString()
+  await runDocker(['start', container])
+  await context.waitFor('pg01 rewinds', CLUSTER_STATE_WAIT_TIMEOUT_MS, async () =>
+    (await runDocker(['logs', '--since', since, container])).includes('rewinding')
+  )
+  await runDocker(['stop', container])
+  return checkClusterForms(context, lab, 'pg02', 'a host that was stopped during its rewind becomes a standby')
 }
 
 const startPostgresHosts = (lab: LabCluster) => lab.compose(['up', '--detach', '--no-deps', ...POSTGRES_HOSTS])
@@ -93,6 +103,19 @@ async function promote(context: ScenarioContext, lab: LabCluster, host: LabHostN
   await queryLabPostgresHost(lab, host, 'select pg_promote()')
 }
 
+/** Stops the primary, and promotes a standby that has missed its last WAL record. */
+async function promoteWithoutLastRecord(
+  context: ScenarioContext,
+  lab: LabCluster,
+  primary: LabHostName,
+  standby: LabHostName
+): Promise<void> {
+  await lab.compose(['stop', standby])
+  await lab.compose(['stop', primary])
+  await runDocker(['start', lab.container(standby)])
+  await promote(context, lab, standby)
+}
+
 /** Starts all hosts, and checks that they form a cluster of `primary` and two standbys. Returns whether they did. */
 async function checkClusterForms(
   context: ScenarioContext,
@@ -101,8 +124,9 @@ async function checkClusterForms(
   description: string
 ): Promise<boolean> {
   await startPostgresHosts(lab)
-  const countStandbysSql =
-    "select count(*) from pg_stat_replication where state = 'streaming' and application_name like 'pg0%'"
+  // A standby with a damaged copy streams too, but its position is not the primary's.
+  const countStandbysSql = `select count(*) from pg_stat_replication
+    where state = 'streaming' and application_name like 'pg0%' and replay_lsn = pg_current_wal_flush_lsn()`
   const tookMs = await orUndefined(
     context.waitFor(
       `${primary} is primary and has two standbys`,

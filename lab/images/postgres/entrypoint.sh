@@ -13,6 +13,8 @@ data=/var/lib/postgresql/data
 me=$PG_ADDRESS
 # This marker file exists until another host has copied the database.
 uncopied=/var/lib/postgresql/uncopied
+# This one exists during a rewind. An interrupted rewind leaves a database that only a new copy repairs.
+rewinding=/var/lib/postgresql/rewinding
 first=${PG_NODES%% *}
 say() { echo "host: $*"; }
 # TCP keepalives detect a half-open connection, which would otherwise hang for ever.
@@ -98,10 +100,16 @@ all_others_wait_behind() {
 }
 
 rewind() {
-  say "$primary was promoted meanwhile: rewinding to its history"
-  as_postgres pg_rewind --target-pgdata "$data" --config-file /etc/postgresql/lab.conf \
-    --source-server "host=$primary user=postgres dbname=postgres $alive" || copy_primary || return 1
+  if [ -e "$rewinding" ]; then
+    copy_primary || return 1
+  else
+    say "$primary was promoted meanwhile: rewinding to its history"
+    touch "$rewinding"
+    as_postgres pg_rewind --target-pgdata "$data" --config-file /etc/postgresql/lab.conf \
+      --source-server "host=$primary user=postgres dbname=postgres $alive" || copy_primary || return 1
+  fi
   as_postgres touch "$data/standby.signal"
+  rm "$rewinding"
 }
 
 render /etc/lab/postgres/postgresql.conf >/etc/postgresql/lab.conf
@@ -131,7 +139,10 @@ copy_primary() {
   mv "$data.new" "$data"
 }
 
-if [ ! -s "$data/PG_VERSION" ]; then
+if [ -e "$rewinding" ] || { [ -e "$data/standby.signal" ] && diverged; }; then
+  announce_waiting 0
+  until look_around && [ -n "$primary" ] && rewind; do sleep 1 & wait $!; done
+elif [ ! -s "$data/PG_VERSION" ]; then
   tries=0
   while :; do
     look_around
@@ -156,9 +167,6 @@ elif [ ! -e "$data/standby.signal" ] && [ ! -e "$uncopied" ]; then
     [ "$now" != "$said" ] && say "$now" && said=$now
     sleep 1 & wait $!
   done
-elif [ -e "$data/standby.signal" ] && diverged; then
-  announce_waiting 0
-  until look_around && [ -n "$primary" ] && rewind; do sleep 1 & wait $!; done
 fi
 [ -z "$announcer" ] || kill "$announcer"
 
