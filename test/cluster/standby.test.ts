@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { type TestContext, test } from 'node:test'
 import {
   createSignedInClient,
   createTestDatabase,
@@ -24,6 +24,19 @@ function asStandby(chunk: Buffer): Buffer {
   ])
   changed.writeInt32BE(chunk.readInt32BE(rowOffset + 1) - 1, rowOffset + 1)
   return changed
+}
+
+/** Starts a web server. `takeSent` returns what it has sent to PostgreSQL since the previous call. */
+async function startRecordedServer(t: TestContext, env: Record<string, string> = {}) {
+  const database = await createTestDatabase(t, 'postgres')
+  assert.ok(database.url)
+  const chunks: Buffer[] = []
+  const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), chunk => {
+    chunks.push(chunk)
+    return undefined
+  })
+  const server = await startTestServerProcess(t, { ...database.envWithPort(proxy.port), ...env })
+  return { server, takeSent: () => Buffer.concat(chunks.splice(0)).toString('latin1') }
 }
 
 forEachEngine(
@@ -51,19 +64,12 @@ forEachEngine(
     })
 
     test("a replayed or no-op write waits for replication, because the original request's wait may have been cut short", async t => {
-      const database = await createTestDatabase(t, engine)
-      assert.ok(database.url)
-      let sent = ''
-      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), chunk => {
-        sent += chunk.toString('latin1')
-        return undefined
-      })
-      const server = await startTestServerProcess(t, database.envWithPort(proxy.port))
+      const { server, takeSent } = await startRecordedServer(t)
       const client = await createSignedInClient(t, server)
       const countCommits = async (send: () => Promise<unknown>) => {
-        sent = ''
+        takeSent()
         await send()
-        return sent.split('pg_logical_emit_message').length - 1
+        return takeSent().split('pg_logical_emit_message').length - 1
       }
       assert.equal(await countCommits(() => client.addItem({ tipo: 'leite' }, { operation: 'a-key-of-this-test' })), 0)
       assert.equal(await countCommits(() => client.addItem({ tipo: 'leite' }, { operation: 'a-key-of-this-test' })), 1)
@@ -76,19 +82,14 @@ forEachEngine(
     })
 
     test('gets no read of live updates or of a sharing page, although a union begins with a parenthesis', async t => {
-      const database = await createTestDatabase(t, engine)
-      assert.ok(database.url)
-      let sent = ''
-      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), chunk => {
-        sent += chunk.toString('latin1')
-        return undefined
-      })
-      const server = await startTestServerProcess(t, database.envWithPort(proxy.port))
+      const { server, takeSent } = await startRecordedServer(t)
       const client = await createSignedInClient(t, server)
       await client.addItem()
       const { lists } = JSON.parse((await client.get('/eventos', { accept: 'application/json' })).text)
       assert.equal((await client.get(`/listas/${lists[0].list}/partilhar`)).status, 200)
-      const unions = sent.split('\0').filter(statement => statement.includes(') union '))
+      const unions = takeSent()
+        .split('\0')
+        .filter(statement => statement.includes(') union '))
       assert.ok(unions.length >= 2)
       for (const statement of unions) assert.match(statement, /^\/\*NO LOAD BALANCE\*\/ /)
     })
@@ -104,15 +105,9 @@ forEachEngine(
     })
 
     test('gets the reads of a page with CAUSAL_READS=off, but not those that follow a write', async t => {
-      const database = await createTestDatabase(t, engine)
-      assert.ok(database.url)
-      let sent = ''
-      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), chunk => {
-        sent += chunk.toString('latin1')
-        return undefined
-      })
-      const server = await startTestServerProcess(t, { ...database.envWithPort(proxy.port), CAUSAL_READS: 'off' })
+      const { server, takeSent } = await startRecordedServer(t, { CAUSAL_READS: 'off' })
       await createSignedInClient(t, server)
+      const sent = takeSent()
       const afterInsert = sent.slice(sent.indexOf('insert into "clientes"'))
       assert.match(afterInsert, /\/\*NO LOAD BALANCE\*\/ select [^\0]* from "clientes" where/)
       assert.match(afterInsert, /\0select [^\0]* from "sessions" inner join/)
