@@ -2,7 +2,7 @@ import { availableParallelism, hostname } from 'node:os'
 import { isAbsolute, join, resolve } from 'node:path'
 import { ConfigError } from '../shared/errors.ts'
 import { DAY_MS } from '../shared/time.ts'
-import { type DatabaseConfig, findIgnoredVariableWarnings, readDatabaseConfig } from './database-url.ts'
+import { type DatabaseConfig, readDatabaseConfig } from './database-url.ts'
 import {
   EnvReader,
   type EnvVariables,
@@ -11,6 +11,7 @@ import {
   quoteEnvValueForError,
   quoteUrlHidingCredentials
 } from './env-reader.ts'
+import { findIgnoredVariableWarnings } from './ignored-variables.ts'
 import { type MailConfig, readMailConfig } from './mail.ts'
 import { type OpenIdConfig, readOpenIdConfig } from './openid.ts'
 import { readOutboundAllow } from './outbound.ts'
