@@ -384,6 +384,13 @@ export const sessions = table('sessions', {
   address: text('address').notNull()
 })
 
+/** The sessions that were ended from elsewhere. A row names no account, so it outlasts a deleted one. */
+export const revokedSessions = table('revoked_sessions', {
+  idHash: text('id_hash').notNull(),
+  /** When the session's cookie expires, after which no device can present it. */
+  expiresAt: number('expires_at').notNull()
+})
+
 /**
  * Failed logins, one row for each failure and subject. Rows are only inserted, so that servers never conflict on a
  * counter. The table also holds the uses that accounts/usage-limit.ts counts, and the slots of the mail rate limit
@@ -600,6 +607,7 @@ export const NON_LEGACY_TABLES: readonly PgTable[] = [
   shopOrders,
   pictures,
   sessions,
+  revokedSessions,
   loginFailures,
   servers,
   fileFolders,
