@@ -19,6 +19,11 @@ export interface ListRef {
   actorId?: number
   /** The id of the guest link, when the change comes from a guest rather than a member. */
   guestLink?: string
+  /**
+   * The earliest version that the actor may see: 0, or that of their joining. Whatever is read on their behalf uses
+   * only the changes after it, also when they own the list by now.
+   */
+  historyStart?: number
 }
 
 /**
@@ -28,6 +33,7 @@ export interface ListRef {
 export interface ListAccess extends ListRef {
   actorId: number
   role: ListRole
+  historyStart: number
   /** The owner's name, if the actor is not the owner. */
   owner?: string
   /** The language that the actor writes in, if known. It decides the aisle of words that differ between languages. */
@@ -41,12 +47,13 @@ export interface ListAccess extends ListRef {
 /** The actor id recorded for changes that come through a guest link. No account has this id. */
 export const GUEST_ACTOR_ID = 0
 
-/** Builds the `ListAccess` of an account to one of its own lists, by default its first list. */
+/** Builds the `ListAccess` of an account to a list that it made, by default its first list. */
 export const createOwnerListAccess = (accountId: number, id: ListId = 'first'): ListAccess => ({
   ownerId: accountId,
   id,
   actorId: accountId,
-  role: 'owner'
+  role: 'owner',
+  historyStart: 0
 })
 
 const ROLES_ASCENDING: readonly ListRole[] = ['reader', 'writer', 'owner']

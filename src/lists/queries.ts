@@ -107,7 +107,10 @@ export const listQueries = {
       currency,
       firstOf: null,
       putAwayAt: null,
-      removedAt: null
+      removedAt: null,
+      historyOwnerId: list.ownerId,
+      ownerHistoryStart: 0,
+      handedOverIn: null
     }
     return toLockedList({ ...row, id: await tx.insertReturningId(lists, row) })
   },

@@ -27,7 +27,7 @@ export function createAnnouncementService(store: PushStore, onQueued: () => void
   const announce = async (tx: Db, list: ListAccess, key: string): Promise<AnnouncementResult> => {
     const { actorId: senderId } = list
     const at = Date.now()
-    const listId = await listWriter.lockWithoutChange(tx, list, at)
+    const { id: listId } = await listWriter.lockWithoutChange(tx, list, at)
     await listWriter.lockForWriter(tx, list)
     const subscriptions = await findRecipients(store, tx, listId, senderId)
     const recipients = new Set(subscriptions.map(({ accountId }) => accountId)).size

@@ -90,7 +90,12 @@ export const lists = table('lists', {
   /** 1 if the list is shown by aisle. */
   hasAisles: number('has_aisles').notNull(),
   /** The ISO 4217 code of the list's prices; empty until the list gets a price, or a user chooses one. */
-  currency: text('currency').notNull()
+  currency: text('currency').notNull(),
+  /** The account that `ownerHistoryStart` was stored for. Release 1.4 writes neither. See `ListRef.historyStart`. */
+  historyOwnerId: number('history_owner_id'),
+  ownerHistoryStart: number('owner_history_start').notNull(),
+  /** The version of the change that gave the list to its present owner. */
+  handedOverIn: number('handed_over_in')
 })
 
 /** The aisles that a list's users chose for item names. */
@@ -198,7 +203,9 @@ export const members = table('list_members', {
   listId: number('list_id').notNull(),
   accountId: number('account_id').notNull(),
   role: text('role').$type<MemberRole>().notNull(),
-  joinedAt: number('joined_at').notNull()
+  joinedAt: number('joined_at').notNull(),
+  /** Null if release 1.4 wrote the row. See `ListRef.historyStart`. */
+  historyStart: number('history_start')
 })
 
 export type MemberRole = Exclude<ListRole, 'owner'>
@@ -218,7 +225,13 @@ export const invitations = table('invitations', {
   isGuest: number('is_guest').notNull(),
   /** When the invitation was last accepted; always null for a guest link. */
   usedAt: number('used_at'),
-  revokedAt: number('revoked_at')
+  revokedAt: number('revoked_at'),
+  /** The `historyStart` of a guest, or of an invitee who gets the list's past. Null if the invitee does not. */
+  historyStart: number('history_start'),
+  /** The owner who made the link. Null means the present one. */
+  createdBy: number('created_by'),
+  /** When the link last let somebody create an account on a site whose sign-up is closed. */
+  signedUpAt: number('signed_up_at')
 })
 
 /** Invitations that are addressed to an account and need no link: the latest one for each list and account. */
@@ -232,7 +245,9 @@ export const directInvitations = table('direct_invitations', {
   /** `closed`: the invitee joined the list, or the invitation was withdrawn. */
   status: text('status').$type<'open' | 'declined' | 'closed'>().notNull(),
   createdAt: number('created_at').notNull(),
-  expiresAt: number('expires_at').notNull()
+  expiresAt: number('expires_at').notNull(),
+  /** The invitee's `historyStart` if they get the list's past, and otherwise null. */
+  historyStart: number('history_start')
 })
 
 /** The list that each account viewed or joined last. It grants no access. */
@@ -645,7 +660,13 @@ export interface OwnedTable {
 
 /** The tables that are exported and deleted with an account. Add any new table that holds an account's rows. */
 export const ACCOUNT_TABLES: readonly OwnedTable[] = [
-  { name: 'lists', table: lists, ownerColumn: lists.ownerId, keyColumn: lists.id, excludedFromExport: ['ownerId'] },
+  {
+    name: 'lists',
+    table: lists,
+    ownerColumn: lists.ownerId,
+    keyColumn: lists.id,
+    excludedFromExport: ['ownerId', 'historyOwnerId', 'ownerHistoryStart', 'handedOverIn']
+  },
   {
     name: 'memberships',
     table: members,

@@ -26,7 +26,13 @@ forEachEngine('bounded work on large data', engine => {
   test('search reads shared lists in batches, and finds the oldest item', async () => {
     const { id, ownerId } = await createList(await site.addAccount(), 'Festa')
     const accountId = await site.addAccount()
-    await deviceA.store.members.add(deviceA.db, { listId: Number(id), accountId, role: 'reader', joinedAt: 1 })
+    await deviceA.store.members.add(deviceA.db, {
+      listId: Number(id),
+      accountId,
+      role: 'reader',
+      joinedAt: 1,
+      historyStart: 0
+    })
     const rows = ['bolo', ...Array(2100).fill('sal')].map(type => `(${ownerId}, ${id}, '${type}', 1, '')`)
     await site.database.query(
       `insert into compras (id_cliente, list_id, tipo, quantidade, local) values ${rows.join()}`

@@ -41,7 +41,7 @@ forEachEngine('importing lists', engine => {
     ])
     assert.ok(isSuccess(imported) && imported.lists.length === 3)
     const [homeId = 0, , holidaysId = 0] = imported.lists
-    const listView = await view({ ownerId: owner, actorId: owner, role: 'owner', id: homeId })
+    const listView = await view({ ownerId: owner, actorId: owner, role: 'owner', historyStart: 0, id: homeId })
     assert.deepEqual(
       listView.items.map(({ name, doneAt, thousandths, unit, shop, note }) => [
         name,
@@ -104,7 +104,7 @@ forEachEngine('importing lists', engine => {
     ]
     const imported = await importLists(owner, fileLists)
     assert.ok(isSuccess(imported))
-    const listView = await view({ ownerId: owner, actorId: owner, role: 'owner', id: imported.listId })
+    const listView = await view({ ownerId: owner, actorId: owner, role: 'owner', historyStart: 0, id: imported.listId })
     assert.deepEqual(
       listView.items.map(({ name }) => name),
       fileLists[0]?.items.map(({ name }) => name)

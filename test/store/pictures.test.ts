@@ -190,7 +190,7 @@ forEachEngine('pictures and their files', engine => {
     assert.ok(isSuccess(removed))
     const { listId, version } = removed
     const accountId = await site.addAccount()
-    await deviceA.store.members.add(deviceA.db, { listId, accountId, role: 'writer', joinedAt: 1 })
+    await deviceA.store.members.add(deviceA.db, { listId, accountId, role: 'writer', joinedAt: 1, historyStart: 0 })
     await createSharingService(deviceA.store, [TEST_SESSION_SECRET]).handOver(deviceA.db, access, accountId)
     const newOwnerAccess = createOwnerListAccess(accountId, listId)
     assert.equal((await deviceA.history.undo(deviceA.db, newOwnerAccess, version)).status, 'applied')

@@ -19,7 +19,13 @@ forEachEngine('pruning', engine => {
   async function createSharedList() {
     const list = await createList(await site.addAccount(), 'Festa')
     const accountId = await site.addAccount()
-    await deviceA.store.members.add(deviceA.db, { listId: Number(list.id), accountId, role: 'writer', joinedAt: 1 })
+    await deviceA.store.members.add(deviceA.db, {
+      listId: Number(list.id),
+      accountId,
+      role: 'writer',
+      joinedAt: 1,
+      historyStart: 0
+    })
     await createSharingService(deviceA.store, [TEST_SESSION_SECRET]).invite(deviceA.db, list, {
       role: 'reader',
       days: 30,

@@ -29,7 +29,7 @@ export async function loadListShops(deps: ListShopsDeps, { db, list }: FastifyRe
   const view = await deps.itemService.findListView(db, list)
   if (!view) throw notFoundError()
   const current = new Set(view.items.map(({ shop }) => shop))
-  const past = await deps.shopService.findPastShopFields(db, view.list.id)
+  const past = await deps.shopService.findPastShopFields(db, { id: view.list.id, historyStart: list.historyStart })
   const known = splitShopNames([...listShopsWithOrder(view.layout), ...[...current].sort(), ...past].join())
   const shops = splitShopNames([...known.slice(0, MAX_SHOPS_WITH_AISLE_ORDER), chosenShop].join()).sort()
   return { view, shops, items: [...['', ...shops].map(shop => ({ name: '', shop })), ...view.items] }

@@ -55,6 +55,7 @@ const toHistoryEntryJson = (
   ...(detail.member && {
     member: { ...detail.member, id: String(detail.member.id), name: detail.member.name || null }
   }),
+  ...(detail.sharesHistory && { sharesHistory: true }),
   items: detail.items.map(({ id, before, after }) => ({
     id: toPublicId(id),
     before: toItemFieldsJson(before),

@@ -258,11 +258,13 @@ const pickAmount = (content: Partial<ItemContent> | null) => ({
  * owner's.
  */
 function describeMemberChange(
-  { detail: { member }, accountId }: ChangeWithUndoFlag,
+  { detail: { member, sharesHistory }, accountId }: ChangeWithUndoFlag,
   { t }: HistoryDescriptionContext
 ): string {
   if (!member) return t('history.nothing')
   const { id, name, after } = member
   if (id === Math.abs(accountId)) return t(after === null ? 'history.left' : 'history.joined')
-  return t(`history.member.${after ?? 'none'}`, { name: name ? isolateBidi(name) : t('history.deletedMember') })
+  return t(`history.member.${sharesHistory ? 'history' : (after ?? 'none')}`, {
+    name: name ? isolateBidi(name) : t('history.deletedMember')
+  })
 }

@@ -15,7 +15,7 @@ const getChangedItems = ({ detail }: ChangeWithUndoFlag): ItemChange[] => detail
 
 /** Returns false for a change that only set values to what they already were. Such a change is not shown. */
 const hasEffect = ({ detail }: ChangeWithUndoFlag): boolean =>
-  changesList(detail) || detail.member?.before !== detail.member?.after
+  changesList(detail) || detail.sharesHistory || detail.member?.before !== detail.member?.after
 
 /** Whether a change only ticked items (`isTicked`), or only unticked them. */
 const isUniformTick = (entry: ChangeWithUndoFlag, isTicked: boolean): boolean =>

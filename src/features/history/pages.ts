@@ -135,6 +135,7 @@ export function registerHistoryRoutes(
               first: group.firstVersion,
               isNewDay: formatDay(group) !== formatDay(groups[index - 1])
             })),
+            hasHiddenPast: request.list.historyStart > 0,
             newer: before === undefined ? null : `${base}/historico`,
             older: older === undefined ? null : `${base}/historico?antes=${older}`,
             operation: generateRandomId()

@@ -39,7 +39,12 @@ const newInvitationSchema = Type.Object(
   {
     role: Type.Optional(roleSchema('What the invited may do; by default `writer`.')),
     days: Type.Optional(Type.Integer({ minimum: 1, maximum: 365, description: 'How long it is valid; by default 7.' })),
-    isReusable: Type.Optional(Type.Boolean({ description: 'Whether several people may accept it.' }))
+    isReusable: Type.Optional(Type.Boolean({ description: 'Whether several people may accept it.' })),
+    history: Type.Optional(
+      Type.Boolean({
+        description: 'Whether they also see what happened before they joined, as far as you do; by default `false`.'
+      })
+    )
   },
   {
     $id: 'NewInvitation',
@@ -182,8 +187,13 @@ export function registerSharingApiRoutes(
       success: { status: 201, description: 'The link.', body: createSchemaRef('Invitation') }
     },
     async (request, reply) => {
-      const { role = 'writer', days = DEFAULT_INVITATION_DAYS, isReusable = false } = request.body
-      return sendNewLink(request, reply, { role: role === 'reader' ? role : 'writer', days, isReusable })
+      const {
+        role = 'writer',
+        days = DEFAULT_INVITATION_DAYS,
+        isReusable = false,
+        history: sharesHistory = false
+      } = request.body
+      return sendNewLink(request, reply, { role: role === 'reader' ? role : 'writer', days, isReusable, sharesHistory })
     }
   )
 

@@ -38,7 +38,8 @@ export function registerDirectInviteRoutes(
       const role = rawValue(fields, 'role') || 'writer'
       if (id === undefined || !isWriterOrReaderRole(role)) throw badRequestError()
       const redirectTo = `${list.base}/partilhar`
-      const result = await sharingService.inviteDirectly(db, list, id, role, getRawFormIdempotencyKey(request))
+      const terms = { role, sharesHistory: rawValue(fields, 'history') === '1' }
+      const result = await sharingService.inviteDirectly(db, list, id, terms, getRawFormIdempotencyKey(request))
       if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo })
       if (result.status === 'applied') logSecurityEvent(request, 'invitation.made', { member: id, role })
       return sendRedirect(reply, {

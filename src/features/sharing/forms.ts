@@ -13,11 +13,11 @@ export const GUEST_LINK_EXPIRY_DAY_CHOICES = [GUEST_LINK_VALID_DAYS, 30, 7] as c
 
 /** The form that creates an invitation link, or a guest link if `guest` is set. */
 export const invitationOrGuestLinkForm = defineForm(Type.Object({}), {
-  hidden: ['operation', 'role', 'days', 'many', 'guest']
+  hidden: ['operation', 'role', 'days', 'many', 'guest', 'history']
 })
 
 /** The form of the buttons that act on a member or a link. */
-export const sharingActionForm = defineForm(Type.Object({}), { hidden: ['operation', 'id', 'role'] })
+export const sharingActionForm = defineForm(Type.Object({}), { hidden: ['operation', 'id', 'role', 'history'] })
 
 /** The form of the button that withdraws a direct invitation. `id` is the invitee. */
 export const withdrawInvitationForm = defineForm(Type.Object({}), { hidden: ['id', 'invitation'] })

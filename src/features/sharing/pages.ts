@@ -22,7 +22,7 @@ import type { ListService } from '../../lists/service.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
-import { rawValue } from '../../shared/form-schema.ts'
+import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { hasControlCharacters } from '../../shared/text.ts'
 import {
   GUEST_LINK_EXPIRY_DAY_CHOICES,
@@ -62,6 +62,9 @@ export function registerSharingRoutes(
     }
   }
 
+  const getMemberName = async ({ db, list }: FastifyRequest, id: number): Promise<string> =>
+    (await sharingService.findMembers(db, list))?.find(member => member.id === id)?.name ?? ''
+
   const loadInvitees = async (request: FastifyRequest) => {
     if (request.list.role !== 'owner') return []
     const { compare } = new Intl.Collator(getRequestLanguage(request))
@@ -72,6 +75,8 @@ export function registerSharingRoutes(
     reply.page('sharing/sharing', {
       ...(await loadSharing(request)),
       invitees: await loadInvitees(request),
+      withoutHistory:
+        request.list.role === 'owner' ? await sharingService.findMembersWithoutHistory(request.db, request.list) : [],
       me: getSignedInAccount(request).id,
       flashKey: getPendingFlashKey(request),
       terms: INVITATION_EXPIRY_DAY_CHOICES,
@@ -99,7 +104,8 @@ export function registerSharingRoutes(
       const allowedDays: readonly number[] = isGuest ? GUEST_LINK_EXPIRY_DAY_CHOICES : INVITATION_EXPIRY_DAY_CHOICES
       const days = Number(rawValue(fields, 'days') || allowedDays[0])
       if (!isWriterOrReaderRole(role) || !allowedDays.includes(days)) throw badRequestError()
-      const invitation = { role, days, isReusable: rawValue(fields, 'many') === '1', isGuest }
+      const sharesHistory = !isGuest && rawValue(fields, 'history') === '1'
+      const invitation = { role, days, isReusable: rawValue(fields, 'many') === '1', isGuest, sharesHistory }
       const { db, list } = request
       const created = await sharingService.invite(db, list, invitation, getRawFormIdempotencyKey(request))
       if (!isSuccess(created)) {
@@ -142,6 +148,33 @@ export function registerSharingRoutes(
     })
   })
 
+  scope.get<{ Querystring: RawFormValues }>(
+    '/partilhar/entregar',
+    { config: { requiredRole: 'owner' } },
+    async (request, reply) => {
+      const { base, name, people } = await loadSharing(request)
+      const heir = people.find(({ id, role }) => id === parseNumericId(request.query.id) && role !== 'owner')
+      if (!heir) return rejectAction(reply, 'notFound', { redirectTo: `${base}/partilhar` })
+      return reply.page('sharing/hand-over', { base, name, heir, operation: generateRandomId() })
+    }
+  )
+
+  scope.post('/partilhar/historico', ownerOptions, async (request, reply) => {
+    const { db, list } = request
+    const fields = getFormBody(request)
+    const id = parseNumericId(fields.id)
+    if (id === undefined) throw badRequestError()
+    const redirectTo = `${list.base}/partilhar`
+    const result = await sharingService.shareHistory(db, list, id, formIdempotencyKey(fields, 'history', id))
+    if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo })
+    logSecurityEvent(request, 'member.changed', { list: result.listId, member: id, history: 'shared' })
+    return sendRedirect(reply, {
+      redirectTo,
+      flash: { kind: 'success', key: 'flash.member.history', params: { name: await getMemberName(request, id) } },
+      json: { status: result.status, version: result.version }
+    })
+  })
+
   scope.post('/partilhar/papel', ownerOptions, async (request, reply) => {
     const { db, list } = request
     const fields = getFormBody(request)
@@ -149,7 +182,7 @@ export function registerSharingRoutes(
     const role = rawValue(fields, 'role')
     if (id === undefined || !(isWriterOrReaderRole(role) || role === 'owner' || role === 'none'))
       throw badRequestError()
-    const name = (await sharingService.findMembers(db, list))?.find(member => member.id === id)?.name ?? ''
+    const name = await getMemberName(request, id)
     const key = formIdempotencyKey(fields, 'role', id, role)
     const countLinks = async () => (await sharingService.listValidLinks(db, list)).length
     const linksBefore = role === 'owner' ? 0 : await countLinks()

@@ -52,6 +52,8 @@ interface SecurityLogFields {
   list?: number
   member?: number
   role?: string
+  /** Set if the member or invitee was given the list's past. */
+  history?: 'shared'
   why?: string
   /** The login method, if it was not a password. */
   by?: 'openid'

@@ -172,6 +172,7 @@ export const ERROR_MAP = {
   lastOwner: { problem: 'last_owner', error: 'last_owner', key: 'sharing.lastOwner' },
   undone: { problem: 'undone', error: 'undone', key: 'history.refused.undone' },
   tooOld: { problem: 'too_old', error: 'too_old', key: 'history.refused.tooOld' },
+  beforeJoining: { problem: 'too_old', error: 'too_old', key: 'history.refused.beforeJoining' },
   overtaken: { problem: 'overtaken', error: 'overtaken', key: 'history.refused.overtaken' },
   undoFull: {
     problem: 'undo_limit',

@@ -66,6 +66,7 @@ type PageName =
   | 'recipes/edit'
   | 'recipes/index'
   | 'recipes/preview'
+  | 'sharing/hand-over'
   | 'sharing/invitation'
   | 'sharing/invitation-closed'
   | 'sharing/invited'

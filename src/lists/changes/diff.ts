@@ -44,6 +44,8 @@ export interface ChangeDetail {
    * @see historyQueries.fillMemberNames
    */
   member?: { id: number; name: string; before: ListRole | null; after: ListRole | null }
+  /** Set if `member` was given the list's past. */
+  sharesHistory?: true
   /**
    * Identifies what an undo reverted: `undoes` alone for one version, `since` alone for everything after a version, and
    * both for a run of ticks.

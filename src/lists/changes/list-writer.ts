@@ -67,7 +67,10 @@ export const placeholderFirstList = (accountId: number): ListRow => ({
   removedAt: null,
   isTemplate: 0,
   hasAisles: 1,
-  currency: ''
+  currency: '',
+  historyOwnerId: null,
+  ownerHistoryStart: 0,
+  handedOverIn: null
 })
 
 /** Picks the fields of a list that a change records. */
@@ -91,10 +94,13 @@ export const toListSettings = ({
 export interface LockedList extends ListRow {
   /** The `listId` of the list's items: 0 for a first list, otherwise the list's id. */
   itemListId: number
+  /** That of the `ListRef` with which the list was locked. */
+  historyStart: number
 }
 
-export const toLockedList = (list: ListRow): LockedList => ({
+export const toLockedList = (list: ListRow, historyStart = 0): LockedList => ({
   ...list,
+  historyStart,
   itemListId: list.firstOf === null ? list.id : 0
 })
 
@@ -215,7 +221,7 @@ export const listWriter = {
     for (const ref of refs) {
       // The row exists, because its version has just been incremented.
       const [row] = await selectList(tx, { ref }, isFirstListId(ref.id))
-      locked.push(toLockedList(row as ListRow))
+      locked.push(toLockedList(row as ListRow, ref.historyStart))
     }
     return locked
   },
@@ -233,13 +239,15 @@ export const listWriter = {
   },
 
   /**
-   * Locks a list without changing it, and returns its id. Creates the row of a first list that has none yet.
+   * Locks a list without changing it. Creates the row of a first list that has none yet.
    * @throws `Rollback` if the list does not exist
    */
-  async lockWithoutChange(tx: Db, ref: ListRef, at: number): Promise<number> {
+  async lockWithoutChange(tx: Db, ref: ListRef, at: number): Promise<Pick<ListRow, 'id' | 'version'>> {
     for (let attempt = 0; attempt <= MAX_FIRST_LIST_ATTEMPTS; attempt++) {
-      const [found] = await tx.forUpdate(tx.select({ id: lists.id }).from(lists).where(matchesListSql(ref)))
-      if (found) return found.id
+      const [found] = await tx.forUpdate(
+        tx.select({ id: lists.id, version: lists.version }).from(lists).where(matchesListSql(ref))
+      )
+      if (found) return found
       if (!isFirstListId(ref.id)) break
       await insertFirstList(tx, ref.ownerId, at)
     }
@@ -261,9 +269,18 @@ export const listWriter = {
    * a new first list. That list's versions continue after a gap, so that a client that follows `first` cannot mistake
    * them for the old list's.
    */
-  async transferOwnership(tx: Db, list: LockedList, ownerId: number, at: number): Promise<void> {
+  async transferOwnership(
+    tx: Db,
+    list: LockedList,
+    heir: { id: number; historyStart: number },
+    at: number
+  ): Promise<void> {
+    const { id: ownerId, historyStart: ownerHistoryStart } = heir
     await tx.update(items).set({ accountId: ownerId, listId: list.id }).where(isOnList(list))
-    await tx.update(lists).set({ ownerId, firstOf: null }).where(eq(lists.id, list.id))
+    await tx
+      .update(lists)
+      .set({ ownerId, firstOf: null, historyOwnerId: ownerId, ownerHistoryStart, handedOverIn: list.version })
+      .where(eq(lists.id, list.id))
     if (list.firstOf === null) return
     const { id: _, ...first } = placeholderFirstList(list.ownerId)
     await tx.insert(lists).values({ ...first, version: list.version + 1, createdAt: at })

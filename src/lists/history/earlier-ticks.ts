@@ -1,4 +1,5 @@
 import type { Db } from '../../store/db-session.ts'
+import type { ListAccess } from '../access.ts'
 import { isEffectiveChange } from '../changes/diff.ts'
 import type { RecordedChange } from '../changes/results.ts'
 import type { ListStore } from '../store.ts'
@@ -20,6 +21,7 @@ export interface EarlierTick extends ChangeAuthor {
 export async function findEarlierTicks(
   { history }: Pick<ListStore, 'history'>,
   db: Db,
+  { historyStart }: ListAccess,
   { listId, version, detail }: RecordedChange,
   ids: readonly number[]
 ): Promise<EarlierTick[]> {
@@ -28,7 +30,7 @@ export async function findEarlierTicks(
   for (const [id, state] of states) if (!state?.doneAt) pending.delete(id)
   if (pending.size === 0) return []
   const ticks: EarlierTick[] = []
-  const search = { after: 0, before: version, ...SCAN_LIMITS, ...(ids.length === 1 && { itemId: ids[0] }) }
+  const search = { after: historyStart, before: version, ...SCAN_LIMITS, ...(ids.length === 1 && { itemId: ids[0] }) }
   for await (const { accountId, who, at, detail } of history.iterateBackwards(db, listId, search)) {
     for (const { id, before, after } of detail.items.filter(item => pending.has(item.id) && isEffectiveChange(item))) {
       // The latest change of a missing item is its removal.

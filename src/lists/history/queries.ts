@@ -6,6 +6,7 @@ import {
   eq,
   exists,
   gt,
+  gte,
   inArray,
   isNull,
   lt,
@@ -19,7 +20,7 @@ import {
 import { byteLengthSql, type DbRowBatch, selectSizeLimitedBatch } from '../../store/batches.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { accounts, changes, DELETED_ACCOUNT_PASSWORD_MARKER, type ListChangeKind, lists } from '../../store/tables.ts'
-import { type ListRef, matchesListSql } from '../access.ts'
+import { type ListAccess, matchesListSql } from '../access.ts'
 import type { ChangeDetail } from '../changes/diff.ts'
 import type { LockedList } from '../changes/list-writer.ts'
 import { joinChangeDetail } from '../changes/parts.ts'
@@ -184,16 +185,17 @@ export const historyQueries = {
 
   /**
    * Returns a list's changes before a version, latest first: up to `limit`, or fewer if they are large. Empty for an
-   * unknown list.
+   * unknown list. The earliest is the actor's joining.
    */
   findPage(
     db: Db,
-    list: ListRef,
+    list: ListAccess,
     { before, limit }: { before: number; limit: number }
   ): Promise<DbRowBatch<ChangeWithAuthor>> {
     // A scalar subquery for the list id lets the database read only this list's changes, in key order.
     const listId = db.select({ id: lists.id }).from(lists).where(matchesListSql(list))
-    return readBatch(db, and(eq(changes.listId, listId), lt(changes.version, before)), limit)
+    const isInRange = and(gte(changes.version, list.historyStart), lt(changes.version, before))
+    return readBatch(db, and(eq(changes.listId, listId), isInRange), limit)
   },
 
   /**

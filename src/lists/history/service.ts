@@ -51,14 +51,15 @@ export function createHistoryService(store: ListStore) {
     from: { before: number; itemId?: number }
   ): AsyncGenerator<ChangeWithAuthor, void> {
     const listId = await members.findListId(db, list)
-    if (listId !== undefined) yield* history.iterateBackwards(db, listId, { after: 0, ...from, ...ITEM_SEARCH_LIMITS })
+    if (listId !== undefined)
+      yield* history.iterateBackwards(db, listId, { after: list.historyStart, ...from, ...ITEM_SEARCH_LIMITS })
   }
 
   return {
     ...createUndoOperations(store),
 
-    findItemEventAuthors: (db: DbSession, list: { id: number; version: number }, since: number) =>
-      findItemEventAuthors(store, db, list, since),
+    findItemEventAuthors: (db: DbSession, access: ListAccess, list: { id: number; version: number }, since: number) =>
+      findItemEventAuthors(store, db, list, Math.max(since, access.historyStart)),
 
     /**
      * Returns a page of a list's history, latest first, and in `older` the cursor for the next page. A page of large
@@ -127,7 +128,7 @@ export function createHistoryService(store: ListStore) {
 
     /**
      * Reconstructs a list's items at a version, from its current items and the later changes. Returns undefined if the
-     * list or version does not exist, or some of the later changes have been pruned.
+     * list or version does not exist for the actor, or some of the later changes have been pruned.
      */
     async findSnapshot(
       db: DbSession,
@@ -135,7 +136,7 @@ export function createHistoryService(store: ListStore) {
       version: number
     ): Promise<{ version: number; items: Item[] } | undefined> {
       const current = await items.findListWithItems(db, list)
-      if (!current || version > current.list.version || version < 0) return undefined
+      if (!current || version > current.list.version || version < list.historyStart) return undefined
       const snapshot = indexItemContentsById(current.items)
       let reached = current.list.version
       for await (const change of history.iterateBackwards(db, current.list.id, {
@@ -196,8 +197,8 @@ export function createHistoryService(store: ListStore) {
     },
 
     /**
-     * Returns what changed after version `since`, for an API client that is synchronising. If that version is too old
-     * or never existed, `full` is set and `items` is the whole list.
+     * Returns what changed after version `since`, for an API client that is synchronising. If that version is too old,
+     * precedes the actor's history or never existed, `full` is set and `items` is the whole list.
      */
     async findChangesSince(
       db: DbSession,
@@ -212,7 +213,7 @@ export function createHistoryService(store: ListStore) {
       if (version === since) return { version, full: false, items: [], removed: [] }
       /** The API ids that items had before or between these changes. An id may have passed to another item. */
       const formerRefs = new Map<ItemRef, { id: number; uid: string | null }>()
-      const isComplete = await visitChangesSince(db, changed.list, since, ({ id, before, after }) => {
+      const isComplete = await visitChangesSince(db, changed.list, list, since, ({ id, before, after }) => {
         if (before && (after === null || 'uid' in before))
           formerRefs.set(before.uid ?? id, { id, uid: before.uid ?? null })
       })

@@ -1,5 +1,6 @@
 import { revertLayoutChange } from '../../model/layout/layout.ts'
 import { hasAnyPrice } from '../../model/prices/price.ts'
+import { groupBy } from '../../shared/group-by.ts'
 import { DAY_MS } from '../../shared/time.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
@@ -40,10 +41,10 @@ export const UNDO_WINDOW_MS = 30 * DAY_MS
  * The reasons why an undo is rejected. `notFound`: there is no such change that the caller may undo. `undone`: it was
  * already undone. `tooOld`: it is older than 30 days. `overtaken`: the same items were changed since. `moved`:
  * reverting to a version would undo only one side of a move between two lists. `undoFull`: a list would exceed
- * MAX_ITEMS_AFTER_UNDO.
+ * MAX_ITEMS_AFTER_UNDO. `beforeJoining`: the version to revert to precedes the caller's history.
  */
 type UndoRejection =
-  | { status: 'notFound' | 'undone' | 'tooOld' | 'overtaken' | 'moved' | 'undoFull' }
+  | { status: 'notFound' | 'undone' | 'tooOld' | 'overtaken' | 'moved' | 'undoFull' | 'beforeJoining' }
   | LayoutRejection
   | RecipeRejection
 
@@ -118,12 +119,13 @@ async function revertAisleCorrections(tx: Db, list: LockedList, corrections: rea
 /** Creates the operations that undo changes of a list. */
 export function createUndoOperations({ accounts, changes, history, items, members }: ListStore) {
   /**
-   * Returns the other list of a move, if it still exists and the account may write to it. An undo never reads or
-   * changes any other list.
+   * Returns the other list of a move, if it still exists and the account may undo the move there. An undo never reads
+   * or changes any other list.
    */
-  const findWritable = async (db: Db, accountId: number, listId: number): Promise<ListAccess | undefined> => {
-    const access = await members.resolveAccess(db, accountId, listId)
-    return hasRole(access.role, 'writer') && (await items.findList(db, access)) ? access : undefined
+  const findWritable = async (db: Db, accountId: number, pair: MovePair): Promise<ListAccess | undefined> => {
+    const access = await members.resolveAccess(db, accountId, pair.listId)
+    const mayUndo = hasRole(access.role, 'writer') && pair.version > access.historyStart
+    return mayUndo && (await items.findList(db, access)) ? access : undefined
   }
 
   /**
@@ -131,7 +133,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
    * list, or if that side has already been undone alone.
    */
   const findPairedList = async (db: Db, accountId: number, pair: MovePair): Promise<ListAccess | undefined> => {
-    const access = await findWritable(db, accountId, pair.listId)
+    const access = await findWritable(db, accountId, pair)
     const undoneBy = access && (await history.find(db, pair.listId, pair.version))?.undoneBy
     const undo = undoneBy ? await history.find(db, pair.listId, undoneBy) : undefined
     return undo?.detail.undoes === pair.version && !undo.detail.pair ? undefined : access
@@ -202,7 +204,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
           LockedList,
           LockedList | undefined
         ]
-        const change = await history.findWhole(tx, list.id, version)
+        const change = version > list.historyStart && (await history.findWhole(tx, list.id, version))
         if (!change || version >= list.version || !isUndoable(change, listAccess.role)) throw undoError('notFound')
         await checkAndMarkUndone(tx, list, change, changeRequest.at)
         const { pair } = change.detail
@@ -256,7 +258,8 @@ export function createUndoOperations({ accounts, changes, history, items, member
       const changeRequest = createChangeRequest(listAccess.actorId, key, 'undo ticks', listAccess.id, first, last)
       let authorId = listAccess.actorId
       const outcome = await changes.applyToList<UndoRejection>(db, changeRequest, listAccess, async (tx, list) => {
-        if (last >= list.version || last - first >= MAX_TICK_CHANGES_PER_UNDO) throw undoError('notFound')
+        if (first <= list.historyStart || last >= list.version || last - first >= MAX_TICK_CHANGES_PER_UNDO)
+          throw undoError('notFound')
         const range = { after: first - 1, before: last + 1 }
         // Keyed by item, so that memory use does not grow with the number of changes.
         const byItem = new Map<number, ItemChange>()
@@ -289,13 +292,14 @@ export function createUndoOperations({ accounts, changes, history, items, member
       const changeRequest = createChangeRequest(listAccess.actorId, key, 'undo since', listAccess.id, since)
       const outcome = await changes.applyToList<UndoRejection>(db, changeRequest, listAccess, async (tx, list) => {
         if (since >= list.version - 1) throw undoError('notFound')
+        if (since < list.historyStart) throw undoError('beforeJoining')
         const current = indexItemContentsById(await listWriter.findAll(tx, list))
         // The list never had the state between two parts of a change, so all parts are undone.
         const parts = (await history.find(tx, list.id, since))?.detail.parts
         const version = parts && since < parts.last ? parts.first - 1 : since
         const snapshot = new Map(current)
-        /** For each moved item, the other list of its latest move; undefined if that move was undone. */
-        const moved = new Map<number, number | undefined>()
+        /** For each moved item, the other side of its latest move; undefined if that move was undone. */
+        const moved = new Map<number, MovePair | undefined>()
         let oldest: Pick<HistoryChange, 'version' | 'at'> | undefined
         let isExempt = true
         const corrections: AisleCorrectionChange[] = []
@@ -317,17 +321,16 @@ export function createUndoOperations({ accounts, changes, history, items, member
           }
           if (!detail.pair) continue
           for (const { id } of detail.items)
-            if (!moved.has(id)) moved.set(id, undoneBy === null ? detail.pair.listId : undefined)
+            if (!moved.has(id)) moved.set(id, undoneBy === null ? detail.pair : undefined)
         }
         // After a backup is restored, the next change has a much higher version.
         const isComplete = oldest?.version === version + 1 || (await history.exists(tx, list.id, version))
         if (!oldest) throw undoError(isComplete ? 'notFound' : 'tooOld')
         if (!isComplete || oldest.at < changeRequest.at - UNDO_WINDOW_MS) throw undoError('tooOld')
-        const otherListIds = [...moved].flatMap(([id, listId]) =>
-          snapshot.has(id) === current.has(id) ? [] : (listId ?? [])
-        )
-        for (const listId of new Set(otherListIds))
-          if (await findWritable(tx, listAccess.actorId, listId)) throw undoError('moved')
+        const pairs = [...moved].flatMap(([id, pair]) => (snapshot.has(id) === current.has(id) ? [] : (pair ?? [])))
+        // The latest move to or from a list comes first, and decides for the earlier ones.
+        for (const [latest] of groupBy(pairs, ({ listId }) => listId).values())
+          if (await findWritable(tx, listAccess.actorId, latest as MovePair)) throw undoError('moved')
         const itemChanges = [...new Set([...current.keys(), ...snapshot.keys()])].flatMap((id): ItemChange[] => {
           const [before = null, after = null] = [current.get(id), snapshot.get(id)]
           const change = before && after ? diffItemContent(before, after) : { before, after }

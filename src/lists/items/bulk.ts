@@ -82,7 +82,7 @@ export function createBulkItemOperations({ changes, history }: ListStore) {
           detail: { items: await listWriter.tickAll(tx, list, found, { done, at: changeRequest.at }) }
         }
       })
-      const earlierTicks = isSuccess(outcome) ? await findEarlierTicks({ history }, db, outcome, done) : []
+      const earlierTicks = isSuccess(outcome) ? await findEarlierTicks({ history }, db, list, outcome, done) : []
       return toChangeResult(outcome, ({ detail, version }) => {
         const tickedIds = new Set(
           detail.items.flatMap(({ id, before, after }) => (after?.doneAt && !before?.doneAt ? id : []))

@@ -139,8 +139,12 @@ export function createItemQueries() {
      * Maps the ids of items that other users ticked to those users' names, or to null for a guest. The change
      * is found by the tick's time, which later edits of the item keep.
      */
-    async findTickAuthors(db: Db, listId: number, accountId: number): Promise<Map<number, string | null>> {
-      const rows = await selectTickAuthors(db, { listId, accountId })
+    async findTickAuthors(
+      db: Db,
+      listId: number,
+      { actorId, historyStart }: ListAccess
+    ): Promise<Map<number, string | null>> {
+      const rows = await selectTickAuthors(db, { listId, accountId: actorId, historyStart })
       return new Map(rows.map(({ id, who }) => [id, who]))
     },
 
@@ -281,6 +285,7 @@ const selectTickAuthors = definePrebuiltSqlQuery(db =>
     .where(
       and(
         eq(lists.id, sql.placeholder('listId')),
+        gt(changes.version, sql.placeholder('historyStart')),
         // Negative ids are deleted accounts.
         gte(changes.accountId, GUEST_ACTOR_ID),
         ne(changes.accountId, sql.placeholder('accountId'))

@@ -111,6 +111,8 @@ export function createItemReadOperations(store: ListStore) {
       | {
           list: ListInfo
           isShared: boolean
+          /** Set for an owner who got the list with its latest change. */
+          isNewlyOwned: boolean
           items: Item[]
           ordering: ShopAndItemOrdering
           layout: AisleLayout
@@ -126,6 +128,7 @@ export function createItemReadOperations(store: ListStore) {
       return {
         list: toListInfo(found.list, list),
         isShared: found.isShared,
+        isNewlyOwned: list.role === 'owner' && found.list.handedOverIn === found.list.version,
         viewer: found.viewer,
         layout: found.layout,
         items: [...open, ...done],
@@ -164,7 +167,12 @@ export function createItemReadOperations(store: ListStore) {
       const current = await items.findShopFields(db, access)
       // In remembered names, the id 0 stands for an unknown list.
       const past = list?.id
-        ? await store.shopOrders.findPastShopFields(db, [access.actorId], list.id, MAX_SHOP_BUTTONS)
+        ? await store.shopOrders.findPastShopFields(
+            db,
+            [access.actorId],
+            { id: list.id, historyStart: 0 },
+            MAX_SHOP_BUTTONS
+          )
         : []
       const arranged = listShopsWithOrder(await readLayout(db, access))
       return splitShopNames([...current.sort(), ...arranged, ...past].join())
@@ -172,7 +180,8 @@ export function createItemReadOperations(store: ListStore) {
 
     async findRememberedNames(db: DbSession, access: ListAccess, names: readonly string[]): Promise<RememberedName[]> {
       const list = await items.findList(db, access)
-      return list ? findRememberedNames(store, db, { actorId: access.actorId, list }, names) : []
+      const { actorId, historyStart } = access
+      return list ? findRememberedNames(store, db, { actorId, list: { ...list, historyStart } }, names) : []
     },
 
     /** Returns those of these products for which the list remembers a price basis, each with that basis. */
@@ -195,7 +204,7 @@ export function createItemReadOperations(store: ListStore) {
       items.find(db, list, ref),
 
     /** Maps the ids of items that other users ticked to those users' names, or to null for a guest. */
-    findTickAuthors: (db: DbSession, { actorId }: ListAccess, listId: number): Promise<Map<number, string | null>> =>
-      items.findTickAuthors(db, listId, actorId)
+    findTickAuthors: (db: DbSession, access: ListAccess, listId: number): Promise<Map<number, string | null>> =>
+      items.findTickAuthors(db, listId, access)
   }
 }

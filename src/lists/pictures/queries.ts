@@ -4,7 +4,8 @@ import { MAX_PICTURES_PER_ITEM } from '../../model/limits.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { lockAccountRow } from '../../store/lock-account.ts'
 import { changes, fileFolders, items, lists, pictures, siteIdentity } from '../../store/tables.ts'
-import { itemListIdSql, type ListRef, matchesListSql } from '../access.ts'
+import { itemListIdSql, type ListAccess, matchesListSql } from '../access.ts'
+import { selectOwnerHistoryStart } from '../history/start.ts'
 
 type PictureRow = typeof pictures.$inferSelect
 type FolderRow = typeof fileFolders.$inferSelect
@@ -39,18 +40,22 @@ function changeReferencesPicture(db: Db, hash: string): SQL | undefined {
 
 /** Queries for the `pictures` table, and for `file_folders` and `site_identity`, which identify the picture folder. */
 export const pictureQueries = {
-  /**
-   * Returns a picture's file hashes. The list's owner can access any picture of the account; a member only those in
-   * this list's items or history.
-   */
-  async findForList(db: Db, list: ListRef, hash: string): Promise<Pick<PictureRow, 'hash' | 'smallHash'> | undefined> {
-    const { ownerId, actorId = ownerId } = list
+  /** Returns the file hashes of a picture that is in a list's items, or in the history that the actor sees. */
+  async findForList(
+    db: Db,
+    list: ListAccess,
+    hash: string
+  ): Promise<Pick<PictureRow, 'hash' | 'smallHash'> | undefined> {
     const inItem = and(
       eq(items.accountId, lists.ownerId),
       eq(items.listId, itemListIdSql),
       like(items.pictures, `%${hash}%`)
     )
-    const inChange = and(eq(changes.listId, lists.id), changeReferencesPicture(db, hash))
+    const inChange = and(
+      eq(changes.listId, lists.id),
+      gt(changes.version, list.historyStart),
+      changeReferencesPicture(db, hash)
+    )
     const isReferenced = or(
       exists(db.select({ id: items.id }).from(items).where(inItem)),
       exists(db.select({ id: changes.listId }).from(changes).where(inChange))
@@ -58,7 +63,7 @@ export const pictureQueries = {
     const owner = db
       .select({ id: lists.ownerId })
       .from(lists)
-      .where(and(matchesListSql(list), actorId === ownerId ? undefined : isReferenced))
+      .where(and(matchesListSql(list), isReferenced))
     const [found] = await db
       .select(HASH_COLUMNS)
       .from(pictures)
@@ -155,6 +160,21 @@ export const pictureQueries = {
       .select({ listId: changes.listId })
       .from(changes)
       .where(and(inArray(changes.listId, ownLists), gte(changes.at, since), changeReferencesPicture(db, hash)))
+      .limit(1)
+    return found.length > 0
+  },
+
+  /**
+   * Returns whether a picture of an account is on one of its items, or in the history that it sees. The new owner of a
+   * list also holds the pictures of its earlier past, which other members may still restore.
+   */
+  async isVisibleToOwner(db: Db, accountId: number, hash: string): Promise<boolean> {
+    if (await pictureQueries.isReferencedByItem(db, accountId, hash)) return true
+    const found = await db
+      .select({ listId: lists.id })
+      .from(lists)
+      .innerJoin(changes, and(eq(changes.listId, lists.id), gt(changes.version, selectOwnerHistoryStart(db))))
+      .where(and(eq(lists.ownerId, accountId), changeReferencesPicture(db, hash)))
       .limit(1)
     return found.length > 0
   },

@@ -188,7 +188,7 @@ export function createPictureService(store: ListStore, files: FileStore) {
     },
 
     /**
-     * Yields an account's pictures at full size, one at a time, and skips those whose file is lost.
+     * Yields the pictures that an account owns and sees at full size, one at a time, and skips those whose file is lost.
      * @throws FileStoreError
      */
     async *iterateByAccount(
@@ -199,6 +199,7 @@ export function createPictureService(store: ListStore, files: FileStore) {
       while (true) {
         const batch = await pictures.findByAccount(db.withNewDeadline(DB_TIMEOUT_MS), accountId, cursor, BATCH_SIZE)
         for (const { hash, addedAt } of batch) {
+          if (!(await pictures.isVisibleToOwner(db.withNewDeadline(DB_TIMEOUT_MS), accountId, hash))) continue
           const content = await files.read(hash)
           if (content) yield { hash, addedAt, content }
         }

@@ -51,12 +51,13 @@ export function createDirectInvitationOperations(store: ListStore) {
       db: DbSession,
       list: ListAccess,
       accountId: number,
-      role: MemberRole,
+      { role, sharesHistory }: { role: MemberRole; sharesHistory: boolean },
       key: string = generateRandomId()
     ): Promise<{ status: 'applied' | 'replayed'; name: string } | InviteRejection> {
       const now = Date.now()
       const work = async (tx: Db): Promise<{ name: string; isNew: boolean }> => {
-        const listId = await listWriter.lockWithoutChange(tx, list, now)
+        const { id: listId } = await listWriter.lockWithoutChange(tx, list, now)
+        const historyStart = sharesHistory ? list.historyStart : null
         const id = computeSha256Digest(listId, accountId, role, key)
         const contacts = await directInvitations.findContacts(tx, list.ownerId)
         const name = contacts.find(contact => contact.id === accountId)?.name
@@ -66,14 +67,24 @@ export function createDirectInvitationOperations(store: ListStore) {
         const earlier = invitations.find(invitation => invitation.accountId === accountId)
         if (earlier?.status === 'declined') throw new Rollback({ status: 'declined' })
         if (earlier?.id === id) {
-          if (earlier.status === 'closed') throw new Rollback({ status: 'keyReused' })
+          if (earlier.status === 'closed' || earlier.historyStart !== historyStart)
+            throw new Rollback({ status: 'keyReused' })
           return { name, isNew: false }
         }
         const otherOpen = invitations.filter(invitation => invitation.status === 'open' && invitation !== earlier)
         if ((await members.count(tx, listId)) + otherOpen.length >= MAX_MEMBERS_PER_LIST)
           throw new Rollback({ status: 'tooManyMembers' })
         const expiresAt = now + DEFAULT_INVITATION_DAYS * DAY_MS
-        await directInvitations.replace(tx, { listId, accountId, id, role, status: 'open', createdAt: now, expiresAt })
+        await directInvitations.replace(tx, {
+          listId,
+          accountId,
+          id,
+          role,
+          status: 'open',
+          createdAt: now,
+          expiresAt,
+          historyStart
+        })
         return { name, isNew: true }
       }
       try {
@@ -109,14 +120,14 @@ export function createDirectInvitationOperations(store: ListStore) {
     ): Promise<{ status: 'applied' | 'replayed'; listId: number; owner: string } | AcceptRejection> {
       const invitation = await directInvitations.findReceived(db, accountId, id)
       if (!invitation) return { status: 'invitationGone' }
-      const { listId, ownerId, owner, role } = invitation
+      const { listId, ownerId, owner } = invitation
       // The invitation can be used once, so the request needs no idempotency key from the client.
       const changeRequest = createChangeRequest(accountId, undefined, 'join', id)
       const list = { ownerId, id: listId }
-      const { status } = await changes.applyToList<AcceptRejection>(db, changeRequest, list, async tx => {
+      const { status } = await changes.applyToList<AcceptRejection>(db, changeRequest, list, async (tx, locked) => {
         if (!(await directInvitations.end(tx, invitation, 'closed', changeRequest.at)))
           throw new Rollback({ status: 'invitationGone' })
-        return joinList(store, tx, { listId, accountId, role, joinedAt: changeRequest.at })
+        return joinList(store, tx, locked, changeRequest, invitation)
       })
       if (status === 'applied') return { status, listId, owner }
       db.requireFreshRead()

@@ -23,7 +23,7 @@ interface HandOverOptions {
   isLeaving?: boolean
 }
 
-export function createListHandOverOperations({ changes, members, directInvitations, history }: ListStore) {
+export function createListHandOverOperations({ changes, members, directInvitations, history, lastLists }: ListStore) {
   /** Finds the hashes of the pictures on a list, and of those that an undo could restore. */
   const findPictures = async (tx: Db, list: LockedList, now: number): Promise<Set<string>> => {
     const hashes = collectPictureHashes(await listWriter.findAll(tx, list))
@@ -38,7 +38,10 @@ export function createListHandOverOperations({ changes, members, directInvitatio
     return hashes
   }
 
-  /** Makes a member the owner. The former owner stays as a writer, unless that account is being deleted. */
+  /**
+   * Makes a member the owner. The former owner stays as a writer, unless that account is being deleted. Both see as
+   * much of the past as before.
+   */
   const handOver = async (
     db: DbSession,
     list: ListAccess,
@@ -48,22 +51,27 @@ export function createListHandOverOperations({ changes, members, directInvitatio
     const changeRequest = createChangeRequest(list.actorId, key, 'hand over', list.id, newOwnerId)
     const { at } = changeRequest
     const outcome = await changes.applyToList<HandOverRejection>(db, changeRequest, list, async (tx, locked) => {
-      const previousRole = await members.findMemberRole(tx, locked.id, newOwnerId)
-      if (previousRole === undefined) throw new Rollback({ status: 'notFound' })
-      if (!isLeaving) {
+      const heir = await members.findAccess(tx, locked.id, newOwnerId)
+      if (!heir || heir.role === 'owner') throw new Rollback({ status: 'notFound' })
+      await members.setMissingLinkCreators(tx, locked)
+      if (isLeaving) await members.revokeCreatedBy(tx, locked.ownerId, at, locked.id)
+      else {
         await assertCanOwnMoreLists(tx, newOwnerId, 1, at).catch(error => {
           throw error instanceof Rollback ? new Rollback({ status: 'heirFull' }) : error
         })
         await assertCanJoinList(tx, locked.ownerId)
-        await members.add(tx, { listId: locked.id, accountId: locked.ownerId, role: 'writer', joinedAt: at })
+        const { id: listId, ownerId: accountId, historyStart } = locked
+        await members.add(tx, { listId, accountId, role: 'writer', joinedAt: at, historyStart })
+        // Otherwise the former owner of a first list would next open the new, empty one.
+        await lastLists.set(tx, accountId, listId)
       }
       const addition = { ownerId: newOwnerId, actorId: locked.ownerId, at, isExempt: isLeaving }
       await copyPicturesToAccount(tx, await findPictures(tx, locked, at), locked.ownerId, addition)
-      await listWriter.transferOwnership(tx, locked, newOwnerId, at)
+      await listWriter.transferOwnership(tx, locked, { id: newOwnerId, historyStart: heir.historyStart }, at)
       await members.remove(tx, locked.id, newOwnerId)
       // Open invitations would appear to come from the new owner, who may not know the invitees.
       await directInvitations.closeAll(tx, locked.id)
-      return { kind: 'member', detail: buildMemberChangeDetail(newOwnerId, previousRole, 'owner'), isExempt: isLeaving }
+      return { kind: 'member', detail: buildMemberChangeDetail(newOwnerId, heir.role, 'owner'), isExempt: isLeaving }
     })
     return toChangeResult(outcome)
   }

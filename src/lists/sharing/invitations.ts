@@ -26,6 +26,8 @@ export interface NewInvitationOptions {
   isReusable: boolean
   /** Creates a guest link, which gives its holder `role` without an account. */
   isGuest?: boolean
+  /** Lets the invitees see as much of the list's past as the owner does. */
+  sharesHistory?: boolean
 }
 
 /** The reason why a link is no longer valid. */
@@ -75,7 +77,7 @@ export function createInvitationOperations(store: ListStore, secrets: readonly s
     async invite(
       db: DbSession,
       list: ListAccess,
-      { role, days, isReusable, isGuest = false }: NewInvitationOptions,
+      { role, days, isReusable, isGuest = false, sharesHistory = false }: NewInvitationOptions,
       key: string = generateRandomId()
     ): Promise<
       | { status: 'applied' | 'replayed'; id: string; token: string; expiresAt: number }
@@ -86,7 +88,7 @@ export function createInvitationOperations(store: ListStore, secrets: readonly s
       const id = computeSha256Digest(list.actorId, isGuest ? 'guest link' : 'invite', key)
       const lifetimeMs = days * DAY_MS
       const work = async (tx: Db): Promise<{ token: string; expiresAt: number; isNew: boolean }> => {
-        const listId = await listWriter.lockWithoutChange(tx, list, now)
+        const { id: listId, version } = await listWriter.lockWithoutChange(tx, list, now)
         const deriveTokens = (createdAt: number) =>
           deriveSecretsFromSeed('link', secrets, computeSha256Digest(id, key, listId, createdAt), TOKEN_BYTES).map(
             bytes => bytes.toString('base64url')
@@ -103,13 +105,17 @@ export function createInvitationOperations(store: ListStore, secrets: readonly s
           isReusable: isReusable || isGuest ? 1 : 0,
           isGuest: isGuest ? 1 : 0,
           usedAt: null,
-          revokedAt: null
+          revokedAt: null,
+          historyStart: isGuest ? version : sharesHistory ? list.historyStart : null,
+          createdBy: list.actorId,
+          signedUpAt: null
         }
         const existing = validLinks.find(link => link.id === id)
         if (existing) {
           const hasSameTerms =
             existing.role === role &&
             existing.isReusable === row.isReusable &&
+            (isGuest || existing.historyStart === row.historyStart) &&
             existing.expiresAt - existing.createdAt === lifetimeMs
           const existingToken = deriveTokens(existing.createdAt).find(
             candidate => computeSha256Digest(candidate) === existing.hash
@@ -158,7 +164,11 @@ export function createInvitationOperations(store: ListStore, secrets: readonly s
       const closed = findClosedReason(found, Date.now())
       if (closed) return { status: closed }
       const { id, listId, ownerId, role } = found
-      return { status: 'valid', access: { ownerId, id: listId, actorId: GUEST_ACTOR_ID, role, guestLink: id } }
+      const historyStart = found.historyStart ?? 0
+      return {
+        status: 'valid',
+        access: { ownerId, id: listId, actorId: GUEST_ACTOR_ID, role, guestLink: id, historyStart }
+      }
     },
 
     /** Returns whether an account is already the owner or a member of the invitation's list. */
@@ -174,20 +184,25 @@ export function createInvitationOperations(store: ListStore, secrets: readonly s
     ): Promise<ChangeApplied | ChangeRejected | JoinRejection> {
       const invitation = await findInvitation(db, token)
       if (!invitation) return { status: 'listNotFound' }
-      const { id, listId, ownerId, role } = invitation
+      const { id, listId, ownerId } = invitation
       const changeRequest = createChangeRequest(accountId, key, 'join', id)
       if (await members.findAccess(db, listId, accountId)) {
         const earlier = await changes.findEarlierOutcome(db, changeRequest, () => changeRequest.digest)
         return { status: 'member', listId, isRetry: earlier?.status === 'replayed' }
       }
-      const outcome = await changes.applyToList<JoinRejection>(db, changeRequest, { ownerId, id: listId }, async tx => {
-        // A concurrent request from the same user may have joined first.
-        if (await members.findMemberRole(tx, listId, accountId))
-          throw new Rollback({ status: 'member', listId, isRetry: false })
-        if (!(await members.markInvitationUsed(tx, id, changeRequest.at)))
-          throw new Rollback({ status: invitation.closed ?? 'used' })
-        return joinList(store, tx, { listId, accountId, role, joinedAt: changeRequest.at })
-      })
+      const outcome = await changes.applyToList<JoinRejection>(
+        db,
+        changeRequest,
+        { ownerId, id: listId },
+        async (tx, locked) => {
+          // A concurrent request from the same user may have joined first.
+          if (await members.findMemberRole(tx, listId, accountId))
+            throw new Rollback({ status: 'member', listId, isRetry: false })
+          if (!(await members.markInvitationUsed(tx, id, changeRequest.at)))
+            throw new Rollback({ status: invitation.closed ?? 'used' })
+          return joinList(store, tx, locked, changeRequest, invitation)
+        }
+      )
       return toChangeResult(outcome)
     }
   }

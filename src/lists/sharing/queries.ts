@@ -19,6 +19,7 @@ import {
   type ListRef,
   matchesListSql
 } from '../access.ts'
+import { selectMemberHistoryStart, selectOwnerHistoryStart } from '../history/start.ts'
 
 export type InvitationRow = typeof invitations.$inferSelect
 
@@ -45,7 +46,15 @@ const isMember = (listId: number | typeof lists.id, accountId: number | Placehol
 
 const selectRole = definePrebuiltSqlQuery(db =>
   db
-    .select({ ownerId: lists.ownerId, owner: accounts.name, role: members.role })
+    .select({
+      ownerId: lists.ownerId,
+      owner: accounts.name,
+      role: members.role,
+      historyStart:
+        sql`case when ${members.role} is null then ${selectOwnerHistoryStart(db)} else ${selectMemberHistoryStart(db)} end`.mapWith(
+          Number
+        )
+    })
     .from(lists)
     .innerJoin(accounts, eq(accounts.id, lists.ownerId))
     .leftJoin(members, isMember(lists.id, sql.placeholder('accountId')))
@@ -83,12 +92,12 @@ export const memberQueries = {
     db: Db,
     listId: number,
     accountId: number
-  ): Promise<Pick<ListAccess, 'ownerId' | 'role' | 'owner'> | undefined> {
+  ): Promise<Pick<ListAccess, 'ownerId' | 'role' | 'owner' | 'historyStart'> | undefined> {
     const [found] = await selectRole(db, { listId, accountId })
     if (!found) return undefined
-    const { ownerId, owner, role } = found
-    if (ownerId === accountId) return { ownerId, role: 'owner' }
-    return role === null ? undefined : { ownerId, owner, role }
+    const { ownerId, owner, role, historyStart } = found
+    if (ownerId === accountId) return { ownerId, role: 'owner', historyStart }
+    return role === null ? undefined : { ownerId, owner, role, historyStart }
   },
 
   /**
@@ -117,6 +126,16 @@ export const memberQueries = {
       .where(eq(members.listId, listId))
       .orderBy(asc(members.joinedAt), asc(members.accountId))
     return [...(owner ? [{ ...owner, role: 'owner' as const }] : []), ...memberRows]
+  },
+
+  /** Returns the ids of the members who see less of a list's past than its owner. */
+  async findWithoutHistory(db: Db, list: ListAccess): Promise<number[]> {
+    const rows = await db
+      .select({ id: members.accountId })
+      .from(lists)
+      .innerJoin(members, eq(members.listId, lists.id))
+      .where(and(matchesListSql(list), gt(selectMemberHistoryStart(db), list.historyStart)))
+    return rows.map(({ id }) => id)
   },
 
   /** Returns the names of the members of these lists, without the owners. */
@@ -172,6 +191,10 @@ export const memberQueries = {
 
   async setRole(tx: Db, listId: number, accountId: number, role: MemberRole): Promise<void> {
     await tx.update(members).set({ role }).where(isMember(listId, accountId))
+  },
+
+  async setHistoryStart(tx: Db, listId: number, accountId: number, historyStart: number): Promise<void> {
+    await tx.update(members).set({ historyStart }).where(isMember(listId, accountId))
   },
 
   async remove(tx: Db, listId: number, accountId: number): Promise<void> {
@@ -233,6 +256,26 @@ export const memberQueries = {
       .update(invitations)
       .set({ revokedAt: now })
       .where(and(eq(invitations.listId, listId), isInvitationValidSql(now), role && eq(invitations.role, role)))
+  },
+
+  /** Names the owner as the maker of the list's links that have none, before the list gets another owner. */
+  async setMissingLinkCreators(tx: Db, { id, ownerId }: { id: number; ownerId: number }): Promise<void> {
+    await tx
+      .update(invitations)
+      .set({ createdBy: ownerId })
+      .where(and(eq(invitations.listId, id), isNull(invitations.createdBy)))
+  },
+
+  /**
+   * Revokes the valid links that an account made.
+   * @param listId if given, revokes only those of this list
+   */
+  async revokeCreatedBy(tx: Db, accountId: number, now: number, listId?: number): Promise<void> {
+    const isOfList = listId === undefined ? undefined : eq(invitations.listId, listId)
+    await tx
+      .update(invitations)
+      .set({ revokedAt: now })
+      .where(and(eq(invitations.createdBy, accountId), isOfList, isInvitationValidSql(now)))
   },
 
   /** Revokes a link. Returns whether it belonged to this list and was still valid. */

@@ -41,7 +41,7 @@ export function createSharingService(store: ListStore, secrets: readonly string[
     /**
      * Changes a member's role, or removes the member if `role` is null; members may also remove themselves. Withdrawing
      * access revokes every valid link that grants it, because it is unknown which links the member holds or under which
-     * account they would use one.
+     * account they would use one. A former owner who leaves takes their links along.
      */
     async setRole(
       db: DbSession,
@@ -61,14 +61,36 @@ export function createSharingService(store: ListStore, secrets: readonly string[
           if (memberId === locked.ownerId) throw new Rollback({ status: 'lastOwner' })
           const previousRole = await members.findMemberRole(tx, locked.id, memberId)
           if (previousRole === undefined) throw new Rollback({ status: 'notFound' })
-          if (role === null) await members.remove(tx, locked.id, memberId)
-          else await members.setRole(tx, locked.id, memberId, role)
+          if (role === null) {
+            await members.remove(tx, locked.id, memberId)
+            await members.revokeCreatedBy(tx, memberId, changeRequest.at, locked.id)
+          } else await members.setRole(tx, locked.id, memberId, role)
           if (role === null && actorId !== memberId) await members.revokeAll(tx, locked.id, changeRequest.at)
           if (role === 'reader' && previousRole === 'writer')
             await members.revokeAll(tx, locked.id, changeRequest.at, 'writer')
           return { kind: 'member', detail: buildMemberChangeDetail(memberId, previousRole, role) }
         }
       )
+      return toChangeResult(outcome)
+    },
+
+    findMembersWithoutHistory: members.findWithoutHistory,
+
+    /** Lets a member see as much of the list's past as its owner does. */
+    async shareHistory(
+      db: DbSession,
+      list: ListAccess,
+      memberId: number,
+      key?: string
+    ): Promise<ChangeApplied | ChangeRejected | { status: 'notFound' }> {
+      const changeRequest = createChangeRequest(list.actorId, key, 'share history', list.id, memberId)
+      const outcome = await changes.applyToList<{ status: 'notFound' }>(db, changeRequest, list, async (tx, locked) => {
+        const member = await members.findAccess(tx, locked.id, memberId)
+        if (!member || member.role === 'owner') throw new Rollback({ status: 'notFound' })
+        await members.setHistoryStart(tx, locked.id, memberId, Math.min(member.historyStart, locked.historyStart))
+        const detail = buildMemberChangeDetail(memberId, member.role, member.role)
+        return { kind: 'member', detail: { ...detail, sharesHistory: true } }
+      })
       return toChangeResult(outcome)
     }
   }

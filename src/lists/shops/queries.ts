@@ -1,9 +1,9 @@
-import { and, desc, eq, inArray, max, ne } from 'drizzle-orm'
+import { and, desc, eq, gte, inArray, max, ne } from 'drizzle-orm'
 import { parseShopSortOrder } from '../../model/shops/sort-order-format.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
 import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH, truncate } from '../../shared/text.ts'
 import type { Db } from '../../store/db.ts'
-import { items, rememberedItems, shopOrders } from '../../store/tables.ts'
+import { changes, items, rememberedItems, shopOrders } from '../../store/tables.ts'
 
 export type ShopSortOrderRow = typeof shopOrders.$inferSelect
 
@@ -70,12 +70,24 @@ export const shopOrderQueries = {
     (await db.delete(shopOrders).where(matchesShop(accountId, shop))).affectedRows > 0,
 
   /** Returns the shop fields of the names that these accounts last used on one list, the latest first. */
-  async findPastShopFields(db: Db, accountIds: number[], listId: number, limit: number): Promise<string[]> {
+  async findPastShopFields(
+    db: Db,
+    accountIds: number[],
+    { id: listId, historyStart }: { id: number; historyStart: number },
+    limit: number
+  ): Promise<string[]> {
     const { accountId, listShop, boughtAt } = rememberedItems
+    const startedAt = db
+      .select({ at: changes.at })
+      .from(changes)
+      .where(and(eq(changes.listId, listId), gte(changes.version, historyStart)))
+      .orderBy(changes.version)
+      .limit(1)
+    const isVisible = historyStart > 0 ? gte(boughtAt, startedAt) : undefined
     const rows = await db
       .select({ listShop })
       .from(rememberedItems)
-      .where(and(inArray(accountId, accountIds), eq(rememberedItems.listId, listId), ne(listShop, '')))
+      .where(and(inArray(accountId, accountIds), eq(rememberedItems.listId, listId), ne(listShop, ''), isVisible))
       .groupBy(listShop)
       .orderBy(desc(max(boughtAt)), listShop)
       .limit(limit)

@@ -121,9 +121,9 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
     },
 
     /** Returns the shop fields of the items that a list's members have had on it, the latest first. */
-    async findPastShopFields(db: DbSession, listId: number): Promise<string[]> {
-      const memberIds = (await members.findByList(db, listId)).map(({ id }) => id)
-      return shopOrders.findPastShopFields(db, memberIds, listId, MAX_SHOPS_WITH_AISLE_ORDER)
+    async findPastShopFields(db: DbSession, list: { id: number; historyStart: number }): Promise<string[]> {
+      const memberIds = (await members.findByList(db, list.id)).map(({ id }) => id)
+      return shopOrders.findPastShopFields(db, memberIds, list, MAX_SHOPS_WITH_AISLE_ORDER)
     },
 
     /** Returns the names of all shops in the account's orders, items and earlier purchases. */

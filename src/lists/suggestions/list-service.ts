@@ -43,13 +43,13 @@ export async function findSharedRegulars(
 /**
  * Creates the service that suggests items for one list. A list that other users can see suggests what was bought on it,
  * and nothing from other lists. Any other list suggests what its owner buys. A shared list's purchases are read from
- * its history, so they need no second copy, follow undo, and reveal only what members can already see.
+ * its history, so they need no second copy, follow undo, and reveal only what the actor can already see.
  */
 export function createListSuggestionService(store: ListStore, accountSuggestions: Pick<SuggestionService, 'suggest'>) {
   const { items, members, hiddenSuggestions } = store
 
   const findRegulars = async (db: DbSession, list: ListAccess, row: ListRow): Promise<Map<string, Purchase>> => {
-    const past = await findPastPurchases(store, db, row)
+    const past = await findPastPurchases(store, db, row, list.historyStart)
     const current = await items.findPage(db, list, { before: MAX_DATABASE_ID, limit: MAX_CURRENT_ITEMS })
     const inBasket = (current?.items ?? []).flatMap(item => (isPurchase(item) ? item : []))
     return findSharedRegulars(store, db, row.id, [...inBasket, ...past])
@@ -82,7 +82,12 @@ export function createListSuggestionService(store: ListStore, accountSuggestions
     ): Promise<Purchase[]> {
       const row = await items.findList(db, list)
       if (!row) return []
-      const purchases = await findPastPurchases(store, db, { id: row.id, version: Math.min(version, row.version) })
+      const purchases = await findPastPurchases(
+        store,
+        db,
+        { id: row.id, version: Math.min(version, row.version) },
+        list.historyStart
+      )
       return [
         ...selectLastTrip(purchases, list.language).filter(purchase => picked?.has(toPurchaseId(purchase))),
         ...selectLegacyTrip(purchases).filter(purchase => picked?.has(toLegacyPurchaseId(purchase)) ?? true)

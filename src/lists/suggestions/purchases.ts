@@ -1,4 +1,4 @@
-// Reads what was bought on a list from its history, which every member can see anyway.
+// Reads what was bought on a list from the part of its history that the actor can see anyway.
 
 import { hash } from 'node:crypto'
 import type { Language } from '../../i18n/index.ts'
@@ -34,11 +34,12 @@ export const isPurchase = (item: Partial<ItemContent> | null): item is Purchase 
 export async function findPastPurchases(
   { history }: Pick<ListStore, 'history'>,
   db: Db,
-  { id, version }: { id: number; version: number }
+  { id, version }: { id: number; version: number },
+  historyStart: number
 ): Promise<Purchase[]> {
   // Changes are counted, because versions have a large gap after a backup was restored.
   const after = version > MAX_CHANGES ? await history.findEarlierVersion(db, id, version, MAX_CHANGES) : 0
-  const range = { after, before: version + 1 }
+  const range = { after: Math.max(after, historyStart), before: version + 1 }
   const purchases: Purchase[] = []
   for await (const change of history.iterateBackwards(db, id, {
     ...range,

@@ -1,5 +1,6 @@
 import { toProductKey } from '../../model/aisles/product-key.ts'
 import type { Db } from '../../store/db.ts'
+import type { ListAccess } from '../access.ts'
 import type { ListRow } from '../changes/list-writer.ts'
 import type { ListStore } from '../store.ts'
 import { filterProductForms, findProductForms, mergeProductForms } from './products.ts'
@@ -15,7 +16,7 @@ export interface RememberedName {
 
 interface ActorAndList {
   actorId: number
-  list: ListRow
+  list: ListRow & Pick<ListAccess, 'historyStart'>
 }
 
 /** Returns the shop of a product's latest use if that was on this list, and otherwise the actor's usual one. */
@@ -37,7 +38,7 @@ async function findReplacementShops(
   if (foreign.length === 0 || !(await store.members.isVisibleToOthers(db, list, actorId))) return new Map()
   // Reading the history costs more than the rest of an addition, but is needed only for a product's first use here.
   const needsHistory = foreign.some(({ shopHere }) => shopHere === undefined)
-  const purchases = rankPurchases(needsHistory ? await findPastPurchases(store, db, list) : [])
+  const purchases = rankPurchases(needsHistory ? await findPastPurchases(store, db, list, list.historyStart) : [])
   return new Map(foreign.map(({ key, shopHere }) => [key, shopHere ?? purchases.get(key)?.shop ?? '']))
 }
 

@@ -22,7 +22,7 @@ export interface TodoHistory {
 
 export async function readTodoHistory(tx: Db, list: LockedList, item: Item): Promise<TodoHistory> {
   const states: EarlierState[] = []
-  const search = { after: 0, before: list.version, itemId: item.id, ...ITEM_SEARCH_LIMITS }
+  const search = { after: list.historyStart, before: list.version, itemId: item.id, ...ITEM_SEARCH_LIMITS }
   for await (const { kind, at, detail } of historyQueries.iterateBackwards(tx, list.id, search)) {
     await tx.expectRows(detail.items.length)
     const entry = detail.items.find(({ id }) => id === item.id)

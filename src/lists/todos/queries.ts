@@ -10,12 +10,14 @@ import {
   rowToItem,
   toLockedList
 } from '../changes/list-writer.ts'
+import { selectMemberHistoryStart, selectOwnerHistoryStart } from '../history/start.ts'
 import { findDefaultItemId, getDefaultUidPrefix, type TodoIdentity, toDefaultIdentity } from './identity.ts'
 import type { StoredTodo } from './todo.ts'
 
 interface ListWithRole {
   list: ListRow
   role: ListRole
+  historyStart: number
   owner?: string
 }
 
@@ -89,18 +91,18 @@ export const todoQueries = {
   /** Returns an account's own and joined lists. Apps poll this, so it does not count their items. */
   async findLists(db: Db, accountId: number): Promise<ListWithRole[]> {
     const owned = await db
-      .select()
+      .select({ list: lists, historyStart: selectOwnerHistoryStart(db) })
       .from(lists)
       .where(and(eq(lists.ownerId, accountId), isNull(lists.removedAt)))
       .orderBy(isNull(lists.firstOf), asc(lists.id))
     const joined = await db
-      .select({ list: lists, role: members.role, owner: accounts.name })
+      .select({ list: lists, role: members.role, owner: accounts.name, historyStart: selectMemberHistoryStart(db) })
       .from(members)
       .innerJoin(lists, and(eq(lists.id, members.listId), isNull(lists.removedAt)))
       .innerJoin(accounts, eq(accounts.id, lists.ownerId))
       .where(eq(members.accountId, accountId))
       .orderBy(asc(members.listId))
-    return [...owned.map(list => ({ list, role: 'owner' as const })), ...joined]
+    return [...owned.map(found => ({ ...found, role: 'owner' as const })), ...joined]
   },
 
   /** @param uidPart leaves out most items whose UID does not contain this text, in any case of its ASCII letters */

@@ -99,11 +99,11 @@ export function createTodoService(store: ListStore, shopDeps: KnownShopDeps) {
       todoQueries.findItemIds(db, row, uidPart),
 
     /** Returns what has changed since a sync token; undefined if it is not valid. */
-    async findChanges(db: DbSession, { row }: TodoList, syncToken: string): Promise<TodoChanges | undefined> {
+    async findChanges(db: DbSession, { row, access }: TodoList, syncToken: string): Promise<TodoChanges | undefined> {
       const since = parseSyncToken(row, syncToken)
       if (since === undefined) return undefined
       const [ids, retiredNames] = [new Set<number>(), new Set<string>()]
-      const isComplete = await visitChangesSince(db, row, since, ({ id }, { retiredTodo }) => {
+      const isComplete = await visitChangesSince(db, row, access, since, ({ id }, { retiredTodo }) => {
         ids.add(id)
         if (retiredTodo) retiredNames.add(retiredTodo)
       })

@@ -80,7 +80,7 @@ export function createPushSubscriptionService(store: PushStore) {
     async setMuted(db: DbSession, list: ListAccess, isMuted: boolean): Promise<{ status: 'applied' | 'listNotFound' }> {
       const mute = () =>
         db.transaction(async tx => {
-          const listId = await listWriter.lockWithoutChange(tx, list, Date.now())
+          const { id: listId } = await listWriter.lockWithoutChange(tx, list, Date.now())
           if (!(await members.findAccess(tx, listId, list.actorId))) throw new Rollback({ status: 'listNotFound' })
           await subscriptions.setMuted(tx, { accountId: list.actorId, listId }, isMuted)
         })

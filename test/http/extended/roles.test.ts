@@ -220,6 +220,8 @@ const ROUTES_BY_ACCESS = {
     POST /listas/:list/nome
     POST /listas/:list/partilhar
     POST /listas/:list/partilhar/convidar
+    GET /listas/:list/partilhar/entregar
+    POST /listas/:list/partilhar/historico
     POST /listas/:list/partilhar/papel
     POST /listas/:list/partilhar/retirar
     POST /listas/:list/partilhar/revogar

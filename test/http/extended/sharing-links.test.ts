@@ -15,7 +15,8 @@ import {
   setUpSuiteSite,
   shareListViaApi,
   submitMemberRoleForm,
-  TestClient
+  TestClient,
+  type TestUser
 } from '../../helper.ts'
 
 forEachEngine('invitation and guest links', engine => {
@@ -43,6 +44,50 @@ forEachEngine('invitation and guest links', engine => {
     }
     assert.equal((await ana.get(`/p/${guestLink}`)).status, 410)
     await shareListViaApi(rui, list, ana)
+  })
+
+  for (const [event, depart] of Object.entries({
+    leaves: (ana: TestUser, list: string) => ana.api.delete(`/lists/${list}/members/${ana.id}`),
+    'is deleted': deleteAccountViaForm
+  })) {
+    test(`end when the former owner who made them ${event}, unlike the new owner's`, async t => {
+      const [ana, rui, eva] = [
+        await createTestUser(t, site),
+        await createTestUser(t, site),
+        await createTestUser(t, site)
+      ]
+      const list = await shareListViaApi(ana, await createListViaApi(ana), rui)
+      const hersWithoutMaker = await createShareTokenViaApi(ana, list, {}, 'guest-links')
+      await site.database.query(`update invitations set created_by = null where list_id = ${list}`)
+      const [hers, invitation] = [
+        await createShareTokenViaApi(ana, list, {}, 'guest-links'),
+        await createShareTokenViaApi(ana, list)
+      ]
+      getChangeVersionFromResponse(await submitMemberRoleForm(ana, list, rui, 'owner'))
+      const his = await createShareTokenViaApi(rui, list, {}, 'guest-links')
+      await depart(ana, list)
+      for (const token of [hers, hersWithoutMaker]) assert.equal((await eva.get(`/p/${token}`)).status, 410)
+      assertProblemResponse(await eva.api.post(`/invitations/${invitation}/accept`), 409, 'invitation_closed')
+      assert.equal((await eva.get(`/p/${his}`)).status, 200)
+    })
+  }
+
+  test('end with the account of the owner, whose list a member inherits', async t => {
+    const [ana, rui] = [await createTestUser(t, site), await createTestUser(t, site)]
+    const list = await shareListViaApi(ana, await createListViaApi(ana), rui)
+    const link = await createShareTokenViaApi(ana, list, {}, 'guest-links')
+    await deleteAccountViaForm(ana)
+    assert.equal((await rui.get(`/p/${link}`)).status, 410)
+  })
+
+  test('lead back to an invitation from the header’s link to the login', async t => {
+    const ana = await createTestUser(t, site)
+    const path = `/convite/${await createShareTokenViaApi(ana, await createListViaApi(ana))}`
+    const visitor = new TestClient(t, site.server)
+    for (const page of [path, `/signup?next=${path}`, `/login?next=${path}`]) {
+      const [, href = ''] = /<nav.*?href="(\/login[^"]*)"/s.exec((await visitor.get(page)).text) ?? []
+      assert.equal(new URL(href, visitor.url).searchParams.get('next'), path, page)
+    }
   })
 
   test('do not give a demoted editor the role back', async t => {

@@ -20,7 +20,7 @@ export async function serializeChangeAuthors(
   const since = parseListVersion(request.headers[SEEN_VERSION_HEADER])
   if (since === undefined || since >= list.version) return ''
   const t = getRequestTranslator(request)
-  const authors = await historyService.findItemEventAuthors(request.db, list, since)
+  const authors = await historyService.findItemEventAuthors(request.db, request.list, list, since)
   return JSON.stringify(
     authors.map(({ itemId, kind, version, accountId, who }) => {
       return {

@@ -75,6 +75,7 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       version: view.list.version,
       mayWrite,
       isShared: view.isShared,
+      isNewlyOwned: view.isNewlyOwned,
       hasAisles: view.list.hasAisles,
       aisles: presentListAisles(view, pageView),
       base,

@@ -45,7 +45,7 @@ async function findSeenAmounts(
   }
   const version = parseListVersion(fields.shown)
   const changedIds = ticked.flatMap(item => (version !== undefined && item.version > version ? item.id : []))
-  if (version === undefined || changedIds.length === 0) return new Map()
+  if (version === undefined || version < request.list.historyStart || changedIds.length === 0) return new Map()
   const shown = { accountId: request.list.ownerId, listId, version }
   return runWithHistoryReadLimit(request, () => historyService.getItemsAtVersion(request.db, shown, changedIds))
 }

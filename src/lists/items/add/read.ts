@@ -67,7 +67,8 @@ export async function readListState(
   const unpriced = items.filter(
     item => mayGetLastPrice(list, addition, item) && findListedPrices(item)[0]?.unit !== item.unit
   )
-  const storedPrices = await readLastPrices(tx, list, unpriced.flatMap(listPriceSources))
+  const allPrices = await readLastPrices(tx, list, unpriced.flatMap(listPriceSources))
+  const storedPrices = allPrices.filter(({ version }) => version > list.historyStart)
   const mayBeSamePack = createSamePackCheck([...listedPrices, ...storedPrices])
   const basisKeys = items.filter(item => item.isBasisAssumed || mayBeSamePack(item)).map(toPriceBasisKey)
   const priceBases = await priceBasisQueries.findByStems(tx, list.id, basisKeys)

@@ -59,7 +59,11 @@ async function readChangesSince(
 ): Promise<Pick<ButtonGuard, 'earlier' | 'addedIds' | 'isFound'>> {
   const earlier = new Map<number, Partial<ItemContent>>()
   const addedIds = new Set<number>()
-  const range = { after: typeof offer === 'number' ? offer : 0, before: list.version, ...SEARCH_LIMITS }
+  const range = {
+    after: Math.max(typeof offer === 'number' ? offer : 0, list.historyStart),
+    before: list.version,
+    ...SEARCH_LIMITS
+  }
   let reached = list.version - 1
   let size = 0
   for await (const change of historyQueries.iterateBackwards(tx, list.id, range)) {
@@ -75,7 +79,7 @@ async function readChangesSince(
   }
   // An adopted list has version 0 until its first change, which skips one version for each of its items.
   const hasReadAll = list.version - reached <= SEARCH_LIMITS.maxRows && size < SEARCH_LIMITS.maxSize
-  return { earlier, addedIds, isFound: reached === offer || (offer === 0 && hasReadAll) }
+  return { earlier, addedIds, isFound: reached === offer || (offer === 0 && list.historyStart === 0 && hasReadAll) }
 }
 
 /**
