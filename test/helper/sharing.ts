@@ -66,9 +66,12 @@ export const shareListViaApi = async (
   owner: TestUser,
   list: string,
   { api }: TestUser,
-  role = 'writer'
+  role = 'writer',
+  terms: { history?: boolean } = {}
 ): Promise<string> =>
-  parseListResponse(await api.post(`/invitations/${await createShareTokenViaApi(owner, list, { role })}/accept`)).id
+  parseListResponse(
+    await api.post(`/invitations/${await createShareTokenViaApi(owner, list, { role, ...terms })}/accept`)
+  ).id
 
 /**
  * Sets a member's role on the sharing page, and returns the JSON response. The role `owner` transfers the list; `none`

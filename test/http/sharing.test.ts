@@ -58,7 +58,7 @@ forEachEngine('a shared list', engine => {
   })
 
   test('pages show a viewer no enabled write action, and an editor can fill the list', async t => {
-    const { ana, rui, base } = await setUpSharedList(t, { role: 'reader' })
+    const { ana, rui, base } = await setUpSharedList(t, { role: 'reader', history: '1' })
     const [item] = (await ana.items()) as { id: number }[]
     await ana.get('/carrinho/')
     await ana.post('/listas/', { name: 'Modelo', template: '1' })
@@ -190,7 +190,7 @@ forEachEngine('a shared list', engine => {
   })
 
   test('passes to a member, with its items and history, when the owner’s account is deleted', async t => {
-    const { ana, rui, base } = await setUpSharedList(t)
+    const { ana, rui, base } = await setUpSharedList(t, { history: '1' })
     await add(rui, base, 'pão')
     await ana.get('/conta/apagar')
     const deleted = await ana.post('/conta/apagar', { password: ana.account.password })

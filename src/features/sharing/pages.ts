@@ -154,7 +154,7 @@ export function registerSharingRoutes(
     async (request, reply) => {
       const { base, name, people } = await loadSharing(request)
       const heir = people.find(({ id, role }) => id === parseNumericId(request.query.id) && role !== 'owner')
-      if (!heir) return rejectAction(reply, 'notFound', { redirectTo: `${base}/partilhar` })
+      if (!heir) return reply.redirect(`${base}/partilhar`, 302)
       return reply.page('sharing/hand-over', { base, name, heir, operation: generateRandomId() })
     }
   )

@@ -5,7 +5,7 @@ import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/d
 import { lockAccountRow } from '../../store/lock-account.ts'
 import { changes, fileFolders, items, lists, pictures, siteIdentity } from '../../store/tables.ts'
 import { itemListIdSql, type ListAccess, matchesListSql } from '../access.ts'
-import { selectOwnerHistoryStart } from '../history/start.ts'
+import { selectOwnerHistoryStart } from '../history-start.ts'
 
 type PictureRow = typeof pictures.$inferSelect
 type FolderRow = typeof fileFolders.$inferSelect

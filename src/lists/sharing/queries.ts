@@ -19,7 +19,7 @@ import {
   type ListRef,
   matchesListSql
 } from '../access.ts'
-import { selectMemberHistoryStart, selectOwnerHistoryStart } from '../history/start.ts'
+import { selectMemberHistoryStart, selectOwnerHistoryStart } from '../history-start.ts'
 
 export type InvitationRow = typeof invitations.$inferSelect
 

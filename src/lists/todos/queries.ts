@@ -10,7 +10,7 @@ import {
   rowToItem,
   toLockedList
 } from '../changes/list-writer.ts'
-import { selectMemberHistoryStart, selectOwnerHistoryStart } from '../history/start.ts'
+import { selectMemberHistoryStart, selectOwnerHistoryStart } from '../history-start.ts'
 import { findDefaultItemId, getDefaultUidPrefix, type TodoIdentity, toDefaultIdentity } from './identity.ts'
 import type { StoredTodo } from './todo.ts'
 

@@ -30,7 +30,7 @@ describe('membership changes in the history', () => {
     await rui.post(`${base}/partilhar/sair`)
     await shareFirstListViaForms(ana, rui)
     await setFirstListRoleViaForm(ana, rui, 'none')
-    await shareFirstListViaForms(ana, eva)
+    await shareFirstListViaForms(ana, eva, { history: '1' })
     await setFirstListRoleViaForm(ana, eva, 'owner')
     assert.deepEqual(await readLines(eva, base), [
       'Rui: Joined the list.',

@@ -309,7 +309,7 @@ forEachEngine('authorisation of every route', engine => {
     )
     const kept = await api.post(`/lists/${list}/recipes`, { title: SECRET, ingredients: [SECRET] })
     for (const [user, role] of invitees) {
-      const { url } = (await api.post(`/lists/${list}/invitations`, { role })).json() as { url: string }
+      const { url } = (await api.post(`/lists/${list}/invitations`, { role, history: true })).json() as { url: string }
       assert.equal((await user.api.post(`/invitations/${url.split('/').at(-1)}/accept`)).status, 200)
     }
     const body = (await api.get(`/lists/${list}/members`)).json() as { members: { id: string }[] }
@@ -616,8 +616,8 @@ forEachEngine('authorisation of every route', engine => {
         // A forbidden page is HTML, without an error code.
         const forbidden = isRead(route) && !isApiRoute(route) ? /^403 / : /^403 .*"not_allowed"/
         if (!isAllowed) assert.match(`${status} ${text}`, forbidden, formatRoute(route))
-        // As a page, /sugestoes redirects to the regulars.
-        else if (route.url.endsWith('/sugestoes')) assert.equal(status, 302, formatRoute(route))
+        // As a page, /sugestoes redirects to the regulars. Without a member, /entregar redirects too.
+        else if (/\/(sugestoes|entregar)$/.test(route.url)) assert.equal(status, 302, formatRoute(route))
         else if (isRead(route))
           assert.ok(status === 200 || route.url.endsWith('/marcados'), `${formatRoute(route)} returned ${status}`)
         else assert.ok(![401, 403].includes(status) && status < 500, `${formatRoute(route)} returned ${status}`)

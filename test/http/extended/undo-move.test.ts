@@ -120,7 +120,7 @@ forEachEngine('undoing a move to a list that the user cannot write to', engine =
   test('restores the pictures for a new owner', async t => {
     const { ana, list, version } = await moveToPrivateList(t)
     const eva = await createTestUser(t, site)
-    await shareListViaApi(ana, list, eva)
+    await shareListViaApi(ana, list, eva, 'writer', { history: true })
     getChangeVersionFromResponse(await submitMemberRoleForm(ana, list, eva, 'owner'))
     getChangeVersionFromResponse(await undo(eva, list, version))
     const [milk] = await eva.api.getItems(list)

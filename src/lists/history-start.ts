@@ -1,8 +1,8 @@
 // Sharing a list does not share its past. See `ListRef.historyStart`.
 
 import { and, eq, like, max, type SQL, sql } from 'drizzle-orm'
-import type { Db } from '../../store/db.ts'
-import { changes, lists, members } from '../../store/tables.ts'
+import type { Db } from '../store/db.ts'
+import { changes, lists, members } from '../store/tables.ts'
 
 type AccountId = typeof lists.ownerId | typeof members.accountId
 
