@@ -6,13 +6,16 @@ import { findAccountByEmail } from './find-account.ts'
 import { type AuthRequestSource, getPasswordFingerprint } from './login/device-token.ts'
 import { type PasswordCheckFailure, type PasswordCheckResult, throttleSubjectBuilders } from './login/throttle.ts'
 import { buildNotificationMails, type NotificationMailRow } from './notifications.ts'
-import { setPasswordAndEndSessions } from './passwords/change-password.ts'
+import {
+  type KeptCredentials,
+  type RevokedCredentials,
+  setPasswordAndRevokeCredentials
+} from './passwords/change-password.ts'
 import { type AccountNameAndEmail, accountHasPassword } from './queries.ts'
 import type { PasswordChangeInput } from './schema.ts'
 import { claimEmailWithSignupThrottle } from './signup.ts'
 
-/** `ended` is the number of other sessions that were ended. */
-type PasswordChanged = { status: 'changed'; passwordFingerprint: string; ended: number }
+type PasswordChanged = { status: 'changed'; passwordFingerprint: string; revoked: RevokedCredentials }
 
 type IdentityChangeResult =
   | { status: 'changed'; isEmailChanged: boolean }
@@ -32,14 +35,14 @@ export function createAccountSettingsOperations(deps: AccountDeps) {
     db: DbSession,
     accountId: number,
     newPassword: string,
-    keepSessionHash: string,
+    keep: KeptCredentials,
     { language }: AuthRequestSource
   ): Promise<PasswordChanged> => {
     const hash = await passwords.hash(newPassword)
     const { email = '' } = (await accounts.findIdentity(db, accountId)) ?? {}
     const notifications = buildNotificationMails(deps, { accountId, language }, [{ kind: 'password', address: email }])
-    const ended = await setPasswordAndEndSessions(store, db, { accountId, hash, notifications, keepSessionHash })
-    return { status: 'changed', passwordFingerprint: getPasswordFingerprint(hash), ended }
+    const revoked = await setPasswordAndRevokeCredentials(store, db, { accountId, hash, keep, notifications })
+    return { status: 'changed', passwordFingerprint: getPasswordFingerprint(hash), revoked }
   }
 
   /** Runs `action` if `currentPassword` is the account's password. Attempts are throttled. */
@@ -89,32 +92,32 @@ export function createAccountSettingsOperations(deps: AccountDeps) {
     confirmPassword: (db: DbSession, accountId: number, currentPassword: string): Promise<PasswordCheckResult> =>
       withPasswordConfirmation(db, accountId, currentPassword, async () => ({ status: 'confirmed' })),
 
-    /** Sets the password and ends the account's other sessions. */
+    /** Sets the password, and revokes the account's credentials except those to keep. */
     changePassword: (
       db: DbSession,
       accountId: number,
       { current: currentPassword, next: newPassword }: PasswordChangeInput,
-      keepSessionHash: string,
+      keep: KeptCredentials,
       client: AuthRequestSource
     ): Promise<PasswordChanged | PasswordCheckFailure> =>
       withPasswordConfirmation(db, accountId, currentPassword, () =>
-        setOwnPassword(db, accountId, newPassword, keepSessionHash, client)
+        setOwnPassword(db, accountId, newPassword, keep, client)
       ),
 
     /**
      * Like `changePassword`, for an account without a password. The caller must have just re-authenticated the user
-     * with OpenID Connect. Returns undefined if the account already has a password.
+     * with OpenID Connect, so that login stays. Returns undefined if the account already has a password.
      */
     async setFirstPassword(
       db: DbSession,
       accountId: number,
       newPassword: string,
-      keepSessionHash: string,
+      keep: Omit<KeptCredentials, 'openId'>,
       client: AuthRequestSource
     ): Promise<PasswordChanged | undefined> {
       return accountHasPassword(await accounts.findPassword(db, accountId))
         ? undefined
-        : setOwnPassword(db, accountId, newPassword, keepSessionHash, client)
+        : setOwnPassword(db, accountId, newPassword, { ...keep, openId: true }, client)
     },
 
     /** Checks whether the account has a password. An account created through OpenID Connect starts without one. */

@@ -31,7 +31,8 @@ export const openIdAccountLinkQueries = {
     await db.insert(openIdLogins).values(row)
   },
 
-  async removeAll(db: Db, accountId: number): Promise<void> {
-    await db.delete(openIdLogins).where(eq(openIdLogins.accountId, accountId))
+  /** Deletes the account's logins and returns their number. */
+  async removeAll(db: Db, accountId: number): Promise<number> {
+    return (await db.delete(openIdLogins).where(eq(openIdLogins.accountId, accountId))).affectedRows
   }
 }

@@ -65,7 +65,7 @@ export function createOpenIdOperations(deps: AccountDeps) {
      * Removes the account's OpenID links, so that only the password signs in. The caller must have confirmed the
      * password.
      */
-    unlinkOpenId: (db: DbSession, accountId: number): Promise<void> =>
+    unlinkOpenId: (db: DbSession, accountId: number): Promise<number> =>
       db.withRetry(() => openIdLogins.removeAll(db, accountId))
   }
 }

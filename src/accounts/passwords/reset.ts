@@ -9,8 +9,7 @@ import { findAccountByEmail } from '../find-account.ts'
 import type { AuthRequestSource } from '../login/device-token.ts'
 import { getAccountThrottleSubjects, type ThrottledResult, throttleSubjectBuilders } from '../login/throttle.ts'
 import { buildNotificationMails } from '../notifications.ts'
-import { revokeAccountApiTokens } from '../tokens/service.ts'
-import { setPasswordAndEndSessions } from './change-password.ts'
+import { type KeptCredentials, type RevokedCredentials, setPasswordAndRevokeCredentials } from './change-password.ts'
 import { findPasswordWeakness } from './policy.ts'
 import { createPasswordResetToken, findPasswordResetLink, type InvalidResetLinkReason } from './reset-links.ts'
 
@@ -19,11 +18,19 @@ const MIN_RESPONSE_MS = 300
 /** An id that no account has. */
 const NO_ACCOUNT_ID = 0
 
-/** `ended` counts sessions, and `revoked` API tokens. */
+/**
+ * A reset never keeps an OpenID login: another person may have registered at the provider with this e-mail address,
+ * unverified.
+ */
+type KeptByReset = Pick<KeptCredentials, 'tokens'>
+
 type ResetResult =
-  | { status: 'reset'; accountId: number; ended: number; revoked: number }
+  | { status: 'reset'; accountId: number; revoked: RevokedCredentials }
   | { status: InvalidResetLinkReason }
-type SetPasswordResult = { status: 'set' | 'unknownAccount' } | { status: 'weakPassword'; error: FieldError }
+type SetPasswordResult =
+  | { status: 'set'; revoked: RevokedCredentials }
+  | { status: 'unknownAccount' }
+  | { status: 'weakPassword'; error: FieldError }
 
 /** Creates the part of the account service that sets a new password without the old one. */
 export function createPasswordResetOperations(deps: AccountDeps) {
@@ -74,7 +81,7 @@ export function createPasswordResetOperations(deps: AccountDeps) {
       token: string,
       password: string,
       { deviceTokens, language }: AuthRequestSource,
-      { revokeTokens = false }: { revokeTokens?: boolean } = {}
+      { tokens }: KeptByReset = {}
     ): Promise<ResetResult> {
       const link = await findPasswordResetLink(store, db, token)
       if (link.status !== 'valid') return link
@@ -83,28 +90,27 @@ export function createPasswordResetOperations(deps: AccountDeps) {
       const notifications = buildNotificationMails(deps, { accountId, language }, [
         { kind: 'password', address: email }
       ])
-      let revoked = 0
       const beforeReplace = async (tx: Db) => {
         if (!(await store.resets.consume(tx, computeSha256Digest(token), Date.now()))) throw new Rollback('used')
         for (const { id } of getAccountThrottleSubjects(link.account, deviceTokens))
           await store.loginFailures.removeAll(tx, id)
-        if (revokeTokens) revoked = await revokeAccountApiTokens(store, tx, accountId)
       }
       try {
-        const ended = await setPasswordAndEndSessions(store, db, { accountId, hash, notifications, beforeReplace })
-        // Until the commit, the old password could still create a token.
-        if (revokeTokens) revoked += await db.withRetry(() => revokeAccountApiTokens(store, db, accountId))
-        return { status: 'reset', accountId, ended, revoked }
+        const replacement = { accountId, hash, keep: { tokens }, notifications, beforeReplace }
+        return { status: 'reset', accountId, revoked: await setPasswordAndRevokeCredentials(store, db, replacement) }
       } catch (error) {
         if (!(error instanceof Rollback)) throw error
-        // The salt is random, so if this hash is stored, an earlier attempt of this same request stored it.
-        const isStored = (await store.accounts.findPassword(db, accountId)) === hash
-        return isStored ? { status: 'reset', accountId, ended: 0, revoked } : { status: 'used' }
+        return { status: 'used' }
       }
     },
 
-    /** Sets a password without the old one and ends all sessions. For the operator's command line. */
-    async setPassword(db: DbSession, email: string, password: string): Promise<SetPasswordResult> {
+    /** Sets a password without the old one. For the operator's command line. */
+    async setPassword(
+      db: DbSession,
+      email: string,
+      password: string,
+      { tokens }: KeptByReset = {}
+    ): Promise<SetPasswordResult> {
       const account = await findAccountByEmail(store, db, email)
       if (!account) return { status: 'unknownAccount' }
       const weakness = findPasswordWeakness(password, account)
@@ -113,8 +119,8 @@ export function createPasswordResetOperations(deps: AccountDeps) {
       const beforeReplace = async (tx: Db) => {
         if (!account.isAdopted) await store.accounts.setEmailKey(tx, account.id, toEmailLookupKey(email))
       }
-      await setPasswordAndEndSessions(store, db, { accountId: account.id, hash, beforeReplace })
-      return { status: 'set' }
+      const replacement = { accountId: account.id, hash, keep: { tokens }, beforeReplace }
+      return { status: 'set', revoked: await setPasswordAndRevokeCredentials(store, db, replacement) }
     }
   }
 }

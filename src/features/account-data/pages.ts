@@ -4,6 +4,7 @@ import type { AccountDataService } from '../../accounts/data/export.ts'
 import { currentPasswordForm } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
 import type { AccountStore } from '../../accounts/store.ts'
+import type { TokenService } from '../../accounts/tokens/service.ts'
 import { getAuthRequestSource, removeDeviceToken } from '../../http/auth/device-cookie.ts'
 import { rejectFailedPasswordCheck } from '../../http/auth/failed-attempts.ts'
 import { listDisplayName } from '../../http/auth/list-access.ts'
@@ -18,14 +19,17 @@ import { findListsPassedToNewOwners } from './inherited-lists.ts'
 
 const DELETE_ACCOUNT_PATH = '/conta/apagar'
 
+interface AccountDataRoutesDeps {
+  store: AccountStore
+  accountService: AccountService
+  accountDataService: AccountDataService
+  tokenService: Pick<TokenService, 'list'>
+}
+
 /** Registers the routes that export all of an account's data and delete the account. */
 export function registerAccountExportDeleteRoutes(
   app: FastifyInstance,
-  {
-    store,
-    accountService,
-    accountDataService
-  }: { store: AccountStore; accountService: AccountService; accountDataService: AccountDataService }
+  { store, accountService, accountDataService, tokenService }: AccountDataRoutesDeps
 ): void {
   const renderPage = async (request: FastifyRequest, reply: FastifyReply, formErrors: FormErrors) => {
     const { db } = request
@@ -35,6 +39,7 @@ export function registerAccountExportDeleteRoutes(
     return reply.page('account/delete', {
       fields: currentPasswordForm.fields,
       lacksPassword: !(await accountService.hasPassword(db, id)),
+      tokens: await tokenService.list(db, id),
       // A member may delete items between the two counts.
       itemCount: Math.max(0, (await accountDataService.countItems(db, id)) - inheritedItemCount),
       inherited: inherited.map(list => ({

@@ -13,6 +13,12 @@ import type { Config } from '../../config/config.ts'
 import { addDeviceToken, getAuthRequestSource } from '../../http/auth/device-cookie.ts'
 import { rejectFailedPasswordCheck, rejectThrottledForm } from '../../http/auth/failed-attempts.ts'
 import { getCurrentSessionHash, startLoginSession } from '../../http/auth/login-session.ts'
+import {
+  buildRevokedTokensNotice,
+  logPasswordChange,
+  parseKeptCredentials,
+  withRevocationFields
+} from '../../http/auth/password-change.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
@@ -73,10 +79,14 @@ export function registerAccountSettingsRoutes(
         ...(errorsByForm.identity ?? NO_ERRORS),
         emailTypo
       },
-      password: { fields: changePasswordForm.fields, ...(errorsByForm.password ?? NO_ERRORS) },
+      password: {
+        fields: changePasswordForm.fields,
+        keep: parseKeptCredentials(raw),
+        ...(errorsByForm.password ?? NO_ERRORS)
+      },
       ending: { fields: currentPasswordForm.fields, ...(errorsByForm.ending ?? NO_ERRORS) },
       opened: Object.keys(errorsByForm)[0] ?? rawValue(request.query as RawFormValues, OPEN_SECTION_PARAM),
-      tokenCount: (await tokenService.list(request.db, id)).length,
+      tokens: await tokenService.list(request.db, id),
       lacksPassword: !(await accountService.hasPassword(request.db, id)),
       isJoined: await accountService.isLinkedToOpenId(request.db, id),
       sessions,
@@ -137,27 +147,31 @@ export function registerAccountSettingsRoutes(
     })
   })
 
-  app.post('/conta/password', { config: { form: changePasswordForm, page: ACCOUNT_PATH } }, async (request, reply) => {
+  const passwordOptions = { config: { form: withRevocationFields(changePasswordForm), page: ACCOUNT_PATH } }
+  app.post('/conta/password', passwordOptions, async (request, reply) => {
     const account = getSignedInAccount(request)
     const form = formContext(request, reply, 'password')
-    const checked = validatePasswordChangeForm(getFormBody(request), account)
+    const fields = getFormBody(request)
+    const checked = validatePasswordChangeForm(fields, account)
     if (!checked.ok) return sendRejection(reply, { ...form, status: 400, errors: checked.errors })
-    const currentSessionHash = getCurrentSessionHash(request)
     const result = await accountService.changePassword(
       request.db,
       account.id,
       checked.value,
-      currentSessionHash,
+      { ...parseKeptCredentials(fields), sessionHash: getCurrentSessionHash(request) },
       getAuthRequestSource(request)
     )
     if (result.status !== 'changed') return rejectFailedPasswordCheck(request, reply, result, form)
     // Starts a new session, so that a stolen copy of the old cookie is useless.
     await startLoginSession(request, account)
     addDeviceToken(request, reply, { account, passwordFingerprint: result.passwordFingerprint })
-    logSecurityEvent(request, 'password.changed', { ended: result.ended })
+    logPasswordChange(request, 'password.changed', account.id, result.revoked)
+    const also = buildRevokedTokensNotice(result.revoked)
+    if (config.openId && result.revoked.openIdLogins > 0)
+      also.push({ key: 'flash.openidParted', params: { name: config.openId.name } })
     return sendRedirect(reply, {
       redirectTo: ACCOUNT_PATH,
-      flash: { kind: 'success', key: 'flash.passwordChanged' }
+      flash: { kind: 'success', key: 'flash.passwordChanged', also }
     })
   })
 

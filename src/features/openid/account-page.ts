@@ -1,9 +1,16 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { currentPasswordForm, newPasswordForm, validateNewPasswordForm } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
+import type { TokenService } from '../../accounts/tokens/service.ts'
 import { addDeviceToken, getAuthRequestSource } from '../../http/auth/device-cookie.ts'
 import { rejectFailedPasswordCheck } from '../../http/auth/failed-attempts.ts'
 import { getCurrentSessionHash, startLoginSession } from '../../http/auth/login-session.ts'
+import {
+  buildRevokedTokensNotice,
+  logPasswordChange,
+  parseKeptCredentials,
+  withRevocationFields
+} from '../../http/auth/password-change.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
@@ -16,13 +23,19 @@ import {
   redirectToOpenIdProvider
 } from './flow.ts'
 
+interface OpenIdSettingsDeps {
+  accountService: AccountService
+  tokenService: Pick<TokenService, 'list'>
+  openId: OpenIdDeps | undefined
+}
+
 /**
  * Registers the account page that links or unlinks the OpenID provider, and sets the first password of an account
  * created through it.
  */
 export function registerOpenIdSettingsRoutes(
   scope: FastifyInstance,
-  { accountService, openId: deps }: { accountService: AccountService; openId: OpenIdDeps | undefined }
+  { accountService, tokenService, openId: deps }: OpenIdSettingsDeps
 ): void {
   if (!deps) return
   const { cookie, name, hasMail } = deps
@@ -41,6 +54,8 @@ export function registerOpenIdSettingsRoutes(
       canSetPassword: canSetPassword(request),
       needsResetLink: rawValue(request.query as RawFormValues, OPENID_REAUTH_UNCONFIRMED_PARAM) !== '',
       hasMail,
+      tokens: await tokenService.list(request.db, id),
+      keep: parseKeptCredentials(getFormBody(request)),
       choice: newPasswordForm.fields,
       fields: currentPasswordForm.fields,
       ...formErrors
@@ -81,29 +96,30 @@ export function registerOpenIdSettingsRoutes(
     }
   )
 
-  const options = { config: { form: newPasswordForm, page: OPENID_SETTINGS_PAGE_PATH } }
+  const options = { config: { form: withRevocationFields(newPasswordForm), page: OPENID_SETTINGS_PAGE_PATH } }
   scope.post(`${OPENID_SETTINGS_PAGE_PATH}/palavra-passe`, options, async (request, reply) => {
     const account = getSignedInAccount(request)
     // The page explains what has to be done first.
     if (!canSetPassword(request)) return reply.redirect(OPENID_SETTINGS_PAGE_PATH, 303)
     const form = formContext(request, reply)
-    const checked = validateNewPasswordForm(getFormBody(request), account)
+    const fields = getFormBody(request)
+    const checked = validateNewPasswordForm(fields, account)
     if (!checked.ok) return sendRejection(reply, { ...form, status: 400, errors: checked.errors })
     const result = await accountService.setFirstPassword(
       request.db,
       account.id,
       checked.value,
-      getCurrentSessionHash(request),
+      { ...parseKeptCredentials(fields), sessionHash: getCurrentSessionHash(request) },
       getAuthRequestSource(request)
     )
     if (!result) return reply.redirect(OPENID_SETTINGS_PAGE_PATH, 303)
     await startLoginSession(request, account)
     addDeviceToken(request, reply, { account, passwordFingerprint: result.passwordFingerprint })
     cookie.clear(reply)
-    logSecurityEvent(request, 'password.changed', { ended: result.ended })
+    logPasswordChange(request, 'password.changed', account.id, result.revoked)
     return sendRedirect(reply, {
       redirectTo: OPENID_SETTINGS_PAGE_PATH,
-      flash: { kind: 'success', key: 'flash.passwordChosen' }
+      flash: { kind: 'success', key: 'flash.passwordChosen', also: buildRevokedTokensNotice(result.revoked) }
     })
   })
 }

@@ -1,32 +1,41 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { Account } from '../../accounts/login/device-token.ts'
+import type { KeptCredentials } from '../../accounts/passwords/change-password.ts'
 import type { InvalidResetLinkReason } from '../../accounts/passwords/reset-links.ts'
 import { forgotPasswordForm, newPasswordForm, validateNewPasswordForm } from '../../accounts/schema.ts'
 import type { AccountService } from '../../accounts/service.ts'
+import type { TokenService } from '../../accounts/tokens/service.ts'
 import type { Config } from '../../config/config.ts'
 import { getAuthRequestSource } from '../../http/auth/device-cookie.ts'
 import { rejectThrottledForm } from '../../http/auth/failed-attempts.ts'
+import {
+  buildRevokedTokensNotice,
+  logPasswordChange,
+  parseKeptCredentials,
+  withRevocationFields
+} from '../../http/auth/password-change.ts'
 import { registerPublicLinkGuards } from '../../http/auth/public-links.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestTranslator } from '../../http/request/language.ts'
 import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
-import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
+import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 
 const RESET_PATH = '/recuperar'
 const LINK_SENT_URL = `${RESET_PATH}?enviada=1`
 
-/**
- * The checkbox that also revokes the account's API tokens. If it is absent, as from a client that does not know it,
- * they stay valid.
- */
-const REVOKE_TOKENS_FIELD = 'revoke_tokens'
-/** The checkbox is listed as hidden, so that the page for resending the form keeps it. */
-const resetForm: AnyFormDefinition = { ...newPasswordForm, hidden: [REVOKE_TOKENS_FIELD] }
+const resetForm = withRevocationFields(newPasswordForm)
+
+interface PasswordResetDeps {
+  config: Config
+  accountService: AccountService
+  tokenService: Pick<TokenService, 'list'>
+}
 
 /** Registers the password reset: the page that sends a reset link, and the page that the link opens. */
 export async function registerPasswordResetRoutes(
   scope: FastifyInstance,
-  { config, accountService }: { config: Config; accountService: AccountService }
+  { config, accountService, tokenService }: PasswordResetDeps
 ): Promise<void> {
   const hasMail = config.mail !== undefined
 
@@ -76,14 +85,14 @@ export async function registerPasswordResetRoutes(
     resetLinkScope.get(`${RESET_PATH}/:token`, async (request, reply) => {
       const link = await accountService.findResetLink(request.db, getToken(request))
       if (link.status !== 'valid') return rejectLink(request, reply, link.status)
-      return renderPasswordForm(request, reply, link.account.email, true, NO_ERRORS)
+      return renderPasswordForm(request, reply, link.account, {}, NO_ERRORS)
     })
 
-    const renderPasswordForm = (
+    const renderPasswordForm = async (
       request: FastifyRequest,
       reply: FastifyReply,
-      email: string,
-      revokeTokens: boolean,
+      { id, email }: Account,
+      keep: KeptCredentials,
       formErrors: FormErrors
     ) =>
       reply.page('auth/reset', {
@@ -91,7 +100,9 @@ export async function registerPasswordResetRoutes(
         fields: newPasswordForm.fields,
         token: getToken(request),
         email,
-        revokeTokens,
+        tokens: await tokenService.list(request.db, id),
+        isJoined: await accountService.isLinkedToOpenId(request.db, id),
+        keep,
         ...formErrors
       })
 
@@ -100,23 +111,19 @@ export async function registerPasswordResetRoutes(
       const link = await accountService.findResetLink(request.db, token)
       if (link.status !== 'valid') return rejectLink(request, reply, link.status)
       const fields = getFormBody(request)
-      const revokeTokens = rawValue(fields, REVOKE_TOKENS_FIELD) === '1'
+      const keep = parseKeptCredentials(fields)
       const checked = validateNewPasswordForm(fields, link.account)
       if (!checked.ok) {
-        const page = (formErrors: FormErrors) =>
-          renderPasswordForm(request, reply, link.account.email, revokeTokens, formErrors)
+        const page = (formErrors: FormErrors) => renderPasswordForm(request, reply, link.account, keep, formErrors)
         return sendRejection(reply, { status: 400, error: 'reset', errors: checked.errors, page })
       }
       const source = getAuthRequestSource(request)
-      const result = await accountService.resetPassword(request.db, token, checked.value, source, { revokeTokens })
+      const result = await accountService.resetPassword(request.db, token, checked.value, source, keep)
       if (result.status !== 'reset') return rejectLink(request, reply, result.status)
-      const { accountId: account, ended, revoked } = result
-      logSecurityEvent(request, 'password.reset', { account, ended })
-      if (revoked > 0) logSecurityEvent(request, 'token.revoked', { account, ended: revoked })
-      const key = revoked > 0 ? 'flash.passwordResetTokens' : 'flash.passwordReset'
+      logPasswordChange(request, 'password.reset', result.accountId, result.revoked)
       return sendRedirect(reply, {
         redirectTo: '/login',
-        flash: { kind: 'success', key, params: { count: revoked } }
+        flash: { kind: 'success', key: 'flash.passwordReset', also: buildRevokedTokensNotice(result.revoked) }
       })
     })
   })

@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { before, describe, type TestContext, test } from 'node:test'
 import { inflateRawSync } from 'node:zlib'
+import { getHtmlFormByAction } from '../../../lab/workload/forms.ts'
 import { createOpenIdFlowCookieStore } from '../../../src/features/openid/flow-cookie.ts'
 import { getTranslatorForLanguage } from '../../../src/i18n/index.ts'
 import { createTestSmtpServer, type TestSmtpServer } from '../../helper/mailbox.ts'
@@ -13,6 +14,7 @@ import {
   createInvitationLinkViaForm,
   createSignedInClient,
   createSuiteCleanupScope,
+  createTestApiToken,
   extractVisibleText,
   findHtmlTagAttributes,
   forEachEngine,
@@ -177,6 +179,43 @@ forEachEngine('OpenID Connect sign-in: accounts', engine => {
     assert.equal((await signInViaProvider(t, site, phone, login)).response.headers.location, '/login/openid/join')
   })
 
+  for (const isKept of [false, true]) {
+    test(`a password change ${isKept ? 'keeps the provider if its box is cleared' : 'unlinks the provider'}`, async t => {
+      const ana = await createSignedInClient(t, site.server)
+      const { password, email } = ana.account
+      const { login } = addVerifiedUser(site, email)
+      await signInViaProvider(t, site, ana, login, { from: '/conta/openid/entrar' })
+      await ana.get('/login/openid/join')
+      await ana.post('/login/openid/join', { password })
+      const { path, form } = getHtmlFormByAction((await ana.get('/conta')).text, '/conta/password').buildSubmission()
+      const { unlink_openid, ...cleared } = form as Record<string, string>
+      assert.equal(unlink_openid, '1')
+      const next = 'uma frase nova e comprida'
+      const passwords = { password, new_password: next, new_password_again: next }
+      await ana.post(path, { ...cleared, ...(!isKept && { unlink_openid }), ...passwords })
+      const message = extractVisibleText((await ana.get('/conta')).text)
+      assert.equal(message.includes(translate('flash.openidParted', { name })), !isKept)
+      const phone = new TestClient(t, site.server)
+      await signInViaProvider(t, site, phone, login)
+      assert.equal(await phone.isSignedIn(), isKept)
+    })
+  }
+
+  test('a first password revokes the tokens that its page names, and keeps the provider', async t => {
+    const { email, login } = addVerifiedUser(site)
+    const ana = new TestClient(t, site.server)
+    await signInViaProvider(t, site, ana, login)
+    ana.api.token = await createTestApiToken(site, email)
+    await signInViaProvider(t, site, ana, login, { from: '/conta/openid/entrar' })
+    const { text } = await ana.get('/conta/openid')
+    assert.ok(extractVisibleText(text).includes(`${translate('tokens.revokeAll.hint')} test`))
+    const { path, form } = getHtmlFormByAction(text, '/conta/openid/palavra-passe').buildSubmission()
+    const next = 'uma frase nova e comprida'
+    await ana.post(path, { ...(form as Record<string, string>), new_password: next, new_password_again: next })
+    assert.equal((await new TestClient(t, site.server, ana.api.token).api.get('/lists')).status, 401)
+    assert.ok(extractVisibleText((await ana.get('/conta/openid')).text).includes(translate('openid.joined', { name })))
+  })
+
   test('a password reset by mail unlinks the provider', async t => {
     const { email } = generateAccountDetails()
     const login = site.provider.add(`not ${email}`, { email, name: 'Somebody else' })
@@ -189,6 +228,7 @@ forEachEngine('OpenID Connect sign-in: accounts', engine => {
     await owner.post('/recuperar', { email })
     const link = await site.mailbox.waitForResetLink(email)
     await owner.get(link)
+    assert.ok(extractVisibleText(owner.page).includes(translate('openid.choose.reconnect', { name })))
     const password = 'uma frase nova e comprida'
     assert.equal((await owner.post(link, { new_password: password, new_password_again: password })).status, 303)
     await owner.login({ email, password })

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { getHtmlFormByAction } from '../../../lab/workload/forms.ts'
 import {
   createSignedInClient,
   createTestApiToken,
@@ -23,11 +24,12 @@ forEachEngine('revoking all API tokens', engine => {
 
   /** Creates an account with a read and a write token. `statuses` returns the status of an API request with each. */
   const createAccountWithTokens = async (t: TestCleanupScope) => {
-    const { email } = (await createSignedInClient(t, site.server)).account
+    const client = await createSignedInClient(t, site.server)
+    const { email } = client.account
     const tokens = [await createTestApiToken(site, email, 'read'), await createTestApiToken(site, email, 'write')]
     const statuses = () =>
       Promise.all(tokens.map(async token => (await new TestClient(t, site.server, token).api.get('/lists')).status))
-    return { email, statuses }
+    return { client, email, statuses }
   }
   const openResetPage = async (t: TestCleanupScope, email: string) => {
     const client = new TestClient(t, site.server)
@@ -39,40 +41,74 @@ forEachEngine('revoking all API tokens', engine => {
   }
   const isSelected = (page: string) => findHtmlInputByName(page, 'revoke_tokens')?.checked !== undefined
 
-  test('a password reset revokes the tokens of its account by default, and no others', async t => {
-    const [ana, rui] = [await createAccountWithTokens(t), await createAccountWithTokens(t)]
-    const { client, link } = await openResetPage(t, ana.email)
-    assert.ok(isSelected(client.page))
-    const revoke_tokens = findHtmlInputByName(client.page, 'revoke_tokens')?.value ?? ''
-    assert.equal((await client.post(link, { ...PASSWORD_FORM, revoke_tokens })).status, 303)
-    assert.deepEqual(await ana.statuses(), [401, 401])
-    assert.deepEqual(await rui.statuses(), [200, 200])
-    assert.match(extractVisibleText((await client.get('/login')).text), /2 tokens da API foram revogados/)
-    assert.match(site.server.logs.join('\n'), /"event":"token.revoked".*"ended":2/)
-  })
+  type Account = Awaited<ReturnType<typeof createAccountWithTokens>>
+  /** Opens each page that sets a password, and returns its form's action and the passwords to enter. */
+  const passwordPages = {
+    reset: async (t: TestCleanupScope, { email }: Account) => {
+      const { client, link } = await openResetPage(t, email)
+      return { client, action: link, passwords: PASSWORD_FORM }
+    },
+    change: async (_t: TestCleanupScope, { client }: Account) => {
+      await client.get('/conta')
+      return { client, action: '/conta/password', passwords: { ...PASSWORD_FORM, password: client.account.password } }
+    }
+  }
+  const readForm = ({ page }: TestClient, action: string) =>
+    getHtmlFormByAction(page, action).buildSubmission().form as Record<string, string>
 
-  test('a reset without the field keeps the tokens, and a rejected form keeps the choice and revokes nothing', async t => {
-    const ana = await createAccountWithTokens(t)
-    const { client, link } = await openResetPage(t, ana.email)
-    const mistyped = { ...PASSWORD_FORM, new_password_again: 'outra' }
-    assert.ok(isSelected((await client.post(link, { ...mistyped, revoke_tokens: '1' })).text))
-    assert.ok(!isSelected((await client.post(link, mistyped)).text))
+  for (const [kind, open] of Object.entries(passwordPages)) {
+    test(`a password ${kind} names the tokens of its account and revokes them, and no others`, async t => {
+      const [ana, rui] = [await createAccountWithTokens(t), await createAccountWithTokens(t)]
+      const { client, action, passwords } = await open(t, ana)
+      assert.match(
+        extractVisibleText(client.page),
+        /aplicações de tarefas e programas perdem o acesso[^:]*: test ?, test/
+      )
+      const { headers } = await client.post(action, { ...readForm(client, action), ...passwords })
+      assert.deepEqual(await ana.statuses(), [401, 401])
+      assert.deepEqual(await rui.statuses(), [200, 200])
+      assert.match(extractVisibleText((await client.get(String(headers.location))).text), /revogados 2 tokens da API/)
+      const id = await queryTestAccountIdByEmail(site.database, ana.email)
+      assert.match(site.server.logs.join('\n'), new RegExp(`"event":"token.revoked","account":${id},.*"ended":2`))
+    })
 
-    const expired = await client.post(link, { ...PASSWORD_FORM, revoke_tokens: '1', csrf_token: 'expired' })
-    assert.equal(expired.status, 403)
-    assert.equal(findHtmlInputByName(expired.text, 'revoke_tokens')?.value, '1')
+    test(`a password ${kind} revokes the tokens if its form says nothing about them`, async t => {
+      const ana = await createAccountWithTokens(t)
+      const { client, action, passwords } = await open(t, ana)
+      assert.equal((await client.post(action, passwords)).status, 303)
+      assert.deepEqual(await ana.statuses(), [401, 401])
+    })
 
-    await client.get(link)
-    assert.equal((await client.post(link, PASSWORD_FORM)).status, 303)
-    assert.equal((await client.post(link, { ...PASSWORD_FORM, revoke_tokens: '1' })).status, 410)
-    assert.deepEqual(await ana.statuses(), [200, 200])
-  })
+    test(`a password ${kind} keeps the tokens if the box is cleared, and a rejected form keeps that choice`, async t => {
+      const ana = await createAccountWithTokens(t)
+      const { client, action, passwords } = await open(t, ana)
+      const mistyped = { ...passwords, new_password_again: 'outra' }
+      assert.ok(isSelected((await client.post(action, { ...readForm(client, action), ...mistyped })).text))
+      const { revoke_tokens: _, ...cleared } = readForm(client, action)
+      assert.ok(!isSelected((await client.post(action, { ...cleared, ...mistyped })).text))
 
-  test('the password change form notes that tokens stay valid, if there are any', async t => {
+      const expired = await client.post(action, { ...readForm(client, action), ...passwords, csrf_token: 'expired' })
+      assert.equal(expired.status, 403)
+      assert.equal((await client.post(action, { ...readForm(client, action), ...passwords })).status, 303)
+      assert.deepEqual(await ana.statuses(), [200, 200])
+    })
+  }
+
+  test('each page that disconnects task apps says so, if the account has any', async t => {
     const ana = await createSignedInClient(t, site.server)
-    assert.doesNotMatch((await ana.get('/conta')).text, /não revoga os tokens/)
+    const { client: visitor, link } = await openResetPage(t, ana.account.email)
+    const notices: [TestClient, string, RegExp][] = [
+      [ana, '/conta', /Um e-mail novo desliga as aplicações de tarefas[^:]*: test/],
+      [ana, '/conta', /Desligar as aplicações e revogar os tokens/],
+      [visitor, link, /Desligar as aplicações e revogar os tokens/],
+      [ana, '/conta/tokens', /Revogar um token desliga a aplicação de tarefas/],
+      [ana, '/conta/apagar', /aplicações de tarefas e programas são desligados: test/]
+    ]
+    for (const [client, path, notice] of notices)
+      assert.doesNotMatch(extractVisibleText((await client.get(path)).text), notice)
     await createTestApiToken(site, ana.account.email)
-    assert.match((await ana.get('/conta')).text, /não revoga os tokens/)
+    for (const [client, path, notice] of notices)
+      assert.match(extractVisibleText((await client.get(path)).text), notice)
   })
 
   // SQLite triggers make the other request's write happen at the worst moment.
@@ -98,16 +134,26 @@ forEachEngine('revoking all API tokens', engine => {
       assert.deepEqual(await listValidTokens(id), [])
     })
 
-    test('a reset revokes a token that is created just before its transaction commits', async t => {
-      const { email } = await createAccountWithTokens(t)
-      const id = await queryTestAccountIdByEmail(site.database, email)
-      const { client, link } = await openResetPage(t, email)
-      await withTrigger(
-        t,
-        `after delete on sessions begin update tokens set revoked_at = null where account_id = ${id}; end`
-      )
-      assert.equal((await client.post(link, { ...PASSWORD_FORM, revoke_tokens: '1' })).status, 303)
-      assert.deepEqual(await listValidTokens(id), [])
+    for (const [kind, open] of Object.entries(passwordPages)) {
+      test(`a password ${kind} revokes a token that is created just before its transaction commits`, async t => {
+        const ana = await createAccountWithTokens(t)
+        const id = await queryTestAccountIdByEmail(site.database, ana.email)
+        const { client, action, passwords } = await open(t, ana)
+        await withTrigger(
+          t,
+          `after insert on mails begin update tokens set revoked_at = null where account_id = ${id}; end`
+        )
+        assert.equal((await client.post(action, passwords)).status, 303)
+        assert.deepEqual(await listValidTokens(id), [])
+      })
+    }
+
+    test('the password stays if its tokens cannot be revoked', async t => {
+      const ana = await createAccountWithTokens(t)
+      const { client, action, passwords } = await passwordPages.change(t, ana)
+      await withTrigger(t, `before update of revoked_at on tokens begin select raise(abort, 'failed'); end`)
+      assert.equal((await client.post(action, passwords)).status, 500)
+      await new TestClient(t, site.server).login(ana.client.account)
     })
   }
 
@@ -125,15 +171,21 @@ forEachEngine('revoking all API tokens', engine => {
     assert.match(unknown.stderr, /there is no account/)
   })
 
-  test('carrinho user passwd keeps the tokens, and explains how to revoke them', needsOwnProcess, async t => {
-    const ana = await createAccountWithTokens(t)
-    const { code, stderr } = await runCliInChildProcess(
-      ['user', 'passwd', ana.email, '--password-stdin'],
-      site.database.env,
-      NEW_PASSWORD
-    )
-    assert.equal(code, 0, stderr)
-    assert.match(stderr, /2 API token\(s\).*carrinho token revoke/)
-    assert.deepEqual(await ana.statuses(), [200, 200])
-  })
+  test(
+    'carrinho user passwd revokes the tokens and says so, unless it gets --keep-tokens',
+    needsOwnProcess,
+    async t => {
+      const ana = await createAccountWithTokens(t)
+      const setPassword = async (...flags: string[]) => {
+        const args = ['user', 'passwd', ana.email, '--password-stdin', ...flags]
+        const { code, stdout, stderr } = await runCliInChildProcess(args, site.database.env, NEW_PASSWORD)
+        assert.equal(code, 0, stderr)
+        return stdout
+      }
+      assert.doesNotMatch(await setPassword('--keep-tokens'), /revoked/)
+      assert.deepEqual(await ana.statuses(), [200, 200])
+      assert.match(await setPassword(), /revoked 2 API token\(s\)/)
+      assert.deepEqual(await ana.statuses(), [401, 401])
+    }
+  )
 })
