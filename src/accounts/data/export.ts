@@ -1,6 +1,8 @@
+import { and, eq, inArray, type SQL } from 'drizzle-orm'
+import { parseChangeDetail, renameItemNameToType } from '../../lists/frozen-formats.ts'
 import { tryParseJson } from '../../shared/json.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { ACCOUNT_TABLES, LIST_TABLES, type OwnedTable } from '../../store/tables.ts'
+import { ACCOUNT_TABLES, changes, LIST_TABLES, type ListChangeKind, type OwnedTable } from '../../store/tables.ts'
 import type { AccountStore } from '../store.ts'
 import { purgeAccountWithRetry, purgeAccountWithTimeLimit } from './purge.ts'
 import type { AccountOrListRow, OwnedRowKey } from './queries.ts'
@@ -11,7 +13,12 @@ const EXPORT_BATCH_TIMEOUT_MS = 8000
 /** How long the request itself spends deleting data. Shorter than the load balancers' response timeout. */
 const INLINE_PURGE_MS = 800
 
+const LIST_CHANGES_TABLE = LIST_TABLES.find(({ table }) => table === changes) as OwnedTable
+/** The kinds of change by which a user puts items on a list. An undo may bring back another user's. */
+const ADDING_KINDS: ListChangeKind[] = ['add', 'copy', 'move']
+
 type ExportedRow = Record<string, unknown>
+type StoredChange = Pick<typeof changes.$inferSelect, 'listId' | 'kind' | 'itemId' | 'detail' | 'at'>
 
 export type AccountDataService = ReturnType<typeof createAccountDataService>
 
@@ -19,40 +26,82 @@ export function createAccountDataService(store: AccountStore) {
   const { accountData, history } = store
 
   /**
-   * Yields the rows of an account or a list in batches. Each batch is read only after the previous one was consumed.
+   * Yields the rows of accounts or lists in batches. Each batch is read only after the previous one was consumed.
+   * @param filter selects some of their rows
    */
-  async function* readBatches(db: DbSession, table: OwnedTable, ownerId: number): AsyncGenerator<ExportedRow[], void> {
-    let after: OwnedRowKey | undefined
-    while (true) {
-      const { rows, last, hasMore } = await accountData.readBatch(
-        db.withNewDeadline(EXPORT_BATCH_TIMEOUT_MS),
-        table,
-        ownerId,
-        after,
-        EXPORT_BATCH_ROWS
-      )
-      const batch = rows.map(toExportedRow)
-      const details = batch.flatMap(({ detail }) => (typeof detail === 'object' && detail ? [detail] : []))
-      await history.fillMemberNames(db.withNewDeadline(EXPORT_BATCH_TIMEOUT_MS), details)
-      if (batch.length > 0) yield batch
-      if (!hasMore) return
-      after = last
+  async function* readStoredBatches(
+    db: DbSession,
+    table: OwnedTable,
+    ownerIds: number[],
+    filter?: SQL
+  ): AsyncGenerator<AccountOrListRow[], void> {
+    for (const ownerId of ownerIds) {
+      let after: OwnedRowKey | undefined
+      while (true) {
+        const session = db.withNewDeadline(EXPORT_BATCH_TIMEOUT_MS)
+        const { rows, last, hasMore } = await accountData.readBatch(
+          session,
+          table,
+          ownerId,
+          after,
+          EXPORT_BATCH_ROWS,
+          filter
+        )
+        yield rows
+        if (!hasMore) break
+        after = last
+      }
     }
   }
 
-  async function* readBatchesForOwners(
+  /** Like `readStoredBatches`, in the form of the export. */
+  async function* readBatches(
     db: DbSession,
     table: OwnedTable,
-    ownerIds: number[]
+    ownerIds: number[],
+    filter?: SQL
   ): AsyncGenerator<ExportedRow[], void> {
-    for (const ownerId of ownerIds) yield* readBatches(db, table, ownerId)
+    for await (const rows of readStoredBatches(db, table, ownerIds, filter)) {
+      const batch = rows.map(toExportedRow)
+      const details = batch.flatMap(({ detail }) => (typeof detail === 'object' && detail ? [detail] : []))
+      await history.fillMemberNames(db.withNewDeadline(EXPORT_BATCH_TIMEOUT_MS), details)
+      yield batch
+    }
+  }
+
+  /**
+   * Yields the items that an account added to lists, as it added them. They come from its changes, because an item's
+   * row has no author, and may hold what others have written since.
+   */
+  async function* readAddedItems(
+    db: DbSession,
+    accountId: number,
+    listIds: number[]
+  ): AsyncGenerator<ExportedRow[], void> {
+    const isOwnAddition = and(eq(changes.accountId, accountId), inArray(changes.kind, ADDING_KINDS))
+    for await (const rows of readStoredBatches(db, LIST_CHANGES_TABLE, listIds, isOwnAddition))
+      yield (rows as StoredChange[]).flatMap(listAddedItems).map(toExportedRow)
+  }
+
+  /** Streams what an account wrote on the other owners' lists that it can open. */
+  async function* streamJoinedLists(db: DbSession, accountId: number): AsyncGenerator<string, void> {
+    const joined = await accountData.findJoinedLists(db.withNewDeadline(EXPORT_BATCH_TIMEOUT_MS), accountId)
+    const listIds = joined.map(({ id }) => id)
+    yield* streamJsonArray('joinedLists', [joined])
+    yield* streamJsonArray('joinedListItems', readAddedItems(db, accountId, listIds))
+    const ownChanges = readBatches(db, LIST_CHANGES_TABLE, listIds, eq(changes.accountId, accountId))
+    yield* streamJsonArray('joinedListChanges', ownChanges)
   }
 
   /** Streams `,"name":[…]` without holding the whole array in memory. */
-  async function* streamJsonArray(name: string, batches: AsyncIterable<ExportedRow[]>): AsyncGenerator<string, void> {
+  async function* streamJsonArray(
+    name: string,
+    batches: AsyncIterable<ExportedRow[]> | ExportedRow[][]
+  ): AsyncGenerator<string, void> {
     yield `,\n${JSON.stringify(name)}:[`
     let separator = '\n'
     for await (const rows of batches) {
+      if (rows.length === 0) continue
       yield separator + rows.map(row => JSON.stringify(row)).join(',\n')
       separator = ',\n'
     }
@@ -69,13 +118,11 @@ export function createAccountDataService(store: AccountStore) {
       yield `{"madeAt":${JSON.stringify(exportedAt.toISOString())},\n"account":${JSON.stringify({ id: accountId, ...identity })}`
       const listIds: number[] = []
       for (const table of ACCOUNT_TABLES) {
-        const batches =
-          table.name !== 'lists'
-            ? readBatches(db, table, accountId)
-            : collectIds(readBatches(db, table, accountId), listIds)
-        yield* streamJsonArray(table.name, batches)
+        const batches = readBatches(db, table, [accountId])
+        yield* streamJsonArray(table.name, table.name === 'lists' ? collectIds(batches, listIds) : batches)
       }
-      for (const table of LIST_TABLES) yield* streamJsonArray(table.name, readBatchesForOwners(db, table, listIds))
+      for (const table of LIST_TABLES) yield* streamJsonArray(table.name, readBatches(db, table, listIds))
+      yield* streamJoinedLists(db, accountId)
       yield '}\n'
     },
 
@@ -95,6 +142,11 @@ async function* collectIds(batches: AsyncIterable<ExportedRow[]>, ids: number[])
     yield rows
   }
 }
+
+const listAddedItems = (change: StoredChange): AccountOrListRow[] =>
+  parseChangeDetail(change).items.flatMap(({ id, before, after }) =>
+    before === null && after ? { id, listId: change.listId, addedAt: change.at, ...renameItemNameToType(after) } : []
+  )
 
 const JSON_COLUMNS = ['detail', 'ingredients', 'unchecked']
 

@@ -1,9 +1,9 @@
-import { and, asc, count, eq, getTableColumns, gt, lte, type SQL, sql } from 'drizzle-orm'
+import { and, asc, count, eq, getTableColumns, gt, isNull, lte, type SQL, sql } from 'drizzle-orm'
 import { renameItemNameToType } from '../../lists/frozen-formats.ts'
 import { getRowQuantityInThousandths } from '../../model/amounts/quantity.ts'
 import { byteLengthSql, type DbRowBatch, selectSizeLimitedBatch } from '../../store/batches.ts'
 import type { Db } from '../../store/db.ts'
-import { items, type OwnedTable } from '../../store/tables.ts'
+import { items, lists, members, type OwnedTable } from '../../store/tables.ts'
 
 export type OwnedRowKey = number | string
 export type AccountOrListRow = Record<string, OwnedRowKey | null>
@@ -15,16 +15,29 @@ export const accountDataQueries = {
     return row?.n ?? 0
   },
 
-  /** Reads the next batch of an account's or a list's rows in key order: up to `limit` rows after the key `after`. */
+  /** Returns the other owners' lists that an account can open. */
+  findJoinedLists: async (db: Db, accountId: number): Promise<{ id: number; name: string; currency: string }[]> =>
+    db
+      .select({ id: lists.id, name: lists.name, currency: lists.currency })
+      .from(members)
+      .innerJoin(lists, eq(lists.id, members.listId))
+      .where(and(eq(members.accountId, accountId), isNull(lists.removedAt)))
+      .orderBy(asc(lists.id)),
+
+  /**
+   * Reads the next batch of an account's or a list's rows in key order: up to `limit` rows after the key `after`.
+   * @param filter selects some of the owner's rows
+   */
   async readBatch(
     db: Db,
     ownedTable: OwnedTable,
     ownerId: number,
     after: OwnedRowKey | undefined,
-    limit: number
+    limit: number,
+    filter?: SQL
   ): Promise<DbRowBatch<AccountOrListRow> & { last: OwnedRowKey | undefined }> {
     const { table, ownerColumn, keyColumn, excludedFromExport } = ownedTable
-    const isRemaining = and(eq(ownerColumn, ownerId), after === undefined ? undefined : gt(keyColumn, after))
+    const isRemaining = and(eq(ownerColumn, ownerId), filter, after === undefined ? undefined : gt(keyColumn, after))
     const { last, hasMore } = await findBatchEnd(db, ownedTable, isRemaining, limit)
     if (last === undefined) return { rows: [], last, hasMore }
     const exportedColumns = Object.entries(getTableColumns(table)).filter(
