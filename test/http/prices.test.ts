@@ -368,15 +368,5 @@ forEachEngine('prices', engine => {
       for (const list of [moved, copied, filled])
         assert.deepEqual([await getCurrency(list), await getPrice(list, 'ham')], ['GBP', [4.5, 500, 4.5]])
     })
-
-    test('which is not converted by a copy to a list with another, and the page says so', async () => {
-      const [source, target] = [await createTestList(site.users.ana), await createTestList(site.users.ana)]
-      await source.type('ham £4.50')
-      await target.type('sal 1€')
-      const { id } = await source.getItem('ham')
-      await source.submit('/mover', '/mover', { id, to: target.id, do: 'copiar' })
-      assert.match(extractVisibleText(await source.getPage()), /não foram convertidos de GBP para EUR/)
-      assert.deepEqual([await getCurrency(target), (await target.getItem('ham')).price], ['EUR', 4.5])
-    })
   })
 })

@@ -1,10 +1,6 @@
 import type { MessageDescriptor } from '../../i18n/index.ts'
-import type { ListInfo } from '../../lists/items/service.ts'
+import type { NotedPricesReport } from '../../lists/prices/list-currency.ts'
 
-type ListWithCurrency = Pick<ListInfo, 'currency'> | undefined
-
-/** Returns the notice that prices were not converted, if items went to a list with another currency. */
-export function buildCurrencyNotice(from: ListWithCurrency, to: ListWithCurrency): MessageDescriptor[] {
-  if (!from?.currency || !to?.currency || from.currency === to.currency) return []
-  return [{ key: 'currency.notConverted', params: { from: from.currency, to: to.currency } }]
-}
+/** Returns the notice that prices went into their items' notes, if any did. */
+export const buildCurrencyNotice = ({ notedPrices }: NotedPricesReport): MessageDescriptor[] =>
+  notedPrices ? [{ key: 'currency.inNotes', params: notedPrices }] : []

@@ -124,13 +124,14 @@ export function registerMoveItemsRoutes(
     const respondNothing = (status: SuccessStatus) =>
       sendConfirmation(reply, { message: { key: 'move.gone' }, json: () => ({ status, count: 0 }) })
     if (result.status === 'nothingToDo') return respondNothing('applied')
+    if (result.status === 'noteFull') return rejectForm(reply, 'noteFull', { page, params: { name: result.name } })
     if (!isSuccess(result)) return rejectForm(reply, result.status, { page })
     const { status, version, count, mergeableIds = [] } = result
     if (count === 0) return respondNothing(status)
     const all = await listService.findAll(db, list.actorId)
     const target = findListById(all, to)
     const name = target ? listDisplayName(request, target) : t('list.title')
-    const also = buildCurrencyNotice(findListById(all, list.id), target)
+    const also = buildCurrencyNotice(result)
     if (mergeableIds.length > 0) also.push({ key: 'flash.movedTwins', params: { count: mergeableIds.length } })
     return sendConfirmation(reply, {
       message: { key: action === 'mover' ? 'flash.moved' : 'flash.copied', params: { count, name }, also },

@@ -18,7 +18,13 @@ import type { ItemRef } from '../ids.ts'
 import { matchAislesByName } from '../layout/other-lists.ts'
 import { collectPictureHashes, copyPicturesToAccount, type PictureQuotaExceeded } from '../pictures/quota.ts'
 import { storeLastPrices } from '../prices/last-price-queries.ts'
-import { chooseListCurrency, writeListCurrency } from '../prices/list-currency.ts'
+import {
+  chooseListCurrency,
+  type NotedPricesReport,
+  type NoteFullRejection,
+  noteForeignPrices,
+  writeListCurrency
+} from '../prices/list-currency.ts'
 import type { ListStore } from '../store.ts'
 import { type ItemOutcome, toItemOutcomes } from './add/result.ts'
 import { addToLockedList } from './add/service.ts'
@@ -27,12 +33,18 @@ import { dedupeItemsById, type ItemsNotFound, type StrictBulkChangeOption } from
 import { assertCapacity } from './capacity.ts'
 import { findMergeableIds } from './merge-rows.ts'
 
-type CopyApplied = ChangeApplied<{ items: ItemOutcome[] }>
-type CopyRejection = { status: 'full' | 'sameList' | 'outOfBounds' } | PictureQuotaExceeded
-type MoveRejection = { status: 'full' | 'sameList' | 'uidTaken' } | PictureQuotaExceeded | ItemsNotFound
+type CopyApplied = ChangeApplied<NotedPricesReport & { items: ItemOutcome[] }>
+type CopyRejection = { status: 'full' | 'sameList' | 'outOfBounds' } | NoteFullRejection | PictureQuotaExceeded
+type MoveRejection =
+  | { status: 'full' | 'sameList' | 'uidTaken' }
+  | NoteFullRejection
+  | PictureQuotaExceeded
+  | ItemsNotFound
 
-/** The moved items whose product was already on the target list. */
-type MoveReport = { mergeableIds: number[] }
+interface MoveReport extends NotedPricesReport {
+  /** The moved items whose product was already on the target list. */
+  mergeableIds: number[]
+}
 
 /** A copy is unticked. If it has no price, it may get its last one. */
 const toCopy = ({ price, uid: _, ...item }: Item): NewItem => (price === null ? item : { ...item, price })
@@ -82,13 +94,8 @@ export function createItemMoveCopyOperations(store: ListStore) {
             target,
             chooseListCurrency(target.currency, found, from.currency)
           )
-          const arrived = await listWriter.move(
-            tx,
-            from,
-            target,
-            found,
-            await toArrivals(tx, from, target, found, changeRequest.actorId)
-          )
+          const { arrivals, report } = await toArrivals(tx, from, target, found, list)
+          const arrived = await listWriter.move(tx, from, target, found, arrivals)
           if (strict && arrived.some(({ after }, index) => after?.uid !== found[index]?.uid)) {
             throw new Rollback<MoveRejection>({ status: 'uidTaken' })
           }
@@ -100,7 +107,7 @@ export function createItemMoveCopyOperations(store: ListStore) {
             kind: 'move',
             detail: { items: departed, pair: { listId: target.id, version: target.version } },
             sideEffects: { lastPrices },
-            report: { mergeableIds: await findMergeableIds(tx, target, movedIds, list.language) }
+            report: { ...report, mergeableIds: await findMergeableIds(tx, target, movedIds, list.language) }
           })
         }
       )
@@ -125,8 +132,13 @@ export function createItemMoveCopyOperations(store: ListStore) {
     ): Promise<CopyApplied | ChangeRejected | ItemsNotFound | CopyRejection | NothingToDoResult> {
       const changeRequest = createChangeRequest(list.actorId, key, 'copy', list.id, to, refs.join(), String(merge))
       const targetAccess = await members.resolveAccess(db, list.actorId, to)
-      return copyItems(db, changeRequest, list, targetAccess, { merge, strict }, (tx, from) =>
-        findRequestedItems(tx, from, refs, strict)
+      return copyItems(
+        db,
+        changeRequest,
+        list,
+        { ...targetAccess, language: list.language },
+        { merge, strict },
+        (tx, from) => findRequestedItems(tx, from, refs, strict)
       )
     },
 
@@ -150,18 +162,22 @@ export function createItemMoveCopyOperations(store: ListStore) {
     }
   }
 
-  /** Returns items as another list gets them. One that others can see gets no titles of recipes. */
+  /**
+   * Returns items as another list gets them. One that others can see gets no titles of recipes, and one in another
+   * currency no prices.
+   */
   async function toArrivals(
     tx: Db,
     from: ListRow,
     target: LockedList,
     found: readonly Item[],
-    actorId: number
-  ): Promise<readonly Item[]> {
-    const matched = await matchAislesByName(tx, from, target, found)
+    { actorId, language }: ListAccess
+  ): Promise<{ arrivals: readonly Item[]; report: NotedPricesReport }> {
+    const { items: noted, report } = noteForeignPrices(found, { from: from.currency, to: target.currency }, language)
+    const matched = await matchAislesByName(tx, from, target, noted)
     const hasTitles = found.some(({ recipes }) => listRecipeTitles(recipes).length > 0)
-    if (!hasTitles || !(await members.isVisibleToOthers(tx, target, actorId))) return matched
-    return matched.map(item => ({ ...item, ...hideDishes(item) }))
+    const hidesTitles = hasTitles && (await members.isVisibleToOthers(tx, target, actorId))
+    return { arrivals: hidesTitles ? matched.map(item => ({ ...item, ...hideDishes(item) })) : matched, report }
   }
 
   /**
@@ -190,7 +206,7 @@ export function createItemMoveCopyOperations(store: ListStore) {
   ): Promise<CopyApplied | ChangeRejected | CopyRejection | NothingToDoResult | R> {
     // The source list does not change, so its row in `lists` is read without a lock.
     const from = await items.findList(db, source)
-    const outcome = await changes.applyToList<CopyRejection | NothingToDoResult | R>(
+    const outcome = await changes.applyToList<CopyRejection | NothingToDoResult | R, NotedPricesReport>(
       db,
       changeRequest,
       target,
@@ -199,8 +215,9 @@ export function createItemMoveCopyOperations(store: ListStore) {
         if (list.id === from.id) throw new Rollback<CopyRejection>({ status: 'sameList' })
         const found = await readItems(tx, toLockedList(from))
         if (found.length === 0 && !strict) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
+        const { arrivals, report } = await toArrivals(tx, from, list, found, target)
         const addition: Addition = {
-          items: (await toArrivals(tx, from, list, found, changeRequest.actorId)).map(toCopy),
+          items: arrivals.map(toCopy),
           ifListed: merge ? 'sum' : 'separate',
           source: isFill || from.isTemplate ? 'template' : 'copy'
         }
@@ -213,9 +230,9 @@ export function createItemMoveCopyOperations(store: ListStore) {
           entry.before ? entry : { ...entry, after: toItemContent(entry.after as ItemContent) }
         )
         const added = entries.flatMap(({ before, after }) => (before ? [] : (after as ItemContent)))
-        return { kind: 'copy', detail: { ...detail, items: entries, from: from.id }, added, sideEffects }
+        return { kind: 'copy', detail: { ...detail, items: entries, from: from.id }, added, sideEffects, report }
       }
     )
-    return toChangeResult(outcome, ({ detail }) => ({ items: toItemOutcomes(detail) }))
+    return toChangeResult(outcome, ({ detail, report }) => ({ ...report, items: toItemOutcomes(detail) }))
   }
 }

@@ -3,7 +3,7 @@
 import type { Language } from '../../i18n/languages.ts'
 import { formatQuantity, formatQuantityWithUnit, inflectUnit, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { LARGE_UNITS } from '../amounts/units.ts'
-import { findShelfUnit } from './conversion.ts'
+import { findShelfUnit, type PriceInUnit } from './conversion.ts'
 import { formatMoney, type MoneyFormat } from './currency.ts'
 import {
   computeRowTotal,
@@ -23,10 +23,16 @@ export interface PriceFormat extends MoneyFormat {
 }
 
 /** Formats a price with the quantity that it buys: `8,99 €/kg`, `4,50 €/500 g`, `0,35 € cada` or `3 por 2,00 €`. */
-export function formatPriceWithBasis(cents: number, item: PricedAmount, format: PriceFormat): string {
-  const { language, t } = format
+export const formatPriceWithBasis = (cents: number, item: PricedAmount, format: PriceFormat): string =>
+  appendPriceBasis(formatMoney(cents, format), item, format)
+
+/** Completes a formatted price with the quantity that it buys. */
+export function appendPriceBasis(
+  price: string,
+  item: PriceInUnit,
+  { language, t }: Pick<PriceFormat, 'language' | 't'>
+): string {
   const { unit } = item
-  const price = formatMoney(cents, format)
   const per = getPricePer(item)
   if (per === getDefaultPricePer(unit))
     return unit
