@@ -136,6 +136,18 @@ forEachEngine('a price that goes to a list with another currency', engine => {
     assert.deepEqual(notes, ['189,00 CZK', note, ''])
   })
 
+  test('stays a note when the list is exported and imported again', async () => {
+    const { source, target } = await createLists('500 g ham £4.50')
+    await submitMovePage(source, target, 'mover')
+    const { api } = source.user
+    for (const format of ['csv', 'json', 'md']) {
+      const copy = await createTestList(site.users.ana)
+      const { text } = await api.get(`${target.apiPath}/export?format=${format}`)
+      await api.post(`/import?to=${copy.id}`, undefined, { headers: { 'content-type': 'text/plain' }, raw: text })
+      assert.deepEqual(await readItem(copy, 'ham'), { note: '4,50 GBP/500 g', price: null }, format)
+    }
+  })
+
   test('is rejected when our own export is imported, in each format', async () => {
     for (const entry of ['coffee 189 CZK', 'salmon $20/kg']) {
       const { source, target } = await createLists(entry)
