@@ -106,10 +106,11 @@ user
 
 user
   .command('passwd <email>')
-  .description("set an account's password and end its sessions")
+  .description("set an account's password, end its sessions and revoke its API tokens")
+  .option('--keep-tokens', 'keep its API tokens valid, so that task apps stay connected')
   .option('--password-stdin', 'read the password from standard input')
-  .action(async (email: string, options: { passwordStdin?: boolean }) =>
-    (await loadCommands()).handleSetPasswordCommand(email, await readPassword(options.passwordStdin))
+  .action(async (email: string, options: { passwordStdin?: boolean; keepTokens?: boolean }) =>
+    (await loadCommands()).handleSetPasswordCommand(email, await readPassword(options.passwordStdin), options)
   )
 
 user

@@ -34,10 +34,12 @@ export const handleCreateUserCommand = (email: string, name: string, password: s
     print(`created account ${created.account.id}`)
   })
 
-export const handleSetPasswordCommand = (email: string, password: string) =>
+export const handleSetPasswordCommand = (email: string, password: string, { keepTokens }: { keepTokens?: boolean }) =>
   withCompatibleSchema(async (store, config) => {
     const value = validateAccountFields({ name: 'unchanged', email, password })
-    const result = await buildAccountService(store, config).setPassword(store.createSession(), email, value.password)
+    const result = await buildAccountService(store, config).setPassword(store.createSession(), email, value.password, {
+      tokens: keepTokens
+    })
     switch (result.status) {
       case 'unknownAccount':
         throw new CliError(`there is no account with the e-mail ${value.email}`)
@@ -45,10 +47,9 @@ export const handleSetPasswordCommand = (email: string, password: string) =>
         throw toCliError({ password: result.error })
       case 'set':
         print('the password is set, and the sessions of that account have ended')
+        if (result.revoked.tokens > 0)
+          print(`revoked ${result.revoked.tokens} API token(s): task apps and other programs need new ones`)
     }
-    const { id } = await getAccount(store, email)
-    const { length } = await createTokenService(store).list(store.createSession(), id)
-    if (length > 0) warn(`${length} API token(s) of that account are still valid (carrinho token revoke EMAIL)`)
   })
 
 /** Creates a password reset link. Prints nothing else on standard output, so that scripts can capture it. */

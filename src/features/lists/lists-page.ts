@@ -14,7 +14,7 @@ import {
 } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendPage, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
-import { findListById, listBasePath, toListIdOrFirst } from '../../lists/ids.ts'
+import { listBasePath, toListIdOrFirst } from '../../lists/ids.ts'
 import type { ItemService, ListInfo } from '../../lists/items/service.ts'
 import { listRowChanges } from '../../lists/items/service.ts'
 import type { LastListService } from '../../lists/last-used/service.ts'
@@ -133,13 +133,13 @@ export function registerListOverviewRoutes(
           json: { status: 'applied', count: 0 }
         })
       }
+      if (result.status === 'noteFull')
+        return rejectAction(reply, 'noteFull', { redirectTo, params: { name: result.name } })
       if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo })
       const { status, version } = result
       const count = listRowChanges(result.items).length
-      const all = await listService.findAll(request.db, list.actorId)
-      const also = buildCurrencyNotice(findListById(all, from), findListById(all, to))
       return sendConfirmation(reply, {
-        message: { key: 'flash.filled', params: { count }, also },
+        message: { key: 'flash.filled', params: { count }, also: buildCurrencyNotice(result) },
         undoVersion: version,
         undoBase: listBasePath(to),
         redirectTo,

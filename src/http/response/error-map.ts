@@ -54,6 +54,7 @@ export const ERROR_MAP = {
     params: { max: MAX_QUANTITY }
   },
   otherCurrency: { problem: 'other_currency', error: 'other_currency', key: 'currency.other' },
+  noteFull: { problem: 'other_currency', error: 'other_currency', key: 'currency.noteFull' },
   sameList: { problem: 'same_list', error: 'same_list', key: 'lists.sameList' },
   firstList: { problem: 'first_list', error: 'first_list', key: 'lists.first' },
   tooManyLists: {

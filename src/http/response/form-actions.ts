@@ -68,6 +68,7 @@ interface RejectFormOptions {
   /** The name of the field at which the error is shown. Without it, the error applies to the whole form. */
   field?: string
   key?: MessageKey
+  params?: I18nMessageParams
   json?: object
 }
 
@@ -78,10 +79,10 @@ interface RejectFormOptions {
 export function rejectForm(
   reply: FastifyReply,
   reason: ServiceRejectionReason,
-  { page, field, key: overrideKey, json }: RejectFormOptions
+  { page, field, json, ...override }: RejectFormOptions
 ): unknown {
   const { request } = reply
-  const { error, key, params } = describeRejection(reason, overrideKey)
+  const { error, key, params = override.params } = describeRejection(reason, override.key)
   const fieldError = { key, ...(params && { params }) }
   return sendRejection(reply, {
     status: 409,

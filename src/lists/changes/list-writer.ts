@@ -22,7 +22,7 @@ import {
 import { withGuessedAisle } from '../aisles/assign.ts'
 import { fromAisleColumns, toAisleColumns } from '../aisles/columns.ts'
 import { type ItemRef, isItemId, isItemUid } from '../ids.ts'
-import { type ItemChange, type ItemContent, isEffectiveChange, type ListSettings } from './diff.ts'
+import { diffItemContent, type ItemChange, type ItemContent, isEffectiveChange, type ListSettings } from './diff.ts'
 import { dropConflictingUids } from './uids.ts'
 
 /** An item read from a list, with its id and version. */
@@ -400,8 +400,8 @@ export const listWriter = {
   },
 
   /**
-   * Moves items to another list, and returns the detail entries that record their arrival. Each item gets the aisle
-   * and the dishes that it has in `arriving`, and that uid if it is free.
+   * Moves items to another list, and returns the detail entries that record their arrival. Each item gets the content
+   * that it has in `arriving`, and that uid if it is free.
    */
   async move(
     tx: Db,
@@ -429,8 +429,10 @@ export const listWriter = {
     }
     const inOtherAisle = arrived.filter(({ after }, index) => after?.aisle !== moved[index]?.aisle)
     await listWriter.setAisles(tx, to, inOtherAisle)
-    for (const [index, { id, after }] of arrived.entries())
-      if (after?.recipes !== moved[index]?.recipes) await listWriter.update(tx, to, id, after as ItemContent)
+    for (const [index, { id, after }] of arrived.entries()) {
+      const { uid: _uid, aisle: _aisle, ...unwritten } = after as ItemContent
+      if (diffItemContent(moved[index] as Item, unwritten)) await listWriter.update(tx, to, id, after as ItemContent)
+    }
     return arrived
   },
 

@@ -1,7 +1,7 @@
 import { MAX_ITEMS_AFTER_UNDO } from '../../model/limits.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
-import { type ItemChange, type ItemContent, isUnchangedSince } from '../changes/diff.ts'
+import { diffItemContent, type ItemChange, type ItemContent, isUnchangedSince } from '../changes/diff.ts'
 import { type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { dropConflictingUids } from '../changes/uids.ts'
 import { resolveItemAisles } from '../layout/queries.ts'
@@ -89,8 +89,10 @@ export async function revertItemMove(
   const addition = { ownerId: source.list.ownerId, actorId, at, isExempt: true }
   await copyPicturesToAccount(tx, collectPictureHashes(moved), target.list.ownerId, addition)
   const returning = moved.map(item => {
-    const { uid = null, aisle, recipes, shares } = departures.get(item.id) ?? item
-    return { ...item, uid, recipes, shares, aisle: aisle === arrivals.get(item.id)?.aisle ? item.aisle : aisle }
+    const departure = departures.get(item.id) ?? item
+    // The move may have changed the item's aisle and dishes, or put its price into its note.
+    const reverted = diffItemContent(arrivals.get(item.id) ?? item, departure)?.after
+    return { ...item, ...reverted, uid: departure.uid ?? null, shares: departure.shares }
   })
   return {
     source: await listWriter.move(tx, target.list, source.list, moved, returning),
