@@ -1,6 +1,6 @@
 // Sharing a list does not share its past. See `ListRef.historyStart`.
 
-import { and, eq, like, max, type SQL, sql } from 'drizzle-orm'
+import { and, eq, gte, like, max, type SQL, type SQLWrapper, sql } from 'drizzle-orm'
 import type { Db } from '../store/db.ts'
 import { changes, lists, members } from '../store/tables.ts'
 
@@ -30,3 +30,12 @@ export const selectOwnerHistoryStart = (db: Db): SQL<number> => orLatestJoin(db,
 /** Builds the SQL for the `historyStart` of the current row of `members`, which must be joined with `lists`. */
 export const selectMemberHistoryStart = (db: Db): SQL<number> =>
   orLatestJoin(db, sql`${members.historyStart}`, members.accountId)
+
+/** Builds a subquery for the time of a list's earliest change from `historyStart` on. */
+export const selectHistoryStartTime = (db: Db, listId: number, historyStart: number): SQLWrapper =>
+  db
+    .select({ at: changes.at })
+    .from(changes)
+    .where(and(eq(changes.listId, listId), gte(changes.version, historyStart)))
+    .orderBy(changes.version)
+    .limit(1)

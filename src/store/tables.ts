@@ -1,3 +1,4 @@
+import { gt, gte, type SQL, type SQLWrapper } from 'drizzle-orm'
 import { bigint, bigserial, type PgColumn, type PgTable, pgTable as table, text } from 'drizzle-orm/pg-core'
 import type { ParserLanguage } from '../i18n/languages.ts'
 
@@ -654,6 +655,8 @@ export interface OwnedTable {
   excludedFromExport: readonly string[]
   /** A column that can hold megabytes, so that rows are batched by its size. */
   largeColumn?: PgColumn
+  /** Selects the rows that the owner of a list may export, if they joined it at this version and time. */
+  isAfterJoining?(joining: { version: number; at: SQLWrapper }): SQL
   /** Set if the rows give access to an account or a list. */
   grantsAccess?: true
 }
@@ -799,6 +802,7 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     table: aisleCorrections,
     ownerColumn: aisleCorrections.listId,
     keyColumn: aisleCorrections.stem,
+    isAfterJoining: ({ version }) => gt(aisleCorrections.version, version),
     excludedFromExport: []
   },
   {
@@ -821,6 +825,7 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     table: lastPrices,
     ownerColumn: lastPrices.listId,
     keyColumn: lastPrices.itemKey,
+    isAfterJoining: ({ version }) => gt(lastPrices.version, version),
     excludedFromExport: ['itemKey']
   },
   {
@@ -828,6 +833,7 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     table: priceBases,
     ownerColumn: priceBases.listId,
     keyColumn: priceBases.stem,
+    isAfterJoining: ({ version }) => gt(priceBases.version, version),
     excludedFromExport: []
   },
   {
@@ -835,6 +841,7 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     table: hiddenSuggestions,
     ownerColumn: hiddenSuggestions.listId,
     keyColumn: hiddenSuggestions.stem,
+    isAfterJoining: ({ at }) => gte(hiddenSuggestions.boughtAt, at),
     excludedFromExport: []
   },
   {
@@ -870,6 +877,7 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     table: changes,
     ownerColumn: changes.listId,
     keyColumn: changes.version,
+    isAfterJoining: ({ version }) => gte(changes.version, version),
     excludedFromExport: ['accountId', 'key', 'digest', 'textDigest', 'currencyBefore', 'sideEffects'],
     largeColumn: changes.detail
   }

@@ -28,7 +28,7 @@ import {
   TestList
 } from '../helper.ts'
 
-const SECRETS = /pregnancy|vitamins|Clinic|for the doctor/i
+const SECRETS = /pregnancy|vitamin|Clinic|for the doctor/i
 const PAGES = ['/', '/historico', '/habituais', '/habituais?q=vit', '/corredores', '/partilhar']
 const API_PATHS = ['/items', '/history', '/changes?since=1']
 
@@ -44,6 +44,7 @@ forEachEngine('a list’s past', engine => {
     const withSecrets = await list.add({ name: 'milk', note: 'for the doctor' })
     await list.edit('milk', { note: '' })
     const boughtId = (await list.getItem('vitamins')).id
+    await list.edit('vitamins', { aisle: 'baby' })
     await list.buy('vitamins')
     const deletion = getChangeVersionFromResponse(
       await ana.api.delete(`${list.apiPath}/items/pregnancy-test`, IF_MATCH_ANY_OPTIONS)

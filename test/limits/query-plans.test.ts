@@ -454,6 +454,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
     await members.findMemberRole(tx, id, id + 1)
     await members.setRole(tx, id, id + 1, 'reader')
     await members.remove(tx, id, id + 1)
+    await members.markSignedUp(tx, 'a', now)
     await members.markInvitationUsed(tx, 'a', now)
     await members.revokeAll(tx, id, now)
     await rows.lockWithoutChange(tx, first, now)

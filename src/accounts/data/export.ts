@@ -1,5 +1,6 @@
 import { and, eq, inArray, type SQL } from 'drizzle-orm'
 import { parseChangeDetail, renameItemNameToType } from '../../lists/frozen-formats.ts'
+import { selectHistoryStartTime } from '../../lists/history-start.ts'
 import { tryParseJson } from '../../shared/json.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { ACCOUNT_TABLES, changes, LIST_TABLES, type ListChangeKind, type OwnedTable } from '../../store/tables.ts'
@@ -83,6 +84,31 @@ export function createAccountDataService(store: AccountStore) {
       yield (rows as StoredChange[]).flatMap(listAddedItems).map(toExportedRow)
   }
 
+  /** Yields the rows of an account's own lists, without those from before it joined a list that it got later. */
+  async function* readOwnListRows(
+    db: DbSession,
+    table: OwnedTable,
+    historyStarts: ReadonlyMap<number, number>
+  ): AsyncGenerator<ExportedRow[], void> {
+    for (const [listId, version] of historyStarts) {
+      const joining = { version, at: selectHistoryStartTime(db, listId, version) }
+      yield* readBatches(db, table, [listId], version > 0 ? table.isAfterJoining?.(joining) : undefined)
+    }
+  }
+
+  async function* omitHiddenPictures(
+    db: DbSession,
+    accountId: number,
+    batches: AsyncIterable<ExportedRow[]>
+  ): AsyncGenerator<ExportedRow[], void> {
+    for await (const rows of batches) {
+      for (const row of rows) {
+        const session = db.withNewDeadline(EXPORT_BATCH_TIMEOUT_MS)
+        if (await store.pictures.isVisibleToOwner(session, accountId, String(row.hash))) yield [row]
+      }
+    }
+  }
+
   /** Streams what an account wrote on the other owners' lists that it can open. */
   async function* streamJoinedLists(db: DbSession, accountId: number): AsyncGenerator<string, void> {
     const joined = await accountData.findJoinedLists(db.withNewDeadline(EXPORT_BATCH_TIMEOUT_MS), accountId)
@@ -116,12 +142,15 @@ export function createAccountDataService(store: AccountStore) {
     async *exportJson(db: DbSession, accountId: number, exportedAt: Date): AsyncGenerator<string, void> {
       const identity = await store.accounts.findIdentity(db, accountId)
       yield `{"madeAt":${JSON.stringify(exportedAt.toISOString())},\n"account":${JSON.stringify({ id: accountId, ...identity })}`
-      const listIds: number[] = []
       for (const table of ACCOUNT_TABLES) {
         const batches = readBatches(db, table, [accountId])
-        yield* streamJsonArray(table.name, table.name === 'lists' ? collectIds(batches, listIds) : batches)
+        yield* streamJsonArray(
+          table.name,
+          table.name === 'pictures' ? omitHiddenPictures(db, accountId, batches) : batches
+        )
       }
-      for (const table of LIST_TABLES) yield* streamJsonArray(table.name, readBatches(db, table, listIds))
+      const historyStarts = await accountData.findHistoryStarts(db.withNewDeadline(EXPORT_BATCH_TIMEOUT_MS), accountId)
+      for (const table of LIST_TABLES) yield* streamJsonArray(table.name, readOwnListRows(db, table, historyStarts))
       yield* streamJoinedLists(db, accountId)
       yield '}\n'
     },
@@ -133,13 +162,6 @@ export function createAccountDataService(store: AccountStore) {
     },
 
     countItems: (db: DbSession, accountId: number): Promise<number> => accountData.countItems(db, accountId)
-  }
-}
-
-async function* collectIds(batches: AsyncIterable<ExportedRow[]>, ids: number[]): AsyncGenerator<ExportedRow[], void> {
-  for await (const rows of batches) {
-    for (const { id } of rows) ids.push(Number(id))
-    yield rows
   }
 }
 

@@ -1,5 +1,6 @@
 import { and, asc, count, eq, getTableColumns, gt, isNull, lte, type SQL, sql } from 'drizzle-orm'
 import { renameItemNameToType } from '../../lists/frozen-formats.ts'
+import { selectOwnerHistoryStart } from '../../lists/history-start.ts'
 import { getRowQuantityInThousandths } from '../../model/amounts/quantity.ts'
 import { byteLengthSql, type DbRowBatch, selectSizeLimitedBatch } from '../../store/batches.ts'
 import type { Db } from '../../store/db.ts'
@@ -13,6 +14,16 @@ export const accountDataQueries = {
   async countItems(db: Db, accountId: number): Promise<number> {
     const [row] = await db.select({ n: count() }).from(items).where(eq(items.accountId, accountId))
     return row?.n ?? 0
+  },
+
+  /** Maps the id of each list that an account owns, even a deleted one, to the account's `historyStart`. */
+  async findHistoryStarts(db: Db, accountId: number): Promise<Map<number, number>> {
+    const rows = await db
+      .select({ id: lists.id, historyStart: selectOwnerHistoryStart(db) })
+      .from(lists)
+      .where(eq(lists.ownerId, accountId))
+      .orderBy(asc(lists.id))
+    return new Map(rows.map(({ id, historyStart }) => [id, historyStart]))
   },
 
   /** Returns the other owners' lists that an account can open. */

@@ -4,7 +4,14 @@ import type { AccountDeps } from '../deps.ts'
 import { findAccountByEmail } from '../find-account.ts'
 import type { Account, AuthRequestSource } from '../login/device-token.ts'
 import { type AccountNameAndEmail, buildNoPasswordMarker } from '../queries.ts'
-import { addAccount, claimEmailWithSignupThrottle, type SignupFailure } from '../signup.ts'
+import {
+  addAccount,
+  claimEmailWithSignupThrottle,
+  type SignupClosed,
+  type SignupFailure,
+  type SignupPermit,
+  toSignupClosed
+} from '../signup.ts'
 
 /** Identifies a user at an OpenID provider. The provider never gives the same subject to another user. */
 export interface OpenIdIdentity {
@@ -51,13 +58,19 @@ export function createOpenIdOperations(deps: AccountDeps) {
       db: DbSession,
       login: OpenIdIdentity,
       { name, email }: AccountNameAndEmail,
-      { network }: AuthRequestSource
-    ): Promise<{ status: 'created'; account: Account } | SignupFailure> =>
+      { network }: AuthRequestSource,
+      permit: SignupPermit
+    ): Promise<{ status: 'created'; account: Account } | SignupFailure | SignupClosed> =>
       claimEmailWithSignupThrottle(deps, db, network, async () => {
-        const account = await addAccount(store, db, { name, email, password: buildNoPasswordMarker(getLoginId(login)) })
+        const account = await addAccount(
+          store,
+          db,
+          { name, email, password: buildNoPasswordMarker(getLoginId(login)) },
+          permit
+        )
         if (account) await link(db, account.id, login)
         return account && { status: 'created', account }
-      }),
+      }).catch(toSignupClosed),
 
     isLinkedToOpenId: (db: DbSession, accountId: number): Promise<boolean> => openIdLogins.isLinked(db, accountId),
 

@@ -30,7 +30,7 @@ export function registerSignupRoutes(
     sharingService
   }: { config: Config; accountService: AccountService; sharingService: SharingService }
 ): void {
-  const canSignUp = createSignupPolicy(config, sharingService)
+  const findSignupPermit = createSignupPolicy(config, sharingService)
 
   const renderPage = (
     reply: FastifyReply,
@@ -61,16 +61,18 @@ export function registerSignupRoutes(
   app.get<{ Querystring: RawFormValues }>('/signup', async (request, reply) => {
     const next = toSafeLocalPath(request.query.next)
     if (request.account) return reply.redirect(next ?? '/', 302)
-    if (!(await canSignUp(request, next))) return rejectClosedSignup(request, reply, { next })
+    if (!(await findSignupPermit(request, next))) return rejectClosedSignup(request, reply, { next })
     return renderPage(reply, { next }, NO_ERRORS)
   })
 
   app.post('/signup', { config: { form: withSharedComputerField(signupForm) } }, async (request, reply) => {
     const fields = applyEmailTypoChoice(getFormBody(request))
-    if (!(await canSignUp(request, fields.next))) {
+    const rejectClosed = () => {
       logSecurityEvent(request, 'signup.closed')
       return rejectClosedSignup(request, reply, fields)
     }
+    const permit = await findSignupPermit(request, fields.next)
+    if (!permit) return rejectClosed()
     const formContext = (emailTypo?: EmailTypo) => ({
       error: 'signup',
       page: (formErrors: FormErrors) => renderPage(reply, fields, formErrors, { emailTypo })
@@ -82,8 +84,10 @@ export function registerSignupRoutes(
     const emailTypo = findEmailTypoToConfirm(fields, checked.value.email)
     if (emailTypo) return reject(toEmailTypoErrors(emailTypo), emailTypo)
 
-    const result = await accountService.signUp(request.db, checked.value, getAuthRequestSource(request))
+    const result = await accountService.signUp(request.db, checked.value, getAuthRequestSource(request), permit)
     switch (result.status) {
+      case 'closed':
+        return rejectClosed()
       case 'emailTaken':
         logSecurityEvent(request, 'signup.taken')
         return reject({ email: { key: 'field.emailTaken' } })

@@ -60,8 +60,8 @@ export async function registerOpenIdLoginRoutes(
 ): Promise<void> {
   if (!openId) return
   const { provider, cookie, name } = openId
-  const canSignUp = createSignupPolicy(config, sharingService)
-  const deps = { ...openId, accountService, canSignUp }
+  const findSignupPermit = createSignupPolicy(config, sharingService)
+  const deps = { ...openId, accountService, findSignupPermit }
 
   /** Handles a provider user's first sign-in: starts linking their account, creates one, or reports why it cannot. */
   const handleFirstLogin = async (
@@ -78,7 +78,8 @@ export async function registerOpenIdLoginRoutes(
       cookie.set(reply, { step: 'joining', login: toOpenIdLogin(providerUser), email: identity.email, ...options })
       return reply.redirect(LINK_ACCOUNT_PATH, 303)
     }
-    if (!(await canSignUp(request, options.next))) return rejectClosedOpenIdSignup(request, reply, options)
+    const permit = await findSignupPermit(request, options.next)
+    if (!permit) return rejectClosedOpenIdSignup(request, reply, options)
     if (!identity) {
       // A longer name would be rejected later, and might not fit into the cookie.
       const userName =
@@ -92,9 +93,12 @@ export async function registerOpenIdLoginRoutes(
       db,
       toOpenIdLogin(providerUser),
       identity,
-      getAuthRequestSource(request)
+      getAuthRequestSource(request),
+      permit
     )
     switch (result.status) {
+      case 'closed':
+        return rejectClosedOpenIdSignup(request, reply, options)
       case 'emailTaken':
         logSecurityEvent(request, 'signup.taken')
         return redirectWithLoginError(reply, loginUrl, 'openid.unverified', { name })

@@ -25,7 +25,7 @@ const emailForm = { ...forgotPasswordForm, hidden: ['ask', 'sure'] }
 
 interface OpenIdSignupDeps extends OpenIdDeps {
   accountService: AccountService
-  canSignUp: ReturnType<typeof createSignupPolicy>
+  findSignupPermit: ReturnType<typeof createSignupPolicy>
 }
 
 export function rejectClosedOpenIdSignup(
@@ -58,7 +58,7 @@ export async function finishOpenIdSignup(
  */
 export function registerOpenIdEmailFormRoutes(
   scope: FastifyInstance,
-  { cookie, name, accountService, canSignUp }: OpenIdSignupDeps
+  { cookie, name, accountService, findSignupPermit }: OpenIdSignupDeps
 ): void {
   const renderPage = (
     reply: FastifyReply,
@@ -76,7 +76,8 @@ export function registerOpenIdEmailFormRoutes(
   scope.post(OPENID_EMAIL_FORM_PATH, { config: { form: emailForm } }, async (request, reply) => {
     const flow = cookie.read(request)?.kept
     if (flow?.step !== 'email') return rejectStaleOpenIdStep(request, reply, name)
-    if (!(await canSignUp(request, flow.next))) return rejectClosedOpenIdSignup(request, reply, flow)
+    const permit = await findSignupPermit(request, flow.next)
+    if (!permit) return rejectClosedOpenIdSignup(request, reply, flow)
 
     const fields = applyEmailTypoChoice(getFormBody(request))
     const formContext = (emailTypo?: EmailTypo) => ({
@@ -101,9 +102,12 @@ export function registerOpenIdEmailFormRoutes(
       request.db,
       flow.login,
       identity,
-      getAuthRequestSource(request)
+      getAuthRequestSource(request),
+      permit
     )
     switch (result.status) {
+      case 'closed':
+        return rejectClosedOpenIdSignup(request, reply, flow)
       case 'emailTaken':
         logSecurityEvent(request, 'signup.taken')
         return reject({ email: { key: 'openid.email.taken', params: { name } } })

@@ -1,4 +1,4 @@
-import { and, asc, count, desc, eq, getTableColumns, gt, inArray, isNull, type Placeholder, sql } from 'drizzle-orm'
+import { and, asc, count, desc, eq, getTableColumns, gt, inArray, isNull, or, type Placeholder, sql } from 'drizzle-orm'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import {
@@ -246,6 +246,13 @@ export const memberQueries = {
         .set({ usedAt: now })
         .where(and(eq(invitations.id, id), isInvitationValidSql(now)))
     ).affectedRows > 0,
+
+  /** Records that an invitation has let somebody sign up. Returns false if it is no longer valid for that. */
+  async markSignedUp(tx: Db, id: string, now: number): Promise<boolean> {
+    const admitsAnother = or(eq(invitations.isReusable, 1), isNull(invitations.signedUpAt))
+    const isValid = and(eq(invitations.id, id), isInvitationValidSql(now), admitsAnother)
+    return (await tx.update(invitations).set({ signedUpAt: now }).where(isValid)).affectedRows > 0
+  },
 
   /**
    * Revokes all valid links of a list.

@@ -3,7 +3,8 @@ import { parseShopSortOrder } from '../../model/shops/sort-order-format.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
 import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH, truncate } from '../../shared/text.ts'
 import type { Db } from '../../store/db.ts'
-import { changes, items, rememberedItems, shopOrders } from '../../store/tables.ts'
+import { items, rememberedItems, shopOrders } from '../../store/tables.ts'
+import { selectHistoryStartTime } from '../history-start.ts'
 
 export type ShopSortOrderRow = typeof shopOrders.$inferSelect
 
@@ -77,13 +78,7 @@ export const shopOrderQueries = {
     limit: number
   ): Promise<string[]> {
     const { accountId, listShop, boughtAt } = rememberedItems
-    const startedAt = db
-      .select({ at: changes.at })
-      .from(changes)
-      .where(and(eq(changes.listId, listId), gte(changes.version, historyStart)))
-      .orderBy(changes.version)
-      .limit(1)
-    const isVisible = historyStart > 0 ? gte(boughtAt, startedAt) : undefined
+    const isVisible = historyStart > 0 ? gte(boughtAt, selectHistoryStartTime(db, listId, historyStart)) : undefined
     const rows = await db
       .select({ listShop })
       .from(rememberedItems)

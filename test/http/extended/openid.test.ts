@@ -452,6 +452,10 @@ describe('OpenID Connect sign-in with SIGNUP=closed', () => {
     const from = `/login/openid?next=${encodeURIComponent(link)}`
     assert.equal((await signInViaProvider(t, site, client, login, { from })).response.headers.location, link)
     assert.equal(await client.isSignedIn(), true)
+
+    const second = new TestClient(t, site.server)
+    await signInViaProvider(t, site, second, addVerifiedUser(site).login, { from })
+    assert.equal(await second.isSignedIn(), false, 'a link for one person creates one account')
   })
 })
 
