@@ -77,7 +77,8 @@ x-web: &web
   healthcheck: { <<: *health, test: [CMD, /lab/workload/check-health, "http://127.0.0.1:5000/health/ready"] }
 
 x-app: &app
-  DB_HOST: ${DB_SCHEME:-mysql}://carrinho:toor@${LAB_NET:-172.30.1}.${DB_OCTET:-250}:${DB_PORT:-3306}/carrinho
+  # No TLS, because the relay of the fault `slow-database` has to read the statements.
+  DB_HOST: ${DB_SCHEME:-mysql}://carrinho:toor@${LAB_NET:-172.30.1}.${DB_OCTET:-250}:${DB_PORT:-3306}/carrinho?ssl-mode=disable
   # The credentials in this file are public. Use them only in the lab.
   DB_POOL: ${DB_POOL:-10}
   DB_CONNECT_MS: ${DB_CONNECT_MS:-1000}

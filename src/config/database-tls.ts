@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { createSecureContext } from 'node:tls'
-import type { EnvReader } from './env-reader.ts'
+import { type EnvReader, quoteEnvValueForError } from './env-reader.ts'
 
 /** Paths of PEM files. Without a `caFile`, Node's built-in certificate authorities are trusted. */
 interface TlsFiles {
@@ -11,7 +11,7 @@ interface TlsFiles {
 }
 
 export interface DatabaseTlsConfig extends TlsFiles {
-  /** Whether to fall back to plain text if the server does not support TLS. */
+  /** Whether to fall back to plain text if the server lacks or refuses TLS. */
   isOptional: boolean
   /** If false, the connection is encrypted but any certificate is accepted. */
   verify: boolean
@@ -19,8 +19,10 @@ export interface DatabaseTlsConfig extends TlsFiles {
   verifyHost: boolean
 }
 
+type SslMode = 'disable' | 'prefer' | 'require' | 'verify-ca' | 'verify-full'
+
 /** Maps the SSL modes of libpq and MySQL to libpq's names. Both spellings work for either engine. */
-const SSL_MODES = new Map<string, 'disable' | 'prefer' | 'require' | 'verify-ca' | 'verify-full'>([
+const SSL_MODES = new Map<string, SslMode>([
   ['disable', 'disable'],
   ['disabled', 'disable'],
   ['false', 'disable'],
@@ -37,14 +39,23 @@ const SSL_MODES = new Map<string, 'disable' | 'prefer' | 'require' | 'verify-ca'
   ['1', 'verify-full']
 ])
 
+const EXPECTED_MODES =
+  "disable, prefer, require, verify-ca or verify-full (or MySQL's DISABLED, PREFERRED, REQUIRED, VERIFY_CA, VERIFY_IDENTITY)"
+
+const LOOPBACK_HOST_PATTERN = /^(?:localhost\.?|(?:::ffff:)?127(?:\.\d+){3}|::1)$/i
+
 const toKebabCase = (text: string) => text.toLowerCase().replaceAll('_', '-')
 
 /**
- * Parses the TLS parameters of a database URL; undefined means plain text. Errors go to `reader`, without the
- * parameter's value.
+ * Reads the TLS settings from a database URL's parameters and DB_SSL_MODE; undefined means plain text. Errors go to
+ * `reader`, without a parameter's value.
  */
-export function parseDatabaseTlsParams(reader: EnvReader, params: URLSearchParams): DatabaseTlsConfig | undefined {
-  let mode: ReturnType<typeof SSL_MODES.get>
+export function readDatabaseTlsConfig(
+  reader: EnvReader,
+  host: string,
+  params: URLSearchParams = new URLSearchParams()
+): DatabaseTlsConfig | undefined {
+  let mode: SslMode | undefined
   const files: TlsFiles = { caFile: undefined, certFile: undefined, keyFile: undefined }
   let position = 0
   for (const [name, value] of params) {
@@ -52,11 +63,7 @@ export function parseDatabaseTlsParams(reader: EnvReader, params: URLSearchParam
     const normalizedName = toKebabCase(name)
     if (['ssl', 'tls', 'ssl-mode', 'sslmode'].includes(normalizedName)) {
       mode = SSL_MODES.get(toKebabCase(value))
-      if (mode === undefined) {
-        reader.fail(
-          `DB_HOST: its ${normalizedName} is not known, expects disable, prefer, require, verify-ca or verify-full (or MySQL's DISABLED, PREFERRED, REQUIRED, VERIFY_CA, VERIFY_IDENTITY)`
-        )
-      }
+      if (mode === undefined) reader.fail(`DB_HOST: its ${normalizedName} is not known, expects ${EXPECTED_MODES}`)
     } else if (['ssl-ca', 'sslrootcert'].includes(normalizedName)) files.caFile = value
     else if (['ssl-cert', 'sslcert'].includes(normalizedName)) files.certFile = value
     else if (['ssl-key', 'sslkey'].includes(normalizedName)) files.keyFile = value
@@ -68,7 +75,7 @@ export function parseDatabaseTlsParams(reader: EnvReader, params: URLSearchParam
       )
     }
   }
-  mode ??= files.caFile ? 'verify-full' : 'disable'
+  mode ??= files.caFile ? 'verify-full' : readDefaultSslMode(reader, host)
   checkTlsFiles(reader, files, mode !== 'disable')
   if (mode === 'disable') return undefined
   return {
@@ -78,6 +85,14 @@ export function parseDatabaseTlsParams(reader: EnvReader, params: URLSearchParam
     verifyHost: mode === 'verify-full',
     ...files
   }
+}
+
+function readDefaultSslMode(reader: EnvReader, host: string): SslMode {
+  const value = reader.text('DB_SSL_MODE')
+  if (value === undefined) return LOOPBACK_HOST_PATTERN.test(host) ? 'disable' : 'prefer'
+  const mode = SSL_MODES.get(toKebabCase(value))
+  if (mode === undefined) reader.fail(`DB_SSL_MODE: got ${quoteEnvValueForError(value)}, expects ${EXPECTED_MODES}`)
+  return mode ?? 'disable'
 }
 
 function checkTlsFiles(reader: EnvReader, files: TlsFiles, areUsed: boolean): void {

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { type DatabaseTlsConfig, parseDatabaseTlsParams } from './database-tls.ts'
+import { type DatabaseTlsConfig, readDatabaseTlsConfig } from './database-tls.ts'
 import { type EnvReader, isHostNameOrIpAddress, quoteEnvValueForError } from './env-reader.ts'
 
 export interface ServerDatabaseConfig {
@@ -109,7 +109,8 @@ function readDatabaseUrl(reader: EnvReader, raw: string): ServerDatabaseConfig {
   if (user === '') reader.fail(`DB_HOST: names no user, expects ${EXPECTED_FORMAT}`)
   if (port === 0) reader.fail('DB_HOST: got port 0, expects 1 to 65535')
   if (name.includes('/')) reader.fail('DB_HOST: has a slash in its database name, expects one name without')
-  return { engine, host, port, user, password, name, tls: parseDatabaseTlsParams(reader, new URLSearchParams(query)) }
+  const tls = readDatabaseTlsConfig(reader, host, new URLSearchParams(query))
+  return { engine, host, port, user, password, name, tls }
 }
 
 function readBareHost(reader: EnvReader, host: string): ServerDatabaseConfig {
@@ -131,6 +132,6 @@ function readBareHost(reader: EnvReader, host: string): ServerDatabaseConfig {
     user,
     password: password ?? '',
     name: reader.text('DB_NAME') ?? 'carrinho',
-    tls: undefined
+    tls: readDatabaseTlsConfig(reader, hostname)
   }
 }

@@ -84,6 +84,7 @@ async function open(
   if (ssl) settings.ssl = ssl
   return new Promise((resolve, reject) => {
     const connection = mysql.createConnection(settings)
+    if (database.tls?.isOptional) skipTlsUnlessOffered({ connection, socket })
     const fail = (error: unknown) => {
       clearTimeout(timer)
       socket.destroy()
@@ -101,6 +102,25 @@ async function open(
       resolve({ connection, socket })
     })
     connection.once('error', fail)
+  })
+}
+
+/** The greeting's packet header and protocol version, which the server's version follows. */
+const GREETING_VERSION_OFFSET = 5
+/** The version's terminator, the connection id, a part of the salt and a filler, which the capabilities follow. */
+const GREETING_BYTES_AFTER_VERSION = 14
+const TLS_CAPABILITY = 0x800
+
+/**
+ * Makes the driver log in without TLS if the server's greeting does not offer it. The driver would hang up, and MariaDB
+ * logs a warning for each such connection, and counts it towards `max_connect_errors`.
+ */
+function skipTlsUnlessOffered({ connection, socket }: MysqlConnectionWithSocket): void {
+  socket.prependOnceListener('data', (greeting: Buffer) => {
+    const versionEnd = greeting.indexOf(0, GREETING_VERSION_OFFSET)
+    const offset = versionEnd + GREETING_BYTES_AFTER_VERSION
+    const isComplete = versionEnd !== -1 && offset + 2 <= greeting.length
+    if (isComplete && (greeting.readUInt16LE(offset) & TLS_CAPABILITY) === 0) delete connection.config.ssl
   })
 }
 

@@ -27,7 +27,7 @@ describe('DB_HOST', () => {
     const { tls, ...database } = readDatabaseConfig({
       DB_HOST: 'mysql+pymysql://brun0:toor@192.168.1.250:3306/carrinho'
     })
-    assert.equal(tls, undefined)
+    assert.equal(tls?.isOptional, true)
     assert.deepEqual(database, {
       engine: 'mysql',
       host: '192.168.1.250',
@@ -261,6 +261,27 @@ describe('DB_HOST', () => {
     }
   )
 
+  test('prefers TLS unless the host is this machine', () => {
+    const readModes = (host: string) =>
+      [{ DB_HOST: `postgres://u:p@${host}/x` }, { DB_HOST: host, DB_USER: 'u', DB_PW: 'p' }].map(
+        env => readDatabaseConfig(env).tls?.isOptional
+      )
+    for (const host of ['db', '192.168.1.250', '[fd00::1]', 'localhost.example.org', '127.example.org'])
+      assert.deepEqual(readModes(host), [true, true], host)
+    for (const host of ['localhost', 'LocalHost', '127.0.0.1', '127.0.1.1', '[::1]'])
+      assert.deepEqual(readModes(host), [undefined, undefined], host)
+  })
+
+  test('takes the TLS mode from DB_SSL_MODE, unless a URL has its own', () => {
+    const bareHost = { DB_HOST: 'db', DB_USER: 'u', DB_PW: 'p' }
+    assert.equal(readDatabaseConfig({ ...bareHost, DB_SSL_MODE: 'disable' }).tls, undefined)
+    assert.equal(readDatabaseConfig({ ...bareHost, DB_SSL_MODE: 'VERIFY_IDENTITY' }).tls?.verifyHost, true)
+    assert.equal(readDatabaseConfig({ DB_HOST: 'mysql://u@localhost', DB_SSL_MODE: 'require' }).tls?.isOptional, false)
+    assert.equal(readDatabaseConfig({ DB_HOST: 'mysql://u@db?ssl=0', DB_SSL_MODE: 'require' }).tls, undefined)
+    const env = { ...bareHost, DB_SSL_MODE: 'perhaps', SESSION_SECRET: CONFIG_TEST_SESSION_SECRET }
+    assert.match(getConfigErrors(env).join(), /^DB_SSL_MODE: got "perhaps", expects disable, prefer/)
+  })
+
   test('reads TLS settings from MySQL-style and PostgreSQL-style parameters, and rejects invalid ones', async t => {
     const url = 'mysql://u:p@db/x'
     const files = { caFile: undefined, certFile: undefined, keyFile: undefined }
@@ -276,13 +297,7 @@ describe('DB_HOST', () => {
       }
     }
     const noCertificate = import.meta.filename
-    for (const query of [
-      '',
-      '?sslmode=disable',
-      '?ssl-mode=DISABLED',
-      '?ssl=false',
-      `?ssl=0&ssl-ca=${noCertificate}`
-    ]) {
+    for (const query of ['?sslmode=disable', '?ssl-mode=DISABLED', '?ssl=false', `?ssl=0&ssl-ca=${noCertificate}`]) {
       assert.equal(readDatabaseConfig({ DB_HOST: `${url}${query}` }).tls, undefined, query)
     }
     const derFile = join(await createTempFolder(t), 'ca.der')
