@@ -56,6 +56,9 @@ export const createPostgresMigrator = (
 /** Sets the timeouts for this transaction only: behind a pooler, a session's settings would apply to other clients instead. */
 async function inTransaction<R>(run: RawSqlRunnerFn, work: () => Promise<R>, beginSql = 'begin'): Promise<R> {
   await run(beginSql)
+  // PostgreSQL 17 added this setting. Unlike set_config, `set` also reaches pgpool's standby, where it would expire too.
+  const [timeout] = await run(`${PGPOOL_PRIMARY_HINT}select current_setting('transaction_timeout', true)`)
+  if (timeout?.[0] !== null) await run('set local transaction_timeout = 0')
   // A longer idle timeout than a web server's, so that a short stall does not undo minutes of work.
   await run(buildIdleTransactionTimeoutSql(TABLE_LOCK_TIMEOUT_MS, 'transaction'))
   // Even inspecting a large table is slow.
