@@ -25,6 +25,8 @@ export interface StatementConnectionState {
   needsPrimary?: boolean
   /** A transaction is open on the connection, or begins with this statement. */
   inTransaction?: boolean
+  /** The statement is a write outside a transaction, so it commits by itself. */
+  isAutocommitWrite?: boolean
   /** On PostgreSQL, the statement gets no name, under which it would stay prepared in a pooler's session. */
   isUnnamed?: boolean
 }

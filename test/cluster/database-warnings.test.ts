@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import pg from 'pg'
 import { startBalancedGaleraOrSkip } from '../helper/balanced-galera.ts'
 import { startPgBouncer, startPgpool } from '../helper/poolers.ts'
+import { startPostgresPrimary, startPostgresStandby } from '../helper/postgres-primary.ts'
 import { assertStatusWarnings, waitForLoggedWarnings } from '../helper/status.ts'
 import {
   createTempFolder,
@@ -18,6 +19,7 @@ import {
   runCliInChildProcess,
   sendTestRequest,
   skipWithoutProgram,
+  startFaultInjectingTcpProxy,
   startPerTestDatabaseServer,
   startTestServerProcess,
   TEST_SESSION_SECRET,
@@ -25,42 +27,56 @@ import {
   type TestDatabase
 } from '../helper.ts'
 
+const PACKET_HEADER_BYTES = 4
+
 /** Creates the user of docs/service.md, and returns a function that gives its environment for a port. */
-async function createDocumentedUser({ engine, url, query }: TestDatabase) {
-  const { protocol, pathname, port: ownPort } = new URL(String(url))
-  const name = pathname.slice(1)
-  if (engine === 'mariadb') {
-    await query(`create user carrinho identified by 'password'`)
-    await query(`grant all on ${name}.* to carrinho`)
-  } else {
-    await query(`create role carrinho login password 'password'; alter database ${name} owner to carrinho`)
-  }
+async function createDocumentedMariadbUser({ url, query }: TestDatabase) {
+  const { pathname, port: ownPort } = new URL(String(url))
+  await query(`create user carrinho identified by 'password'`)
+  await query(`grant all on ${pathname.slice(1)}.* to carrinho`)
   return (port: number | string = ownPort) => ({
-    DB_HOST: `${protocol}//carrinho:password@127.0.0.1:${port}/${name}`,
+    DB_HOST: `mysql://carrinho:password@127.0.0.1:${port}${pathname}`,
     SESSION_SECRET: TEST_SESSION_SECRET
   })
 }
 
-async function startDatabase(t: TestCleanupScope, engine: 'mariadb' | 'postgres', options: string[]) {
-  const url = await startPerTestDatabaseServer(t, engine, await createTempFolder(t), { options })
-  assert.ok(url, `${engine} is not installed`)
-  const database = await createTestDatabase(t, engine, { server: url, migrate: false })
-  const envWithPort = await createDocumentedUser(database)
+async function startMariadb(t: TestCleanupScope, options: string[]) {
+  const url = await startPerTestDatabaseServer(t, 'mariadb', await createTempFolder(t), { options })
+  assert.ok(url, 'mariadb is not installed')
+  const database = await createTestDatabase(t, 'mariadb', { server: url, migrate: false })
+  const envWithPort = await createDocumentedMariadbUser(database)
   await migrateTestDatabase(envWithPort())
   return { url, query: database.query, env: envWithPort(), envWithPort }
 }
 
-async function setPostgresSetting(query: TestDatabase['query'], name: string, value: string): Promise<void> {
-  await query(`alter system set ${name} = '${value}'`)
-  await query('select pg_reload_conf()')
-  await eventually(async () => assert.deepEqual(await query(`show ${name}`), [{ [name]: value }]))
+/** Encodes a row of SHOW VARIABLES. */
+const encodeVariable = (...cells: string[]): Buffer =>
+  Buffer.from(cells.map(cell => String.fromCharCode(cell.length) + cell).join(''))
+
+/** Replaces one variable in a response by the one that MariaDB 12.3 has with a binary log in InnoDB. */
+function reportInnodbBinlog(chunk: Buffer): Buffer {
+  const [before, after] = [
+    encodeVariable('innodb_doublewrite', 'OFF'),
+    encodeVariable('binlog_storage_engine', 'innodb')
+  ]
+  const offset = chunk.indexOf(before)
+  if (offset === -1) return chunk
+  chunk[offset - PACKET_HEADER_BYTES] = after.length
+  return Buffer.concat([chunk.subarray(0, offset), after, chunk.subarray(offset + before.length)])
+}
+
+/** Connects like a client that streams the write-ahead log, and never confirms a commit. */
+async function connectWalReceiver(t: TestCleanupScope, url: string, parameters: string): Promise<void> {
+  const client = new pg.Client(`${url}?${parameters}`)
+  await client.connect()
+  registerTestCleanup(t, () => client.end())
 }
 
 forEachEngine(
   'the warnings about a database',
   () => {
     test('name commits that are not flushed, in `status`, the log and the metric, but on no public page', async t => {
-      const { env, query } = await startDatabase(t, 'mariadb', ['--log-bin=binlog', '--sync-binlog=1'])
+      const { env, query } = await startMariadb(t, ['--log-bin=binlog', '--sync-binlog=1'])
       assert.match((await assertStatusWarnings(env)).stdout, /^cluster size: 1$/m)
       await query('set global innodb_flush_log_at_trx_commit = 0')
       const { warnings } = await assertStatusWarnings(env, /innodb_flush_log_at_trx_commit = 0: .*set it to 1/)
@@ -84,13 +100,20 @@ forEachEngine(
       await assertStatusWarnings(env)
     })
 
+    test('name a missing doublewrite buffer, but not sync_binlog with a binary log in InnoDB', async t => {
+      const { url, env, envWithPort } = await startMariadb(t, ['--log-bin=binlog', '--skip-innodb-doublewrite'])
+      await assertStatusWarnings(env, /sync_binlog = 0/, /innodb_doublewrite = OFF: .*set it to ON/)
+      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(url).port), undefined, reportInnodbBinlog)
+      await assertStatusWarnings(envWithPort(proxy.port))
+    })
+
     test('name two Galera voters, and the settings of each node behind a balancer', {
       skip: skipWithoutProgram('garbd')
     }, async t => {
       const cluster = await startBalancedGaleraOrSkip(t)
       if (!cluster) return
       const { database, nodes } = cluster
-      const env = (await createDocumentedUser(database))(new URL(String(cluster.env.DB_HOST)).port)
+      const env = (await createDocumentedMariadbUser(database))(new URL(String(cluster.env.DB_HOST)).port)
       await assertStatusWarnings(env, /two voters.*arbitrator/)
 
       const [row] = await database.query('select @@wsrep_provider_options as options, @@wsrep_cluster_name as name')
@@ -115,58 +138,93 @@ forEachEngine(
 forEachEngine(
   'the warnings about a database',
   () => {
-    test('name commits that are not flushed, also if only the role has the setting', async t => {
-      const { env, query } = await startDatabase(t, 'postgres', ['--cluster_name=pg01'])
-      await setPostgresSetting(query, 'fsync', 'off')
+    test('name unflushed commits and torn pages, but no synchronous_commit of a single server', async t => {
+      const { env, query, set } = await startPostgresPrimary(t)
+      await set('fsync', 'off')
+      await set('full_page_writes', 'off')
       await query('alter role carrinho set synchronous_commit = false')
-      await assertStatusWarnings(env, /^pg01 has fsync = off/, /^pg01 has synchronous_commit = off/)
-      await setPostgresSetting(query, 'fsync', 'on')
+      await assertStatusWarnings(env, /^pg01 has fsync = off/, /^pg01 has full_page_writes = off/)
+      await set('full_page_writes', 'on')
+      await set('fsync', 'on')
       await query('alter role carrinho set synchronous_commit = local')
       await assertStatusWarnings(env)
     })
 
+    test("do not name the settings that Neon's storage makes safe", async t => {
+      const { env, set } = await startPostgresPrimary(t, [
+        '--neon.timeline_id=1a',
+        '--fsync=off',
+        '--full_page_writes=off'
+      ])
+      await set('synchronous_standby_names', 'walproposer')
+      await assertStatusWarnings(env)
+    })
+
+    test('name the repair when the connected standbys cannot confirm a commit', async t => {
+      const { url, env, query, set } = await startPostgresPrimary(t)
+      await connectWalReceiver(t, url, 'replication=true&application_name=15/main')
+      await set('synchronous_standby_names', 'ANY 1 (db01, db02)')
+      const writer = new pg.Client(env.DB_HOST)
+      await writer.connect()
+      const writing = writer.query('create table written (id int)')
+      await eventually(async () =>
+        assert.equal((await query(`select 1 from pg_stat_activity where wait_event = 'SyncRep'`)).length, 1)
+      )
+      const { stdout } = await assertStatusWarnings(env, /does not list the connected "15\/main": .*list that name/)
+      assert.doesNotMatch(stdout, /slow node/)
+
+      await set('synchronous_standby_names', 'ANY 2 (*)')
+      await assertStatusWarnings(env, /waits for 2 standbys, but has 1 connected: .*lower the number/)
+
+      await set('synchronous_standby_names', '"15/Main"')
+      const slow = await assertStatusWarnings(
+        { ...env, DB_STATEMENT_MS: '1000' },
+        /confirms no commit in time \(15\/main\)/
+      )
+      assert.match(slow.stdout, /^all writes wait for a slow node: 15\/main /m)
+
+      await set('synchronous_standby_names', '')
+      await writing
+      await writer.end()
+    })
+
     const skip = skipWithoutProgram('pgpool') || skipWithoutProgram('pgbouncer')
     test('name an asynchronous standby, also through pgpool and PgBouncer', { skip }, async t => {
-      const { url, env, envWithPort, query } = await startDatabase(t, 'postgres', ['--cluster_name=pg01'])
-      const standbyUrl = await startPerTestDatabaseServer(t, 'postgres', await createTempFolder(t), {
-        primaryUrl: url,
-        password: new URL(url).password,
-        options: ['--cluster_name=pg02']
-      })
-      await eventually(async () =>
-        assert.deepEqual(await query('select state from pg_stat_replication'), [{ state: 'streaming' }])
-      )
+      const primary = await startPostgresPrimary(t)
+      const { url, env, envWithPort, set } = primary
+      const standby = await startPostgresStandby(t, primary)
       const routes = [
         env,
-        envWithPort(await startPgBouncer(t, env.DB_HOST)),
-        { ...envWithPort(await startPgpool(t, url, String(standbyUrl))), CAUSAL_READS: 'off' }
+        // As on another host, TLS is tried first, which these poolers lack.
+        { ...envWithPort(await startPgBouncer(t, env.DB_HOST)), DB_SSL_MODE: 'prefer' },
+        { ...envWithPort(await startPgpool(t, url, standby.url)), DB_SSL_MODE: 'prefer', CAUSAL_READS: 'off' }
       ]
       for (const route of routes) {
         const { stdout } = await assertStatusWarnings(route, /^pg01 has a standby.*synchronous_standby_names/)
         assert.match(stdout, /^cluster size: 2$/m)
       }
-      await setPostgresSetting(query, 'synchronous_standby_names', 'pg02')
+      await set('synchronous_standby_names', 'pg02')
       for (const route of routes) assert.doesNotMatch((await assertStatusWarnings(route)).stdout, /unknown/)
-      await setPostgresSetting(query, 'synchronous_commit', 'local')
+      await set('synchronous_commit', 'local')
       await assertStatusWarnings(env, /synchronous_commit = local: a failover/)
+      await primary.query('alter role carrinho set synchronous_commit = off')
+      await assertStatusWarnings(env, /synchronous_commit = off: a failover/)
     })
 
     test('count the slot of a stopped standby, but no backup or subscriber, and nothing that cannot be read', async t => {
-      const { url, env, query } = await startDatabase(t, 'postgres', ['--cluster_name=pg01'])
-      for (const parameters of ['replication=database', 'replication=true&application_name=pg_basebackup']) {
-        const client = new pg.Client(`${url}?${parameters}`)
-        await client.connect()
-        registerTestCleanup(t, () => client.end())
-      }
-      assert.equal((await query('select pid from pg_stat_replication')).length, 2)
+      const { url, env, query, set } = await startPostgresPrimary(t)
+      await connectWalReceiver(t, url, 'replication=database')
+      for (const name of ['pg_basebackup', 'pg_receivewal'])
+        await connectWalReceiver(t, url, `replication=true&application_name=${name}`)
+      assert.equal((await query('select pid from pg_stat_replication')).length, 3)
       assert.match((await assertStatusWarnings(env)).stdout, /^cluster size: 1$/m)
 
       await query(`select pg_create_physical_replication_slot('pg02')`)
       await assertStatusWarnings(env, /synchronous_standby_names/)
 
-      await setPostgresSetting(query, 'synchronous_standby_names', 'pg02')
+      await set('synchronous_standby_names', 'pg02')
       await assertStatusWarnings(env, /^pg01 waits for a standby, but none is connected/)
-      await setPostgresSetting(query, 'synchronous_standby_names', '')
+      await set('synchronous_standby_names', '')
 
       await query('revoke select on pg_stat_replication from public')
       const { stdout } = await assertStatusWarnings(env)

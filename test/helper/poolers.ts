@@ -61,7 +61,7 @@ export async function startPgpool(t: TestCleanupScope, primaryUrl: string, stand
     pcp_socket_dir: folder,
     logdir: folder,
     pid_file_name: join(folder, 'pid'),
-    num_init_children: 12,
+    num_init_children: 24,
     allow_clear_text_frontend_auth: 'on',
     sr_check_user: primary.username,
     sr_check_password: primary.password,

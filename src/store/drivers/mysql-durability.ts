@@ -3,7 +3,7 @@ import type { DurabilityReport } from '../dialect.ts'
 import { queryNamedValues, withConnectionToEachNode } from './galera-nodes.ts'
 
 const VARIABLES_QUERY = `show global variables where variable_name in
-  ('innodb_flush_log_at_trx_commit', 'log_bin', 'sync_binlog', 'wsrep_on')`
+  ('innodb_flush_log_at_trx_commit', 'innodb_doublewrite', 'log_bin', 'sync_binlog', 'binlog_storage_engine', 'wsrep_on')`
 /** SHOW VARIABLES truncates a long value. */
 const PROVIDER_OPTIONS_QUERY = `select 'options', @@global.wsrep_provider_options`
 const IGNORED_QUORUM_PATTERN = /\b(pc\.ignore_(?:sb|quorum)) *= *(?:true|yes|on|1)\b/gi
@@ -20,6 +20,7 @@ export function inspectMysqlDurability(connect: () => Promise<DbConnection>): Pr
       try {
         const variables = await queryNamedValues(connection, VARIABLES_QUERY)
         report.warnings.push(...findFlushWarnings(connection.node, variables))
+        report.warnings.push(...findTornPageWarnings(connection.node, variables))
         if (variables.get('wsrep_on') === 'ON') report.warnings.push(...(await findSplitBrainWarnings(connection)))
         report.nodes.push(connection.node)
       } catch {
@@ -37,14 +38,24 @@ function findFlushWarnings(node: string, variables: Map<string, string>): string
       `${node} has innodb_flush_log_at_trx_commit = ${flush}: a crash of its host can lose the last second of acknowledged writes; set it to 1`
     ]
   }
-  // With a binary log, the value 1 leaves the commit's flush to that log. The value 3 does not.
+  // With a binary log, the value 1 leaves the commit's flush to that log. The value 3 does not, and neither does a
+  // binary log that is stored in InnoDB.
+  const hasBinlogFiles =
+    variables.get('log_bin') === 'ON' && variables.get('binlog_storage_engine')?.toLowerCase() !== 'innodb'
   const syncBinlog = variables.get('sync_binlog')
-  if (flush === '1' && variables.get('log_bin') === 'ON' && syncBinlog !== '1') {
+  if (flush === '1' && hasBinlogFiles && syncBinlog !== '1') {
     return [
       `${node} has a binary log with sync_binlog = ${syncBinlog}: a crash of its host can lose the latest acknowledged writes; set it to 1`
     ]
   }
   return []
+}
+
+function findTornPageWarnings(node: string, variables: Map<string, string>): string[] {
+  if (variables.get('innodb_doublewrite') !== 'OFF') return []
+  return [
+    `${node} has innodb_doublewrite = OFF: a power cut can corrupt the database, unless its storage writes pages atomically; set it to ON`
+  ]
 }
 
 async function findSplitBrainWarnings(connection: DbConnection): Promise<string[]> {

@@ -7,6 +7,7 @@ import { getErrorCodeOrName, Rollback } from '../errors.ts'
 import type { DbEventOrigin, StoreEventListener } from '../events.ts'
 import { NoConnection } from '../pool/errors.ts'
 import { ConnectionPool } from '../pool/pool.ts'
+import { WriteGate } from './write-gate.ts'
 
 /** The connect timeout of the checks for operators. It is long because the connection may reach a slow node. */
 export const NODE_CHECK_CONNECT_TIMEOUT_MS = 3000
@@ -17,6 +18,8 @@ interface PooledDriverOptions {
   isCausalTimeout(error: unknown): boolean
   /** Whether the server rejected only the statement, so that the connection is still usable. */
   isConnectionReusableAfter(error: unknown): boolean
+  /** Only for an engine whose commits can wait without a timeout; see WriteGate. */
+  countWaitingCommits?(connection: DbConnection, minAgeMs: number, timeoutMs: number): Promise<number>
   /**
    * `extend` multiplies the server's own timeouts by BULK_TIMEOUT_FACTOR. `reset` reverts that, unless the end of the
    * transaction does.
@@ -50,14 +53,22 @@ export class PooledDbDriver {
    */
   readonly causalReads: CausalReadStats = { total: 0, ms: 0 }
   readonly #options: PooledDriverOptions
+  readonly #writeGate: WriteGate | undefined
 
   constructor(options: PooledDriverOptions) {
     this.#options = options
+    const { countWaitingCommits, limits } = options
+    this.#writeGate =
+      countWaitingCommits &&
+      new WriteGate(minAgeMs =>
+        this.#probe(limits.requestMs, connection => countWaitingCommits(connection, minAgeMs, limits.statementMs))
+      )
     this.pool = new ConnectionPool({
       connect: options.connect,
       events: options.events,
       maxSize: options.limits.poolSize,
       minSize: Math.min(2, options.limits.poolSize),
+      countAbandoned: () => this.#writeGate?.waitingCommits ?? 0,
       queueLimit: 50 * options.limits.poolSize,
       checkAfterIdleMs: 2000,
       checkTimeoutMs: Math.min(500, options.limits.statementMs),
@@ -74,19 +85,23 @@ export class PooledDbDriver {
     let causalSince: number | undefined
     try {
       const preferredNode = isSelect ? context.caughtUpNode : undefined
-      const connection = this.pool.tryAcquire(preferredNode) ?? (await this.pool.acquire(context.deadline, context))
+      const connection = isSelect
+        ? (this.pool.tryAcquire(preferredNode) ?? (await this.pool.acquire(context.deadline, context)))
+        : await this.#acquireForWrite(context)
       const mayBeStale = isSelect && context.allowStaleReads === true
       const isCaughtUp = connection.node === preferredNode || mayBeStale
       if (isSelect && connection.hasCausalReads && !isCaughtUp) causalSince = performance.now()
       try {
-        const result = await this.#runOn(connection, context, sql, params, { isCaughtUp, needsPrimary: !mayBeStale })
+        const state = { isCaughtUp, needsPrimary: !mayBeStale, isAutocommitWrite: !isSelect }
+        const result = await this.#runOn(connection, context, sql, params, state)
         if (causalSince !== undefined) context.caughtUpNode = connection.node
         this.pool.release(connection)
         return result
       } catch (error) {
         if (error instanceof NoConnection || this.#options.isConnectionReusableAfter(error))
           this.pool.release(connection)
-        else this.pool.discard(connection, getErrorCodeOrName(error), context)
+        else if (isSelect) this.pool.discard(connection, getErrorCodeOrName(error), context)
+        else this.#abandonWrite(connection, error, context)
         if (causalSince !== undefined && this.#options.isCausalTimeout(error)) {
           this.#options.events.causalReadTimedOut(connection.node, context)
         }
@@ -110,7 +125,7 @@ export class PooledDbDriver {
   async transaction<R>(context: DbDeadlineAndStats, operation: TransactionOperation<R>): Promise<R> {
     const start = performance.now()
     const { limits, bulkTimeoutsSql } = this.#options
-    const connection = await this.pool.acquire(context.deadline, context)
+    const connection = await this.#acquireForWrite(context)
     let isBulk = false
     const run: SqlRunnerFn = (sql, params) => {
       const timeoutMs = limits.statementMs * (isBulk ? BULK_TIMEOUT_FACTOR : 1)
@@ -136,7 +151,7 @@ export class PooledDbDriver {
     } catch (error) {
       const isReusable = error instanceof Rollback || this.#options.isConnectionReusableAfter(error)
       if (isReusable && (await tryStatement(run, 'rollback'))) await release()
-      else this.pool.discard(connection, getErrorCodeOrName(error), context)
+      else this.#abandonWrite(connection, error, context)
       throw error
     } finally {
       recordWrite(context)
@@ -179,6 +194,23 @@ export class PooledDbDriver {
       causalReads: this.causalReads,
       close: (waitMs: number) => this.pool.close(waitMs)
     } satisfies Partial<DatabaseDialect>
+  }
+
+  async #acquireForWrite(context: DbDeadlineAndStats): Promise<DbConnection> {
+    const gate = this.#writeGate
+    for (;;) {
+      await gate?.waitUntilOpen(context.deadline)
+      const connection = await this.pool.acquire(context.deadline, context)
+      // The gate may have closed while this write was queued for a connection.
+      if (!gate || gate.isOpen) return connection
+      this.pool.release(connection)
+    }
+  }
+
+  #abandonWrite(connection: DbConnection, error: unknown, context: DbDeadlineAndStats): void {
+    // First, because the pool would replace the connection at once.
+    this.#writeGate?.recordAbandonedWrite()
+    this.pool.discard(connection, getErrorCodeOrName(error), context)
   }
 
   /** Runs a probe with its own deadline and without retries, to learn whether the database responds right now. */

@@ -5,7 +5,12 @@ import type { ServerDatabaseConfig } from '../../config/database-url.ts'
 import type { DbConnection, DbNodeInfo, QueryResult, StatementConnectionState } from '../connection.ts'
 import { ConnectionLost, NoConnection } from '../pool/errors.ts'
 import { BaseDbServerConnection, DB_PING_SQL, IDLE_TRANSACTION_TIMEOUT_SECONDS } from './base-connection.ts'
-import { isSqlStateCode, toUnsupportedPostgresAuthError } from './postgres-errors.ts'
+import {
+  isSqlStateCode,
+  keepsPostgresConnectionUsable,
+  toUnsupportedPostgresAuthError,
+  UnconfirmedCommitError
+} from './postgres-errors.ts'
 import { assertSupportedDbVersion } from './server-version.ts'
 import { withStatementTimeout } from './statement-timeout.ts'
 import { buildDatabaseTlsOptions, connectDbWithPlaintextFallback } from './tls.ts'
@@ -31,6 +36,22 @@ export function buildIdleTransactionTimeoutSql(ms: number, scope: 'session' | 't
   return `${PGPOOL_PRIMARY_HINT}select ${calls.join(', ')}`
 }
 
+/**
+ * Builds the calls that make a commit's success mean that it is durable, where the SQL `condition` holds. They raise
+ * `synchronous_commit` from `off`, and keep the server from hiding the warning about a cancelled wait.
+ */
+function buildDurableCommitCalls(scope: 'session' | 'transaction', condition = 'true'): string {
+  const replace = (name: string, unsafeValue: string, value: string): string =>
+    `case when ${condition} and current_setting('${name}') = '${unsafeValue}' then set_config('${name}', '${value}', ${scope === 'transaction'}) end`
+  return `${replace('synchronous_commit', 'off', 'local')}, ${replace('client_min_messages', 'error', 'warning')}`
+}
+
+/**
+ * The server's function that warns when a commit's wait for a standby is cancelled. The warning has no code of its own,
+ * and its text and severity are translated.
+ */
+const STANDBY_WAIT_ROUTINE = 'SyncRepWaitForLSN'
+
 /** drizzle puts each part of a union in parentheses. */
 const SELECT_PATTERN = /^[\s(]*select\b/i
 
@@ -38,17 +59,30 @@ const SELECT_PATTERN = /^[\s(]*select\b/i
  * Opens a PostgreSQL connection. With `onPrimary`, pgpool sends all its reads to the primary.
  * @throws NoConnection
  */
-export const connectPostgres = (
+export async function connectPostgres(
   database: ServerDatabaseConfig,
   limits: DatabasePoolAndTimeouts,
   onPrimary: boolean
-): Promise<DbConnection> => connectDbWithPlaintextFallback(database, settings => open(settings, limits, onPrimary))
+): Promise<DbConnection> {
+  const connection = await connectDbWithPlaintextFallback(database, settings => open(settings, limits, onPrimary))
+  try {
+    await connection.configureSession(limits)
+    const { role } = await connection.fetchNodeInfo(limits.connectMs)
+    // While pgpool has no primary, which lasts a second or two, it sends even these statements to a standby.
+    if (onPrimary && role === 'standby') throw new Error(`${connection.node} is a standby, whose reads may be stale`)
+    await connection.check(limits.connectMs)
+    return connection
+  } catch (error) {
+    connection.destroy()
+    throw new NoConnection('connect', 'cannot connect to the database', { cause: error })
+  }
+}
 
 async function open(
   database: ServerDatabaseConfig,
   limits: DatabasePoolAndTimeouts,
   onPrimary: boolean
-): Promise<DbConnection> {
+): Promise<PostgresConnection> {
   const client = new pg.Client({
     host: database.host,
     port: database.port,
@@ -66,11 +100,6 @@ async function open(
   catchParserErrors(client)
   try {
     await client.connect()
-    await connection.setTimeouts(limits)
-    const { role } = await connection.fetchNodeInfo(limits.connectMs)
-    // While pgpool has no primary, which lasts a second or two, it sends even these statements to a standby.
-    if (onPrimary && role === 'standby') throw new Error(`${connection.node} is a standby, whose reads may be stale`)
-    await connection.check(limits.connectMs)
     return connection
   } catch (error) {
     connection.destroy()
@@ -124,44 +153,70 @@ function getStatementName(text: string): string {
   return name
 }
 
+/** Returns a function that gives the rest of a timeout which several statements share. */
+function startCountdown(timeoutMs: number): () => number {
+  const deadline = performance.now() + timeoutMs
+  return () => Math.max(1, deadline - performance.now())
+}
+
 class PostgresConnection extends BaseDbServerConnection {
   readonly hasCausalReads: boolean
   readonly #client: pg.Client
   readonly #destroy = () => this.destroy()
   /** The statement to run after every `begin`. Undefined unless the connection goes through a pooler. */
   #transactionSetup: string | undefined
+  /** Once set, no statement succeeds any more. The pool then discards the connection. */
+  #hasUnconfirmedCommit = false
 
   constructor(client: pg.Client, host: string, onPrimary: boolean) {
     super(host, client)
     this.#client = client
     this.hasCausalReads = onPrimary
+    client.on('notice', ({ routine }) => {
+      if (routine === STANDBY_WAIT_ROUTINE) this.#hasUnconfirmedCommit = true
+    })
   }
 
   /**
-   * Sets the timeouts of the session. A pooler may run each transaction in another session, so behind one every transaction sets
-   * them again. It is recognised by the process id that it sends at login, which is not the backend's.
+   * Sets the session's timeouts and durability. A pooler may run each transaction in another session, so behind one every
+   * transaction sets them again. It is recognised by the process id that it sends at login, which is not the backend's.
    */
-  async setTimeouts({ statementMs, connectMs }: DatabasePoolAndTimeouts): Promise<void> {
+  async configureSession({ statementMs, connectMs }: DatabasePoolAndTimeouts): Promise<void> {
     const idleMs = IDLE_TRANSACTION_TIMEOUT_SECONDS * 1000
+    const { processID } = this.#client as pg.Client & { processID: number | null }
+    const isDirect = `pg_backend_pid() = ${processID}`
     await this.run(`set statement_timeout = ${statementMs}`, [], connectMs)
+    // In a pooler's session, `local` would outlast this connection, and override the operator's change to `on`.
     const { rows } = await this.run(
-      `${buildIdleTransactionTimeoutSql(idleMs, 'session')}, pg_backend_pid()`,
+      `${buildIdleTransactionTimeoutSql(idleMs, 'session')}, ${buildDurableCommitCalls('session', isDirect)}, ${isDirect}`,
       [],
       connectMs
     )
-    const { processID } = this.#client as pg.Client & { processID: number }
-    if (rows[0]?.at(-1) === processID) return
-    this.#transactionSetup = `${buildIdleTransactionTimeoutSql(idleMs, 'transaction')}, set_config('statement_timeout', '${statementMs}', true)`
+    if (rows[0]?.at(-1) === true) return
+    this.#transactionSetup = `${buildIdleTransactionTimeoutSql(idleMs, 'transaction')}, set_config('statement_timeout', '${statementMs}', true), ${buildDurableCommitCalls('transaction')}`
   }
 
   run(text: string, params: unknown[], timeoutMs: number, state: StatementConnectionState = {}): Promise<QueryResult> {
-    const setup = text === 'begin' ? this.#transactionSetup : undefined
+    const setup = this.#transactionSetup
     if (setup === undefined) return this.#query(text, params, timeoutMs, state)
+    if (state.isAutocommitWrite) return this.#runInOwnTransaction(text, params, startCountdown(timeoutMs))
+    if (text !== 'begin') return this.#query(text, params, timeoutMs, state)
     // Two queries, as pgpool would send one with two statements to the primary alone.
-    const deadline = performance.now() + timeoutMs
-    return this.#query(text, [], timeoutMs).then(() =>
-      this.#query(setup, [], Math.max(1, deadline - performance.now()))
-    )
+    const getRemainingMs = startCountdown(timeoutMs)
+    return this.#query(text, [], timeoutMs).then(() => this.#query(setup, [], getRemainingMs()))
+  }
+
+  /** Behind a pooler, only a transaction gives a write our settings. */
+  async #runInOwnTransaction(text: string, params: unknown[], getRemainingMs: () => number): Promise<QueryResult> {
+    try {
+      await this.run('begin', [], getRemainingMs())
+      const result = await this.#query(text, params, getRemainingMs(), { needsPrimary: true })
+      await this.#query('commit', [], getRemainingMs())
+      return result
+    } catch (error) {
+      if (keepsPostgresConnectionUsable(error)) await this.#query('rollback', [], getRemainingMs()).catch(this.#destroy)
+      throw error
+    }
   }
 
   #query(
@@ -189,6 +244,8 @@ class PostgresConnection extends BaseDbServerConnection {
             if (code === DUPLICATE_PREPARED_STATEMENT || (code === NO_SUCH_STATEMENT && isBehindPooler))
               areSessionsShared = true
             reject(isSqlStateCode(code) ? error : new ConnectionLost(error))
+          } else if (this.#hasUnconfirmedCommit) {
+            reject(new UnconfirmedCommitError())
           } else if (result.rows.length === 0 && result.command !== 'SELECT' && isSelect) {
             // This is the result of some other statement. Taking it for an empty result would sign users out.
             reject(new ConnectionLost(new Error('a SELECT returned no result set')))

@@ -13,7 +13,7 @@ import { buildIdleTransactionTimeoutSql, connectPostgres } from './postgres-conn
 import { inspectPostgresDurability } from './postgres-durability.ts'
 import { classifyPostgresError, keepsPostgresConnectionUsable, violatesPostgresUniqueKey } from './postgres-errors.ts'
 import { createPostgresMigrator } from './postgres-migrator.ts'
-import { findSlowPostgresStandbys } from './postgres-standbys.ts'
+import { countWaitingPostgresCommits, findSlowPostgresStandbys } from './postgres-standbys.ts'
 
 interface PostgresOptions {
   database: ServerDatabaseConfig
@@ -31,6 +31,7 @@ export function createPostgresDialect(options: PostgresOptions): DatabaseDialect
     connect: () => connectPostgres(database, limits, options.causalReads),
     isCausalTimeout: () => false, // reads on the primary never wait to catch up
     isConnectionReusableAfter: keepsPostgresConnectionUsable,
+    countWaitingCommits: countWaitingPostgresCommits,
     bulkTimeoutsSql: {
       extend: `${buildIdleTransactionTimeoutSql(bulkIdleMs, 'transaction')}, set_config('statement_timeout', '${bulkStatementMs}', true)`
     },
@@ -50,7 +51,7 @@ export function createPostgresDialect(options: PostgresOptions): DatabaseDialect
     classifyError: classifyPostgresError,
     violatesKey: violatesPostgresUniqueKey,
 
-    inspectDurability: () => inspectPostgresDurability(connectForCheck),
+    inspectDurability: () => inspectPostgresDurability(connectForCheck, limits.statementMs),
     findSlowNodes: () => findSlowPostgresStandbys(connectForCheck),
     migrator: createPostgresMigrator(database, limits)
   }

@@ -26,6 +26,7 @@ const IDLE_TIMEOUT_CODES = [
   '57P05' // idle session timeout
 ]
 const DEADLOCK = '40P01'
+const TRANSACTION_RESOLUTION_UNKNOWN = '08007'
 const LOCK_NOT_AVAILABLE = '55P03'
 const RETRYABLE_CODES = new Set([
   '40001', // serialization failure
@@ -47,7 +48,7 @@ const UNKNOWN_OUTCOME_CODES = new Set([
   '08000',
   '08003',
   '08006',
-  '08007', // transaction resolution unknown
+  TRANSACTION_RESOLUTION_UNKNOWN,
   '08P01', // PgBouncer's code for any closed connection
   '58000', // pgpool: a backend failed
   'XX000' // pgpool's code for its own errors, such as "unable to read data from DB node 1" when the primary dies
@@ -66,6 +67,7 @@ const FILE_EXTEND_ROUTINES = /^md(?:zero)?extend$/
  */
 const READ_ONLY_TRANSACTION = '25006'
 const UNIQUE_VIOLATION = '23505'
+const INSUFFICIENT_PRIVILEGE = '42501'
 const DISCARD_CONNECTION_CODES = new Set([
   READ_ONLY_TRANSACTION,
   '57P03',
@@ -74,6 +76,16 @@ const DISCARD_CONNECTION_CODES = new Set([
   ...STALE_PLAN_CODES,
   ...UNKNOWN_OUTCOME_CODES
 ])
+
+/** A commit's wait for the standby was cancelled. The commit is visible, but a failover may still lose it. */
+export class UnconfirmedCommitError extends Error {
+  readonly code = TRANSACTION_RESOLUTION_UNKNOWN
+
+  constructor() {
+    super('the commit took effect on the primary, but its wait for a standby was cancelled')
+    this.name = 'UnconfirmedCommitError'
+  }
+}
 
 const isStorageFull = (error: unknown, code: string): boolean =>
   code === DISK_FULL ||
@@ -107,6 +119,9 @@ export const keepsPostgresConnectionUsable = (error: unknown): boolean => {
   const code = findDbDriverErrorCode(error)
   return !classifyDbConnectionError(error) && isSqlStateCode(code) && !DISCARD_CONNECTION_CODES.has(code)
 }
+
+export const isPostgresPermissionError = (error: unknown): boolean =>
+  findDbDriverErrorCode(error) === INSUFFICIENT_PRIVILEGE
 
 export const isPostgresLockTimeout = (error: unknown): boolean => findDbDriverErrorCode(error) === LOCK_NOT_AVAILABLE
 

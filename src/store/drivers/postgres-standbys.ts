@@ -1,36 +1,69 @@
+// Queries about a PostgreSQL primary's standbys. None of them needs pg_monitor.
+
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { DbConnection } from '../connection.ts'
+import { isPostgresPermissionError } from './postgres-errors.ts'
+import { parseSynchronousStandbyNames, selectSynchronousStandbys } from './postgres-standby-names.ts'
 
 const SAMPLE_COUNT = 10
 const SAMPLE_INTERVAL_MS = 100
+const SLOW_COMMIT_MS = 50
 const QUERY_TIMEOUT_MS = 3000
 
-/**
- * The query for the number of commits that are waiting for a standby, and the names of the synchronous standbys.
- * Without pg_monitor a user sees only its own waiting commits, and not which standbys they wait for.
- */
-const WAITING_COMMITS_QUERY = `select
-  (select count(*) from pg_stat_activity
-    where wait_event = 'SyncRep' and clock_timestamp() - query_start > interval '50 ms'),
-  (select string_agg(distinct application_name, ',') from pg_stat_replication where sync_state in ('sync', 'quorum'))`
+/** A client that streams the write-ahead log: a standby, a backup or a logical subscriber. */
+export interface WalReceiver {
+  name: string
+  isSubscriber: boolean
+}
+
+/** Without pg_monitor a user cannot see a WAL sender's state, so a subscriber is recognised by having a database. */
+const RECEIVERS_QUERY = `select sender.application_name, activity.datid is not null
+  from pg_stat_replication sender join pg_stat_activity activity using (pid)`
+
+export async function listWalReceivers(connection: DbConnection): Promise<WalReceiver[]> {
+  const { rows } = await connection.run(RECEIVERS_QUERY, [], QUERY_TIMEOUT_MS)
+  return rows.map(([name, isSubscriber]) => ({ name: String(name), isSubscriber: isSubscriber === true }))
+}
 
 /**
- * Returns the names of the PostgreSQL standbys that delay commits, judged by a majority of ten samples within a second.
- * `?` stands for a standby that has disconnected, or that this user may not see.
+ * Counts this role's commits that have waited for a standby for at least `minAgeMs`. Returns 0 if this session's own
+ * commits would not wait, or if the role may not read pg_stat_activity.
+ */
+export async function countWaitingPostgresCommits(
+  connection: DbConnection,
+  minAgeMs: number,
+  timeoutMs: number
+): Promise<number> {
+  const sql = `select count(*) from pg_stat_activity
+    where wait_event = 'SyncRep' and usename = session_user
+      and query_start <= statement_timestamp() - interval '${Math.floor(minAgeMs)} ms'
+      and current_setting('synchronous_commit') not in ('off', 'local')`
+  try {
+    return Number((await connection.run(sql, [], timeoutMs, { needsPrimary: true })).rows[0]?.[0])
+  } catch (error) {
+    if (isPostgresPermissionError(error)) return 0
+    throw error
+  }
+}
+
+/**
+ * Returns the names of the standbys that delay commits, judged by a majority of ten samples within a second. If a
+ * standby is missing, no node is slow: `inspectPostgresDurability` warns instead.
  */
 export async function findSlowPostgresStandbys(connect: () => Promise<DbConnection>): Promise<string[]> {
   const connection = await connect()
   try {
     let samplesWithWaits = 0
-    let standbys: unknown
     for (let sample = 0; sample < SAMPLE_COUNT; sample++) {
-      const { rows } = await connection.run(WAITING_COMMITS_QUERY, [], QUERY_TIMEOUT_MS)
-      if (Number(rows[0]?.[0]) > 0) samplesWithWaits++
-      standbys = rows[0]?.[1]
+      if ((await countWaitingPostgresCommits(connection, SLOW_COMMIT_MS, QUERY_TIMEOUT_MS)) > 0) samplesWithWaits++
       await sleep(SAMPLE_INTERVAL_MS)
     }
     if (samplesWithWaits <= SAMPLE_COUNT / 2) return []
-    return standbys ? String(standbys).split(',') : ['?']
+    const { rows } = await connection.run(`select current_setting('synchronous_standby_names')`, [], QUERY_TIMEOUT_MS)
+    const setting = parseSynchronousStandbyNames(String(rows[0]?.[0]))
+    const connected = (await listWalReceivers(connection)).map(({ name }) => name)
+    const standbys = selectSynchronousStandbys(setting, connected)
+    return standbys.length < setting.requiredCount ? [] : standbys
   } finally {
     connection.destroy()
   }

@@ -14,6 +14,11 @@ export interface ConnectionPoolOptions<C extends PoolConnection = PoolConnection
    * the load.
    */
   minSize: number
+  /**
+   * Returns the number of discarded connections whose sessions may still run on the server. They count towards
+   * `maxSize`, but never reduce the pool below `minSize`.
+   */
+  countAbandoned?(): number
   /** The maximum number of waiting callers; any more are rejected at once. */
   queueLimit: number
   /** A connection that has been idle for longer is pinged before it is handed out. */
@@ -303,7 +308,12 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
   }
 
   #hasCapacity(): boolean {
-    return this.#total() < this.#options.maxSize
+    return this.#total() < this.#capacity()
+  }
+
+  #capacity(): number {
+    const { maxSize, minSize, countAbandoned } = this.#options
+    return Math.max(minSize, maxSize - (countAbandoned?.() ?? 0))
   }
 
   /** Fails the first waiting caller, unless enough attempts are still in progress for all callers. */
@@ -324,7 +334,7 @@ export class ConnectionPool<C extends PoolConnection = PoolConnection> {
     this.#lastResponseAt = this.#clock.now()
     this.#lastConnectError = undefined
     // The pool may have filled up while a late attempt was connecting.
-    if (this.#closed || this.#busy.size + this.#idle.length >= this.#options.maxSize) {
+    if (this.#closed || this.#busy.size + this.#idle.length >= this.#capacity()) {
       connection.destroy()
       events.connectionDiscarded('surplus', connection.node, undefined)
       return
