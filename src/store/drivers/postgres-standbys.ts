@@ -34,12 +34,12 @@ export async function countWaitingPostgresCommits(
   minAgeMs: number,
   timeoutMs: number
 ): Promise<number> {
-  const sql = `select count(*) from pg_stat_activity
+  const sql = `select pid from pg_stat_activity
     where wait_event = 'SyncRep' and usename = session_user
       and query_start <= statement_timestamp() - interval '${Math.floor(minAgeMs)} ms'
       and current_setting('synchronous_commit') not in ('off', 'local')`
   try {
-    return Number((await connection.run(sql, [], timeoutMs, { needsPrimary: true })).rows[0]?.[0])
+    return (await connection.run(sql, [], timeoutMs, { needsPrimary: true })).rows.length
   } catch (error) {
     if (isPostgresPermissionError(error)) return 0
     throw error
