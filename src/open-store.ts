@@ -4,7 +4,7 @@ import type { Config } from './config/config.ts'
 import { createListDomainQueries } from './lists/store.ts'
 import { mailQueueQueries } from './mail/queries.ts'
 import { PUSH_QUERIES } from './push/store.ts'
-import { createDatabase, openDialect } from './store/database.ts'
+import { assertDatabaseIntended, createDatabase, openDialect } from './store/database.ts'
 import type { DatabaseDialect } from './store/dialect.ts'
 import type { StoreEventListener } from './store/events.ts'
 
@@ -12,11 +12,17 @@ import type { StoreEventListener } from './store/events.ts'
 export type Store = ReturnType<typeof createStore>
 
 /**
- * Creates the store for the configured database.
- * @throws ConfigError if the embedded database cannot be opened
+ * Creates the store for the configured database. A missing embedded database is created only with `mayCreate`.
+ * @throws ConfigError if the embedded database is not the intended one, or cannot be opened
  */
-export const openStore = async (config: Config, events: StoreEventListener): Promise<Store> =>
-  createStore(await openDialect(config, events), config, events)
+export async function openStore(
+  config: Config,
+  events: StoreEventListener,
+  { mayCreate = false }: { mayCreate?: boolean } = {}
+): Promise<Store> {
+  await assertDatabaseIntended(config, mayCreate)
+  return createStore(await openDialect(config, events), config, events)
+}
 
 /** Creates the store on a dialect that is already open. */
 export function createStore(

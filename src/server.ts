@@ -22,6 +22,7 @@ import { startExpiredDataPruning } from './pruning.ts'
 import { startSafetyMonitor } from './safety/monitor.ts'
 import { ConfigError } from './shared/errors.ts'
 import { listLocalNetworkUrls } from './shared/local-network.ts'
+import { advanceCountersIfBackup } from './store/after-restore.ts'
 import type { StoreEventListener } from './store/events.ts'
 import { migrate } from './store/migrations/migrate.ts'
 import { areOtherServersServing, warmUp } from './warm-up.ts'
@@ -50,9 +51,6 @@ interface WebServer {
  */
 export async function createWebServer(config: Config, logStream: DestinationStream): Promise<WebServer> {
   const isEmbedded = config.database.engine === 'sqlite'
-  if (isSessionSecretGenerated(config)) {
-    config = { ...config, sessionSecrets: [loadSessionSecret(config.dataDir)] }
-  }
   const serverState = new ServerState(config.serverName, config.readyGraceMs)
   const metrics = createPrometheusMetrics(config.serverName)
   let log: FastifyBaseLogger | undefined
@@ -68,8 +66,12 @@ export async function createWebServer(config: Config, logStream: DestinationStre
       if (serverState.markReadOnly(cause)) log?.error({ cause }, 'database is read-only')
     }
   }
-  const store = await openStore(config, events)
+  const store = await openStore(config, events, { mayCreate: true })
+  if (isSessionSecretGenerated(config)) {
+    config = { ...config, sessionSecrets: [loadSessionSecret(config.dataDir)] }
+  }
   if (isEmbedded) await migrate(store.dialect)
+  const skipped = await advanceCountersIfBackup(store.dialect)
   const shouldWarmUp = await areOtherServersServing(store, config)
   const files = openFileStore(config.files, {
     onStatusChange(problem, code) {
@@ -94,6 +96,7 @@ export async function createWebServer(config: Config, logStream: DestinationStre
   })
   log = app.log
   app.log.info({ release: serverState.version, database: describeDatabase(config.database) }, 'starting')
+  if (skipped) app.log.warn(skipped, 'started from a backup, advanced ids and versions')
   if (shouldWarmUp) {
     warmUp()
     app.log.info('warmed up, because other servers are serving')

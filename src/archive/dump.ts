@@ -5,6 +5,8 @@ import { getFilePath, hashFileContent } from '../files/folder.ts'
 import { createZipWriter } from '../files/zip.ts'
 import { CliError } from '../shared/errors.ts'
 import { RELEASE_VERSION } from '../shared/release.ts'
+import { findLatestWrite } from '../store/after-restore.ts'
+import { hasBackupMark } from '../store/backup-mark.ts'
 import type { DatabaseDialect, RawSqlRunnerFn } from '../store/dialect.ts'
 import { readLastIds } from '../store/id-counters.ts'
 import { findSiteId, listUnknownColumns, readDumpableSchemaVersion } from '../store/transfer/dump-source.ts'
@@ -84,7 +86,7 @@ export async function dumpSite(file: string, options: DumpOptions): Promise<Dump
 
 async function dumpDatabase(run: RawSqlRunnerFn, context: DumpContext) {
   const { dialect, config, withoutPictures } = context
-  const schemaVersion = await readDumpableSchemaVersion(dialect, run)
+  const schemaVersion = await readDumpableSchemaVersion(dialect, run, config.database)
   const schemas = describeArchivedTables(schemaVersion)
   const hasPictures = schemas.some(({ name }) => name === 'pictures') && (await countRows(run, 'pictures')) > 0
   const folder = hasPictures && !withoutPictures ? getSourceFolder(config) : undefined
@@ -94,6 +96,7 @@ async function dumpDatabase(run: RawSqlRunnerFn, context: DumpContext) {
     folder,
     unknownColumns: await listUnknownColumns(dialect, run, schemas),
     schemaVersion,
+    backedUpAt: (await hasBackupMark(dialect, run)) ? await findLatestWrite(dialect, run) : undefined,
     siteId: await findSiteId(dialect, run),
     lastIds: await readLastIds(dialect, run, Object.keys(tables)),
     tables

@@ -34,6 +34,8 @@ export const MANIFEST_SCHEMA = Type.Object({
   ...MANIFEST_HEADER_SCHEMA.properties,
   /** Milliseconds since 1970. */
   createdAt: Count,
+  /** Only in the dump of a copy that `backup` made and nothing has started: the estimated time of that copy. */
+  backedUpAt: Type.Optional(Count),
   /** Null for a schema from before site ids. */
   siteId: Type.Union([Type.String(), Type.Null()]),
   /** By table, the highest id that was issued. It may belong to a deleted row. */

@@ -74,7 +74,8 @@ export async function finishRestore(archive: SiteArchive, options: RestoreOption
   return dialect.migrator.withMigrationLock(report, async run => {
     await loadTables(archive, run, options)
     const migration = await migrateUnderLock(dialect, run, report)
-    const skipped = await skipIdsAndVersions(dialect, run, archive.manifest.createdAt)
+    const { createdAt, backedUpAt = createdAt } = archive.manifest
+    const skipped = await skipIdsAndVersions(dialect, run, backedUpAt)
     const siteId = await renewSiteId(run)
     const hadOtherOwner = config.files !== undefined && findFolderOwnerId(config.files.path) !== undefined
     if (config.files) writeFolderOwner(config.files.path, siteId)

@@ -26,13 +26,15 @@ import { describeAccountDeletion, describeAccounts } from './account-reports.ts'
 import { print, warn, withCompatibleSchema } from './context.ts'
 import { requireConfirmation } from './prompts.ts'
 
-export const handleCreateUserCommand = (email: string, name: string, password: string) =>
-  withCompatibleSchema(async (store, config) => {
-    const value = validateAccountFields({ name, email, password })
+export async function handleCreateUserCommand(email: string, name: string, password: string): Promise<void> {
+  // Validated first, so that invalid input leaves no new database behind.
+  const value = validateAccountFields({ name, email, password })
+  await withCompatibleSchema(async (store, config) => {
     const created = await buildAccountService(store, config).create(store.createSession(), value)
     if (!created) throw new CliError(`there is an account with the e-mail ${value.email} already`)
     print(`created account ${created.account.id}`)
-  })
+  }, 'create')
+}
 
 export const handleSetPasswordCommand = (email: string, password: string, { keepTokens }: { keepTokens?: boolean }) =>
   withCompatibleSchema(async (store, config) => {
@@ -65,7 +67,7 @@ export const printPasswordResetLink = (email: string) =>
 export const printAccounts = () =>
   withCompatibleSchema(async store => {
     for (const line of await describeAccounts(store, process.stdout.isTTY)) print(line)
-  })
+  }, 'read')
 
 export const handleDeleteUserCommand = (email: string, { yes = false }: { yes?: boolean }) =>
   withCompatibleSchema(async store => {

@@ -4,13 +4,12 @@ import { dumpSite } from '../archive/dump.ts'
 import { type ArchiveManifest, SESSION_SECRET_ENTRY, SITE_VARIABLES } from '../archive/format.ts'
 import { openSiteArchive, type SiteArchive } from '../archive/reader.ts'
 import { finishRestore, type RestoreReport, startRestore } from '../archive/restore.ts'
-import type { Config } from '../config/config.ts'
+import { type Config, readAdminCommandConfig } from '../config/config.ts'
 import { describeDatabase } from '../config/database-url.ts'
 import { isSessionSecretGenerated } from '../config/session-secret.ts'
 import type { Store } from '../open-store.ts'
 import { CliError } from '../shared/errors.ts'
-import { assertDatabaseFileExists } from '../store/drivers/sqlite-file.ts'
-import { print, readCommandConfig, rethrowWithOutcome, warn, withStore } from './context.ts'
+import { print, rethrowWithOutcome, warn, withStore } from './context.ts'
 import { printMigrationReport } from './migrate.ts'
 import { writeNewPrivateFile } from './new-file.ts'
 import { withProgressLine } from './progress.ts'
@@ -23,8 +22,7 @@ export async function handleDumpCommand(
   file: string,
   { withoutPictures = false }: ArchiveCommandOptions
 ): Promise<void> {
-  const config = readCommandConfig()
-  if (config.database.engine === 'sqlite') assertDatabaseFileExists(config.database.file)
+  const config = readAdminCommandConfig()
   const path = resolve(file)
   const dump = ({ dialect }: Store) =>
     withProgressLine(onProgress =>
@@ -36,7 +34,7 @@ export async function handleDumpCommand(
         return report
       })
     )
-  const { manifest, unknownColumns, missingPictures } = await withStore(dump, config).catch(error =>
+  const { manifest, unknownColumns, missingPictures } = await withStore(dump, { config }).catch(error =>
     rethrowWithOutcome(error, 'no backup was made')
   )
   print(`dumped ${describeDatabase(config.database)}`)
@@ -50,7 +48,7 @@ export async function handleDumpCommand(
 }
 
 export async function handleRestoreCommand(file: string, options: ArchiveCommandOptions): Promise<void> {
-  const config = readCommandConfig()
+  const config = readAdminCommandConfig()
   const { withoutPictures = false } = options
   const path = resolve(file)
   // Verified first, because opening the embedded database creates it.
@@ -69,7 +67,7 @@ export async function handleRestoreCommand(file: string, options: ArchiveCommand
     for (const line of describePictureFolder(report, config, pictureFiles)) warn(line)
     for (const line of listSettingsToMake(archive, config, path)) print(line)
   }
-  await withStore(restore, config)
+  await withStore(restore, { config, mayCreate: true })
     .catch(error => rethrowWithOutcome(error, outcomeIfFailed))
     .finally(archive.close)
 }

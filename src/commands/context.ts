@@ -4,6 +4,7 @@ import { type Config, readAdminCommandConfig } from '../config/config.ts'
 import { findWrongEngineHint } from '../config/database-url.ts'
 import { openStore, type Store } from '../open-store.ts'
 import { AppError, CliError, ConfigError } from '../shared/errors.ts'
+import { advanceCountersIfBackup } from '../store/after-restore.ts'
 import { classifyDbConnectionError, findDbDriverErrorCode, getRootCause } from '../store/errors.ts'
 import { NOOP_STORE_EVENTS } from '../store/events.ts'
 import { migrateIfEmptySqlite } from '../store/migrations/migrate.ts'
@@ -11,28 +12,49 @@ import { migrateIfEmptySqlite } from '../store/migrations/migrate.ts'
 export const print = (line: string): void => void process.stdout.write(`${line}\n`)
 export const warn = (line: string): void => void process.stderr.write(`${line}\n`)
 
-/** Reads the configuration, and prints its warnings on standard error. */
-export function readCommandConfig(): Config {
-  const config = readAdminCommandConfig()
-  for (const warning of config.warnings) warn(`warning: ${warning}`)
-  return config
+export function printConfigWarnings({ warnings }: Config): void {
+  for (const warning of warnings) warn(`warning: ${warning}`)
 }
 
-/** Runs a command that needs this release's tables. Upgrading an existing schema is left to `migrate` and `serve`. */
-export const withCompatibleSchema = (work: (store: Store, config: Config) => Promise<void>) =>
-  withStore(async (store, config) => {
-    await migrateIfEmptySqlite(store.dialect)
-    const { problem } = await store.readSchemaVersion(store.createSession())
-    if (problem !== undefined) throw new CliError(problem)
-    await work(store, config)
-  })
+/**
+ * Runs a command that needs this release's tables. Upgrading an existing schema is left to `migrate` and `serve`.
+ * @param access `create` also creates a missing embedded database
+ */
+export const withCompatibleSchema = (
+  work: (store: Store, config: Config) => Promise<void>,
+  access: 'read' | 'write' | 'create' = 'write'
+) =>
+  withStore(
+    async (store, config) => {
+      if (access === 'create') await migrateIfEmptySqlite(store.dialect)
+      const { problem } = await store.readSchemaVersion(store.createSession())
+      if (problem !== undefined) throw new CliError(problem)
+      const skipped = access === 'read' ? undefined : await advanceCountersIfBackup(store.dialect)
+      if (skipped) {
+        for (const warning of skipped.warnings) warn(warning)
+        warn(`this database is a restored backup: advanced ids and versions by ${skipped.gap}`)
+      }
+      await work(store, config)
+    },
+    { mayCreate: access === 'create' }
+  )
 
-/** Runs a command with the store and the configuration, which is read only once: a secret's file may be a pipe. */
+interface StoreCommandOptions {
+  /** For a command that has read it already. It is read only once, because a secret's file may be a pipe. */
+  config?: Config
+  /** See `openStore`. */
+  mayCreate?: boolean
+  /** Whether to print the configuration's warnings on standard error. */
+  printsWarnings?: boolean
+}
+
+/** Runs a command with the store and the configuration. An error of the database is reported with its location. */
 export async function withStore<R>(
   work: (store: Store, config: Config) => Promise<R>,
-  config: Config = readCommandConfig()
+  { config = readAdminCommandConfig(), mayCreate = false, printsWarnings = true }: StoreCommandOptions = {}
 ): Promise<R> {
-  const store = await openStore(config, NOOP_STORE_EVENTS)
+  const store = await openStore(config, NOOP_STORE_EVENTS, { mayCreate })
+  if (printsWarnings) printConfigWarnings(config)
   try {
     return await work(store, config)
   } catch (error) {

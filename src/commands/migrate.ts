@@ -1,20 +1,30 @@
 import { getServerHeartbeatTimeoutMs } from '../config/heartbeat-intervals.ts'
 import { RELEASE_VERSION } from '../shared/release.ts'
-import { advanceCountersAfterRestore, type RestoreIdGapReport } from '../store/after-restore.ts'
+import {
+  advanceCountersAfterRestore,
+  advanceCountersIfBackup,
+  type RestoreIdGapReport
+} from '../store/after-restore.ts'
 import type { DatabaseDialect } from '../store/dialect.ts'
 import { type MigrationReport, migrate } from '../store/migrations/migrate.ts'
 import { print, warn, withStore } from './context.ts'
 
 export const handleMigrateCommand = ({ afterRestore = false }: { afterRestore?: boolean }) =>
-  withStore(async (store, { database }) => {
-    const { dialect } = store
-    // Without the service's settings, this command would seem to have migrated the site's database.
-    if (database.engine === 'sqlite')
-      warn(`DB_HOST is not set, so this migrates the embedded database ${database.file}`)
-    const report = await migrate(dialect, warn)
-    printMigrationReport(dialect, report, afterRestore ? await advanceCountersAfterRestore(dialect, warn) : undefined)
-    if (report.adopted > 0) printPlaintextAccountCount((await store.accounts.count(store.createSession())).plaintext)
-  })
+  withStore(
+    async (store, { database }) => {
+      const { dialect } = store
+      // Without the service's settings, this command would seem to have migrated the site's database.
+      if (database.engine === 'sqlite')
+        warn(`DB_HOST is not set, so this migrates the embedded database ${database.file}`)
+      const report = await migrate(dialect, warn)
+      const skipped = await (afterRestore
+        ? advanceCountersAfterRestore(dialect, warn)
+        : advanceCountersIfBackup(dialect))
+      printMigrationReport(dialect, report, skipped)
+      if (report.adopted > 0) printPlaintextAccountCount((await store.accounts.count(store.createSession())).plaintext)
+    },
+    { mayCreate: true }
+  )
 
 export function printPlaintextAccountCount(count: number): void {
   if (count > 0) print(`accounts with a plaintext password, which cannot log in: ${count} (carrinho user passwd EMAIL)`)

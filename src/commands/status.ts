@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { WebServerRow } from '../cluster/queries.ts'
 import { findSharedAddresses, SHARED_ADDRESS_REMEDY, selectRunningServers } from '../cluster/server-addresses.ts'
 import { fetchSlowDbNodeReport } from '../cluster/slow-nodes.ts'
-import { type Config, readAdminCommandConfig } from '../config/config.ts'
+import type { Config } from '../config/config.ts'
 import { describeDatabase } from '../config/database-url.ts'
 import { getServerHeartbeatTimeoutMs, HEARTBEAT_INTERVAL_MS } from '../config/heartbeat-intervals.ts'
 import { openFileStore } from '../files/files.ts'
@@ -15,7 +15,7 @@ import { RELEASE_VERSION } from '../shared/release.ts'
 import type { DurabilityReport } from '../store/dialect.ts'
 import { isMissingTableOrColumnError } from '../store/errors.ts'
 import { UNFINISHED_RESTORE_PROBLEM } from '../store/migrations/compatibility.ts'
-import { inspectSchema, migrateIfEmptySqlite } from '../store/migrations/migrate.ts'
+import { inspectSchema } from '../store/migrations/migrate.ts'
 import { countListsWithStuckVersion } from '../store/migrations/stuck-lists.ts'
 import { print, withStore } from './context.ts'
 import { printPlaintextAccountCount } from './migrate.ts'
@@ -24,18 +24,20 @@ import { printPlaintextAccountCount } from './migrate.ts'
 const NEXT_HEARTBEAT_MS = 1.5 * HEARTBEAT_INTERVAL_MS
 
 export function handleStatusCommand({ strict = false }: { strict?: boolean }): Promise<void> {
-  return withStore(async (store, config) => {
-    await migrateIfEmptySqlite(store.dialect)
-    const durability = await printDatabase(store)
-    await printSchemaAndServers(store, config)
-    await printAccountCounts(store)
-    const { warnings, unknown } = await collectFindings(store, config, durability)
-    if (durability?.nodes.length) print(`settings checked on: ${durability.nodes.join(', ')}`)
-    for (const subject of unknown) print(`unknown: ${subject}`)
-    for (const warning of warnings) print(`warning: ${warning}`)
-    if (strict && warnings.length > 0)
-      throw new CliError(`${warnings.length} warning(s); see "Your own cluster" in the manual`)
-  }, readAdminCommandConfig())
+  return withStore(
+    async (store, config) => {
+      const durability = await printDatabase(store)
+      await printSchemaAndServers(store, config)
+      await printAccountCounts(store)
+      const { warnings, unknown } = await collectFindings(store, config, durability)
+      if (durability?.nodes.length) print(`settings checked on: ${durability.nodes.join(', ')}`)
+      for (const subject of unknown) print(`unknown: ${subject}`)
+      for (const warning of warnings) print(`warning: ${warning}`)
+      if (strict && warnings.length > 0)
+        throw new CliError(`${warnings.length} warning(s); see "Your own cluster" in the manual`)
+    },
+    { printsWarnings: false }
+  )
 }
 
 async function collectFindings(

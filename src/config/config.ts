@@ -11,7 +11,7 @@ import {
   quoteEnvValueForError,
   quoteUrlHidingCredentials
 } from './env-reader.ts'
-import { findIgnoredVariableWarnings } from './ignored-variables.ts'
+import { checkIgnoredVariables } from './ignored-variables.ts'
 import { type MailConfig, readMailConfig } from './mail.ts'
 import { type OpenIdConfig, readOpenIdConfig } from './openid.ts'
 import { readOutboundAllow } from './outbound.ts'
@@ -118,6 +118,8 @@ export interface Config {
   metricsToken: string | undefined
   /** Describes the settings that are valid, but probably mistakes. */
   warnings: string[]
+  /** Set if the environment describes a database server, but lacks DB_HOST. It stops only a site without accounts. */
+  missingHostProblem: string | undefined
 }
 
 /** The number of passwords hashed in parallel: one per CPU, leaving one CPU for serving requests. */
@@ -189,7 +191,7 @@ export function readConfig(env: EnvVariables = process.env, { isServing = true }
     readyGraceMs: reader.integer('READY_GRACE_MS', 10_000, 0, 600_000),
     logLevel: reader.oneOf('LOG_LEVEL', 'info', LOG_LEVELS),
     metricsToken: readMetricsToken(reader),
-    warnings: findIgnoredVariableWarnings(reader, database)
+    ...checkIgnoredVariables(reader, database)
   }
   if (reader.problems.length > 0) throw new ConfigError(reader.problems)
   return config

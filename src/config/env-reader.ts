@@ -43,6 +43,11 @@ export class EnvReader {
     this.problems.push(`${file ? `${name}_FILE` : name}${problem}`)
   }
 
+  /** Whether the variable is in the environment, even with an empty value. */
+  isDefined(name: string): boolean {
+    return this.#env[name] !== undefined
+  }
+
   text(name: string): string | undefined {
     const value = this.#env[name]?.trim()
     return value === '' ? undefined : value

@@ -1,4 +1,5 @@
 import { MAX_ROW_ID, MIN_UNUSED_ROW_IDS } from './adoption/inspection.ts'
+import { clearBackupMark, hasBackupMark } from './backup-mark.ts'
 import type { DatabaseDialect, RawSqlRunnerFn } from './dialect.ts'
 import { ID_COLUMNS, ID_COUNTER_FINDER_BY_ENGINE } from './id-counters.ts'
 
@@ -25,18 +26,37 @@ export const advanceCountersAfterRestore = (
   dialect: DatabaseDialect,
   report: (line: string) => void
 ): Promise<RestoreIdGapReport> =>
-  dialect.migrator.withMigrationLock(report, async run => skipIdsAndVersions(dialect, run, await findLatestWrite(run)))
+  dialect.migrator.withMigrationLock(report, async run =>
+    skipIdsAndVersions(dialect, run, await findLatestWrite(dialect, run))
+  )
+
+/**
+ * Does the same, once, in a copy that `carrinho backup` has marked. Call it before anything issues an id or a version.
+ * Returns undefined for any other database.
+ */
+export async function advanceCountersIfBackup(dialect: DatabaseDialect): Promise<RestoreIdGapReport | undefined> {
+  const { engine, migrator } = dialect
+  if (engine !== 'sqlite' || !(await migrator.withConnection(run => hasBackupMark(dialect, run)))) return undefined
+  return migrator.withMigrationLock(
+    () => {},
+    async run =>
+      // Another process may have been faster.
+      (await hasBackupMark(dialect, run))
+        ? skipIdsAndVersions(dialect, run, await findLatestWrite(dialect, run))
+        : undefined
+  )
+}
 
 /** Does the work of `advanceCountersAfterRestore` for a caller that holds the migration lock, and knows the backup's time. */
 export async function skipIdsAndVersions(
-  { engine }: DatabaseDialect,
+  dialect: DatabaseDialect,
   run: RawSqlRunnerFn,
   backedUpAt: number
 ): Promise<RestoreIdGapReport> {
   const gap = computeRestoreGap(Date.now() - backedUpAt)
   const warnings: string[] = []
   for (const [table, column] of Object.entries(ID_COLUMNS)) {
-    const counter = await ID_COUNTER_FINDER_BY_ENGINE[engine](run, table, column)
+    const counter = await ID_COUNTER_FINDER_BY_ENGINE[dialect.engine](run, table, column)
     if (!counter) {
       warnings.push(`${table}.${column} has no AUTOINCREMENT, so its ids may be issued again`)
       continue
@@ -50,6 +70,8 @@ export async function skipIdsAndVersions(
   await createMissingFirstLists(run)
   await run(`update lists set version = version + ${gap}`)
   await run(`update shop_orders set version = version + ${gap}`)
+  // On SQLite, the migration lock is a transaction, so a crash cannot separate this from the skipping.
+  await clearBackupMark(dialect, run)
   return { gap, warnings }
 }
 
@@ -57,10 +79,10 @@ export async function skipIdsAndVersions(
  * Estimates when the backup was taken from its latest change. Without changes it uses the first migration, as later
  * ones may have run after the restore.
  */
-async function findLatestWrite(run: RawSqlRunnerFn): Promise<number> {
-  const [row] = await run(
-    'select coalesce((select max(at) from changes), (select min(applied_at) from schema_migrations))'
-  )
+export async function findLatestWrite({ migrator }: DatabaseDialect, run: RawSqlRunnerFn): Promise<number> {
+  const hasChanges = (await migrator.listColumns(run, 'changes')).includes('at')
+  const latestChangeSql = hasChanges ? '(select max(at) from changes)' : 'null'
+  const [row] = await run(`select coalesce(${latestChangeSql}, (select min(applied_at) from schema_migrations))`)
   return Number(row?.[0])
 }
 

@@ -1,8 +1,29 @@
 import type { Config } from '../config/config.ts'
+import { ConfigError } from '../shared/errors.ts'
 import { DbSession } from './db-session.ts'
 import type { DatabaseDialect } from './dialect.ts'
+import { hasDatabaseFile } from './drivers/sqlite-file.ts'
 import type { StoreEventListener } from './events.ts'
 import { createSchemaCompatibilityReader } from './migrations/compatibility.ts'
+
+/**
+ * Checks that the embedded database was not chosen by mistake, as by running a command without the site's settings.
+ * Creates nothing.
+ * @throws ConfigError if a new site's environment describes a server, or the file is missing and must not be created
+ */
+export async function assertDatabaseIntended(config: Config, mayCreate: boolean): Promise<void> {
+  const { database, missingHostProblem } = config
+  if (database.engine !== 'sqlite') return
+  if (missingHostProblem !== undefined) {
+    const { hasEmbeddedAccounts } = await import('./drivers/sqlite-attach.ts')
+    if (!hasEmbeddedAccounts(database.file)) throw new ConfigError([missingHostProblem])
+  }
+  if (!mayCreate && !hasDatabaseFile(database.file)) {
+    throw new ConfigError([
+      `DATA_DIR: there is no database at ${database.file}; run this command with the site's DATA_DIR or DB_HOST, or start a new site first`
+    ])
+  }
+}
 
 /**
  * Loads only the driver of the configured engine and creates its dialect. Opens no connection yet, except to the

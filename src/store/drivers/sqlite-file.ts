@@ -4,12 +4,17 @@ import { ConfigError } from '../../shared/errors.ts'
 
 export const PRIVATE_FILE_MODE = 0o600
 
-/** For commands that only read the embedded database: opening it would create an empty one. */
-export function assertDatabaseFileExists(file: string): void {
-  if (!existsSync(file))
+/** @throws ConfigError if that cannot be told, as in a folder that this user may not enter */
+export function hasDatabaseFile(file: string): boolean {
+  try {
+    accessSync(file)
+    return true
+  } catch (error) {
+    if (getErrorCode(error) === 'ENOENT') return false
     throw new ConfigError([
-      `DATA_DIR: there is no database at ${file}; run this command with the site's DATA_DIR or DB_HOST`
+      `DATA_DIR: cannot open ${file} (${getErrorCode(error)}), expects a folder this user may write to`
     ])
+  }
 }
 
 /**

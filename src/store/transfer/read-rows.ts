@@ -50,3 +50,10 @@ export async function countRows(run: RawSqlRunnerFn, table: string): Promise<num
   const [row] = await run(`select count(*) from ${table}`)
   return Number(row?.[0])
 }
+
+/** Returns 0 for a missing table. */
+export const countRowsIfTableExists = async (
+  { migrator }: DatabaseDialect,
+  run: RawSqlRunnerFn,
+  table: string
+): Promise<number> => ((await migrator.listColumns(run, table)).length === 0 ? 0 : countRows(run, table))

@@ -14,7 +14,7 @@ import {
   findRunningServers,
   prepareMigrationTable
 } from '../migrations/migrate.ts'
-import { countRows } from './read-rows.ts'
+import { countRowsIfTableExists } from './read-rows.ts'
 import { describeTables } from './schema.ts'
 
 /**
@@ -29,7 +29,7 @@ export async function assertRestorable(dialect: DatabaseDialect, run: RawSqlRunn
   if (applied.some(isUnfinishedRestore)) return
   await assertNoBlockers(dialect, run)
   for (const { name } of LEGACY_TABLE_SPECS) {
-    const count = (await migrator.listColumns(run, name)).length === 0 ? 0 : await countRows(run, name)
+    const count = await countRowsIfTableExists(dialect, run, name)
     if (count === 0) continue
     const remedy = engine === 'sqlite' ? 'set DATA_DIR to a new folder' : 'create a new one, and set DB_HOST to it'
     throw new CliError(
