@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 import { constants } from 'node:os'
-import { Command } from 'commander'
+import { Command, InvalidArgumentError } from 'commander'
+import type { DumpCommandOptions } from './commands/dump.ts'
 import { readPassword } from './commands/prompts.ts'
 import { readConfig, readLocalServerUrl } from './config/config.ts'
 import { CliError, ConfigError } from './shared/errors.ts'
@@ -26,6 +27,17 @@ function exitOnSignals(): void {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     process.once(signal, () => process.exit(128 + constants.signals[signal]))
   }
+}
+
+/** Other programs take `-` for standard input or output. */
+function parseFileName(value: string): string {
+  if (value === '-') throw new InvalidArgumentError('Expects the name of a file, and cannot use a pipe.')
+  return value
+}
+
+function parseArchiveCount(value: string): number {
+  if (!/^[1-9]\d{0,5}$/.test(value)) throw new InvalidArgumentError('Expects a whole number from 1 to 999999.')
+  return Number(value)
 }
 
 const program = new Command('carrinho')
@@ -71,25 +83,33 @@ program
   )
 
 program
-  .command('dump <file>')
+  .command('dump')
+  .argument('<file>', 'the new ZIP file', parseFileName)
   .description('write the whole site, with its pictures, to a new ZIP file; safe while it is in use')
   .option('--without-pictures', "leave out the pictures' files")
-  .action(async (file: string, options: { withoutPictures?: boolean }) => {
+  .option(
+    '--keep <n>',
+    "then delete all but the newest n of this site's archives that --keep wrote in that folder",
+    parseArchiveCount
+  )
+  .action(async (file: string, options: DumpCommandOptions) => {
     exitOnSignals()
-    await (await import('./commands/archive.ts')).handleDumpCommand(file, options)
+    await (await import('./commands/dump.ts')).handleDumpCommand(file, options)
   })
 
 program
-  .command('restore <file>')
+  .command('restore')
+  .argument('<file>', 'the ZIP file', parseFileName)
   .description('load a file of dump into the configured database, which may be of any engine and must have no accounts')
   .option('--without-pictures', "leave out the pictures' files")
   .action(async (file: string, options: { withoutPictures?: boolean }) => {
     exitOnSignals()
-    await (await import('./commands/archive.ts')).handleRestoreCommand(file, options)
+    await (await import('./commands/restore.ts')).handleRestoreCommand(file, options)
   })
 
 program
-  .command('backup <file>')
+  .command('backup')
+  .argument('<file>', 'the new file', parseFileName)
   .description('copy the embedded database, without pictures, to a new file; safe while it is in use')
   .action(async (file: string) => (await import('./commands/backup.ts')).handleBackupCommand(file))
 

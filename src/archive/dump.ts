@@ -12,10 +12,12 @@ import { readLastIds } from '../store/id-counters.ts'
 import { findSiteId, listUnknownColumns, readDumpableSchemaVersion } from '../store/transfer/dump-source.ts'
 import { countRows, readTableInBatches } from '../store/transfer/read-rows.ts'
 import { describeArchivedTables, describeRow, findInvalidColumn, type TableSchema } from '../store/transfer/schema.ts'
+import { withPathInErrors } from './file-errors.ts'
 import {
   ARCHIVE_FORMAT,
   type ArchivedTable,
   type ArchiveManifest,
+  type ArchiveRetention,
   getPictureEntry,
   getTablePartEntry,
   listPictureHashes,
@@ -30,6 +32,7 @@ export interface DumpOptions {
   dialect: DatabaseDialect
   config: Config
   withoutPictures: boolean
+  retention?: ArchiveRetention | undefined
   onProgress: ProgressListener
 }
 
@@ -49,15 +52,16 @@ interface DumpContext extends DumpOptions {
 
 /**
  * Writes an archive of the site into `file`.
- * @throws CliError, or the error of the database or the file system
+ * @throws CliError, or the database's error
  */
 export async function dumpSite(file: string, options: DumpOptions): Promise<DumpReport> {
-  const { dialect, config } = options
+  const { dialect, config, retention } = options
   const createdAt = new Date()
   const zip = createZipWriter()
-  const output = await open(file, 'w')
+  const output = await withPathInErrors(file, () => open(file, 'w'))
+  const write = (chunks: Uint8Array[]) => withPathInErrors(file, () => output.writeFile(Buffer.concat(chunks)))
   const addEntry: DumpContext['addEntry'] = (name, content, isCompressible = false) =>
-    output.writeFile(Buffer.concat(zip.add({ name, content, isCompressible, at: createdAt })))
+    write(zip.add({ name, content, isCompressible, at: createdAt }))
   const context: DumpContext = { ...options, addEntry, pictureHashes: new Set() }
   try {
     const { folder, unknownColumns, ...snapshot } = await dialect.migrator.withSnapshot(run =>
@@ -65,7 +69,7 @@ export async function dumpSite(file: string, options: DumpOptions): Promise<Dump
     )
     // The snapshot need not stay open: a file is written before its row, never changes, and outlasts it for a month.
     const missingPictures = folder === undefined ? [] : await dumpPictures(folder, context)
-    const sessionSecret = findGeneratedSessionSecret(config)
+    const sessionSecret = await withPathInErrors(config.dataDir, () => findGeneratedSessionSecret(config))
     if (sessionSecret !== undefined) await addEntry(SESSION_SECRET_ENTRY, Buffer.from(`${sessionSecret}\n`))
     const manifest: ArchiveManifest = {
       format: ARCHIVE_FORMAT,
@@ -74,13 +78,14 @@ export async function dumpSite(file: string, options: DumpOptions): Promise<Dump
       pictureFiles: folder === undefined ? 0 : context.pictureHashes.size - missingPictures.length,
       hasSessionSecret: sessionSecret !== undefined,
       variables: listSiteVariables(config),
+      retention,
       ...snapshot
     }
     await addEntry(MANIFEST_ENTRY, Buffer.from(JSON.stringify(manifest, undefined, 2)), true)
-    await output.writeFile(Buffer.concat(zip.end()))
+    await write(zip.end())
     return { manifest, unknownColumns, missingPictures }
   } finally {
-    await output.close()
+    await withPathInErrors(file, () => output.close())
   }
 }
 
@@ -89,7 +94,7 @@ async function dumpDatabase(run: RawSqlRunnerFn, context: DumpContext) {
   const schemaVersion = await readDumpableSchemaVersion(dialect, run, config.database)
   const schemas = describeArchivedTables(schemaVersion)
   const hasPictures = schemas.some(({ name }) => name === 'pictures') && (await countRows(run, 'pictures')) > 0
-  const folder = hasPictures && !withoutPictures ? getSourceFolder(config) : undefined
+  const folder = hasPictures && !withoutPictures ? await getSourceFolder(config) : undefined
   const tables: Record<string, ArchivedTable> = {}
   for (const table of schemas) tables[table.name] = await dumpTable(run, table, context)
   return {
@@ -128,7 +133,7 @@ async function dumpTable(run: RawSqlRunnerFn, table: TableSchema, context: DumpC
 async function dumpPictures(folder: string, { pictureHashes, addEntry, onProgress }: DumpContext): Promise<string[]> {
   const missing: string[] = []
   for (const [index, hash] of [...pictureHashes].entries()) {
-    const content = findPictureFile(folder, hash)
+    const content = await withPathInErrors(folder, () => findPictureFile(folder, hash))
     if (content) await addEntry(getPictureEntry(hash), content)
     else missing.push(getFilePath(folder, hash))
     onProgress('writing pictures', index + 1, pictureHashes.size)

@@ -30,6 +30,15 @@ const ARCHIVED_TABLE_SCHEMA = Type.Object({
   parts: Type.Array(Type.String())
 })
 
+const RETENTION_SCHEMA = Type.Object({
+  /** The name under which the archive was written. */
+  fileName: Type.String(),
+  /** The SHA-256 of the database's location, which tells a site from a copy with the same site id. */
+  databaseHash: Type.String(),
+  keep: Count,
+  withoutPictures: Type.Boolean()
+})
+
 export const MANIFEST_SCHEMA = Type.Object({
   ...MANIFEST_HEADER_SCHEMA.properties,
   /** Milliseconds since 1970. */
@@ -45,11 +54,17 @@ export const MANIFEST_SCHEMA = Type.Object({
   pictureFiles: Count,
   hasSessionSecret: Type.Boolean(),
   /** The result of `listSiteVariables`. */
-  variables: Type.Array(Type.String())
+  variables: Type.Array(Type.String()),
+  /** Only in an archive of `dump --keep`, which a later one may delete. */
+  retention: Type.Optional(RETENTION_SCHEMA)
 })
 
 export type ArchivedTable = Static<typeof ARCHIVED_TABLE_SCHEMA>
+export type ArchiveRetention = Static<typeof RETENTION_SCHEMA>
 export type ArchiveManifest = Static<typeof MANIFEST_SCHEMA>
+
+export const describeArchiveContents = ({ tables }: ArchiveManifest, pictureFiles: number): string =>
+  `${tables.clientes?.rows} account(s), ${tables.compras?.rows} item(s), ${pictureFiles} picture file(s)`
 
 export type ProgressListener = (step: string, done: number, total: number) => void
 

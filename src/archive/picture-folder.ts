@@ -8,6 +8,7 @@ import { listFileHashes, listShards, MARKER_FOLDER, readStoredFile } from '../fi
 import { findFolderOwnerId, readMarkerTimes } from '../files/markers.ts'
 import { MAX_HEARTBEAT_GAP_MS } from '../lists/pictures/folder-watch.ts'
 import { CliError, ConfigError } from '../shared/errors.ts'
+import { withPathInErrors } from './file-errors.ts'
 import type { SiteArchive } from './reader.ts'
 
 export const listStoredPictures = (folder: string): Set<string> =>
@@ -29,11 +30,13 @@ export function findPictureFile(folder: string, hash: string): Uint8Array | unde
  * Returns the folder from which a site's pictures are read.
  * @throws CliError if there is none. An unmounted volume leaves an empty folder, which counts as none.
  */
-export function getSourceFolder({ files }: Config): string {
+export async function getSourceFolder({ files }: Config): Promise<string> {
   const refuse = (reason: string) =>
     new CliError(`the site has pictures, but ${reason}: set FILES_DIR to their folder, or pass --without-pictures`)
   if (!files) throw refuse('FILES_DIR is not set')
-  const isInUse = existsSync(join(files.path, MARKER_FOLDER)) || listShards(files.path).length > 0
+  const isInUse =
+    existsSync(join(files.path, MARKER_FOLDER)) ||
+    (await withPathInErrors(files.path, () => listShards(files.path))).length > 0
   if (!isInUse) throw refuse(`${files.path} is missing or empty`)
   return files.path
 }

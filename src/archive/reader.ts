@@ -1,13 +1,10 @@
-import { buffer } from 'node:stream/consumers'
-import { crc32 } from 'node:zlib'
 import { Check } from 'typebox/value'
-import yauzl from 'yauzl'
 import { MIN_SESSION_SECRET_LENGTH } from '../config/session-secret.ts'
-import { hashFileContent } from '../files/folder.ts'
 import { CliError } from '../shared/errors.ts'
 import { isReleaseAtLeast, RELEASE_VERSION } from '../shared/release.ts'
 import { loadMigrationFiles } from '../store/migrations/files.ts'
 import { describeArchivedTables, findInvalidColumn, type TableRow, type TableSchema } from '../store/transfer/schema.ts'
+import { type ArchiveEntries, openArchiveEntries } from './entries.ts'
 import {
   ARCHIVE_FORMAT,
   type ArchivedTable,
@@ -22,9 +19,6 @@ import {
   SESSION_SECRET_ENTRY
 } from './format.ts'
 
-/** An entry is read into memory. The largest holds a single change of a few times 16 MB. */
-const MAX_ENTRY_BYTES = 128 * 1024 * 1024
-
 /** An archive whose entries have all been verified. */
 export interface SiteArchive {
   manifest: ArchiveManifest
@@ -34,6 +28,11 @@ export interface SiteArchive {
   /** The files that the table of pictures refers to, whether or not the archive has them. */
   referencedPictures: Set<string>
   includedPictures: string[]
+  /** The folder in the ZIP file that holds the entries; see `ArchiveEntries`. */
+  prefix: string
+  /** The uncompressed size of all rows. */
+  tableBytes: number
+  pictureBytes: number
   readRows(table: TableSchema & ArchivedTable): AsyncGenerator<TableRow[], void>
   readPicture(hash: string): Promise<Buffer>
   close(): void
@@ -44,32 +43,33 @@ export interface SiteArchive {
  * @throws CliError if it is unreadable, damaged, or from a newer release
  */
 export async function openSiteArchive(path: string, onProgress: ProgressListener): Promise<SiteArchive> {
-  let zip: yauzl.ZipFile | undefined
+  let entries: ArchiveEntries | undefined
   try {
-    zip = await yauzl.openPromise(path, { autoClose: false })
-    return await verifyArchive(zip, onProgress)
+    entries = await openArchiveEntries(path)
+    return await verifyArchive(path, entries, onProgress)
   } catch (error) {
-    zip?.close()
-    const { message, syscall } = error as NodeJS.ErrnoException
-    if (error instanceof CliError || syscall !== undefined) throw new CliError(`${path}: ${message}`)
-    throw new CliError(`${path}: is damaged, truncated, or not a file of carrinho dump (${message})`)
+    entries?.close()
+    if (error instanceof CliError) throw error
+    throw new CliError(`${path}: is damaged, truncated, or not a file of carrinho dump (${(error as Error).message})`)
   }
 }
 
-async function verifyArchive(zip: yauzl.ZipFile, onProgress: ProgressListener): Promise<SiteArchive> {
-  const entries = new Map<string, yauzl.Entry>()
-  for await (const entry of zip.eachEntry()) entries.set(entry.fileName, entry)
-
-  const readEntry = async (name: string, sha256?: string): Promise<Buffer> => {
-    const entry = entries.get(name)
-    if (!entry) throw new Error(`${name} is missing`)
-    if (entry.uncompressedSize > MAX_ENTRY_BYTES) throw new Error(`${name} is too large`)
-    const content = await buffer(await zip.openReadStreamPromise(entry))
-    if (crc32(content) !== entry.crc32 || (sha256 !== undefined && hashFileContent(content) !== sha256)) {
-      throw new Error(`${name} has a wrong checksum`)
-    }
-    return content
+/** Reads only the manifest. Returns undefined for a file that is unreadable, or is no archive that this release knows. */
+export async function findArchiveManifest(path: string): Promise<ArchiveManifest | undefined> {
+  try {
+    const entries = await openArchiveEntries(path)
+    return await readManifest(path, entries).finally(entries.close)
+  } catch {
+    return undefined
   }
+}
+
+async function verifyArchive(
+  path: string,
+  entries: ArchiveEntries,
+  onProgress: ProgressListener
+): Promise<SiteArchive> {
+  const { prefix, findSize, read: readEntry, close } = entries
   const readPicture = (hash: string) => readEntry(getPictureEntry(hash), hash)
   async function* readRows(table: TableSchema & ArchivedTable): AsyncGenerator<TableRow[], void> {
     for (const [index, sha256] of table.parts.entries()) {
@@ -80,7 +80,7 @@ async function verifyArchive(zip: yauzl.ZipFile, onProgress: ProgressListener): 
     }
   }
 
-  const manifest = checkManifest(parseJson(MANIFEST_ENTRY, await readEntry(MANIFEST_ENTRY)))
+  const manifest = await readManifest(path, entries)
   const tables = matchTables(manifest)
   const referencedPictures = new Set<string>()
   for (const table of tables) {
@@ -92,7 +92,7 @@ async function verifyArchive(zip: yauzl.ZipFile, onProgress: ProgressListener): 
     }
     if (rowCount !== table.rows) throw new Error(`${table.name} has ${rowCount} of ${table.rows} rows`)
   }
-  const includedPictures = [...referencedPictures].filter(hash => entries.has(getPictureEntry(hash)))
+  const includedPictures = [...referencedPictures].filter(hash => findSize(getPictureEntry(hash)) !== undefined)
   if (includedPictures.length !== manifest.pictureFiles) {
     throw new Error(`it has ${includedPictures.length} of ${manifest.pictureFiles} picture files`)
   }
@@ -104,8 +104,22 @@ async function verifyArchive(zip: yauzl.ZipFile, onProgress: ProgressListener): 
   if (sessionSecret !== undefined && sessionSecret.length < MIN_SESSION_SECRET_LENGTH) {
     throw new Error(`${SESSION_SECRET_ENTRY} is too short`)
   }
-  const close = () => zip.close()
-  return { manifest, tables, sessionSecret, referencedPictures, includedPictures, readRows, readPicture, close }
+  const sumSizes = (names: string[]) => names.reduce((sum, name) => sum + (findSize(name) ?? 0), 0)
+  return {
+    manifest,
+    tables,
+    sessionSecret,
+    referencedPictures,
+    includedPictures,
+    prefix,
+    tableBytes: sumSizes(
+      tables.flatMap(({ name, parts }) => parts.map((_, index) => getTablePartEntry(name, index + 1)))
+    ),
+    pictureBytes: sumSizes(includedPictures.map(getPictureEntry)),
+    readRows,
+    readPicture,
+    close
+  }
 }
 
 /** The parser's own message would quote users' data. */
@@ -121,13 +135,14 @@ const isRowArray = (rows: unknown, table: TableSchema): rows is TableRow[] =>
   Array.isArray(rows) &&
   rows.every(row => Array.isArray(row) && row.length === table.columns.length && !findInvalidColumn(table, row))
 
-function checkManifest(manifest: unknown): ArchiveManifest {
+async function readManifest(path: string, entries: ArchiveEntries): Promise<ArchiveManifest> {
+  const manifest = parseJson(MANIFEST_ENTRY, await entries.read(MANIFEST_ENTRY))
   if (!Check(MANIFEST_HEADER_SCHEMA, manifest)) throw new Error(`${MANIFEST_ENTRY} is invalid`)
   const { format, release, schemaVersion } = manifest
   const isKnownSchema = loadMigrationFiles('sqlite').some(({ version }) => version === schemaVersion)
   if (format > ARCHIVE_FORMAT || !isKnownSchema || !isReleaseAtLeast(RELEASE_VERSION, release)) {
     throw new CliError(
-      `is from a newer release (${release}, schema version ${schemaVersion}) than this one (${RELEASE_VERSION}): upgrade carrinho first`
+      `${path}: is from a newer release (${release}, schema version ${schemaVersion}) than this one (${RELEASE_VERSION}): upgrade carrinho first`
     )
   }
   if (!Check(MANIFEST_SCHEMA, manifest)) throw new Error(`${MANIFEST_ENTRY} is invalid`)
