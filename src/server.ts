@@ -20,9 +20,10 @@ import type { MailEventListener } from './mail/queue-worker.ts'
 import { openStore, type Store } from './open-store.ts'
 import { startExpiredDataPruning } from './pruning.ts'
 import { startSafetyMonitor } from './safety/monitor.ts'
-import { ConfigError } from './shared/errors.ts'
+import { CliError, ConfigError } from './shared/errors.ts'
 import { listLocalNetworkUrls } from './shared/local-network.ts'
-import { advanceCountersIfBackup } from './store/after-restore.ts'
+import { advanceCountersIfBackup, type RestoreIdGapReport } from './store/after-restore.ts'
+import { assertNoStaleLog } from './store/drivers/sqlite-file.ts'
 import type { StoreEventListener } from './store/events.ts'
 import { migrate } from './store/migrations/migrate.ts'
 import { areOtherServersServing, warmUp } from './warm-up.ts'
@@ -70,8 +71,7 @@ export async function createWebServer(config: Config, logStream: DestinationStre
   if (isSessionSecretGenerated(config)) {
     config = { ...config, sessionSecrets: [loadSessionSecret(config.dataDir)] }
   }
-  if (isEmbedded) await migrate(store.dialect)
-  const skipped = await advanceCountersIfBackup(store.dialect)
+  const skipped = isEmbedded ? await prepareEmbeddedDatabase(store, config) : undefined
   const shouldWarmUp = await areOtherServersServing(store, config)
   const files = openFileStore(config.files, {
     onStatusChange(problem, code) {
@@ -168,6 +168,7 @@ export async function createWebServer(config: Config, logStream: DestinationStre
  * @throws ConfigError if it cannot start with this configuration
  */
 export async function runWebServer(config: Config): Promise<void> {
+  assertNoStaleLog(config.database)
   // Synchronous, because asynchronous writes would compete with password hashes for the thread pool.
   const stream = pino.destination({ dest: 1, sync: true, maxLength: MAX_LOG_BUFFER_BYTES })
   // Keeps serving when the log cannot be written, as on a closed terminal or a full disk.
@@ -213,6 +214,23 @@ export async function runWebServer(config: Config): Promise<void> {
   if (process.stdout.isTTY) {
     for (const url of listLocalNetworkUrls(listener.address, listener.port))
       process.stdout.write(`on the local network: ${url}\n`)
+  }
+}
+
+/**
+ * Migrates the embedded database, and skips ids and versions if it is a restored backup.
+ * @throws CliError if its disk is full
+ */
+async function prepareEmbeddedDatabase(
+  { dialect }: Store,
+  { database }: Config
+): Promise<RestoreIdGapReport | undefined> {
+  try {
+    await migrate(dialect)
+    return await advanceCountersIfBackup(dialect)
+  } catch (error) {
+    if (dialect.classifyError(error) !== 'full') throw error
+    throw new CliError(`${describeDatabase(database)}: ${(error as Error).message}; free some space, and start again`)
   }
 }
 

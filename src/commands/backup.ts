@@ -5,6 +5,7 @@ import { CliError } from '../shared/errors.ts'
 import { assertDatabaseIntended } from '../store/database.ts'
 import { hasEmbeddedAccounts } from '../store/drivers/sqlite-attach.ts'
 import { backUpSqliteDatabase } from '../store/drivers/sqlite-backup.ts'
+import { assertNoStaleLog } from '../store/drivers/sqlite-file.ts'
 import { noAccountsError } from '../store/transfer/dump-source.ts'
 import { print, printConfigWarnings, rethrowWithOutcome } from './context.ts'
 import { writeNewPrivateFile } from './new-file.ts'
@@ -24,6 +25,7 @@ export async function handleBackupCommand(target: string): Promise<void> {
       2
     )
   }
+  assertNoStaleLog(database)
   await assertDatabaseIntended(config, false)
   printConfigWarnings(config)
   const path = resolve(target)

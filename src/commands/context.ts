@@ -5,6 +5,7 @@ import { findWrongEngineHint } from '../config/database-url.ts'
 import { openStore, type Store } from '../open-store.ts'
 import { AppError, CliError, ConfigError } from '../shared/errors.ts'
 import { advanceCountersIfBackup } from '../store/after-restore.ts'
+import { assertNoStaleLog } from '../store/drivers/sqlite-file.ts'
 import { classifyDbConnectionError, findDbDriverErrorCode, getRootCause } from '../store/errors.ts'
 import { NOOP_STORE_EVENTS } from '../store/events.ts'
 import { migrateIfEmptySqlite } from '../store/migrations/migrate.ts'
@@ -53,6 +54,7 @@ export async function withStore<R>(
   work: (store: Store, config: Config) => Promise<R>,
   { config = readAdminCommandConfig(), mayCreate = false, printsWarnings = true }: StoreCommandOptions = {}
 ): Promise<R> {
+  assertNoStaleLog(config.database)
   const store = await openStore(config, NOOP_STORE_EVENTS, { mayCreate })
   if (printsWarnings) printConfigWarnings(config)
   try {

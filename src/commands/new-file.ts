@@ -18,7 +18,8 @@ import { CliError } from '../shared/errors.ts'
 import { DAY_MS } from '../shared/time.ts'
 import { PRIVATE_FILE_MODE } from '../store/drivers/sqlite-file.ts'
 
-const TEMP_FILE_PATTERN = /\.[0-9a-f]{12}\.part$/
+/** SQLite adds a journal to the temporary file of `backup`. */
+const TEMP_FILE_PATTERN = /\.[0-9a-f]{12}\.part(-journal)?$/
 
 /**
  * Creates a file that only its owner can read. `write` fills an empty temporary file, which gets the final name only

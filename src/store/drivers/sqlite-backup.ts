@@ -1,3 +1,4 @@
+import { rmSync } from 'node:fs'
 import { DatabaseSync } from '@photostructure/sqlite'
 import { BACKUP_APPLICATION_ID } from '../backup-mark.ts'
 import { withAttachedDatabase } from './sqlite-attach.ts'
@@ -28,6 +29,7 @@ function copyDatabase(file: string, target: string): void {
   try {
     database.prepare('vacuum into ?').run(target)
   } catch (error) {
+    rmSync(`${target}-journal`, { force: true })
     // Only the copy is written to.
     const culprit = isSqliteStorageFullError(attachSqliteErrorCode(error)) ? target : file
     throw new Error(`${culprit}: ${(error as Error).message}`)

@@ -1,4 +1,5 @@
-import { accessSync, chmodSync, closeSync, constants, existsSync, openSync, statSync } from 'node:fs'
+import { accessSync, chmodSync, closeSync, constants, existsSync, openSync, readSync, statSync } from 'node:fs'
+import type { DatabaseConfig } from '../../config/database-url.ts'
 import { inheritFolderOwner } from '../../files/owner.ts'
 import { ConfigError } from '../../shared/errors.ts'
 
@@ -15,6 +16,43 @@ export function hasDatabaseFile(file: string): boolean {
       `DATA_DIR: cannot open ${file} (${getErrorCode(error)}), expects a folder this user may write to`
     ])
   }
+}
+
+/** The header's byte that holds the file's journal mode, and its value for a file that has never had a write-ahead log. */
+const JOURNAL_MODE_OFFSET = 18
+const ROLLBACK_JOURNAL_MODE = 1
+
+/**
+ * Refuses a backup that was put back beside the log of the database that it replaced, which SQLite would merge into it.
+ * Call it only before this process has opened the database: closing the file drops the process's locks on it.
+ * @throws ConfigError
+ */
+export function assertNoStaleLog(database: DatabaseConfig): void {
+  if (database.engine !== 'sqlite') return
+  const { file } = database
+  if (hasLogWithoutWalMode(file)) {
+    throw new ConfigError([
+      `DATA_DIR: ${file}-wal belongs to the database that ${file} replaced, and would damage it, expects the -wal and -shm files to be moved away`
+    ])
+  }
+}
+
+function hasLogWithoutWalMode(file: string): boolean {
+  const mode = Buffer.alloc(1)
+  try {
+    // In this order, because a server that is starting changes the header before it writes a log.
+    if (statSync(`${file}-wal`).size === 0) return false
+    const descriptor = openSync(file, 'r')
+    try {
+      readSync(descriptor, mode, 0, 1, JOURNAL_MODE_OFFSET)
+    } finally {
+      closeSync(descriptor)
+    }
+  } catch {
+    // There is no log, or opening the database will report the same error.
+    return false
+  }
+  return mode[0] === ROLLBACK_JOURNAL_MODE
 }
 
 /**
