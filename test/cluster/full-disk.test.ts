@@ -115,7 +115,8 @@ describe('a read-only embedded database', { skip: skipUnlessInCi(skipWithoutTmpf
   test('serve and status exit with 2 and a one-line error, and backup still works', async t => {
     const folder = await createTempFolder(t)
     const env = { DATA_DIR: folder }
-    assert.equal((await runCliInChildProcess(['status'], env)).code, 0)
+    const addUser = ['user', 'add', 'ana@example.org', '--name', 'Ana', '--password-stdin']
+    assert.equal((await runCliInChildProcess(addUser, env, 'uma frase comprida')).code, 0)
     const file = join(folder, 'carrinho.db')
     const mount = (...args: string[]) => assert.equal(spawnSync('mount', args).status, 0, args.join(' '))
     mount('--bind', file, file)

@@ -19,12 +19,14 @@ import {
   generateTestJpeg,
   getTestDatabasePort,
   registerTestCleanup,
+  migrateTestDatabase,
   runCliInChildProcess,
   signUpUserForPictureTest,
   startTestServerProcess
 } from '../helper.ts'
 import {
   createEmptySite,
+  createSiteWithAccount,
   dumpToNewFile,
   runCliSuccessfully,
   startSiteWithPictures
@@ -60,6 +62,7 @@ forEachEngine('the warnings about web servers', engine => {
     await eventually(() => assert.ok(existsSync(join(FILES_DIR, '.site-id'))))
     await ownerServer.stop()
     const { env } = await createTestDatabase(t, engine)
+    await migrateTestDatabase(env)
     const { warnings } = await assertStatusWarnings({ ...env, FILES_DIR }, /does not belong to this database/)
 
     const server = await startTestServerProcess(t, { ...env, FILES_DIR })
@@ -77,6 +80,7 @@ forEachEngine('the warnings about web servers', engine => {
 
 test('a server of 1.3 and a folder that cannot be read are unknown, and an unshared folder is a warning', async t => {
   const { env, query } = await createTestDatabase(t, 'sqlite')
+  await migrateTestDatabase(env)
   assert.doesNotMatch((await assertStatusWarnings(env)).stdout, /unknown/)
   for (const name of ['web01', 'web02']) {
     await query(`insert into servers (id, name, address, release_version, seen_at) values (?, ?, '', '1.3.0', ?)`, [
@@ -94,6 +98,7 @@ test('a server of 1.3 and a folder that cannot be read are unknown, and an unsha
 
 test('a new embedded database warns about the pictures that its predecessor left in DATA_DIR', async t => {
   const { env } = await createTestDatabase(t, 'sqlite')
+  await migrateTestDatabase(env)
   const shard = join(String(env.DATA_DIR), 'files/aa')
   await mkdir(shard, { recursive: true })
   await writeFile(join(shard, 'a'.repeat(64)), '')
@@ -137,8 +142,8 @@ test('a server that may not read its folder is a warning, although `status` can 
   await eventually(() => assertStatusWarnings(env, /^web01 cannot use the picture folder .* \(EACCES\)/))
 })
 
-test('database variables without DB_HOST give a warning that does not quote them', async t => {
-  const database = await createTestDatabase(t, 'sqlite')
+test('database variables without DB_HOST give a site with accounts a warning that does not quote them', async t => {
+  const database = await createSiteWithAccount(t)
   const env = { ...database.env, DATABASE_URL: 'postgres://ana:hunter2@db.invalid/x', DB_USER: 'ana', DB_PW: 'hunter2' }
   const { warnings } = await assertStatusWarnings(
     env,
@@ -146,7 +151,7 @@ test('database variables without DB_HOST give a warning that does not quote them
   )
   assert.deepEqual(await runCliInChildProcess(['user', 'list'], env), {
     code: 0,
-    stdout: '',
+    stdout: '1\teva@example.org\t-\tEva\n',
     stderr: `warning: ${warnings[0]}\n`
   })
   const server = await startTestServerProcess(t, env)

@@ -181,6 +181,7 @@ describe('the installation in deploy/', { skip: skipWithoutDocker() || BROWSER_S
 
   test('a truncated, empty or unrelated file is not restored, and the site keeps its data', async t => {
     const file = join(await createTempFolder(t), 'backup.tar.gz')
+    await createSignedInClient(t, site)
     await site.backUp(file)
     const { client } = await signUpUserForPictureTest(t, site)
     const emptyArchive = gzipSync(Buffer.alloc(10_240))

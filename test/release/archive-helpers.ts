@@ -12,6 +12,7 @@ import {
   createTestDatabase,
   createTestUser,
   hashTestPicture,
+  migrateTestDatabase,
   runCliInChildProcess,
   startTestServerProcess,
   type TestCleanupScope,
@@ -28,6 +29,19 @@ export async function createEmptySite(t: TestCleanupScope, engine: TestDatabaseE
   const database = await createTestDatabase(t, engine, { migrate: false })
   if (engine === 'sqlite') return { ...database, filesDir: join(String(database.env.DATA_DIR), 'files') }
   return withPictureFolder(database, await createTempFolder(t))
+}
+
+/** Creates a migrated site with the account eva@example.org, which cannot log in. */
+export async function createSiteWithAccount(
+  t: TestCleanupScope,
+  engine: TestDatabaseEngine = 'sqlite'
+): Promise<TestDatabase> {
+  const site = await createTestDatabase(t, engine, { migrate: false })
+  await migrateTestDatabase(site.env)
+  await site.query(
+    "insert into clientes (nome, email, email_key, password) values ('Eva', 'eva@example.org', 'eva@example.org', '!')"
+  )
+  return site
 }
 
 export const withPictureFolder = (database: TestDatabase, filesDir: string): ArchiveTestSite => ({

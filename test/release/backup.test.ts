@@ -20,6 +20,7 @@ import {
   TestClient,
   type TestEnvVariables
 } from '../helper.ts'
+import { createSiteWithAccount } from './archive-helpers.ts'
 
 const getMode = (file: string) => statSync(file).mode & 0o777
 const dataDir = ({ env }: { env: TestEnvVariables }) => String(env.DATA_DIR)
@@ -163,8 +164,7 @@ describe('carrinho backup', () => {
   })
 
   test('reports a folder that cannot be written, or a name that is too long, in one line', async t => {
-    const database = await createTestDatabase(t, 'sqlite')
-    assert.equal((await runCliInChildProcess(['migrate'], database.env)).code, 0)
+    const database = await createSiteWithAccount(t)
     const target = join(dataDir(database), 'carrinho.db', 'copy.db')
     const { code, stderr } = await runCliInChildProcess(['backup', target], database.env)
     assert.equal(code, 1)

@@ -22,6 +22,7 @@ import {
   generateAccountDetails,
   insertLegacyAccount,
   killChildOnExit,
+  migrateTestDatabase,
   reserveFreePort,
   runCliInChildProcess,
   sendTestRequest,
@@ -151,7 +152,8 @@ forEachEngine('carrinho', engine => {
   })
 
   test('user list prints one tab-separated line for each open account, with control characters escaped', async t => {
-    const database = await createTestDatabase(t, engine)
+    const database = await createTestDatabase(t, engine, { migrate: false })
+    await migrateTestDatabase(database.env)
     assert.deepEqual(await runCliInChildProcess(['user', 'list'], database.env), { code: 0, stdout: '', stderr: '' })
     const { account } = await createSignedInClient(t, await startTestServerProcess(t, database.env), 'Inês Sá')
     await database.query(`update sessions set last_seen_at = ${Date.UTC(2026, 2, 4)}`)
@@ -213,7 +215,8 @@ forEachEngine('carrinho', engine => {
   })
 
   test('status prints the engine, node, role and schema', async t => {
-    const { env } = await createTestDatabase(t, engine)
+    const { env } = await createTestDatabase(t, engine, { migrate: false })
+    await migrateTestDatabase(env)
     const { code, stdout, stderr } = await runCliInChildProcess(['status'], env)
     assert.equal(code, 0, stderr)
     for (const word of [/engine/i, /node/i, /role/i, /schema/i]) assert.match(stdout, word)
@@ -398,7 +401,7 @@ test('Ctrl-D at the password prompt cancels the command with exit code 1', needs
 
 test("a command reads a secret's file only once, so it may be a pipe", async t => {
   const env = buildChildProcessEnv({ DATA_DIR: await createTempFolder(t), SESSION_SECRET_FILE: '/dev/stdin' })
-  const args = ['-c', 'echo "$0" | "$@"', TEST_SESSION_SECRET, process.execPath, CLI_PATH, 'status']
+  const args = ['-c', 'echo "$0" | "$@"', TEST_SESSION_SECRET, process.execPath, CLI_PATH, 'migrate']
   const { status, stderr } = spawnSync('sh', args, { env, encoding: 'utf8' })
   assert.equal(status, 0, stderr)
 })

@@ -22,6 +22,7 @@ import {
   assertCliFails,
   createArchivePath,
   createEmptySite,
+  createSiteWithAccount,
   dumpToNewFile,
   readArchive,
   readSiteRows,
@@ -35,8 +36,7 @@ const listPictureEntries = async (file: string) =>
 
 forEachEngine('carrinho dump', engine => {
   test('holds every table, except those that describe the installation', async t => {
-    const site = await createEmptySite(t, engine)
-    await runCliSuccessfully(['migrate'], site.env)
+    const site = await createSiteWithAccount(t, engine)
     const tables = await site.query(
       {
         sqlite: "select name from sqlite_master where type = 'table' and name <> 'sqlite_sequence'",
@@ -101,8 +101,7 @@ forEachEngine('carrinho dump', engine => {
   })
 
   test('holds every row of a table with several parts, and floating-point numbers of any size exactly', async t => {
-    const source = await createEmptySite(t, engine)
-    await runCliSuccessfully(['migrate'], source.env)
+    const source = await createSiteWithAccount(t, engine)
     const stems = Array.from({ length: 9000 }, (_, n) => `(${n % 2}, '${'aZé🥖_'.split(/(?:)/u)[n % 5]}${n}', ${n})`)
     await source.query(`insert into hidden_suggestions values ${stems}`)
     const longText = `'${"ç''x".repeat(300_000)}'`

@@ -220,7 +220,7 @@ describe('carrinho restore', () => {
         assert.deepEqual([name, uid, gid], [name, 900, 901])
       }
     }
-    for (const args of [['restore', source.file], ['migrate'], ['status']]) {
+    for (const args of [['restore', source.file], ['migrate']]) {
       const DATA_DIR = await createFolder()
       await runCliSuccessfully(args, { DATA_DIR })
       assertOwned(DATA_DIR)

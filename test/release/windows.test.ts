@@ -11,6 +11,7 @@ import { readTiles } from '../helper/tiles.ts'
 import {
   buildChildProcessEnv,
   CLI_PATH,
+  createSignedInClient,
   createTempFolder,
   createTestDatabase,
   createTestList,
@@ -98,7 +99,7 @@ describe('where only a writable file can be flushed', () => {
 
   test('backup writes its copy', async t => {
     const [{ env }, folder] = [await createTestDatabase(t, 'sqlite'), await createTempFolder(t)]
-    await startTestServerProcess(t, env)
+    await createSignedInClient(t, await startTestServerProcess(t, env))
     const { code, stderr } = await runCliInChildProcess(['backup', join(folder, 'copy.db')], {
       ...env,
       ...WINDOWS_FSYNC

@@ -140,9 +140,9 @@ describe('the embedded database', () => {
   test('opens in a chroot, where /proc is not available to identify the file system', { skip }, async t => {
     const DATA_DIR = await createTempFolder(t)
     const withoutProc = ['--mount', 'sh', '-c', 'mount --bind "$DATA_DIR" /proc && exec "$@"', 'sh']
-    const { stdout } = await promisify(execFile)('unshare', [...withoutProc, process.execPath, CLI_PATH, 'status'], {
+    const { stdout } = await promisify(execFile)('unshare', [...withoutProc, process.execPath, CLI_PATH, 'migrate'], {
       env: buildChildProcessEnv({ DATA_DIR })
     })
-    assert.match(stdout, /^accounts: 0$/m)
+    assert.match(stdout, /^the schema is at version \d+$/m)
   })
 })
