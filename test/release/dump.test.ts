@@ -102,6 +102,8 @@ forEachEngine('carrinho dump', engine => {
 
   test('holds every row of a table with several parts, and floating-point numbers of any size exactly', async t => {
     const source = await createSiteWithAccount(t, engine)
+    // A restore would add the account's first list.
+    await source.query("insert into lists (owner_id, first_of, name, version, created_at) values (1, 1, '', 0, 0)")
     const stems = Array.from({ length: 9000 }, (_, n) => `(${n % 2}, '${'aZé🥖_'.split(/(?:)/u)[n % 5]}${n}', ${n})`)
     await source.query(`insert into hidden_suggestions values ${stems}`)
     const longText = `'${"ç''x".repeat(300_000)}'`
