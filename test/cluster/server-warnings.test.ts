@@ -18,8 +18,8 @@ import {
   forEachEngine,
   generateTestJpeg,
   getTestDatabasePort,
-  registerTestCleanup,
   migrateTestDatabase,
+  registerTestCleanup,
   runCliInChildProcess,
   signUpUserForPictureTest,
   startTestServerProcess
