@@ -10,6 +10,10 @@ cd "$(dirname "$0")"
 run_in_volume() { docker compose run --rm --no-deps -T --workdir /data carrinho sh -ec "$1"; }
 
 run_in_volume '
+  if [ -n "${DB_HOST:-}${DB_HOST_FILE:-}" ]; then
+    echo "this script is for the embedded database, and DB_HOST names a server; nothing was changed" >&2
+    exit 1
+  fi
   rm -rf restoring
   mkdir restoring
   if tar -xzf - -C restoring && [ -s restoring/carrinho.db ] && DATA_DIR=restoring carrinho migrate --after-restore; then exit; fi

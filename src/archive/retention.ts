@@ -37,7 +37,7 @@ export async function listExpiredArchives(path: string, manifest: ArchiveManifes
   return expired.reverse().map(({ path }) => path)
 }
 
-const maskNumbers = (fileName: string): string => fileName.replace(/\d+/g, '0')
+const maskNumbers = (fileName: string): string => fileName.replace(/\d/g, '0')
 
 /** Another N under another name is a second job, such as a monthly one. Under the same name, the job's N was changed. */
 const isSameSeries = (a: ArchiveRetention, b: ArchiveRetention): boolean =>

@@ -19,7 +19,7 @@ export async function openTestStore(
     import('../../src/store/events.ts')
   ])
   const config = readConfig({ ...env, SESSION_SECRET: TEST_SESSION_SECRET })
-  const store = await openStore(config, { ...NOOP_STORE_EVENTS, ...events })
+  const store = await openStore(config, { ...NOOP_STORE_EVENTS, ...events }, { mayCreate: true })
   registerTestCleanup(t, () => store.dialect.close(0))
   return store
 }
