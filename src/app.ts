@@ -16,6 +16,7 @@ import { MAX_REQUEST_BODY_BYTES, registerBodyParsers } from './http/request/body
 import { createRequestIdGenerator, registerRequestContext } from './http/request/context.ts'
 import { registerForwardedHeaders } from './http/request/forwarded-headers.ts'
 import { registerHistoryReadLimit } from './http/request/history-concurrency.ts'
+import { registerHttpsInference } from './http/request/https.ts'
 import { registerLexiconLoading } from './http/request/lexicon-loading.ts'
 import { closeUnusedConnectionsOnShutdown } from './http/request/unused-connections.ts'
 import { readAssetManifest, registerStaticAssets } from './http/response/assets.ts'
@@ -116,6 +117,7 @@ function createFastify({ config, serverState, logger }: AppDeps): FastifyInstanc
 function registerRequestPlugins(app: FastifyInstance, { config, serverState, store }: AppDeps): void {
   const { logThrottled } = app
   registerForwardedHeaders(app, { config })
+  registerHttpsInference(app, { config })
   registerRequestContext(app, { config, serverState, store })
   registerRequestLog(app, { config, logThrottled })
   registerHistoryReadLimit(app)

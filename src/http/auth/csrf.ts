@@ -7,6 +7,10 @@ import { deriveSigningKeys } from '../../shared/signing.ts'
 import { cookieValues, setCookie, trustedCookieValues } from '../request/cookies.ts'
 
 declare module 'fastify' {
+  interface FastifyInstance {
+    /** PUBLIC_URL, which is this site's origin whatever a proxy does to `Host`. */
+    publicOrigin: string | undefined
+  }
   interface FastifyReply {
     /** Creates a CSRF token for a form on the page being rendered. */
     formToken(): string
@@ -39,6 +43,7 @@ export function registerCsrf(app: FastifyInstance, { config }: { config: Config 
   // Concatenate the two: the library's own way of binding a token to a user costs a second hash per page.
   const bindToSession = (request: FastifyRequest, secret: string) => `${secret}.${request.sessionBinding()}`
 
+  app.decorate('publicOrigin', config.publicUrl)
   app.decorateRequest('formSecret', undefined)
   app.decorateReply('formToken', function formToken(this: FastifyReply): string {
     const { request } = this
@@ -89,13 +94,13 @@ function findCsrfToken(request: FastifyRequest): string | undefined {
 /**
  * Checks whether another site's page sent the request. `Sec-Fetch-Site` decides if present: no page can forge it, and
  * it does not depend on a proxy forwarding the host and port. Without it (plain HTTP, old browsers), the `Origin`
- * host must be this site's.
+ * must be PUBLIC_URL, or have the request's host.
  */
 export function isCrossSite(request: FastifyRequest): boolean {
   const site = request.headers['sec-fetch-site']
   if (site) return site !== 'same-origin' && site !== 'none'
   const { origin } = request.headers
-  if (origin === undefined) return false
+  if (origin === undefined || origin === request.server.publicOrigin) return false
   const originHost = parseHost(origin)
   return originHost === undefined || !getOwnHosts(request).some(name => parseHost(`http://${name}`) === originHost)
 }

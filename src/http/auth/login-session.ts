@@ -1,6 +1,7 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { Account } from '../../accounts/login/device-token.ts'
-import { clearCookie, clearCookieWithoutHostPrefix, cookieValues, isHttps } from '../request/cookies.ts'
+import { clearCookie, clearCookieWithoutHostPrefix, cookieValues } from '../request/cookies.ts'
+import { isHttps } from '../request/https.ts'
 import { SESSION_COOKIE_NAME } from './session-cookie.ts'
 import { hashSessionId, withCurrentRequest } from './session-store.ts'
 

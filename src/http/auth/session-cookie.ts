@@ -1,6 +1,7 @@
 import type { FastifyRequest } from 'fastify'
 import { createHmacSigner, deriveSigningKeys } from '../../shared/signing.ts'
-import { cookieValues, hostCookieValues, isHttps } from '../request/cookies.ts'
+import { cookieValues, hostCookieValues } from '../request/cookies.ts'
+import { isHttps } from '../request/https.ts'
 
 export const SESSION_COOKIE_NAME = 'carrinho_session'
 

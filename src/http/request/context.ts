@@ -8,8 +8,7 @@ import { clientDisconnectedError, retryOnOtherServerError } from '../../shared/e
 import type { Database } from '../../store/database.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { hasSentInterim } from '../response/interim-responses.ts'
-import { HSTS_HEADER_VALUES, SECURITY_HEADERS } from '../response/security-headers.ts'
-import { isHttps } from './cookies.ts'
+import { createHstsChooser, SECURITY_HEADERS } from '../response/security-headers.ts'
 import { createTrustedProxyCheck } from './forwarded-headers.ts'
 
 declare module 'fastify' {
@@ -46,7 +45,7 @@ export function registerRequestContext(
   { config, serverState, store }: { config: Config; serverState: ServerState; store: Database }
 ): void {
   app.decorateRequest('db')
-  const strictTransport = HSTS_HEADER_VALUES[config.hsts]
+  const chooseHsts = createHstsChooser(config)
   /**
    * Requests in flight. When only a peer can reach the database, they are aborted so that the load balancer retries
    * them there. The balancer cannot retry a request that has had an interim response, so such a request keeps waiting
@@ -63,7 +62,8 @@ export function registerRequestContext(
   app.addHook('onRequest', (request, reply, done) => {
     reply.headers(staticHeaders)
     reply.header('x-request-id', request.id)
-    if (strictTransport && isHttps(request)) reply.header('strict-transport-security', strictTransport)
+    const hsts = chooseHsts(request)
+    if (hsts) reply.header('strict-transport-security', hsts)
     const { requestMs } = config.limits
     const db = store.createSession(
       serverState.getRequestTimeoutMs(requestMs),

@@ -1,4 +1,5 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
+import { isHttps } from './https.ts'
 
 declare module 'fastify' {
   interface FastifyRequest {
@@ -15,9 +16,6 @@ declare module 'fastify' {
  * path `/`, so no other host can set it.
  */
 const HOST_PREFIX = '__Host-'
-
-/** Checks whether the client connected over TLS, which usually ends at a load balancer. */
-export const isHttps = (request: FastifyRequest): boolean => request.protocol === 'https'
 
 const getCookieName = (request: FastifyRequest, name: string) => (isHttps(request) ? HOST_PREFIX + name : name)
 

@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import proxyAddr from '@fastify/proxy-addr'
-import type { FastifyInstance } from 'fastify'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
 import type { Config } from '../../config/config.ts'
 
 type ProxyTrustCheck = (address: string) => boolean
@@ -11,6 +11,15 @@ export function createTrustedProxyCheck(trustProxy: string[]): ProxyTrustCheck {
   const isTrusted = proxyAddr.compile(trustProxy)
   return address => isTrusted(address, 0)
 }
+
+const PROXY_HEADER = /^(forwarded|via|x-forwarded-.+|x-real-ip)$/
+
+/**
+ * Whether a request shows any sign of a proxy, trusted or not. nginx's default configuration adds no header, but uses
+ * HTTP/1.0.
+ */
+export const isForwarded = ({ headers, raw }: FastifyRequest): boolean =>
+  raw.httpVersion === '1.0' || Object.keys(headers).some(name => PROXY_HEADER.test(name))
 
 /**
  * Normalises the `X-Forwarded-*` or `Forwarded` headers from trusted load balancers into the form that Fastify reads:
@@ -27,7 +36,7 @@ export function registerForwardedHeaders(app: FastifyInstance, { config }: { con
 }
 
 function normalizeForwardedHeaders(headers: IncomingHttpHeaders, isTrusted: ProxyTrustCheck): void {
-  const hops = readForwardedFor(headers) ?? readForwarded(headers)
+  const hops = readHops(headers)
   if (!hops) return
   // Each entry was written by the next proxy in the chain. Walk back from the nearest, for as long as the writer is
   // trusted.
@@ -55,6 +64,10 @@ interface Hops {
   hosts: string[]
   ports: string[]
 }
+
+/** Reads what the forwarding headers claim, without checking who wrote them. */
+export const readHops = (headers: IncomingHttpHeaders): Hops | undefined =>
+  readForwardedFor(headers) ?? readForwarded(headers)
 
 function readForwardedFor(headers: IncomingHttpHeaders): Hops | undefined {
   const hops = {
