@@ -19,6 +19,10 @@ function findRange(host: string): string | undefined {
 export const isOwnDeviceHost = (host: string): boolean =>
   /(^|\.)localhost\.?$/.test(host) || ['loopback', 'unspecified'].includes(findRange(host) ?? '')
 
+/** Whether an IP address is a loopback, private or link-local one, which no client on the internet can have. */
+export const isPrivateAddress = (address: string): boolean =>
+  ['loopback', 'private', 'uniqueLocal', 'linkLocal'].includes(findRange(address) ?? '')
+
 const isOnLocalNetwork = ({ family, address, mac }: NetworkInterfaceInfo): boolean =>
   family === 'IPv4' && mac !== NO_MAC && findRange(address) === 'private'
 

@@ -1,13 +1,16 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
-import type { FastifyInstance } from 'fastify'
+import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client'
 import type { ServerState } from '../../cluster/server-state.ts'
 import { createSlowDbNodeFinder } from '../../cluster/slow-nodes.ts'
 import type { Config } from '../../config/config.ts'
 import type { FileStore } from '../../files/files.ts'
 import type { MailEventListener } from '../../mail/queue-worker.ts'
+import { isPrivateAddress } from '../../shared/local-network.ts'
 import type { Database } from '../../store/database.ts'
 import type { StoreEventListener } from '../../store/events.ts'
+import { isForwarded } from '../request/forwarded-headers.ts'
+import { isHttps } from '../request/https.ts'
 
 /** A scrape reports the slow nodes that the previous one found, so this must exceed any scrape interval. */
 const MAX_SLOW_NODE_REPORT_AGE_MS = 10 * 60_000
@@ -279,10 +282,18 @@ export function registerMetrics(
     done()
   })
 
-  const isAuthorised = createBearerCheck(config.metricsToken)
+  const hasToken = config.metricsToken === undefined ? undefined : createBearerCheck(config.metricsToken)
   app.get('/metrics', async (request, reply) => {
     reply.header('cache-control', 'no-store')
-    if (!isAuthorised(request.headers.authorization)) {
+    if (!hasToken && !isDirectPrivateRequest(request)) {
+      reply.status(403)
+      return {
+        error: 'forbidden',
+        message: 'Scrape from a private address without a proxy, or set METRICS_TOKEN.',
+        requestId: request.id
+      }
+    }
+    if (hasToken && !hasToken(request.headers.authorization)) {
       reply.status(401).header('www-authenticate', 'Bearer realm="metrics"')
       return { error: 'unauthorized', requestId: request.id }
     }
@@ -291,11 +302,12 @@ export function registerMetrics(
   })
 }
 
-/**
- * Creates a check that an `Authorization` header carries the token. Without a configured token, every request passes.
- */
-function createBearerCheck(token: string | undefined): (authorization: string | undefined) => boolean {
-  if (token === undefined) return () => true
+/** This server has no TLS, so a request for its HTTPS URL came through a proxy, even one that adds no header. */
+const isDirectPrivateRequest = (request: FastifyRequest): boolean =>
+  isPrivateAddress(request.socket.remoteAddress ?? '') && !isForwarded(request) && !isHttps(request)
+
+/** Creates a check that an `Authorization` header carries the token. */
+function createBearerCheck(token: string): (authorization: string | undefined) => boolean {
   // Compare hashes: they have the equal length that timingSafeEqual needs, and do not reveal the token's length.
   const hash = (text: string) => createHash('sha256').update(text).digest()
   const expected = hash(token)
