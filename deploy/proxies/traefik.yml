@@ -1,5 +1,7 @@
 # /etc/traefik/dynamic/carrinho.yml, for Traefik 3 with these options or their equivalents in traefik.yml:
 # --entryPoints.web.address=:80 --entryPoints.websecure.address=:443 --providers.file.directory=/etc/traefik/dynamic
+# Leave the access log off, as it is by default. Guest links, invitations and reset links work like passwords, and
+# Traefik cannot mask a part of a URL.
 http:
   routers:
     carrinho-http:

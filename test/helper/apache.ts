@@ -20,7 +20,7 @@ interface ApacheSite {
 }
 
 /**
- * Builds a complete Apache configuration with one site, which also compresses JSON responses. The keep-alive timeout is
+ * Builds a complete Apache configuration with one site, which logs as on Debian and also compresses JSON. The keep-alive timeout is
  * above the default of 5 s, because a client on a busy machine may take longer to send its next request.
  */
 export async function buildApacheConfig({ folder, ports, modules, site }: ApacheSite): Promise<string> {
@@ -29,6 +29,8 @@ export async function buildApacheConfig({ folder, ports, modules, site }: Apache
 ServerName localhost
 PidFile ${folder}/pid
 ErrorLog ${folder}/log
+LogFormat "%h %l %u %t \\"%r\\" %>s %O" common
+CustomLog ${folder}/other_vhosts_access.log "%v:%p %h %l %u %t \\"%r\\" %>s %O \\"%{Referer}i\\" \\"%{User-Agent}i\\""
 KeepAliveTimeout 120
 User www-data
 Group www-data

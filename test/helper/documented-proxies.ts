@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { chmod, readFile, writeFile } from 'node:fs/promises'
+import { chmod, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { buildApacheArguments, buildApacheConfig } from './apache.ts'
 import { createSelfSignedCertificate } from './certificates.ts'
@@ -34,17 +34,19 @@ async function readAdaptedConfig(
     .replace('192.168.1.181:5000', `127.0.0.1:${secondServer.port}`)
     .replaceAll('shop.example', 'localhost')
     .replace(/\/etc\/\w+\/carrinho\.(pem|key)/g, `${folder}/carrinho.$1`)
+    .replaceAll('/var/log/nginx', folder)
 }
 
 /**
  * For each proxy, builds the configuration that surrounds the documented file on Debian, and the command-line
- * arguments. Compression is on wherever possible.
+ * arguments. Compression is on wherever possible, and what Debian logs goes to standard output or into the folder.
  */
 const configBuilders = {
   async haproxy(setup: LocalSetup) {
     const text = await readAdaptedConfig('/etc/haproxy/haproxy.cfg', setup)
     const defaults = ['mode http', 'timeout connect 5s', 'timeout client 50s', 'timeout server 50s']
-    return { text: ['defaults', ...defaults, text].join('\n'), args: (file: string) => ['-db', '-f', file] }
+    const logging = ['global', 'log stdout format raw local0', 'defaults', 'log global', 'option httplog']
+    return { text: [...logging, ...defaults, text].join('\n'), args: (file: string) => ['-db', '-f', file] }
   },
   async nginx(setup: LocalSetup) {
     const text = await readAdaptedConfig('/etc/nginx/conf.d/carrinho.conf', setup)
@@ -52,8 +54,8 @@ const configBuilders = {
       kind => `${kind}_temp_path ${setup.folder}/${kind};`
     )
     return {
-      text: `daemon off; pid ${setup.folder}/pid; events {}
-http { access_log off; gzip on; gzip_types *; ${paths.join(' ')}
+      text: `daemon off; pid ${setup.folder}/pid; error_log ${setup.folder}/error.log; events {}
+http { access_log ${setup.folder}/access.log; gzip on; gzip_types *; ${paths.join(' ')}
 ${text}}`,
       args: (file: string) => ['-c', file, '-e', 'stderr']
     }
@@ -66,16 +68,21 @@ ${text}}`,
   },
   async caddy(setup: LocalSetup) {
     const text = await readAdaptedConfig('/etc/caddy/Caddyfile', setup)
-    return {
+    const options = [
+      'admin off',
       // By default Caddy would request a certificate from a certificate authority.
-      text: `{
-  admin off
-  auto_https disable_certs
-  default_bind 127.0.0.1
-  http_port ${setup.http}
-  https_port ${setup.https}
-}
-${text.replace(/^localhost \{$/m, `$&\n  tls ${setup.folder}/carrinho.pem ${setup.folder}/carrinho.key\n  encode gzip`)}`,
+      'auto_https disable_certs',
+      'default_bind 127.0.0.1',
+      `http_port ${setup.http}`,
+      `https_port ${setup.https}`
+    ]
+    return {
+      text: text
+        .replace(/^\{$/m, ['{', ...options].join('\n'))
+        .replace(
+          /^localhost \{$/m,
+          `$&\n  tls ${setup.folder}/carrinho.pem ${setup.folder}/carrinho.key\n  encode gzip`
+        ),
       args: (file: string) => ['run', '--adapter', 'caddyfile', '--config', file]
     }
   },
@@ -96,13 +103,19 @@ ${text.replace(/^localhost \{$/m, `$&\n  tls ${setup.folder}/carrinho.pem ${setu
 type InstallGuideProxyName = keyof typeof configBuilders
 export const INSTALL_GUIDE_PROXY_NAMES = Object.keys(configBuilders) as InstallGuideProxyName[]
 
+/** Returns a proxy's output, followed by the log files in its folder. */
+export async function readProxyLogs(folder: string, output: string[]): Promise<string> {
+  const names = (await readdir(folder)).filter(name => name.endsWith('log'))
+  return [...output, ...(await Promise.all(names.map(name => readFile(join(folder, name), 'utf8'))))].join('')
+}
+
 /** Starts a proxy configured as in docs/service.md. `url` is its HTTPS URL. */
 export async function startInstallGuideProxy(
   t: TestCleanupScope,
   name: InstallGuideProxyName,
   server: LocalSetup['server'],
   secondServer = server
-): Promise<{ url: string; plainUrl: string; logs: string[] }> {
+): Promise<{ url: string; plainUrl: string; readLogs(): Promise<string> }> {
   const program = process.env[`CARRINHO_TEST_${name.toUpperCase()}`]
   assert.ok(program, `no ${name} to test with`)
   const folder = await createTempFolder(t)
@@ -121,7 +134,7 @@ export async function startInstallGuideProxy(
   const url = `https://localhost:${setup.https}`
   // Traefik listens before it has loaded its routes.
   await eventually(async () => assert.equal((await sendTestRequest(`${url}/health/live`)).status, 200))
-  return { url, plainUrl: `http://localhost:${setup.http}`, logs }
+  return { url, plainUrl: `http://localhost:${setup.http}`, readLogs: () => readProxyLogs(folder, logs) }
 }
 
 /** Starts Caddy with deploy/Caddyfile, over plain HTTP. */
@@ -136,6 +149,6 @@ export async function startComposeCaddy(t: TestCleanupScope, server: { port: num
   const port = await reserveFreePort()
   const url = `http://127.0.0.1:${port}`
   const program = process.env.CARRINHO_TEST_CADDY as string
-  await startProxyProcess(t, [program, 'run', '--config', file], [port], { HOME: folder, DOMAIN: url })
-  return { url }
+  const { logs } = await startProxyProcess(t, [program, 'run', '--config', file], [port], { HOME: folder, DOMAIN: url })
+  return { url, readLogs: () => readProxyLogs(folder, logs) }
 }

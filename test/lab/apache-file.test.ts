@@ -1,20 +1,10 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { chmod, readFile, writeFile } from 'node:fs/promises'
 import http from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { join } from 'node:path'
 import { test } from 'node:test'
-import { LAB_DIR } from '../../lab/runner/lab.ts'
-import { buildApacheArguments, buildApacheConfig } from '../helper/apache.ts'
-import { startProxyProcess } from '../helper/proxy-process.ts'
-import {
-  createTempFolder,
-  registerTestCleanup,
-  reserveFreePort,
-  sendTestRequest,
-  skipWithoutProxyProgram
-} from '../helper.ts'
+import { startApacheWithLabConfig } from '../helper/lab-balancer.ts'
+import { registerTestCleanup, sendTestRequest, skipWithoutProxyProgram } from '../helper.ts'
 
 test("Apache's balancer.conf forwards the methods of the API and CalDAV, blocks others, and drops proxy headers sent by the client", {
   skip: skipWithoutProxyProgram('apache') ?? false
@@ -25,21 +15,9 @@ test("Apache's balancer.conf forwards the methods of the API and CalDAV, blocks 
   echoServer.listen(0, '127.0.0.1')
   await once(echoServer, 'listening')
   registerTestCleanup(t, () => echoServer.close())
-  const folder = await createTempFolder(t)
-  // Apache runs as another user.
-  await chmod(folder, 0o755)
-  const port = await reserveFreePort()
-  const site = (await readFile(join(LAB_DIR, 'config/apache/balancer.conf'), 'utf8'))
-    .replace('*:80', `*:${port}`)
-    .replace(/\$\{LAB_NET\}\.\d+:\d+/g, `127.0.0.1:${(echoServer.address() as AddressInfo).port}`)
-    .replace('${STICKY}', 'stickysession=carrinho_session')
-    .replace('${HOSTNAME}', 'apache')
-  const modules = ['rewrite', 'headers', 'unique_id', 'proxy_http', 'proxy_balancer', 'lbmethod_byrequests']
-  const file = join(folder, 'config')
-  await writeFile(file, await buildApacheConfig({ folder, ports: [port], modules, site }))
-  await startProxyProcess(t, [process.env.CARRINHO_TEST_APACHE as string, ...buildApacheArguments(file)], [port])
+  const { url } = await startApacheWithLabConfig(t, (echoServer.address() as AddressInfo).port)
   for (const method of ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS', 'PROPFIND', 'PROPPATCH', 'REPORT']) {
-    const response = await sendTestRequest(`http://127.0.0.1:${port}/`, {
+    const response = await sendTestRequest(url, {
       method,
       headers: { 'x-forwarded-for': '203.0.113.7', 'x-carrinho-interim': '102', 'content-length': '0' }
     })
@@ -50,5 +28,5 @@ test("Apache's balancer.conf forwards the methods of the API and CalDAV, blocks 
     assert.equal(forwarded.headers['x-carrinho-interim'], undefined)
   }
   for (const method of ['MKCALENDAR', 'MKCOL', 'MOVE', 'COPY', 'LOCK'])
-    assert.equal((await sendTestRequest(`http://127.0.0.1:${port}/`, { method })).status, 403, method)
+    assert.equal((await sendTestRequest(url, { method })).status, 403, method)
 })
