@@ -34,6 +34,7 @@ const GONE_SUBSCRIPTION_RETENTION_MS = 90 * DAY_MS
 /** Returns, for each table, the time before which its rows are deleted, in milliseconds since 1970. */
 export const getPruneCutoffs = (now: number): Record<PrunableTableName, number> => ({
   sessions: now,
+  revokedSessions: now,
   changes: now - CHANGE_RETENTION_MS,
   historyUsage: now - HISTORY_QUOTA_WINDOW_MS,
   hiddenSuggestions: now - CHANGE_RETENTION_MS,

@@ -45,11 +45,12 @@ async function readVerifiedPictures({ filesDir }: ArchiveTestSite): Promise<stri
   return names
 }
 
-/** Rows that need a mail server, a login provider or a failing push service. */
+/** Rows that need a mail server, a login provider, a failing push service or a second device. */
 const listInsertsOfOtherServices = (accountId: number) => [
   `insert into mails (id, account_id, kind, language, queued_at, due_at, tries) values ('m', ${accountId}, 'reset', 'pt', ${Date.now()}, ${Date.now()}, 0)`,
   `insert into openid_logins values ('o', ${accountId}, 'https://id.example', 'Ana ', 1)`,
-  `insert into gone_push_subscriptions values ('g', ${Date.now()})`
+  `insert into gone_push_subscriptions values ('g', ${Date.now()})`,
+  `insert into revoked_sessions values ('r', ${Date.now() + 86_400_000})`
 ]
 
 forEachEngine(

@@ -17,7 +17,7 @@ const RETRY_DELAY_MS = 500
  * data is deleted afterwards by `purgeAccount`.
  */
 export async function closeAccount(
-  { accounts, accountData, loginFailures }: AccountStore,
+  { accounts, accountData, loginFailures, sessions }: AccountStore,
   db: DbSession,
   accountId: number,
   deviceTokens: DeviceToken[] = []
@@ -27,6 +27,7 @@ export async function closeAccount(
   await db.withRetry(() =>
     db.transaction(async tx => {
       await accounts.close(tx, accountId)
+      await sessions.removeAll(tx, accountId)
       for (const table of ACCOUNT_TABLES) if (table.grantsAccess) await accountData.removeAll(tx, table, accountId)
       for (const { id } of throttleSubjects) await loginFailures.removeAll(tx, id)
     })

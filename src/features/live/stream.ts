@@ -1,11 +1,14 @@
 import type { OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
+import type { AccountStore } from '../../accounts/store.ts'
 import type { TokenService } from '../../accounts/tokens/service.ts'
 import type { ServerState } from '../../cluster/server-state.ts'
 import type { Config } from '../../config/config.ts'
 import { authenticateBearer } from '../../http/api/bearer.ts'
 import { requireGuestAccess } from '../../http/auth/list-access.ts'
+import { getCurrentSessionHash } from '../../http/auth/login-session.ts'
 import { registerPublicLinkGuards } from '../../http/auth/public-links.ts'
+import { createBackgroundFailureLogger } from '../../http/logging/background-log.ts'
 import { wantsJson } from '../../http/request/language.ts'
 import type { SubscriberId } from '../../lists/live/queries.ts'
 import type { ListVersionWatcher, WatchedListVersion } from '../../lists/live/watcher.ts'
@@ -24,6 +27,8 @@ const MAX_STREAMS = 20
 interface Stream {
   response: ServerResponse
   subscriber: SubscriberId
+  /** Undefined if the client is not signed in. */
+  sessionHash: string | undefined
   endAt: number
   end: () => void
 }
@@ -32,6 +37,7 @@ interface LiveUpdateDeps {
   config: Config
   serverState: ServerState
   sharingService: SharingService
+  store: AccountStore
   tokenService: TokenService
   watcher: ListVersionWatcher
 }
@@ -42,7 +48,7 @@ interface LiveUpdateDeps {
  */
 export async function registerEventStreamRoutes(
   scope: FastifyInstance,
-  { config, serverState, sharingService, tokenService, watcher }: LiveUpdateDeps
+  { config, serverState, sharingService, store, tokenService, watcher }: LiveUpdateDeps
 ): Promise<void> {
   const streams = new Set<Stream>()
 
@@ -89,6 +95,7 @@ export async function registerEventStreamRoutes(
     const stream: Stream = {
       response,
       subscriber,
+      sessionHash: request.account && getCurrentSessionHash(request),
       end,
       endAt: performance.now() + STREAM_LIFETIME_MS * (0.8 + Math.random() * 0.4)
     }
@@ -119,12 +126,23 @@ export async function registerEventStreamRoutes(
     })
   })
 
+  /** One query covers all streams. A browser then reconnects, and learns of the revocation from the response. */
+  const endRevokedStreams = async (): Promise<void> => {
+    const idHashes = new Set([...streams].flatMap(({ sessionHash }) => sessionHash ?? []))
+    const db = store.createJobSession('checking sessions', HEARTBEAT_INTERVAL_MS)
+    db.allowStaleReads = true
+    const revoked = new Set(await store.sessions.findRevoked(db, [...idHashes]))
+    for (const { sessionHash, end } of streams) if (sessionHash && revoked.has(sessionHash)) end()
+  }
+  const logCheckFailure = createBackgroundFailureLogger(scope, 'failed to check the sessions of event streams')
+
   const timer = setInterval(() => {
     const now = performance.now()
     for (const stream of streams) {
       if (serverState.isDraining || stream.endAt <= now) stream.end()
       else stream.response.write(formatSignalEvent('alive'))
     }
+    endRevokedStreams().catch(logCheckFailure)
   }, HEARTBEAT_INTERVAL_MS)
   timer.unref()
   scope.addHook('preClose', done => {

@@ -42,8 +42,9 @@ export async function selectSession(request: FastifyRequest): Promise<void> {
   request.cookies = {}
   const found = await findLive(request)
   if (request.outage) return
-  if (found) request.session = found.session
-  else if (request.account) await loadSession(request, NO_SESSION_ID)
-  if (found) request.isSharedComputer = isSharedId(found.verifiedId.id)
-  request.verifiedSessionIds = found ? [found.verifiedId] : []
+  if (found) {
+    request.session = found.session
+    request.isSharedComputer = isSharedId(found.verifiedId.id)
+    request.verifiedSessionIds = [found.verifiedId]
+  } else if (request.account) await loadSession(request, NO_SESSION_ID)
 }

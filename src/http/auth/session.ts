@@ -5,6 +5,7 @@ import type { AccountStore } from '../../accounts/store.ts'
 import type { Config } from '../../config/config.ts'
 import { createBackgroundFailureLogger } from '../logging/background-log.ts'
 import { removeSetCookieHeader, setCookie } from '../request/cookies.ts'
+import { registerRevocationSignal } from './revocation.ts'
 import { createSessionCookieCodec, SESSION_COOKIE_NAME, type VerifiedSessionId } from './session-cookie.ts'
 import { passFirstIdToLibrary, selectSession } from './session-selection.ts'
 import { createDatabaseSessionStore, createSessionId, hashSessionId } from './session-store.ts'
@@ -30,7 +31,7 @@ declare module 'fastify' {
      * preserve the input.
      */
     outage: unknown
-    /** The validly signed session ids from the cookies. After the lookup, only the id of the active session remains. */
+    /** The validly signed session ids from the cookies. If one has an active session, only that id remains. */
     verifiedSessionIds: VerifiedSessionId[]
     /**
      * Returns the value that CSRF tokens are bound to: the session's hash, or `anonymous`. Needs no database access.
@@ -81,6 +82,7 @@ export async function registerSessions(
     )
   })
   app.addHook('onRequest', selectSession)
+  registerRevocationSignal(app, { store })
 
   app.addHook('preValidation', (request, _reply, done) => {
     if (request.outage && !request.routeOptions.config.worksInOutage) done(request.outage as Error)
