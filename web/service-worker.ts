@@ -3,7 +3,7 @@
 
 import { fetchAssetCacheFirst, tryCacheOperation } from './offline/asset-cache.ts'
 import { cacheOfflinePage, cacheOfflinePageIfMissing, findCachedOfflinePage } from './offline/offline-page.ts'
-import { clearPageCaches, findCachedPage, updateOfflinePageCache } from './offline/page-cache.ts'
+import { findCachedPage, updateOfflinePageCache } from './offline/page-cache.ts'
 import { isPendingOutboxEntry } from './outbox/entry.ts'
 import { OfflineOutbox } from './outbox/outbox.ts'
 import { isStuckOutboxEntry } from './outbox/send-order-and-retries.ts'
@@ -11,6 +11,7 @@ import { OutboxStore } from './outbox/storage.ts'
 import { openNotifiedList, showPushedMessage, type WindowClients } from './push/notifications.ts'
 import { disableWorkerRenewal, renewSubscriptionInWorker } from './push/worker-renewal.ts'
 import { isSessionEndingPath } from './shared/account.ts'
+import { clearPageCaches } from './shared/page-cache-eviction.ts'
 import { bufferHttpResponse, isOutageResponse, sleep } from './shared/request.ts'
 
 interface ExtendableEvent extends Event {

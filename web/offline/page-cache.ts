@@ -2,16 +2,19 @@
 // account that signed in last.
 
 import { buildListUrlWithText, getSharedText, SHARE_TARGET_PATH } from '../../src/shared/share-target.ts'
+import { clearPageCaches, PAGE_CACHE_PREFIX } from '../shared/page-cache-eviction.ts'
 import { bufferHttpResponse, isOwnAppHtmlResponse } from '../shared/request.ts'
+import { handleRevocation, reportsRevocation } from '../shared/revocation.ts'
 import { cacheAssetsOfPage } from './asset-cache.ts'
 
-/** The name of a page cache is this prefix and the account's id. */
-const PAGE_CACHE_PREFIX = 'pages-'
 /** The home page, and the manifest's `start_url` and share target. The server redirects them to the list that was open last. */
 const START_PATHS = ['/', '/listas/ultima', SHARE_TARGET_PATH]
 /** How often the later pages of a long list are fetched again. It must be less than the time that receipts are kept. */
 const NEXT_PAGE_MAX_AGE_MS = 24 * 60 * 60_000
 const TILE_SHEET_PATH = /\/habituais$/
+
+/** When the latest request began whose response reported a revoked session. */
+let revokedAt = 0
 
 const readVersion = (html: string): string | undefined => /<item-list [^>]*(list="\d+" version="\d+")/.exec(html)?.[1]
 const readRequestTime = (html: string): number => Number(/<body data-saved="(\d+)"/.exec(html)?.[1] ?? 0)
@@ -46,11 +49,6 @@ export async function findCachedPage(url: string): Promise<Response | undefined>
   return last && Response.redirect(text ? buildListUrlWithText(last.url, text) : last.url)
 }
 
-export async function clearPageCaches(except = ''): Promise<void> {
-  for (const name of await caches.keys())
-    if (name.startsWith(PAGE_CACHE_PREFIX) && name !== except) await caches.delete(name)
-}
-
 /** Deletes the copies of a page and, if it is a list's, of its sheet of tiles. */
 async function evictPage(url: string): Promise<void> {
   const cache = await findPageCache()
@@ -61,9 +59,13 @@ async function evictPage(url: string): Promise<void> {
 
 /**
  * Caches a list's page, or evicts the copy of a list that no longer exists. Any signed-in page also evicts the copies
- * of other accounts.
+ * of other accounts, and a revoked session evicts all.
  */
 export async function updateOfflinePageCache(url: string, response: Response, requestedAt: number): Promise<void> {
+  if (reportsRevocation(response)) {
+    revokedAt = requestedAt
+    await handleRevocation()
+  }
   if (!/^text\/html/.test(response.headers.get('content-type') ?? '')) return void response.body?.cancel()
   const page = await bufferHttpResponse(response)
   const [, account] = /<body[^>]* data-user="(\d+)"/.exec(page.text) ?? []
@@ -76,6 +78,8 @@ export async function updateOfflinePageCache(url: string, response: Response, re
   if (page.status === 404) await evictPage(url)
   const isTileSheet = TILE_SHEET_PATH.test(pathname) && search === '' && page.text.includes(' id="tiles"')
   if (!page.ok || (version === undefined && pathname !== '/listas/' && !isTileSheet)) return
+  // A slow response from before a revocation must not bring the list back.
+  if (requestedAt < revokedAt && revokedAt <= Date.now()) return
 
   const cache = await caches.open(PAGE_CACHE_PREFIX + account)
   const key = origin + pathname + search

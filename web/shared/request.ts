@@ -1,3 +1,5 @@
+import { handleRevocation, reportsRevocation } from './revocation.ts'
+
 export type JsonObject = Record<string, unknown>
 
 /** An HTTP response whose body has been read completely. */
@@ -22,7 +24,7 @@ export const withJitter = (ms: number): number => ms * (0.75 + Math.random() / 2
 
 /**
  * Fetches a URL with a timeout and reads the body. The response may be a proxy's. Returns undefined if no complete
- * response arrived.
+ * response arrived. If the response reports a revoked session, the offline copies are deleted first.
  */
 export async function fetchBufferedWithTimeout(
   url: string,
@@ -32,7 +34,9 @@ export async function fetchBufferedWithTimeout(
   const controller = new AbortController()
   const timer = setTimeout(() => controller.abort(), timeoutMs)
   try {
-    return await bufferHttpResponse(await fetch(url, { ...options, signal: controller.signal }))
+    const response = await fetch(url, { ...options, signal: controller.signal })
+    if (reportsRevocation(response)) await handleRevocation()
+    return await bufferHttpResponse(response)
   } catch {
     return undefined
   } finally {
