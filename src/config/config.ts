@@ -114,7 +114,7 @@ export interface Config {
    */
   readyGraceMs: number
   logLevel: string
-  /** The bearer token that `/metrics` requires; undefined makes it public. */
+  /** The bearer token that `/metrics` requires; without one it admits only direct requests from private addresses. */
   metricsToken: string | undefined
   /** Describes the settings that are valid, but probably mistakes. */
   warnings: string[]

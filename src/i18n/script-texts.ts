@@ -9,14 +9,7 @@ import { SUPPORTED_LANGUAGES } from './locale-files.ts'
 const LIST_PAGE_PREFIXES = [
   'aisle.',
   'aisles.automatic',
-  'currency.otherThan',
-  'doubt.js.',
-  'field.amount',
-  'field.controlCharacters',
-  'field.price',
   'field.required',
-  'field.tooLong',
-  'field.unit',
   'file.column.aisle',
   'file.column.name',
   'file.column.note',
@@ -47,16 +40,27 @@ const LIST_PAGE_PREFIXES = [
   'preview.js.',
   'price.js.',
   'price.toBuy',
+  'undo.button'
+]
+
+/** The errors and doubts about typed text, which only `hints` shows. */
+const TYPED_TEXT_PREFIXES = [
+  'currency.otherThan',
+  'doubt.js.',
+  'field.amount',
+  'field.controlCharacters',
+  'field.price',
+  'field.tooLong',
+  'field.unit',
   'quick.inLine',
   'quick.onlyShop',
-  'quick.tooManyLines',
-  'undo.button'
+  'quick.tooManyLines'
 ]
 
 /** The key prefixes of each script, in the order of building. Those of `hints` load later than the first page. */
 const PREFIXES_BY_SCRIPT = {
   // The main script of release 1.2 lacks `list.editItem`.
-  hints: ['recipe.', 'list.editItem', 'flash.added'],
+  hints: ['recipe.', ...TYPED_TEXT_PREFIXES, 'list.editItem', 'flash.added'],
   // The sheet brings its own texts, but the script needs the input language's words to tell products apart.
   tiles: [],
   app: LIST_PAGE_PREFIXES

@@ -23,6 +23,7 @@ import {
   pushCursors,
   pushMessages,
   recipes,
+  revokedSessions,
   servers,
   sessions,
   todoIdentities,
@@ -32,6 +33,7 @@ import {
 /** The tables whose rows expire, each with the timestamp column that decides when. */
 const PRUNABLE_TABLES = {
   sessions: { table: sessions, column: sessions.expiresAt },
+  revokedSessions: { table: revokedSessions, column: revokedSessions.expiresAt },
   changes: { table: changes, column: changes.at },
   historyUsage: { table: historyUsage, column: historyUsage.at },
   hiddenSuggestions: { table: hiddenSuggestions, column: hiddenSuggestions.boughtAt },

@@ -403,7 +403,7 @@ export const sessions = table('sessions', {
 /** The sessions that were ended from elsewhere. A row names no account, so it outlasts a deleted one. */
 export const revokedSessions = table('revoked_sessions', {
   idHash: text('id_hash').notNull(),
-  /** When the session's cookie expires, after which no device can present it. */
+  /** A time by which the session's cookie has expired, so that no device can present it. */
   expiresAt: number('expires_at').notNull()
 })
 

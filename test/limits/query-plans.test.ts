@@ -63,6 +63,7 @@ const GROWING_TABLES = [
   'shop_orders',
   'pictures',
   'sessions',
+  'revoked_sessions',
   'tokens',
   'openid_logins',
   'login_failures',
@@ -315,6 +316,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await sessions.list(db, id, now)
   await sessions.removeAll(db, id, hash)
   await sessions.removeAll(db, id)
+  await sessions.findRevoked(db, [hash, 'a'])
 
   const suggestion = {
     name: 'Pão',
@@ -578,6 +580,7 @@ async function seedDatabase(database: TestDatabase, now: number): Promise<void> 
       select ${owner}, ${concatSql('h')}, ${concatSql('s')}, 1000, 100, 100, ${now}, case when n % 100 = 0 then ${now} + n end from ${allRows}`,
     `insert into sessions (id_hash, customer_id, created_at, last_seen_at, expires_at, made_on, user_agent, address)
       select ${concatSql('h')}, ${owner}, ${now}, ${now}, ${now} + n, 'web01', '-', '-' from ${allRows}`,
+    `insert into revoked_sessions (id_hash, expires_at) select ${concatSql('r')}, ${now} + n from ${allRows}`,
     `insert into tokens (id, account_id, token_hash, name, scope, created_at, forget_at)
       select ${concatSql('t')}, ${owner}, ${concatSql('h')}, '-', 'read', ${now}, ${now} + n from ${allRows}`,
     `insert into openid_logins (id, account_id, issuer, subject, joined_at)

@@ -1,6 +1,7 @@
 import type { FastifyRequest } from 'fastify'
 import type { Config } from '../../config/config.ts'
 import { isOwnDeviceHost, listLocalNetworkUrls } from '../../shared/local-network.ts'
+import { isForwarded } from './forwarded-headers.ts'
 
 type ShareableUrlConfig = Pick<Config, 'host' | 'publicUrl' | 'trustProxy'>
 
@@ -9,8 +10,6 @@ interface ShareableUrl {
   /** The only place from which the URL can be opened, or null if no such limit is known. */
   limitedTo: 'computer' | 'network' | null
 }
-
-const PROXY_HEADER = /^(forwarded|via|x-forwarded-.+|x-real-ip)$/
 
 /**
  * Chooses the base URL to show for use on another device. A URL such as `http://localhost:5000` is replaced by the
@@ -30,17 +29,15 @@ export function getShareableBaseUrl(
 
 /**
  * Whether a browser on this machine sent the request. A proxy on this machine also connects over loopback, and its
- * clients can send any `Host` and `Origin`, so every sign of a proxy counts against it. nginx's default configuration
- * adds no header, but uses HTTP/1.0.
+ * clients can send any `Host` and `Origin`, so every sign of a proxy counts against it.
  */
 function isDirectLocalRequest({ publicUrl, trustProxy }: ShareableUrlConfig, request: FastifyRequest): boolean {
-  const { socket, headers, raw } = request
+  const { socket } = request
   return (
     publicUrl === undefined &&
     trustProxy.length === 0 &&
     isOwnDeviceHost(socket.remoteAddress ?? '') &&
     (request.port ?? 80) === socket.localPort &&
-    raw.httpVersion !== '1.0' &&
-    !Object.keys(headers).some(name => PROXY_HEADER.test(name))
+    !isForwarded(request)
   )
 }

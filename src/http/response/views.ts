@@ -148,6 +148,7 @@ export async function registerViews(
       csrfToken: this.formToken(),
       account: account ? { id: account.id, name: account.name, email: account.email } : null,
       isSharedComputer: request.isSharedComputer,
+      isSessionRevoked: request.isSessionRevoked,
       server: serverState.serverName,
       serverLine: config.serverLine,
       clusterPage: config.clusterPage,

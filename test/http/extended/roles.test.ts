@@ -502,7 +502,9 @@ forEachEngine('authorisation of every route', engine => {
       const { status, headers } = await callRoute(client, undefined, route, {} as SharedList)
       const isDenied =
         status === 401 || status === 403 || headers.location?.endsWith(`next=${encodeURIComponent(route.url)}`)
-      assert.ok(status < 500 && !isDenied, `${formatRoute(route)} returned ${status} ${headers.location}`)
+      // The test client's requests count as forwarded, for which the metrics need a token.
+      if (route.url === '/metrics') assert.equal(status, 403)
+      else assert.ok(status < 500 && !isDenied, `${formatRoute(route)} returned ${status} ${headers.location}`)
     }
   })
 
