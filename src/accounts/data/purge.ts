@@ -13,11 +13,11 @@ const MAX_PURGE_ATTEMPTS = 5
 const RETRY_DELAY_MS = 500
 
 /**
- * Closes an account: disables login, revokes its sessions, tokens and memberships, and frees its e-mail address. Its
- * data is deleted afterwards by `purgeAccount`.
+ * Closes an account: disables login, revokes its sessions, tokens, memberships and links, and frees its e-mail
+ * address. Its data is deleted afterwards by `purgeAccount`.
  */
 export async function closeAccount(
-  { accounts, accountData, loginFailures, sessions }: AccountStore,
+  { accounts, accountData, loginFailures, members, sessions }: AccountStore,
   db: DbSession,
   accountId: number,
   deviceTokens: DeviceToken[] = []
@@ -28,6 +28,7 @@ export async function closeAccount(
     db.transaction(async tx => {
       await accounts.close(tx, accountId)
       await sessions.removeAll(tx, accountId)
+      await members.revokeCreatedBy(tx, accountId, Date.now())
       for (const table of ACCOUNT_TABLES) if (table.grantsAccess) await accountData.removeAll(tx, table, accountId)
       for (const { id } of throttleSubjects) await loginFailures.removeAll(tx, id)
     })
