@@ -6,6 +6,7 @@ import {
   createSignedInClient,
   forEachEngine,
   generateAccountDetails,
+  needsOwnProcess,
   setUpSuiteSite,
   startTestServerProcess,
   TestClient
@@ -29,7 +30,7 @@ forEachEngine('an invitation on a site whose sign-up is closed', engine => {
     return { owner, link, closed, openForm }
   }
 
-  test('creates one account if it is for one person, also for simultaneous visitors', async t => {
+  test('creates one account if it is for one person, also for simultaneous visitors', needsOwnProcess, async t => {
     const { owner, link, closed, openForm } = await invite(t)
     const forms = [await openForm(), await openForm(), await openForm()]
     assert.equal(await forms[0]?.submit({ ...generateAccountDetails(), email: owner.account.email }), 400)
@@ -40,7 +41,7 @@ forEachEngine('an invitation on a site whose sign-up is closed', engine => {
     assert.equal((await acceptInvitationViaForm(visitor, link)).status, 303)
   })
 
-  test('creates several accounts if it is for several people', async t => {
+  test('creates several accounts if it is for several people', needsOwnProcess, async t => {
     const { openForm } = await invite(t, { many: '1' })
     for (const { submit } of [await openForm(), await openForm()]) assert.equal(await submit(), 303)
   })
