@@ -518,6 +518,8 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
 
   for (const kind of Object.keys(getPruneCutoffs(now))) await deleteExpiredRows(db, kind as PrunableTableName, 1, 10)
   await belongings.countItems(db, id)
+  await belongings.findHistoryStarts(db, id)
+  await belongings.findJoinedLists(db, id)
   await accounts.readBatch(db, id, 10)
   await history.anonymize(db, id)
   await pictures.anonymize(db, id)

@@ -64,13 +64,13 @@ describe('carrinho dump --keep', () => {
   test('deletes no file but the archives that it wrote for this site with the same options', async t => {
     const { env } = await createSiteWithAccount(t)
     const backups = await createBackupFolder(t, env)
-    for (const name of ['1.zip', '2.zip', '3.zip', '4.zip']) await backups.dump(name, '--keep', '9')
-    copyFileSync(backups.path('1.zip'), backups.path('10.zip'))
-    renameSync(backups.path('2.zip'), backups.path('11.zip'))
-    truncateSync(backups.path('3.zip'), 1000)
-    const elsewhere = join(await createTempFolder(t), '4.zip')
-    renameSync(backups.path('4.zip'), elsewhere)
-    symlinkSync(elsewhere, backups.path('4.zip'))
+    for (const name of ['01.zip', '02.zip', '03.zip', '04.zip']) await backups.dump(name, '--keep', '9')
+    copyFileSync(backups.path('01.zip'), backups.path('10.zip'))
+    renameSync(backups.path('02.zip'), backups.path('11.zip'))
+    truncateSync(backups.path('03.zip'), 1000)
+    const elsewhere = join(await createTempFolder(t), '04.zip')
+    renameSync(backups.path('04.zip'), elsewhere)
+    symlinkSync(elsewhere, backups.path('04.zip'))
     await backups.dump('12.zip')
     await backups.dump('13.zip', '--keep', '1', '--without-pictures')
     const twin = { DATA_DIR: await createTempFolder(t) }
@@ -82,7 +82,7 @@ describe('carrinho dump --keep', () => {
     assert.equal(before.length, 10)
 
     await backups.dump('20.zip', '--keep', '1')
-    assert.deepEqual(backups.list(), [...before.filter(name => name !== '1.zip'), '20.zip'].sort())
+    assert.deepEqual(backups.list(), [...before.filter(name => name !== '01.zip'), '20.zip'].sort())
   })
 
   test('spares the archives of a site that was in the same place before', async t => {
