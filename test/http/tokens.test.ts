@@ -12,6 +12,7 @@ import {
   findHtmlInputByName,
   forEachEngine,
   generateAccountDetails,
+  migrateTestDatabase,
   needsOwnProcess,
   openTestStore,
   runCliInChildProcess,
@@ -196,6 +197,7 @@ forEachEngine('carrinho token add', engine => {
 
   test('rejects invalid options and an unknown account, with one line per error', needsOwnProcess, async t => {
     const { env } = await createTestDatabase(t, engine)
+    await migrateTestDatabase(env)
     const email = generateAccountDetails().email
     for (const [args, expected, lines] of [
       [[email], 1, 1],
