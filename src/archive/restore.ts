@@ -81,7 +81,7 @@ export async function finishRestore(archive: SiteArchive, options: RestoreOption
     const missingPictures = [...archive.referencedPictures].filter(hash => !storedPictures.has(hash))
     return await dialect.migrator.withMigrationLock(report, async run => {
       await loadTables(archive, run, options)
-      const migration = await migrateUnderLock(dialect, run, report)
+      const migration = await migrateUnderLock(dialect, run)
       const { createdAt, backedUpAt = createdAt } = archive.manifest
       const skipped = await skipIdsAndVersions(dialect, run, backedUpAt)
       // A commit needs only room in the log, and could not be taken back on a full disk.

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { DatabaseDialect, EngineMigrationAdapter } from '../../src/store/dialect.ts'
+import { type AppliedMigration, explainUnusableSchema } from '../../src/store/migrations/compatibility.ts'
 import { loadMigrationFiles, type Migration } from '../../src/store/migrations/files.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
-import { createTestDatabase, forEachEngine, openTestStore } from '../helper.ts'
+import { createTestDatabase, forEachEngine, openTestStore, runCliInChildProcess } from '../helper.ts'
 
 /**
  * Creates the schema from these migrations only, as the release that ended with them did, and inserts an account with
@@ -59,4 +60,38 @@ forEachEngine('migrate on a schema from an earlier release', engine => {
       )
     })
   }
+})
+
+forEachEngine('an upgrade from the schema of release 1.3', engine => {
+  const known = loadMigrationFiles(engine === 'mariadb' ? 'mysql' : engine)
+
+  test('changes nothing while a server of 1.3 runs, and then keeps that release out', async t => {
+    const { env, query } = await createTestDatabase(t, engine, { migrate: false })
+    await createSchemaFrom(known.slice(0, 30), (await openTestStore(t, env)).dialect)
+    for (const [name, release] of [
+      ['web01', '1.3.0'],
+      ['web02', '1.4.0']
+    ]) {
+      const values = `'${name}', '${name}', '', '${release}', ${Date.now() + 600_000}`
+      await query(`insert into servers (id, name, address, release_version, seen_at) values (${values})`)
+    }
+    const readState = () =>
+      Promise.all(['schema_migrations', 'clientes', 'compras'].map(table => query(`select * from ${table} order by 1`)))
+    const before = await readState()
+
+    // A server migrates the embedded database itself.
+    for (const command of engine === 'sqlite' ? ['migrate', 'serve'] : ['migrate']) {
+      const { code, stderr } = await runCliInChildProcess([command], env)
+      assert.equal(code, 1, stderr)
+      assert.match(stderr, /older than 1\.4\.0: stop web01 \(1\.3\.0\), and try again .*\nnothing was changed\n$/)
+      assert.deepEqual(await readState(), before)
+    }
+
+    await query(`update servers set seen_at = 0 where name = 'web01'`)
+    const { code, stderr } = await runCliInChildProcess(['migrate'], env)
+    assert.equal(code, 0, stderr)
+    const applied = (await query('select version, name, serves from schema_migrations')) as AppliedMigration[]
+    assert.match(String(explainUnusableSchema(known.slice(0, 30), applied, '1.3.0')), /serves releases from 1\.4\.0 on/)
+    assert.equal(explainUnusableSchema(known.slice(0, 33), applied, '1.4.0'), undefined)
+  })
 })

@@ -139,20 +139,28 @@ forEachEngine('different releases on one schema', engine => {
     assert.equal((await client.items()).length, 3)
   })
 
+  test('an incompatible migration is refused while the old server runs, and applied once it has stopped', async t => {
+    const database = await createTestDatabase(t, engine)
+    const oldServer = await startOld(t, database)
+    const applied = await appliedMigrationNames(database)
+    const refused = await migrate(breakingCli, database)
+    assert.equal(refused.code, 1, refused.output)
+    assert.ok(refused.output.includes(`older than ${NEXT_RELEASE}: stop old (${RELEASE_VERSION}),`), refused.output)
+    assert.deepEqual(await appliedMigrationNames(database), applied)
+    assert.equal((await (await createSignedInClient(t, oldServer)).addItem()).status, 303)
+
+    assert.equal(await oldServer.stop(), 0)
+    assert.equal((await migrate(breakingCli, database)).code, 0)
+    assert.deepEqual(await appliedMigrationNames(database), [...applied, '9001-broken'])
+  })
+
   test('after an incompatible migration the old server is not ready and returns 503, and its migrate and status explain why', async t => {
     const database = await createTestDatabase(t, engine)
     const oldServer = await startOld(t, database)
     const client = await createSignedInClient(t, oldServer)
     await client.addItem()
-    const { code, output } = await migrate(breakingCli, database)
-    assert.equal(code, 0, output)
-    if (engine !== 'sqlite')
-      assert.match(
-        output,
-        new RegExp(
-          `9001-broken requires release ${NEXT_RELEASE} or newer: old \\(${RELEASE_VERSION}\\) can no longer serve`
-        )
-      )
+    // This is what a server finds that was frozen, or started, while `migrate` looked for it.
+    await database.query(`insert into schema_migrations (version, name, applied_at) values (9001, '9001-broken', 0)`)
     await waitUntilUnready(oldServer, INCOMPATIBLE_MESSAGE)
     await eventually(() =>
       assert.equal(oldServer.logs.filter(line => line.includes('database schema is incompatible')).length, 1)

@@ -39,7 +39,7 @@ export function evaluateSchemaCompatibility(
   applied: readonly AppliedMigration[],
   ownRelease = RELEASE_VERSION
 ): SchemaCompatibility {
-  const pending = known.filter(({ version }) => applied.every(other => other.version !== version))
+  const pending = findPendingMigrations(known, applied)
   const missing = pending.filter(({ kind }) => kind === 'expand').map(({ name }) => name)
   const found = getLatestVersion(applied)
   return {
@@ -68,6 +68,9 @@ export function explainUnusableSchema(
   const serves = blocking.serves === null ? 'no older release' : `releases from ${blocking.serves} on`
   return `the schema is at version ${getLatestVersion(applied)}, and ${blocking.name} serves ${serves}: use a newer carrinho than ${ownRelease}`
 }
+
+export const findPendingMigrations = (known: readonly Migration[], applied: readonly AppliedMigration[]): Migration[] =>
+  known.filter(({ version }) => applied.every(other => other.version !== version))
 
 /** Returns the applied migrations that this release does not include, because another release applied them. */
 export const findUnknownMigrations = (

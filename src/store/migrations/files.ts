@@ -16,7 +16,7 @@ export interface Migration {
 
 /**
  * Reads this release's migrations for one engine, in order. Files are named like `0001-what-it-does.sql`, and their
- * first comment may contain the lines `-- contract` and `-- serves: 0.2.0`.
+ * first comment may contain the lines `-- contract` and `-- serves: 1.4.0`.
  * @throws Error for a file with an invalid header
  */
 export function loadMigrationFiles(folder: string): Migration[] {
@@ -31,7 +31,7 @@ export function parseMigrationFile(file: string, text: string): Migration {
   const kind = /^-- (expand|contract)[ \t]*$/m.exec(header)?.[1] === 'contract' ? 'contract' : 'expand'
   const serves = /^-- serves: (\S+)[ \t]*$/m.exec(header)?.[1] ?? null
   if (serves === null ? /^--\s*serves\b/im.test(header) : !isValidReleaseVersion(serves)) {
-    throw new Error(`${file}: expects "-- serves: " and a release, as in 0.2.0`)
+    throw new Error(`${file}: expects "-- serves: " and a release, as in 1.4.0`)
   }
   if (kind === 'contract' && serves === null) {
     throw new Error(`${file}: a contract migration needs "-- serves: " with the oldest release that works after it`)

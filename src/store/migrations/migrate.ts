@@ -8,6 +8,7 @@ import {
   type AppliedMigration,
   evaluateSchemaCompatibility,
   explainUnusableSchema,
+  findPendingMigrations,
   findUnknownMigrations
 } from './compatibility.ts'
 import { loadMigrationFiles, type Migration } from './files.ts'
@@ -37,9 +38,9 @@ export interface MigrationReport extends AccountAdoptionReport {
  * Brings the schema up to date, repairs pre-existing tables, and adopts accounts that were inserted into `clientes` by
  * other means. Drops nothing that a recently seen server still needs. Safe to run concurrently, and again after an
  * interruption.
- * @param report receives messages about waiting for the lock, and about servers that will stop serving
+ * @param report receives messages about waiting for the lock
  * @throws the database's error; `CliError`, with nothing changed, when the schema is too new for this release or needs a
- * manual fix first
+ * manual fix first, or a running server is too old for it
  */
 export async function migrate(
   dialect: DatabaseDialect,
@@ -50,26 +51,24 @@ export async function migrate(
   // Checked before locking, because the lock creates a table on some engines.
   await migrator.withConnection(run => assertNoBlockers(dialect, run))
   return migrator.withMigrationLock(report, async run => {
-    await prepareMigrationTable(dialect, run)
-    const problem = explainUnusableSchema(known, await findAppliedMigrations(dialect, run))
+    const applied = await findAppliedMigrations(dialect, run)
+    const problem = explainUnusableSchema(known, applied)
     if (problem !== undefined) throw new CliError(problem)
-    return migrateUnderLock(dialect, run, report)
+    await assertNoOutdatedServers(dialect, run, findPendingMigrations(known, applied))
+    await prepareMigrationTable(dialect, run)
+    return migrateUnderLock(dialect, run)
   })
 }
 
 /** Does the work of `migrate` for a caller that holds the migration lock, and knows that the schema is usable. */
-export async function migrateUnderLock(
-  dialect: DatabaseDialect,
-  run: RawSqlRunnerFn,
-  report: (line: string) => void
-): Promise<MigrationReport> {
+export async function migrateUnderLock(dialect: DatabaseDialect, run: RawSqlRunnerFn): Promise<MigrationReport> {
   const known = loadMigrationFiles(dialect.migrator.folder)
   const alreadyApplied = await findAppliedMigrations(dialect, run)
   const newer = findUnknownMigrations(known, alreadyApplied).map(({ name }) => name)
   // If a newer release has migrated, repairs and login keys are left to it: its rules may differ.
   const isNewestRelease = newer.length === 0
   const repaired = isNewestRelease ? await applyRepairs(dialect, run) : []
-  const { applied, deferred } = await applyMigrations(dialect, run, known, alreadyApplied, report)
+  const { applied, deferred } = await applyMigrations(dialect, run, known, alreadyApplied)
   // Rerunning an interrupted migration may have altered what its first run created.
   if (isNewestRelease && applied.length > 0) repaired.push(...(await applyRepairs(dialect, run)))
   const adoption = isNewestRelease
@@ -125,8 +124,7 @@ export async function applyMigrations(
   dialect: DatabaseDialect,
   run: RawSqlRunnerFn,
   known: readonly Migration[],
-  alreadyApplied: readonly AppliedMigration[],
-  report: (line: string) => void
+  alreadyApplied: readonly AppliedMigration[]
 ): Promise<Pick<MigrationReport, 'applied' | 'deferred'>> {
   const applied: string[] = []
   const deferred: DeferredMigration[] = []
@@ -139,15 +137,10 @@ export async function applyMigrations(
         await run(`update schema_migrations set serves = ${servesSql} where version = ${version}`)
       continue
     }
-    const servers = await findOlderServers(dialect, run, serves ?? RELEASE_VERSION)
-    if (kind === 'contract' && servers.length > 0) {
+    const servers = kind === 'contract' ? await findOlderServers(dialect, run, String(serves)) : []
+    if (servers.length > 0) {
       deferred.push({ name, serves: String(serves), servers })
       continue
-    }
-    if (servers.length > 0) {
-      report(
-        `${name} requires release ${serves ?? RELEASE_VERSION} or newer: ${servers.join(', ')} can no longer serve`
-      )
     }
     for (const statement of statements) await run(statement)
     // Safe to interpolate: the version, name and release come from our own file, and the time from the clock.
@@ -157,6 +150,24 @@ export async function applyMigrations(
     applied.push(name)
   }
   return { applied, deferred }
+}
+
+/** @throws CliError if a migration that this release needs would take a running server out of service */
+async function assertNoOutdatedServers(
+  dialect: DatabaseDialect,
+  run: RawSqlRunnerFn,
+  pending: readonly Migration[]
+): Promise<void> {
+  const [required] = pending
+    .filter(({ kind }) => kind === 'expand')
+    .map(({ serves }) => serves ?? RELEASE_VERSION)
+    .sort((a, b) => (isReleaseAtLeast(a, b) ? -1 : 1))
+  const servers = required === undefined ? [] : await findOlderServers(dialect, run, required)
+  if (servers.length === 0) return
+  const timeoutSeconds = getServerHeartbeatTimeoutMs(dialect.engine) / 1000
+  throw new CliError(
+    `this upgrade cannot run beside servers older than ${required}: stop ${servers.join(', ')}, and try again (one that died counts for ${timeoutSeconds} s)\nnothing was changed`
+  )
 }
 
 /** Lists the recently seen servers that are older than `minRelease`, as in `web01 (0.1.0)`. */

@@ -76,7 +76,7 @@ export async function recreateTables(
   const tables = [...describeTables(Number.POSITIVE_INFINITY), ...describeTables(schemaVersion)]
   for (const name of [...new Set(tables.map(({ name }) => name))].reverse()) await run(`drop table if exists ${name}`)
   const migrations = loadMigrationFiles(dialect.migrator.folder).filter(({ version }) => version <= schemaVersion)
-  await applyMigrations(dialect, run, migrations, [], () => {})
+  await applyMigrations(dialect, run, migrations, [])
 }
 
 /** Gives the database a new site id, and returns it. */

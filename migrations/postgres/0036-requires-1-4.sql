@@ -1,0 +1,2 @@
+-- serves: 1.4.0
+-- Changes no table. Its row keeps servers older than 1.4 from using the database.
