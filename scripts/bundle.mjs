@@ -24,12 +24,10 @@ const listFiles = async folder =>
 
 const PUBLIC_PATH = '/static'
 
-/** Scripts whose asset name differs from their file's. Open tabs of earlier releases request them by these names. */
+/** Scripts whose asset name differs from their file's. Open tabs request them by these names. */
 const ASSET_NAMES = {
   print: 'paper',
-  suggestions: 'usual',
   'legacy-outbox': 'earlier',
-  'legacy-live-updates': 'live',
   'service-worker': 'worker'
 }
 
@@ -195,8 +193,8 @@ export async function bundleBrowserAssets(root, toDir, { isDevelopment = false }
     define: { ICON_URL: JSON.stringify(`${PUBLIC_PATH}/${hashedNames['icon.png']}`) }
   })
   for (const { script, language, inputLanguage, vocabulary, texts } of builds) {
-    // Release 1.2 has `app.pt.js`, but only one `hints.js`. It can stand in only for a URL with the same plain name.
-    const out = script === 'app' && language ? `${script}.${language}` : script
+    // Only the URLs of `app` name a language. A server of another release finds a stand-in by that plain name.
+    const out = script === 'app' ? `${script}.${language}` : script
     await bundleEntries([{ ...scripts.find(entry => entry.out === script), out }], {
       manifestName: inputLanguage ? `${script}.${inputLanguage}.js` : `${script}.js`,
       sourcemap,

@@ -6,7 +6,7 @@ import { registerLogoutRoutes } from './features/accounts/logout-page.ts'
 import { registerSignupRoutes } from './features/accounts/signup-page.ts'
 import { registerAisleApiRoutes } from './features/aisles/api.ts'
 import { registerAisleRoutes } from './features/aisles/pages.ts'
-import { registerShopOrderForms, registerShopOrderRoute } from './features/aisles/shop-order-routes.ts'
+import { registerShopOrderForms } from './features/aisles/shop-order-routes.ts'
 import { registerApiDocsRoute } from './features/api-docs/pages.ts'
 import { registerHealthRoutes } from './features/cluster/health.ts'
 import { registerClusterDemoPage } from './features/cluster/pages.ts'
@@ -23,7 +23,6 @@ import { registerItemApiRoutes } from './features/items/api.ts'
 import { registerBulkItemApiRoutes } from './features/items/api-bulk.ts'
 import { registerEditItemRoutes } from './features/items/pages/edit.ts'
 import { registerGuestLinkRoutes } from './features/items/pages/guest.ts'
-import { registerLegacyLanguageLogoutRoutes } from './features/items/pages/legacy-navigation.ts'
 import { registerListPageRoutes } from './features/items/pages/list.ts'
 import { registerPreLoginTicksPage } from './features/items/pages/pending-ticks.ts'
 import { registerShareTargetRoute } from './features/items/pages/share-target.ts'
@@ -55,7 +54,7 @@ import { registerInvitationRoutes } from './features/sharing/invitation-page.ts'
 import { registerSharingRoutes } from './features/sharing/pages.ts'
 import { registerShopApiRoutes } from './features/shops/api.ts'
 import { registerSuggestionApiRoute } from './features/suggestions/api.ts'
-import { registerListSuggestionRoute, registerSuggestionRoutes } from './features/suggestions/pages.ts'
+import { registerListSuggestionRoute } from './features/suggestions/pages.ts'
 import { registerUsualItemsRoutes } from './features/suggestions/usual-page.ts'
 import { registerCurrentAccountApiRoute } from './features/tokens/api.ts'
 import { registerConnectAppPage } from './features/tokens/connect-app-page.ts'
@@ -126,9 +125,6 @@ export async function registerAuthenticatedPageRoutes(scope: FastifyInstance, se
   await registerImportRoutes(scope, services)
   registerAllListsExportRoute(scope, services)
   registerPictureExportRoute(scope, services)
-  registerSuggestionRoutes(scope, services)
-  registerShopOrderRoute(scope, services)
-  registerShopOrderForms(scope, services)
   registerAccountSettingsRoutes(scope, services)
   registerOpenIdSettingsRoutes(scope, services)
   registerApiTokenPages(scope, services)
@@ -142,7 +138,6 @@ export async function registerAuthenticatedPageRoutes(scope: FastifyInstance, se
 async function registerListRoutes(scope: FastifyInstance, services: Services): Promise<void> {
   registerListPageRoutes(scope, services)
   registerListActionRoutes(scope, services)
-  registerLegacyLanguageLogoutRoutes(scope, services)
   registerPreLoginTicksPage(scope, services)
   registerEditItemRoutes(scope, services)
   await registerPictureRoutes(scope, services)

@@ -165,7 +165,7 @@ export function startPeerDiscovery(
   }
 }
 
-/** A peer's response to /health/database. An older release may omit fields. */
+/** A peer's response to /health/database, which is not validated. */
 interface PeerDatabaseHealth {
   instance?: unknown
   writes?: unknown

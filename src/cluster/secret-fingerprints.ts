@@ -42,7 +42,7 @@ const readFingerprints = (server: ServerFingerprints, peer: ServerFingerprints):
 
 /**
  * Returns `match` if each of two servers verifies what the other signs, as at every step of a rotation. The result is
- * `unknown` until they have seen each other, and for a release before 1.4.
+ * `unknown` until they have seen each other.
  */
 export function compareSessionSecrets(a: ServerFingerprints, b: ServerFingerprints): 'match' | 'mismatch' | 'unknown' {
   const ofA = readFingerprints(a, b)

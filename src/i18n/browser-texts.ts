@@ -1,4 +1,4 @@
-// Prepares messages for browser scripts (web/shared/texts.ts). The scripts of earlier releases read this format too.
+// Prepares messages for browser scripts (web/shared/texts.ts). The scripts of the previous release read this format too.
 
 import type { I18nMessageParams } from './catalogue.ts'
 import { getPluralLocale, type Language } from './languages.ts'

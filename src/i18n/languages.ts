@@ -6,9 +6,8 @@ import { memoize } from '../shared/memoize.ts'
 export type Language = string
 
 /**
- * The languages whose words the parsers read for every user, and in which exports are written. They are also the only
- * ones that release 1.2 knows. A new interface language is never added here, or it would change how everybody's text is
- * read.
+ * The languages whose words the parsers read for every user, and in which exports are written. A new interface
+ * language is never added here, or it would change how everybody's text is read.
  */
 export const PARSER_LANGUAGES = ['pt', 'en', 'es'] as const
 export type ParserLanguage = (typeof PARSER_LANGUAGES)[number]

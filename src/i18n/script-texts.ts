@@ -59,8 +59,7 @@ const TYPED_TEXT_PREFIXES = [
 
 /** The key prefixes of each script, in the order of building. Those of `hints` load later than the first page. */
 const PREFIXES_BY_SCRIPT = {
-  // The main script of release 1.2 lacks `list.editItem`.
-  hints: ['recipe.', ...TYPED_TEXT_PREFIXES, 'list.editItem', 'flash.added'],
+  hints: ['recipe.', ...TYPED_TEXT_PREFIXES, 'flash.added'],
   // The sheet brings its own texts, but the script needs the input language's words to tell products apart.
   tiles: [],
   app: LIST_PAGE_PREFIXES
@@ -74,11 +73,11 @@ const listInputLanguages = (page: Language): Language[] => [
 ]
 
 /**
- * The builds of each script for each input language, with their texts by language and message key. The build without a
- * language is for the pages of other releases.
+ * The builds of each script for each input language, with their texts by language and message key. The URLs of `hints` and
+ * `tiles` name no language, so a build without one stands in for those of another release.
  */
 export const SCRIPT_BUILDS = Object.entries(PREFIXES_BY_SCRIPT).flatMap(([script, prefixes]) => [
-  { script, texts: selectTexts(PARSER_LANGUAGES, prefixes) },
+  ...(script === 'app' ? [] : [{ script, texts: selectTexts(PARSER_LANGUAGES, prefixes) }]),
   ...SUPPORTED_LANGUAGES.flatMap(language =>
     listInputLanguages(language).map(inputLanguage => ({
       script,

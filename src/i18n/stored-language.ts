@@ -1,9 +1,9 @@
-// Stores the language of a queued mail or a push subscription, so that a server of release 1.2 can still send it.
+// The two columns that store the language of a queued mail or a push subscription.
 
 import { isParserLanguage, type Language, type ParserLanguage, toParserLanguage } from './languages.ts'
 
 export interface StoredLanguage {
-  /** The nearest language that release 1.2 knows. It throws on any other. */
+  /** The nearest of the parser's languages. */
   language: ParserLanguage
   /** The reader's language, if it is another one. */
   languageTag: Language | null

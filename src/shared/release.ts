@@ -22,7 +22,7 @@ export const normalizePackageText = (text: string): string => text.replace(/^\uf
 export const readPackageText = (path: string): string =>
   normalizePackageText(readFileSync(resolveFromPackageRoot(path), 'utf8'))
 
-/** The version of this release from package.json, such as `0.2.0`. */
+/** The version of this release from package.json, such as `1.4.0`. */
 export const { version: RELEASE_VERSION } = JSON.parse(readPackageText('package.json')) as {
   version: string
 }

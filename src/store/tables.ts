@@ -291,10 +291,7 @@ export const changes = table('changes', {
   key: text('change_key').notNull(),
   /** A hash of the request, to distinguish a retry from a different request with the same idempotency key. */
   digest: text('digest').notNull(),
-  /**
-   * A hash of a typed text or an import as it was sent, or `NO_TEXT_DIGEST`. Null in other changes. Release 1.0 never
-   * set it, and 1.1 only for a typed addition.
-   */
+  /** A hash of a typed text or an import as it was sent, by which a retry is recognised. */
   textDigest: text('text_digest'),
   /** The list's former currency, if it changed as a side effect: with a first price, or with the undo of one. */
   currencyBefore: text('currency_before'),
@@ -429,7 +426,7 @@ export const servers = table('servers', {
   release: text('release_version').notNull(),
   /** The time of the last heartbeat, by that server's own clock. */
   seenAt: number('seen_at').notNull(),
-  /** See `secret-fingerprints.ts`. Both are null for a release before 1.4. */
+  /** See `secret-fingerprints.ts`. */
   publicKey: text('public_key'),
   fingerprints: text('fingerprints'),
   /** The server's picture folder if it cannot be used, in the format of `safety/folder-report.ts`. */

@@ -10,7 +10,7 @@ export interface PreviewResponse {
   shops: readonly string[]
   /** The shops that the list's editors offer. Set only if the request has the field `offer`. */
   offeredShops?: string[]
-  /** The items to buy that have one of the text's names, on any page of the list. Release 1.2 sends no amount or note. */
+  /** The items to buy that have one of the text's names, on any page of the list. */
   listed: (Partial<MergeableItem> & { id: number; name: string; unit: string; shop: string })[]
   /** The text's names that the account has used before, each with the shop where it was last bought. */
   remembered: { name: string; shop: string }[]
@@ -48,6 +48,6 @@ export type ChosenItem = [
   shelfUnit?: string,
   isCounted?: boolean,
   chosenBasis?: PriceBasis | '',
-  /** Stands apart from `aisle`, where a server of release 1.2 would reject it. */
+  /** `aisle` is always a built-in one. */
   ownAisleId?: string
 ]

@@ -217,7 +217,10 @@ const authenticatedPages: PageCase[] = [
     }
   },
   { name: 'the order of shops', open: page => page.goto('/carrinho/corredores?abrir=shops#shops-1') },
-  { name: 'the order of a shop’s products', open: page => page.goto('/lojas?loja=Mercado#products-0') },
+  {
+    name: 'the order of a shop’s products',
+    open: page => page.goto('/carrinho/corredores?loja=Mercado&abrir=products#products-0')
+  },
   {
     name: 'the edit-item page',
     async open(page) {

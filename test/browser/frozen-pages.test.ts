@@ -5,7 +5,6 @@ import { eventually, setUpSuiteSite, sleepMs } from '../helper.ts'
 import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
 import { clickRemoveItem, expectItemsOnServer, locateItemCheckbox } from './list-page.ts'
 import {
-  clickButton,
   expectOutboxDrained,
   expectUnsentChangeCount,
   locateNoticeByText,
@@ -118,18 +117,6 @@ describe('beside a frozen page', BROWSER_SUITE_OPTIONS, () => {
       await expectItemsOnServer(client, [])
     })
   }
-
-  test('an unindexed change of a release 1.1 tab pauses a page whose storage hangs, until the user overrides that', async t => {
-    const { page, client } = await openListBehindTestProxy(t, site)
-    await blockStorage(page)
-    await (await openEmptyTab(page)).evaluate("new BroadcastChannel('carrinho-outbox').postMessage('changed')")
-    const notice = locateNoticeByText(page, translateToPortuguese('list.js.unreadable'))
-    await notice.waitFor()
-    await waitUntilTappable(page)
-    await locateItemCheckbox(page, 'Leite').click()
-    await clickButton(notice, translateToPortuguese('list.js.sendAnyway'))
-    await expectItemsOnServer(client, listWithMilkTicked)
-  })
 
   test('a lock that is never released is taken from its holder', async t => {
     const { page, client } = await openListBehindTestProxy(t, site)

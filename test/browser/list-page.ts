@@ -136,7 +136,7 @@ export const expectItemsOnServer = (client: TestClient, expected: string[]) =>
 /** Waits until the server has one suggestion for this text. Suggestions are updated shortly after a change. */
 export const expectSuggestionOnServer = (client: TestClient, text: string) =>
   eventually(async () => {
-    const { suggestions } = (await client.getJson(`/sugestoes?q=${text}`)).json() as { suggestions: unknown[] }
+    const { suggestions } = (await client.getJson(`/carrinho/sugestoes?q=${text}`)).json() as { suggestions: unknown[] }
     assert.equal(suggestions.length, 1)
   })
 

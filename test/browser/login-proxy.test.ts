@@ -85,14 +85,6 @@ describe('behind a proxy with a login of its own', BROWSER_SUITE_OPTIONS, () => 
     }
   })
 
-  test('the offline page of release 1.2 is cached if the proxy lets it through without cookies', async t => {
-    const { proxy, page, pageWithSession } = await setUp(t)
-    proxy.intercept(({ url, headers }) => (url === OFFLINE_PATH && headers.cookie ? pageWithSession : undefined))
-    await page.goto('/carrinho/')
-    await expectListCached(page)
-    assert.doesNotMatch(await readCachedOfflinePage(page), /data-user/)
-  })
-
   test('the cluster page’s probes reach the server', async t => {
     for (const rejection of [LOGIN_REDIRECT, LOGIN_PAGE, { ...LOGIN_PAGE, status: 401 }]) {
       const { page } = await setUp(t, rejection)

@@ -226,7 +226,7 @@ forEachEngine(
       assert.equal((await readdir(join(FILES_DIR, '.servers'))).length, 2)
     })
 
-    test('a server starts despite a file_folders row without a marker file, from an older release or a backup', async t => {
+    test('a server starts despite a file_folders row without a marker file, as a backup has', async t => {
       const database = await createTestDatabase(t, engine)
       await database.query(
         `insert into file_folders (id, name, unseen, seen_at) values ('x', 'web03', '', ${Date.now() - 18_000})`

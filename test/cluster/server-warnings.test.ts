@@ -78,12 +78,12 @@ forEachEngine('the warnings about web servers', engine => {
   })
 })
 
-test('a server of 1.3 and a folder that cannot be read are unknown, and an unshared folder is a warning', async t => {
+test('servers that have not seen each other and a folder that cannot be read are unknown, and an unshared folder is a warning', async t => {
   const { env, query } = await createTestDatabase(t, 'sqlite')
   await migrateTestDatabase(env)
   assert.doesNotMatch((await assertStatusWarnings(env)).stdout, /unknown/)
   for (const name of ['web01', 'web02']) {
-    await query(`insert into servers (id, name, address, release_version, seen_at) values (?, ?, '', '1.3.0', ?)`, [
+    await query(`insert into servers (id, name, address, release_version, seen_at) values (?, ?, '', '1.4.0', ?)`, [
       name,
       name,
       Date.now()

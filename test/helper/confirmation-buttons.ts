@@ -8,10 +8,10 @@ import { eventually } from './timeouts.ts'
 import { createListViaApi, type TestHousehold, type TestUser } from './users.ts'
 
 /**
- * How a client posts. `form` is a page without scripts, `scripted form` a message that the server rendered into a page
- * with scripts, and `program` any other client that accepts JSON. Only `current outbox` sends its buttons' version.
+ * How a client posts. `form` is a page without scripts, and `scripted form` a message that the server rendered into a
+ * page with scripts.
  */
-export type ButtonClient = 'current outbox' | 'outbox' | 'form' | 'scripted form' | 'program'
+export type ButtonClient = 'outbox' | 'form' | 'scripted form'
 
 export interface ButtonRequest {
   path: string
@@ -28,7 +28,7 @@ function createPoster(user: TestUser, base: string, client: ButtonClient) {
     'content-type': 'application/x-www-form-urlencoded',
     'accept-language': 'en-GB',
     accept: isForm ? 'text/html' : 'application/json',
-    ...(client.endsWith('outbox') && { 'x-account': String(user.id) })
+    ...(!isForm && { 'x-account': String(user.id) })
   }
   const buildRequest = (path: string, fields: Record<string, string | readonly string[]>): ButtonRequest => {
     const all = { csrf_token: user.csrf() ?? '', operation: randomUUID(), ...fields }
@@ -61,7 +61,7 @@ function createPoster(user: TestUser, base: string, client: ButtonClient) {
     const json = response.json() as { version?: number; shown?: number; action?: object; moreActions?: object[] }
     const undo = { text: 'Undo', path: `${base}/anular`, name: 'version', value: String(json.version) }
     const buttons = [undo, json.action ?? [], json.moreActions ?? []].flat() as (typeof undo)[]
-    const shown = client === 'current outbox' && json.shown !== undefined && { shown: String(json.shown) }
+    const shown = json.shown !== undefined && { shown: String(json.shown) }
     return new Map(
       buttons.map(({ text, path, name, value }) => [text, buildRequest(path, { [name]: value, ...shown })])
     )

@@ -104,7 +104,7 @@ forEachEngine("a list's order of aisles", engine => {
   test('is not learned from a user who has turned learning off', async t => {
     const { ana, rui } = await createHousehold(t)
     await rui.user.get('/carrinho/corredores')
-    await rui.user.post('/lojas/aprender', { learns: '0' })
+    await rui.user.post('/carrinho/lojas/aprender', { learns: '0' })
     for (const clearer of [rui, ana]) {
       await tickInOrder(rui, BACKWARDS)
       await clearAndRefill(clearer)
@@ -115,7 +115,7 @@ forEachEngine("a list's order of aisles", engine => {
   test('follows an order of products that was set, which no trip changes, until it is set itself', async t => {
     const { ana, rui } = await createHousehold(t)
     await ana.user.get('/carrinho/corredores')
-    await ana.user.post('/lojas/mover', { shop: ',', name: 'leite', before: 'bananas' })
+    await ana.user.post(`${ana.base}/lojas/mover`, { shop: ',', name: 'leite', before: 'bananas' })
     const byHand = ['dairy', 'produce', 'bakery', 'drinks', 'personal-care']
     for (const shopper of [ana, ana, rui]) {
       await tickInOrder(shopper, BACKWARDS)

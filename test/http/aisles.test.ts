@@ -331,10 +331,12 @@ forEachEngine('aisles', engine => {
       await eventually(async () =>
         assert.deepEqual(getHeadings(await list.getPage()), ['household', 'dairy', 'produce', 'bakery'])
       )
-      await eventually(async () => assert.match((await client.getJson('/lojas?loja=,')).text, /\["detergente/))
-      assert.deepEqual((await client.getJson('/lojas')).json(), { shops: [''], learns: true })
-      const orderPage = await list.getPage('/corredores')
-      assert.match(extractVisibleText(orderPage), /Ordem dos produtos.*detergente.*leite.*bananas/)
+      await eventually(async () =>
+        assert.match(
+          extractVisibleText(await list.getPage('/corredores')),
+          /Ordem dos produtos.*detergente.*leite.*bananas/
+        )
+      )
       await client.post(`${list.base}/lojas/mover`, {
         shop: client.hidden('shop') ?? '',
         name: 'pão',
@@ -343,7 +345,7 @@ forEachEngine('aisles', engine => {
       assert.equal(getHeadings(await list.getPage())[0], 'household', "the list's own order comes first")
       await list.submit('/corredores', '/corredores/esquecer')
       assert.equal(getHeadings(await list.getPage())[0], 'bakery')
-      await client.post('/lojas/esquecer', { shop: ',' })
+      await client.post(`${list.base}/lojas/esquecer`, { shop: ',' })
       assert.deepEqual(getHeadings(await list.getPage()), USUAL_ORDER)
     })
   })

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import type { ParsedFile } from '../../src/formats/types.ts'
 import {
   buildMultipartForm,
   createSignedInClient,
@@ -229,17 +228,12 @@ describe('import and export pages', () => {
     const client = await createSignedInClient(t, site.server)
     await client.addItem({ tipo: 'Bifes', local: 'Talho' })
     const text = 'Talho\n- frango\n\nFesta\n- cenouras'
-    const { lists, ...others } = (
-      await submitImport(client, { text }, { accept: 'application/json' })
-    ).json() as ParsedFile
-    assert.ok(!Object.hasOwn(others, 'status'), 'the parser’s status is not part of the response')
-    assert.deepEqual(
-      lists[0]?.items.map(({ shop, note }) => [shop, note]),
-      [
-        ['Talho', ''],
-        ['', 'Festa']
-      ]
-    )
+    const { headers } = await submitImport(client, { text, do: 'import', name: 'Semana' })
+    const { items } = (await client.getJson(String(headers.location))).json() as { items: Record<string, string>[] }
+    assert.deepEqual(items.map(({ tipo, local, note }) => [tipo, local, note]).sort(), [
+      ['cenouras', '', 'Festa'],
+      ['frango', 'Talho', '']
+    ])
   })
 
   test('the list is named after the file, and is created once if the form is resubmitted', async t => {

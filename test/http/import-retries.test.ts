@@ -31,10 +31,10 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
 
   /**
    * Gives the changes of the latest account that has any the digest of another parse.
-   * @param textDigest replaces the digest of the request as it was sent; null as in releases 1.0 and 1.1
+   * @param textDigest replaces the digest of the request as it was sent
    */
-  async function simulateOtherParser(textDigest?: string | null) {
-    const assignment = textDigest === undefined ? '' : `, text_digest = ${textDigest ? `'${textDigest}'` : 'null'}`
+  async function simulateOtherParser(textDigest?: string) {
+    const assignment = textDigest === undefined ? '' : `, text_digest = '${textDigest}'`
     await site.database.query(
       `update changes set digest = '${'x'.repeat(43)}'${assignment} where account_id = (select latest.id from (select max(account_id) as id from changes) as latest)`
     )
@@ -103,14 +103,6 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
       }
     })
 
-    test(`the API replays an import ${destination} that an older release stored, whatever the file`, async t => {
-      const { api } = await createTestUser(t, site)
-      const first = await importByApi(api, TWO_LISTS, query)
-      await simulateOtherParser(null)
-      for (const file of [TWO_LISTS, ONE_LIST, UNREADABLE])
-        await assertApiReplay(first, () => importByApi(api, file, query))
-    })
-
     test(`the API rejects the key of an import ${destination} with another file or other parameters`, async t => {
       const { api } = await createTestUser(t, site)
       await importByApi(api, ONE_LIST, query)
@@ -142,10 +134,8 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
       const client = await createTestUser(t, site)
       const first = await readPageOutcome(client, await importByPage(client, { to, text: `${ONE_LIST}\nalho` }))
       for (const text of [TWO_LISTS, UNREADABLE]) {
-        for (const textDigest of [toTextDigest(text, to, '', '', '', '', ''), null]) {
-          await simulateOtherParser(textDigest)
-          assert.deepEqual(await readPageOutcome(client, await retry(() => importByPage(client, { to, text }))), first)
-        }
+        await simulateOtherParser(toTextDigest(text, to, '', '', '', '', ''))
+        assert.deepEqual(await readPageOutcome(client, await retry(() => importByPage(client, { to, text }))), first)
       }
     })
   }
@@ -157,7 +147,6 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
     await api.post('/lists/first/add', { items: [{ name: 'Sal' }] }, withKey('items'))
     await api.post('/lists/first/items', { id: randomUUID(), name: 'Mel' }, withKey('with-id'))
     await importByApi(api, ONE_LIST, `?to=${list.id}`, 'other-list')
-    await simulateOtherParser(null)
     await api.post('/lists/first/items', { name: 'Alho' }, withKey('item'))
     await api.post('/lists/first/add', { text: 'Pão' }, withKey('text'))
     for (const key of ['list', 'items', 'with-id', 'other-list', 'item', 'text']) {
@@ -172,7 +161,7 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
     const first = await importByApi(api, file)
     assert.equal((first.json() as { unread: unknown[] }).unread.length, 1)
     await assertApiReplay(first, () => importByApi(api, file))
-    await simulateOtherParser(null)
+    await simulateOtherParser()
     assert.equal((await retry(() => importByApi(api, file, '?preview=true'))).status, 200)
   })
 
@@ -192,41 +181,16 @@ forEachEngine('retries of a request that is now parsed differently', engine => {
   })
 
   const REJECTED_LINE = 'a'.repeat(300)
-  for (const { title, path, variant, toFields, toKeyParts } of [
-    {
-      title: 'an addition of regulars',
-      path: '/carrinho/habituais',
-      variant: 'usual',
-      toFields: (entry: string) => ({ entry }),
-      toKeyParts: (entry: string) => ['usual', entry]
-    },
-    {
-      title: 'a follow-up button',
-      path: '/carrinho/mais',
-      variant: '',
-      toFields: (text: string) => ({ linhas: `:${text}` }),
-      toKeyParts: undefined
-    }
-  ]) {
-    test(`${title} is replayed if its text is now parsed differently, or rejected`, async t => {
-      const client = await createTestUser(t, site)
-      const send = (text: string) => client.postJson(path, { operation: 'k', ...toFields(text) })
-      const getVersion = (response: TestResponse) => (response.json() as { version: number }).version
-      assert.equal((await send(REJECTED_LINE)).status, 400)
-      const version = getVersion(await send('2 kg arroz'))
-      assert.ok(version > 0)
-      for (const textDigest of [undefined, null]) {
-        await simulateOtherParser(textDigest)
-        assert.equal(getVersion(await retry(() => send('2 kg arroz'))), version)
-      }
-      await simulateOtherParser(computeSha256Digest('typed text', 'first', variant, REJECTED_LINE))
-      if (toKeyParts) {
-        const toKey = (text: string) => computeSha256Digest(computeSha256Digest('k', ...toKeyParts(text)))
-        await site.database.query(
-          `update changes set change_key = '${toKey(REJECTED_LINE)}' where change_key = '${toKey('2 kg arroz')}'`
-        )
-      }
-      assert.equal(getVersion(await retry(() => send(REJECTED_LINE))), version)
-    })
-  }
+  test('a follow-up button is replayed if its text is now parsed differently, or rejected', async t => {
+    const client = await createTestUser(t, site)
+    const send = (text: string) => client.postJson('/carrinho/mais', { operation: 'k', linhas: `:${text}` })
+    const getVersion = (response: TestResponse) => (response.json() as { version: number }).version
+    assert.equal((await send(REJECTED_LINE)).status, 400)
+    const version = getVersion(await send('2 kg arroz'))
+    assert.ok(version > 0)
+    await simulateOtherParser()
+    assert.equal(getVersion(await retry(() => send('2 kg arroz'))), version)
+    await simulateOtherParser(computeSha256Digest('typed text', 'first', '', REJECTED_LINE))
+    assert.equal(getVersion(await retry(() => send(REJECTED_LINE))), version)
+  })
 })

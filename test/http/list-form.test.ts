@@ -7,13 +7,10 @@ import {
   createSignedInClientWithItems,
   fetchListPageItemByName,
   fetchListPageItems,
-  fetchSecondListId,
-  type ListPageJsonItem,
   submitRowForm,
   submitUndoForm
 } from '../helper/row-forms.ts'
 import {
-  createSignedInClient,
   extractVisibleText,
   findHtmlInputByName,
   findHtmlTagAttributes,
@@ -34,21 +31,10 @@ describe('the list form without JavaScript', () => {
       ['/carrinho/marcar', ['done', String(id)]],
       ['/apagar_artigo', ['id', String(id)]]
     ] as const) {
-      for (const entryFields of [
-        [['entry', '2 kg laranjas & limões']],
-        [
-          ['product_type', 'Açúcar'],
-          ['quantity', '1,5'],
-          ['local', 'Praça']
-        ]
-      ] as [string, string][][]) {
-        const form = [...(await buildTickedItemsFormFields(client)), ...entryFields, [...button] as [string, string]]
-        const { text } = await client.get(String((await submitRowForm(client, path, form)).headers.location))
-        for (const [name, value] of entryFields) {
-          if (name === 'entry') assert.match(text, /2 kg laranjas &amp; limões<\/textarea>/, path)
-          else assert.equal(findHtmlInputByName(text, name)?.value, value, path)
-        }
-      }
+      const form = await buildTickedItemsFormFields(client)
+      form.push(['entry', '2 kg laranjas & limões'], [...button])
+      const { text } = await client.get(String((await submitRowForm(client, path, form)).headers.location))
+      assert.match(text, /2 kg laranjas &amp; limões<\/textarea>/, path)
     }
     assert.deepEqual(
       (await fetchListPageItems(client)).map(({ tipo }) => tipo),
@@ -91,61 +77,6 @@ describe('the list form without JavaScript', () => {
       (await fetchListPageItems(client)).map(({ tipo }) => tipo),
       ['Leite']
     )
-  })
-
-  test('the language and logout buttons of release 0.3 pages save the ticks, on any list', async t => {
-    const client = await signInWithItems(t, 'Leite', 'Pão')
-    await client.get('/listas/')
-    await client.post('/listas/', { name: 'Festa', operation: client.hidden('operation') ?? '' })
-    const other = `/listas/${await fetchSecondListId(client)}/`
-    await client.get(other)
-    await client.post(other, { entry: 'gelado\nbolo', operation: client.hidden('operation') ?? '' })
-    const getTickedNames = async (path: string) => {
-      const { items } = (await client.getJson(path)).json() as { items: ListPageJsonItem[] }
-      return items.filter(row => row.done).map(({ tipo }) => tipo)
-    }
-    for (const [path, name] of [
-      ['/carrinho/', 'Leite'],
-      [other, 'bolo']
-    ] as const) {
-      const form = [
-        ...(await buildTickedItemsFormFields(client, path, name)),
-        ['entry', '2 kg arroz'],
-        ['lang', 'en']
-      ] as [string, string][]
-      const response = await submitRowForm(client, `${path}idioma`, form)
-      assert.equal(response.headers.location, `${path}?entry=2+kg+arroz`)
-      assert.deepEqual(await getTickedNames(path), [name])
-      const page = (await client.get(path)).text
-      assert.match(page, /<html lang="en/)
-      await submitRowForm(client, `${path}idioma`, [
-        ...(await buildTickedItemsFormFields(client, path, name)),
-        ['lang', 'xx']
-      ])
-      await submitRowForm(client, `${path}idioma`, [
-        ...(await buildTickedItemsFormFields(client, path, name)),
-        ['lang', 'pt']
-      ])
-      assert.match((await client.get(path)).text, /<html lang="pt/)
-    }
-    // A deleted item is reported, and another account's list is not written to.
-    const form = await buildTickedItemsFormFields(client, '/carrinho/', 'Leite', 'Pão')
-    await client.postJson('/apagar_artigo', { id: (await fetchListPageItemByName(client, 'Pão'))?.id })
-    await submitRowForm(client, '/carrinho/idioma', [...form, ['lang', 'pt']])
-    assert.match(
-      extractVisibleText((await client.get('/carrinho/')).text),
-      /Outro que tinha marcado já não está na lista/
-    )
-    const otherUser = await createSignedInClient(t, site.server)
-    await otherUser.get('/carrinho/')
-    assert.equal((await otherUser.post(`${other}idioma`, { boxes: '1', was: '', lang: 'en' })).status, 303)
-
-    const logoutForm = await buildTickedItemsFormFields(client, other, 'bolo', 'gelado')
-    const loggedOut = await submitRowForm(client, `${other}sair`, logoutForm)
-    assert.equal(loggedOut.headers.location, '/')
-    assert.ok(!(await client.isSignedIn()))
-    await client.login(client.account)
-    assert.deepEqual((await getTickedNames(other)).sort(), ['bolo', 'gelado'])
   })
 
   test('ticking and unticking keeps what another device ticked meanwhile', async t => {
@@ -214,50 +145,11 @@ describe('the list form without JavaScript', () => {
     ])
   })
 
-  test('a release 0.3 page submits both add forms at once, and no input is lost', async t => {
+  test('a request with both a text and an item’s fields is rejected, so that neither is dropped', async t => {
     const client = await signInWithItems(t, 'Leite')
-    const buildFields = (type: string, quantity = '1'): [string, string][] => [
-      ['product_type', type],
-      ['quantity', quantity],
-      ['unit', ''],
-      ['local', 'Mercado'],
-      ['note', '']
-    ]
-    const getNames = async () => (await fetchListPageItems(client)).map(({ tipo }) => tipo).sort()
-    await submitRowForm(client, '/carrinho/', [
-      ...(await buildTickedItemsFormFields(client)),
-      ['entry', ''],
-      ...buildFields('Pão')
-    ])
-    await submitRowForm(client, '/carrinho/', [
-      ...(await buildTickedItemsFormFields(client)),
-      ['entry', '2 kg laranjas'],
-      ...buildFields('Sal')
-    ])
-    assert.deepEqual(await getNames(), ['Leite', 'Pão', 'Sal', 'laranjas'])
-    const invalid = await client.postRaw('/carrinho/', [
-      ...(await buildTickedItemsFormFields(client, '/carrinho/', 'Leite')),
-      ['entry', 'arroz'],
-      ...buildFields('Ovos', '0')
-    ])
-    assert.equal(invalid.status, 400)
-    assert.equal(findHtmlInputByName(invalid.text, 'product_type')?.value, 'Ovos')
-    assert.equal(findHtmlInputByName(invalid.text, 'entry')?.value, 'arroz')
-    assert.deepEqual(await getNames(), ['Leite', 'Pão', 'Sal', 'laranjas'])
-    assert.equal((await fetchListPageItemByName(client, 'Leite'))?.done, true, 'the tick was saved too')
-    // Pressing Enter on a checkbox.
-    await submitRowForm(client, '/carrinho/', [
-      ...(await buildTickedItemsFormFields(client, '/carrinho/', 'Leite', 'Sal')),
-      ['entry', ''],
-      ...buildFields('')
-    ])
-    assert.equal((await fetchListPageItemByName(client, 'Sal'))?.done, true)
-    const empty = await client.postRaw('/carrinho/', [
-      ...(await buildTickedItemsFormFields(client, '/carrinho/', 'Leite', 'Sal')),
-      ['entry', ''],
-      ...buildFields('')
-    ])
-    assert.equal(empty.status, 400, 'no text and no new tick')
+    await client.get('/carrinho/')
+    assert.equal((await client.post('/carrinho/', { entry: 'arroz', product_type: 'Sal', quantity: '1' })).status, 400)
+    assert.equal((await fetchListPageItems(client)).length, 1)
   })
 
   test('a resubmitted form ticks and adjusts once, and does not revert later changes', async t => {
@@ -288,11 +180,9 @@ describe('the list form without JavaScript', () => {
     )
     const salt = await fetchListPageItemByName(client, 'Sal')
     const formWithoutBoxes = async (): Promise<[string, string][]> =>
-      [...(await buildTickedItemsFormFields(client)), ['seen', String(salt?.id)] as [string, string]].filter(
-        ([name]) => name !== 'boxes'
-      )
+      (await buildTickedItemsFormFields(client)).filter(([name]) => name !== 'boxes')
     await submitRowForm(client, '/carrinho/quantidade', [...(await formWithoutBoxes()), ['step', `${salt?.id}:1000`]])
-    await submitRowForm(client, '/carrinho/marcar', await formWithoutBoxes())
+    assert.equal((await client.postRaw('/carrinho/marcar', await formWithoutBoxes())).status, 400)
     await submitRowForm(client, '/carrinho/', [...(await formWithoutBoxes()), ['entry', 'Chá']])
     await submitRowForm(client, '/apagar_artigo', [...(await formWithoutBoxes()), ['id', String(salt?.id)]])
     await client.postJson('/carrinho/marcar', {

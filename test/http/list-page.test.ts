@@ -77,7 +77,7 @@ describe('the list page', () => {
       assert.doesNotMatch((await client.get(`/carrinho/${path}`)).text, /🍌|&#127820;/, path)
   })
 
-  test('keeps a picture out of `data-icon`, which the styles of release 1.3 show as text', async t => {
+  test('keeps a picture out of `data-icon`, which the styles show as text', async t => {
     const { text } = await (await createList(t, 'fraldas')).get('/carrinho/')
     const [row] = findHtmlTagAttributes(text, 'li').filter(item => item['data-item'])
     assert.deepEqual([row?.['data-picture'], row?.['data-icon']], ['46', undefined])

@@ -73,20 +73,12 @@ forEachEngine('one product, one row', engine => {
     await list.post('/add', { text: '2 cups milk', merge: true })
     await list.user.postJson(`${list.base}/`, { entry: '2 pints milk' })
     await list.user.post(`${list.base}/`, { product_type: 'milk', quantity: '3', local: '' })
-    await list.user.postJson(`${list.base}/mais`, { linhas: ':4 cartons milk' })
     await list.type('1 pint of milk')
-    assert.deepEqual(await describeRows(list), [
-      '1 kg milk',
-      '2 cups milk',
-      '2 l milk',
-      '2 pints milk',
-      '3 milk',
-      '4 cartons milk'
-    ])
+    assert.deepEqual(await describeRows(list), ['1 kg milk', '2 cups milk', '2 l milk', '2 pints milk', '3 milk'])
     await list.user.postJson(`${list.base}/juntar`, {
       artigos: /name="artigos" value="(.*?)"/.exec(await list.getPage())?.[1]
     })
-    assert.deepEqual(await describeRows(list), ['2 l milk (+ 1 kg, + 2 cups, + 2 pints, + 3, + 4 cartons)'])
+    assert.deepEqual(await describeRows(list), ['2 l milk (+ 1 kg, + 2 cups, + 2 pints, + 3)'])
   })
 
   test('the confirmation says what happened, in each language', async () => {

@@ -184,7 +184,6 @@ forEachEngine('own aisles in texts and files', engine => {
     const { user, api, id, file } = await createArrangedList(t)
     assert.deepEqual((await importFile(api, file, '?preview=true')).lists, JSON.parse(file).lists)
     assert.match(extractVisibleText((await user.post('/listas/importar', { text: file })).text), /honey\s+Farmácia/)
-    assert.match((await user.postJson('/listas/importar', { text: file })).text, /"aisle":"baby"/)
     const exportTexts = async () => [
       (await api.get('/export?format=csv')).text,
       (await api.get('/export?format=md')).text

@@ -116,7 +116,7 @@ describe('quick entry', () => {
     assert.deepEqual(await summarise(), ['19 Crimes 8', 'pão 3'])
     for (const { id } of await fetchListPageItems(client)) await client.postJson('/apagar_artigo', { id })
     await eventually(async () => {
-      const { suggestions } = (await client.getJson('/sugestoes?q=19')).json() as { suggestions: unknown[] }
+      const { suggestions } = (await client.getJson('/carrinho/sugestoes?q=19')).json() as { suggestions: unknown[] }
       assert.equal(suggestions.length, 1)
     })
     await submitEntry(client, '19 Crimes')
@@ -180,7 +180,7 @@ describe('quick entry', () => {
       accept: 'application/json'
     })
     const { status, message, version, shown, action } = response.json() as Record<string, unknown>
-    assert.deepEqual([response.status, status, version, shown], [200, 'again', undefined, 2])
+    assert.deepEqual([response.status, status, version, shown], [200, 'again', undefined, 1])
     assert.equal(message, '«leite» já está na lista: 1.')
     const value = `${(await fetchListPageItemByName(client, 'leite'))?.id}=2000`
     assert.deepEqual(action, { text: 'Passar a 2', path: '/carrinho/quantidade', name: 'step', value })
@@ -244,7 +244,7 @@ describe('quick entry', () => {
     ])
   })
 
-  test('with the shop filter of release 1.2, items get that shop unless they name another', async t => {
+  test('with a shop filter and no `vista`, items get that shop unless they name another', async t => {
     const client = await createSignedInClient(t, site.server)
     await submitEntry(client, 'leite @Lidl')
     await client.get('/carrinho/')
@@ -263,7 +263,7 @@ describe('quick entry', () => {
     const client = await createSignedInClient(t, site.server)
     const waitForSuggestedShop = (shop: string) =>
       eventually(async () => {
-        const { suggestions } = (await client.getJson('/sugestoes?q=peras')).json() as {
+        const { suggestions } = (await client.getJson('/carrinho/sugestoes?q=peras')).json() as {
           suggestions: { shop: string }[]
         }
         assert.equal(suggestions[0]?.shop, shop)

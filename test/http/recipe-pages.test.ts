@@ -16,7 +16,6 @@ import {
 } from '../helper.ts'
 
 const translate = getTranslatorForLanguage('pt')
-const SAMPLE_TEXT = '# Arroz doce\nDoses: 4\nIngredientes:\n- 200 g de arroz\n- 1 l de leite\n- 3 ovos'
 
 const readField = ({ page }: TestClient) => decodeHtmlEntities(/<textarea[^>]*>\n([^<]*)/.exec(page)?.[1] ?? '')
 const findButtons = ({ page }: TestClient, action: string) =>
@@ -28,11 +27,7 @@ async function share(client: TestClient, parameters: Record<string, string>): Pr
   await client.get(String(headers.location))
 }
 
-/** Presses a button for the servings, with the text and the hidden field of the last page. */
-const pressServings = (client: TestClient, servings: string, entry = readField(client)) =>
-  client.post('/carrinho/doses', { entry, servings, originals: client.hidden('originals') ?? '' })
-
-describe('a recipe from a link, as text for the pages of release 1.2', () => {
+describe('a recipe from a link', () => {
   const env = {}
   const recipeSite = setUpSuiteRecipeSite(env)
   const site = setUpSuiteSite('sqlite', { household: true, env })
@@ -49,7 +44,7 @@ describe('a recipe from a link, as text for the pages of release 1.2', () => {
     assert.equal(countRequests(url), 0)
   })
 
-  test('is offered for a shared link, fetched only by the button, and added only by Add', async t => {
+  test('is offered for a shared link, and fetched only by the button', async t => {
     const client = await createSignedInClient(t, site.server)
     const url = recipeSite.serveRecipe()
     const shares: Record<string, string>[] = [
@@ -62,12 +57,17 @@ describe('a recipe from a link, as text for the pages of release 1.2', () => {
       assert.equal(findButtons(client, 'receitas/abrir').length, 1)
     }
     assert.equal(countRequests(url), 0)
-    await client.post('/carrinho/receita', { entry: readField(client) })
-    const entry = readField(client)
-    assert.equal(entry, SAMPLE_TEXT)
-    assert.deepEqual(await readNames(client), [])
-    await client.post('/carrinho/', { entry })
-    assert.deepEqual(await readNames(client), ['arroz', 'leite', 'ovos'])
+    await client.post('/carrinho/receitas/abrir', { entry: readField(client) })
+    assert.match(extractVisibleText(client.page), /Arroz doce.*ovos/)
+    assert.deepEqual([countRequests(url), await readNames(client)], [1, []])
+  })
+
+  test('is sent to scripts as a value, with the `text` that the script of release 1.4 takes for success', async t => {
+    const client = await createSignedInClient(t, site.server)
+    const response = await client.postJson('/carrinho/receita', { entry: `pilhas\n${recipeSite.serveRecipe()}` })
+    const { recipe, otherText, text } = JSON.parse(response.text)
+    assert.deepEqual([recipe.ingredients, otherText], [['200 g de arroz', '1 l de leite', '3 ovos'], 'pilhas'])
+    assert.ok(text)
   })
 
   test('is offered after a link was added as an item, and keeps the ticks and what was typed since', async t => {
@@ -78,11 +78,14 @@ describe('a recipe from a link, as text for the pages of release 1.2', () => {
     const [{ name = '', value = '' } = {}] = findButtons(client, 'receitas/abrir')
     const [item] = await client.items()
     assert.deepEqual([item?.tipo, countRequests(url)], [url, 0])
-    await client.post('/carrinho/receita', { [name]: value, entry: 'pilhas', boxes: '1', done: String(item?.id) })
-    assert.equal(readField(client), `pilhas\n\n${SAMPLE_TEXT}`)
-    assert.match(client.page, /class="basket"/)
-    await client.post('/carrinho/', { entry: readField(client) })
-    assert.ok((await readNames(client)).includes('pilhas'))
+    await client.post('/carrinho/receitas/abrir', {
+      [name]: value,
+      entry: 'pilhas',
+      boxes: '1',
+      done: String(item?.id)
+    })
+    assert.match(client.page, /name="entry"[^>]*>\s*pilhas</)
+    assert.match((await client.get('/carrinho/')).text, /class="basket"/)
   })
 
   test('is not offered in the JSON of an addition, whose buttons go through the outbox', async t => {
@@ -91,44 +94,17 @@ describe('a recipe from a link, as text for the pages of release 1.2', () => {
     assert.equal(JSON.parse(text).action, undefined)
   })
 
-  test('changes its servings and back without another request for the page', async t => {
-    const client = await createSignedInClient(t, site.server)
-    const url = recipeSite.serveRecipe()
-    await client.post('/carrinho/receita', { entry: url })
-    assert.deepEqual(
-      findButtons(client, 'doses').map(({ value }) => value),
-      ['3', '5']
-    )
-    await pressServings(client, '3')
-    assert.equal(readField(client), '# Arroz doce\nDoses: 3\nIngredientes:\n- 150 g arroz\n- 0,75 l leite\n- 3 ovos')
-    await pressServings(client, '4')
-    assert.deepEqual([readField(client), countRequests(url)], [SAMPLE_TEXT, 1])
-  })
-
-  test('keeps a text that cannot be scaled, and says why', async t => {
-    const client = await createSignedInClient(t, site.server)
-    for (const [entry, message] of [
-      ['2 ovos\n1 l leite', translate('recipe.noServings')],
-      ['Doses: 4\n@Lidl', translate('quick.onlyShop')]
-    ] as const) {
-      assert.equal((await pressServings(client, '3', entry)).status, 400)
-      assert.equal(readField(client), entry)
-      assert.ok(extractVisibleText(client.page).includes(message))
-    }
-    for (const servings of ['0', '1000', 'x'])
-      assert.equal((await pressServings(client, servings, SAMPLE_TEXT)).status, 400)
-  })
-
   test('shows the reason of a failure, with the link still in the field', async t => {
     const client = await createSignedInClient(t, site.server)
     const unlisted = await startMockRecipeSite(t)
     for (const [entry, key] of [
       [recipeSite.serve('<p>Olá'), 'problem.no_recipe.text'],
       [recipeSite.serve('', { status: 403 }), 'problem.site_refused.text'],
-      [unlisted.serveRecipe(), 'problem.link_not_allowed.text'],
-      ['leite', 'problem.invalid_link.text']
+      [unlisted.serveRecipe(), 'problem.link_not_allowed.text']
     ] as const) {
-      assert.equal((await client.post('/carrinho/receita', { entry })).status, 409)
+      const { status, text } = await client.postJson('/carrinho/receita', { entry })
+      assert.deepEqual([status, JSON.parse(text).message], [409, translate(key)])
+      assert.equal((await client.post('/carrinho/receitas/abrir', { entry })).status, 409)
       assert.equal(readField(client), entry)
       assert.ok(extractVisibleText(client.page).includes(translate(key)), key)
     }
@@ -170,7 +146,6 @@ describe('RECIPE_LINKS=off', () => {
     assert.doesNotMatch(client.page, /recipe-link|\/receitas\/abrir/)
     await client.post('/carrinho/', { entry: url })
     assert.doesNotMatch((await client.get('/carrinho/')).text, /\/receitas\/abrir/)
-    for (const path of ['/carrinho/receita', '/carrinho/doses'])
-      assert.equal((await client.post(path, { entry: url })).status, 404)
+    assert.equal((await client.post('/carrinho/receita', { entry: url })).status, 404)
   })
 })

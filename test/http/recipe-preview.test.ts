@@ -96,7 +96,7 @@ describe('the preview of a recipe', () => {
     assert.deepEqual(await getRecipes(list), [])
   })
 
-  test('adds every recipe that can be read, also as text and through the API', async () => {
+  test('adds every recipe that can be read, and refuses a longer one, also through the API', async () => {
     const letters = (n: number) => [...String(n)].map(digit => 'bcdfghjklm'[Number(digit)]).join('')
     const lines = Array.from({ length: 200 }, (_, n) => `2 g spice${letters(n)}`)
     for (const recipeIngredient of [
@@ -104,10 +104,9 @@ describe('the preview of a recipe', () => {
       ['x'.repeat(600), `2 eggs ${'and more '.repeat(65)}12345678`, '@Lidl -1€']
     ]) {
       const entry = recipeSite.serveRecipe({ recipeIngredient })
-      const [byPreview, byText] = [await openList(), await openList()]
-      await submitPreview(byPreview, (await open(byPreview, entry)).text)
-      await byText.type(JSON.parse((await byText.user.postJson(`${byText.base}/receita`, { entry })).text).text)
-      for (const list of [byPreview, byText]) assert.equal((await list.getItems()).length, recipeIngredient.length)
+      const list = await openList()
+      await submitPreview(list, (await open(list, entry)).text)
+      assert.equal((await list.getItems()).length, recipeIngredient.length)
     }
     const list = await openList()
     const url = recipeSite.serveRecipe({ recipeIngredient: lines.map(line => line.padEnd(590, ' and more')) })

@@ -5,7 +5,6 @@ import { MAX_ITEM_NAMES_PER_SHOP_ORDER } from '../../src/model/shops/item-order-
 import {
   buildQuickEntryFormFields,
   createSharedTestList,
-  createSignedInClient,
   createTestHousehold,
   createTestUser,
   eventually,
@@ -20,10 +19,11 @@ import {
 
 const PAGE = '/carrinho/corredores'
 
-const getShopOrder = async (client: TestClient) =>
-  ((await client.getJson('/lojas')).json() as { shops: string[] }).shops
-const getItemOrder = async (client: TestClient, shop: string) =>
-  ((await client.getJson(`/lojas?loja=${encodeURIComponent(shop)}`)).json() as { names: string[] }).names
+const getOverview = async ({ api }: TestClient) =>
+  (await api.get('/shops')).json() as { shops: string[]; learns: boolean }
+const getShopOrder = async (client: TestClient) => (await getOverview(client)).shops
+const getItemOrder = async ({ api }: TestClient, shop: string) =>
+  ((await api.get(`/shops/items?${new URLSearchParams({ shop })}`)).json() as { items: string[] }).items
 
 /** Finds the form with a button of this `aria-label`, and returns what pressing that button submits. */
 function findFormByButton(page: string, label: string): { action: string; fields: Record<string, string> } {
@@ -91,19 +91,8 @@ forEachEngine('the page of shops and aisles', engine => {
     assert.deepEqual(await getShopOrder(rui.user), ['Clínica', 'Aldi', ''])
   })
 
-  test('GET /lojas redirects a browser to the page of the last used list', async t => {
-    const { rui } = await createSharedTestList(await createTestHousehold(t, site))
-    for (const [query, expected] of [
-      ['', ''],
-      ['?loja=Aldi', '?loja=Aldi&abrir=products'],
-      ['?loja=,', '?abrir=products']
-    ]) {
-      assert.equal((await rui.user.get(`/lojas${query}`)).headers.location, `${rui.base}/corredores${expected}`)
-    }
-  })
-
   test('shows an error when the limit of stored shop orders is reached', async t => {
-    const client = await createSignedInClient(t, site.server)
+    const client = await createTestUser(t, site)
     const [account] = await site.database.query(
       `select id_cliente from clientes where email = '${client.account.email}'`
     )
@@ -114,15 +103,15 @@ forEachEngine('the page of shops and aisles', engine => {
     )
     await client.addItem({ tipo: 'Pão', local: 'Lidl' })
     const move = { shop: 'Lidl', name: 'Pão', end: '1' }
-    const rejected = await client.postJson('/lojas/mover', move)
+    const rejected = await client.postJson('/carrinho/lojas/mover', move)
     assert.equal(rejected.status, 409)
-    const { headers } = await client.post('/lojas/mover', move)
-    const page = (await client.get(String((await client.get(String(headers.location))).headers.location))).text
+    const { headers } = await client.post('/carrinho/lojas/mover', move)
+    const page = (await client.get(String(headers.location))).text
     assert.ok(extractVisibleText(page).includes((rejected.json() as { message: string }).message))
   })
 
   test('moves shops up and down without JavaScript, and announces the new position', async t => {
-    const client = await createSignedInClient(t, site.server)
+    const client = await createTestUser(t, site)
     for (const local of ['Aldi', 'Lidl', 'Talho']) await client.addItem({ tipo: 'Sal', local })
     assert.deepEqual(await getShopOrder(client), ['Aldi', 'Lidl', 'Talho'])
     const { location, action, fields } = await pressButton(client, PAGE, 'Subir: Talho')
@@ -139,7 +128,7 @@ forEachEngine('the page of shops and aisles', engine => {
   })
 
   test('every move of a shop or an item gives the order that it reports', async t => {
-    const client = await createSignedInClient(t, site.server)
+    const client = await createTestUser(t, site)
     for (const local of ['', 'Aldi', 'Lidl']) await client.addItem({ tipo: `Sal ${local}`, local })
     for (const tipo of ['Chá', 'Ovos']) await client.addItem({ tipo, local: 'Lidl' })
     const [account] = await site.database.query(
@@ -158,12 +147,12 @@ forEachEngine('the page of shops and aisles', engine => {
           expected = expected.filter(other => other !== name)
           const index = before === undefined ? expected.length : expected.indexOf(before)
           expected.splice(index, 0, name)
-          const response = await client.post('/lojas/mover', {
+          const response = await client.post('/carrinho/lojas/mover', {
             shop,
             name,
             ...(before === undefined ? { end: '1' } : { before })
           })
-          assert.match(String(response.headers.location), new RegExp(`^/lojas.*-${index}$`))
+          assert.match(String(response.headers.location), new RegExp(`^${PAGE}.*-${index}$`))
           assert.deepEqual(await getOrder(), expected, JSON.stringify({ first, name, before }))
         }
       }
@@ -171,7 +160,7 @@ forEachEngine('the page of shops and aisles', engine => {
   })
 
   test('rejects a move beyond the places that an order holds, instead of reporting it as done', async t => {
-    const client = await createSignedInClient(t, site.server)
+    const client = await createTestUser(t, site)
     const letters = (n: number) => String(n).replace(/\d/g, digit => 'bcdfghjkmn'.charAt(Number(digit)))
     const lines = Array.from({ length: MAX_ITEM_NAMES_PER_SHOP_ORDER + 1 }, (_, n) => `artigo ${letters(n)} @Lidl`)
     while (lines.length > 0) {
@@ -179,14 +168,13 @@ forEachEngine('the page of shops and aisles', engine => {
       await client.post('/carrinho/', buildQuickEntryFormFields(client, lines.splice(0, 100).join('\n')))
     }
     const names = await getItemOrder(client, 'Lidl')
-    assert.equal(names.length, MAX_ITEM_NAMES_PER_SHOP_ORDER + 1)
-    const rejected = await client.postJson('/lojas/mover', { shop: 'Lidl', name: names[0], end: '1' })
+    const rejected = await client.postJson('/carrinho/lojas/mover', { shop: 'Lidl', name: names[0], end: '1' })
     assert.deepEqual([rejected.status, (rejected.json() as { error: string }).error], [409, 'order_full'])
     assert.deepEqual(await getItemOrder(client, 'Lidl'), names)
   })
 
   test('the shop order also applies to past versions of the list', async t => {
-    const client = await createSignedInClient(t, site.server)
+    const client = await createTestUser(t, site)
     for (const local of ['Aldi', 'Lidl', 'Talho']) await client.addItem({ tipo: 'Sal', local })
     await pressButton(client, PAGE, 'Subir: Talho')
     await pressButton(client, PAGE, 'Subir: Talho')
@@ -201,7 +189,7 @@ forEachEngine('the page of shops and aisles', engine => {
   })
 
   test('reorders a shop’s items and resets their positions, also with special characters in names', async t => {
-    const client = await createSignedInClient(t, site.server)
+    const client = await createTestUser(t, site)
     const local = `Mercado "Zé" & <b>filhos</b> +1/2%`
     for (const tipo of ['Água', 'Bolo <i>', "D'ouro & prata"]) await client.addItem({ tipo, local })
     const page = `${PAGE}?loja=${encodeURIComponent(local)}`
@@ -214,40 +202,40 @@ forEachEngine('the page of shops and aisles', engine => {
     assert.deepEqual(await getItemOrder(client, local), ["D'ouro & prata", 'Água', 'Bolo <i>'])
     const { fields } = findFormByButton((await client.get(page)).text, 'Subir: Água')
     assert.equal(
-      (await client.postRaw('/lojas/esquecer', { csrf_token: fields.csrf_token ?? '', shop: local })).status,
+      (await client.postRaw('/carrinho/lojas/esquecer', { csrf_token: fields.csrf_token ?? '', shop: local })).status,
       303
     )
     assert.deepEqual(await getItemOrder(client, local), ['Água', 'Bolo <i>', "D'ouro & prata"])
   })
 
   test('order learning can be turned off and on', async t => {
-    const client = await createSignedInClient(t, site.server)
-    const isLearning = async () => ((await client.getJson('/lojas')).json() as { learns: boolean }).learns
+    const client = await createTestUser(t, site)
+    const isLearning = async () => (await getOverview(client)).learns
     assert.equal(await isLearning(), true)
     for (const enabled of [false, true]) {
       await client.get(PAGE)
       const button = findHtmlTagAttributes(client.page, 'button').find(({ name }) => name === 'learns')
       assert.equal(button?.value, enabled ? '1' : '0')
-      await client.post('/lojas/aprender', { learns: button?.value ?? '' })
+      await client.post('/carrinho/lojas/aprender', { learns: button?.value ?? '' })
       assert.equal(await isLearning(), enabled)
     }
   })
 
   test('accepts moves as JSON, and returns the new order', async t => {
-    const client = await createSignedInClient(t, site.server)
+    const client = await createTestUser(t, site)
     for (const tipo of ['a', 'b']) await client.addItem({ tipo, local: 'Lidl, Aldi' })
     await client.get(PAGE)
-    const moved = await client.postJson('/lojas/mover', { shop: 'lidl', name: 'B', before: 'a' })
+    const moved = await client.postJson('/carrinho/lojas/mover', { shop: 'lidl', name: 'B', before: 'a' })
     assert.deepEqual(moved.json(), { order: ['b'] })
     assert.deepEqual(await getItemOrder(client, 'Lidl'), ['b', 'a'])
     assert.deepEqual(await getItemOrder(client, 'Aldi'), ['a', 'b'])
-    assert.deepEqual((await client.postJson('/lojas/mover', { shop: '', name: 'Lidl', end: '1' })).json(), {
-      order: ['Aldi', 'Lidl']
+    assert.deepEqual((await client.postJson('/carrinho/lojas/mover', { shop: '', name: 'Lidl', end: '1' })).json(), {
+      order: ['', 'Aldi', 'Lidl']
     })
   })
 
   test('the list follows the shop order, learns item order from ticking and clearing, and can be filtered by shop', async t => {
-    const client = await createSignedInClient(t, site.server)
+    const client = await createTestUser(t, site)
     const getSections = async (path = '/carrinho/') => {
       const { text } = await client.get(path)
       return text
@@ -292,14 +280,14 @@ forEachEngine('the page of shops and aisles', engine => {
     for (const name of ['Leite', 'Sal', 'Pão']) {
       await client.get('/carrinho/')
       done.push(['done', String(idsByName.get(name))])
-      const fields = ['csrf_token', 'operation', 'seen', 'was'].map(
+      const fields = ['csrf_token', 'operation', 'boxes', 'was'].map(
         field => [field, client.hidden(field) ?? ''] as [string, string]
       )
       assert.equal((await client.postRaw('/carrinho/marcar', [...fields, ...done])).status, 303)
     }
     assert.deepEqual(await getSections(), [])
     await client.get('/carrinho/')
-    const fields = ['csrf_token', 'operation', 'seen', 'was'].map(
+    const fields = ['csrf_token', 'operation', 'boxes', 'was'].map(
       field => [field, client.hidden(field) ?? ''] as [string, string]
     )
     assert.equal((await client.postRaw('/carrinho/limpar', [...fields, ...done])).status, 303)
@@ -314,19 +302,18 @@ forEachEngine('the page of shops and aisles', engine => {
   })
 
   test('another account’s shops can be neither seen nor changed', async t => {
-    const [ana, rui] = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
+    const [ana, rui] = [await createTestUser(t, site), await createTestUser(t, site)]
     for (const tipo of ['a', 'b']) await ana.addItem({ tipo, local: 'Clínica' })
     await rui.get(PAGE)
     assert.ok(!rui.page.includes('Clínica'))
     const move = { shop: 'Clínica', name: 'b', before: 'a' }
-    assert.equal((await rui.postJson('/lojas/mover', move)).status, 404)
-    assert.equal((await rui.getJson('/lojas?loja=Cl%C3%ADnica')).status, 404)
-    assert.deepEqual((await rui.postJson('/lojas/esquecer', { shop: 'Clínica' })).json(), { forgotten: false })
+    assert.equal((await rui.postJson('/carrinho/lojas/mover', move)).status, 404)
+    assert.deepEqual((await rui.postJson('/carrinho/lojas/esquecer', { shop: 'Clínica' })).json(), { forgotten: false })
     assert.deepEqual(await getItemOrder(ana, 'Clínica'), ['a', 'b'])
   })
 
   test('rejects malformed, forged and anonymous requests, and changes nothing', async t => {
-    const client = await createSignedInClient(t, site.server)
+    const client = await createTestUser(t, site)
     for (const tipo of ['a', 'b']) await client.addItem({ tipo, local: 'Lidl' })
     await client.get(PAGE)
     const long = 'x'.repeat(141)
@@ -344,18 +331,15 @@ forEachEngine('the page of shops and aisles', engine => {
       { shop: '\u200b', name: 'b', end: '1' }
     ]
     for (const body of invalidBodies)
-      assert.equal((await client.postJson('/lojas/mover', body)).status, 400, JSON.stringify(body))
+      assert.equal((await client.postJson('/carrinho/lojas/mover', body)).status, 400, JSON.stringify(body))
     for (const learns of ['', '2', 'true', 1])
-      assert.equal((await client.postJson('/lojas/aprender', { learns })).status, 400)
+      assert.equal((await client.postJson('/carrinho/lojas/aprender', { learns })).status, 400)
     for (const body of [{}, { shop: '' }, { shop: 'Lidl', name: '' }]) {
-      assert.equal((await client.postJson('/lojas/esquecer', body)).status, 400)
-    }
-    for (const query of ['', '%00', long, 'a&loja=b', 'Aldi']) {
-      assert.equal((await client.getJson(`/lojas?loja=${query}`)).status, 404, query)
+      assert.equal((await client.postJson('/carrinho/lojas/esquecer', body)).status, 400)
     }
     assert.equal(
       (
-        await client.send('POST', '/lojas/mover', {
+        await client.send('POST', '/carrinho/lojas/mover', {
           headers: { 'content-type': 'application/json' },
           body: '{"shop":"","name":"Lidl","end":"1"}'
         })
@@ -364,11 +348,11 @@ forEachEngine('the page of shops and aisles', engine => {
     )
     assert.deepEqual(await getItemOrder(client, 'Lidl'), ['a', 'b'])
     await client.logout()
-    assert.equal((await client.getJson('/lojas')).status, 401)
+    assert.equal((await client.getJson(PAGE)).status, 401)
   })
 
   test('shows the first 1,000 of more shops, and says so', async t => {
-    const client = await createSignedInClient(t, site.server)
+    const client = await createTestUser(t, site)
     for (let item = 0; item < 51; item++) {
       const local = Array.from({ length: 20 }, (_, index) => `s${20 * item + index}`).join()
       await client.postJson('/carrinho/', { product_type: 'Leite', quantity: '1', local })
@@ -376,6 +360,5 @@ forEachEngine('the page of shops and aisles', engine => {
     const { text } = await client.get(PAGE)
     assert.equal(text.match(/<li id="shops-/g)?.length, 1000)
     assert.match(text, /Só são mostrados os primeiros/)
-    assert.equal((await getShopOrder(client)).length, 1020)
   })
 })

@@ -24,7 +24,11 @@ interface Suggestion {
 }
 
 const getSuggestions = async (client: TestClient, q = ''): Promise<Suggestion[]> =>
-  ((await client.getJson(`/sugestoes?q=${encodeURIComponent(q)}`)).json() as { suggestions: Suggestion[] }).suggestions
+  ((await client.getJson(`/carrinho/sugestoes?q=${encodeURIComponent(q)}`)).json() as { suggestions: Suggestion[] })
+    .suggestions
+
+const dismiss = (client: TestClient, entry: unknown, seen: unknown) =>
+  client.postJson('/carrinho/habituais/esquecer', { entry, seen: String(seen) })
 
 const waitForNames = (client: TestClient, q: string, names: string[]) =>
   eventually(async () =>
@@ -49,10 +53,6 @@ forEachEngine('suggestions', engine => {
     ])
     return client.postRaw(path, [...hidden, ...entries.map((entry): [string, string] => ['entry', entry])])
   }
-  const summariseList = async (client: TestClient) => {
-    const items = (await client.items()) as unknown as Record<string, unknown>[]
-    return items.map(({ tipo, thousandths, unit, local }) => [tipo, thousandths, unit, local].join('|')).sort()
-  }
   /** Ticks and then deletes every item of the first list. */
   const buyAll = async (client: TestClient) => {
     const ids = (await client.items()).map(({ id }) => id)
@@ -72,40 +72,7 @@ forEachEngine('suggestions', engine => {
     assert.match(text, /&lt;b&gt;reineta/)
     assert.ok(extractVisibleText(text).includes('Mercado do Bolhão'))
     assert.equal((await client.get(`${page}?q=nada`)).status, 200)
-    assert.equal((await client.get('/sugestoes?q=maca')).headers.location, `${page}?q=maca`, 'the legacy URL redirects')
-  })
-
-  test('suggestions selected on the page of release 1.1 are added to the current list as one idempotent change, which can be undone', async t => {
-    const client = await createSignedInClient(t, site.server)
-    await client.get('/carrinho/')
-    await client.post('/carrinho/', {
-      entry: '1,5 kg laranjas @Pingo Doce\n2 pacotes de "7up"\nsal',
-      operation: 'written'
-    })
-    const before = await summariseList(client)
-    await eventually(async () => assert.equal((await getSuggestions(client)).length, 3))
-    await buyAll(client)
-    await client.get('/listas/')
-    const created = await client.post('/listas/', { name: 'Festa', operation: 'party' })
-    const party = (created.headers.location ?? '').replace(/\/$/, '')
-    const suggestionsPath = `${party}/habituais`
-    const entries = readCheckboxes((await client.get(suggestionsPath)).text)
-    assert.equal(entries.length, 3)
-    for (let attempt = 0; attempt < 2; attempt++) {
-      const added = await submitSelection(client, entries, suggestionsPath)
-      assert.equal(added.headers.location, `${party}/`)
-    }
-    assert.deepEqual(await summariseList(client), [], 'not the first list')
-    const getPartyItems = async () => ((await client.getJson(`${party}/`)).json() as { items: object[] }).items
-    assert.equal((await getPartyItems()).length, 3)
-    const { version } = (await client.getJson(`${party}/historico`)).json() as { version: number }
-    assert.equal(version, 2, 'the list’s creation, and one change')
-    await client.get(`${party}/`)
-    await client.post(`${party}/anular`, { version: '2', operation: 'back' })
-    assert.deepEqual(await getPartyItems(), [])
-    await client.get(page)
-    await submitSelection(client, entries)
-    assert.deepEqual(await summariseList(client), before, 'with their units, decimals and shops')
+    assert.equal((await client.get('/carrinho/sugestoes?q=maca')).headers.location, `${page}?q=maca`)
   })
 
   test('items on the list are marked, and items deleted unticked are not suggested', async t => {
@@ -168,7 +135,7 @@ forEachEngine('suggestions', engine => {
     for (const path of [page, `${page}/esquecer`]) {
       const empty = await submitSelection(client, [], path)
       assert.equal(empty.status, 400)
-      assert.ok(extractVisibleText(empty.text).includes(getTranslatorForLanguage('pt')('move.none')))
+      if (path !== page) assert.ok(extractVisibleText(empty.text).includes(getTranslatorForLanguage('pt')('move.none')))
       assert.equal((await submitSelection(client, ['@Lidl'], path)).status, 400)
       assert.equal(
         (
@@ -182,23 +149,6 @@ forEachEngine('suggestions', engine => {
       )
     }
     assert.deepEqual(await client.items(), [])
-  })
-
-  test('legacy forms still add to the first list and dismiss suggestions', async t => {
-    const client = await createSignedInClient(t, site.server)
-    await client.addItem({ tipo: 'Arroz', quantidade: 2, local: 'Mercado' })
-    await waitForNames(client, '', ['Arroz'])
-    const [suggestion] = await getSuggestions(client)
-    await buyAll(client)
-    const addForm = { entry: '2 Arroz @Mercado', operation: 'a-digest-of-the-page' }
-    for (let attempt = 0; attempt < 2; attempt++) assert.equal((await client.post('/carrinho/', addForm)).status, 303)
-    assert.deepEqual(await summariseList(client), ['Arroz|2000||Mercado'])
-    await eventually(async () => assert.notEqual((await getSuggestions(client))[0]?.boughtAt, suggestion?.boughtAt))
-    await client.post('/sugestoes/esquecer', { name: 'Arroz', seen: String(suggestion?.boughtAt) })
-    await waitForNames(client, '', ['Arroz'])
-    const [latest] = await getSuggestions(client)
-    await client.post('/sugestoes/esquecer', { name: 'Arroz', seen: String(latest?.boughtAt) })
-    await waitForNames(client, '', [])
   })
 
   test('singular and plural units are one suggestion, inflected for the quantity', async t => {
@@ -246,8 +196,8 @@ forEachEngine('suggestions', engine => {
     const ids = (await client.items()).map(({ id }) => id)
     await client.postJson('/carrinho/marcar', { done: ids, open: [] })
     const [salt] = await getSuggestions(client, 'Sal')
-    assert.deepEqual((await client.postJson('/sugestoes/esquecer', { name: 'Sal', seen: salt?.boughtAt })).json(), {
-      forgotten: true
+    assert.deepEqual((await dismiss(client, 'Sal', salt?.boughtAt)).json(), {
+      forgotten: 1
     })
     const items = (await client.items()) as unknown as { id: number; version: number }[]
     await client.postJson('/carrinho/limpar', { was: items.map(({ id, version }) => `${id}:${version}`).join() })
@@ -261,18 +211,18 @@ forEachEngine('suggestions', engine => {
     const client = await createSignedInClient(t, site.server)
     for (const local of ['Lidl', 'Aldi']) {
       for (const tipo of ['Medicamento', 'Pão']) await client.addItem({ tipo, quantidade: 1, local })
-      await client.postJson('/lojas/mover', { shop: local, name: 'Medicamento', end: '1' })
+      await client.postJson('/carrinho/lojas/mover', { shop: local, name: 'Medicamento', end: '1' })
     }
     await waitForNames(client, 'med', ['Medicamento'])
     const readShopOrders = async () =>
       JSON.stringify(await site.database.query('select ordered, trips from shop_orders'))
     assert.match(await readShopOrders(), /Medicamento/)
     const [suggestion] = await getSuggestions(client, 'med')
-    const forget = () => client.postJson('/sugestoes/esquecer', { name: 'MEDICAMENTO', seen: suggestion?.boughtAt })
-    assert.deepEqual((await forget()).json(), { forgotten: true })
+    const forget = () => dismiss(client, 'MEDICAMENTO', suggestion?.boughtAt)
+    assert.deepEqual((await forget()).json(), { forgotten: 1 })
     assert.doesNotMatch(await readShopOrders(), /medicamento/i)
     assert.match(await readShopOrders(), /Pão/)
-    assert.deepEqual((await forget()).json(), { forgotten: false })
+    assert.deepEqual((await forget()).json(), { forgotten: 0 })
   })
 
   test('an account can neither see nor dismiss another account’s suggestions', async t => {
@@ -283,29 +233,29 @@ forEachEngine('suggestions', engine => {
     assert.ok(!(await rui.get(page)).text.includes('Medicamento'))
     const [suggestion] = await getSuggestions(ana)
     await rui.get(page)
-    const response = await rui.postJson('/sugestoes/esquecer', { name: 'Medicamento', seen: suggestion?.boughtAt })
-    assert.deepEqual(response.json(), { forgotten: false })
+    const response = await dismiss(rui, 'Medicamento', suggestion?.boughtAt)
+    assert.deepEqual(response.json(), { forgotten: 0 })
     await waitForNames(ana, '', ['Medicamento'])
   })
 
   test('an anonymous client is redirected to the login page, or gets 401 as JSON', async t => {
     const client = await createSignedInClient(t, site.server)
     await client.logout()
-    assert.equal((await client.getJson('/sugestoes?q=a')).status, 401)
-    const page = await client.get('/sugestoes?q=a')
-    assert.equal(page.headers.location, `/login?next=${encodeURIComponent('/sugestoes?q=a')}`)
+    assert.equal((await client.getJson('/carrinho/sugestoes?q=a')).status, 401)
+    const page = await client.get('/carrinho/sugestoes?q=a')
+    assert.equal(page.headers.location, `/login?next=${encodeURIComponent('/carrinho/sugestoes?q=a')}`)
   })
 
   test('unusual queries and seen values cause no error', async t => {
     const client = await createSignedInClient(t, site.server)
     for (const q of ['%00', '%', '_', "'", '%F0%9F%A7%80', 'a'.repeat(3000), '&q=a&q=b', '%EF%BF%BF', '%E2%80%8F']) {
-      assert.equal((await client.getJson(`/sugestoes?q=${q}`)).status, 200, q)
+      assert.equal((await client.getJson(`/carrinho/sugestoes?q=${q}`)).status, 200, q)
     }
     for (const seen of ['', '-1', '1e3', 'x', '99999999999999999999']) {
-      const response = await client.postJson('/sugestoes/esquecer', { name: 'x', seen })
-      assert.deepEqual(response.json(), { forgotten: false }, seen)
+      const response = await dismiss(client, 'x', seen)
+      assert.deepEqual(response.json(), { forgotten: 0 }, seen)
     }
-    assert.equal((await client.postJson('/sugestoes/esquecer', { name: ['x'], seen: 1 })).status, 400)
+    assert.equal((await client.postJson('/carrinho/habituais/esquecer', { entry: [{}], seen: 1 })).status, 400)
   })
 
   test('a server that shuts down first stores its pending suggestions', needsOwnProcess, async t => {

@@ -172,34 +172,6 @@ describe('the sheet of tiles without scripts', () => {
     assert.deepEqual(getMarkedNames(page), ['funcho'])
   })
 
-  test('accepts the buttons of release 1.1’s empty list', async t => {
-    const list = await createPrivateList(t)
-    await list.getPage()
-    const { headers } = await list.user.post(`${list.base}/habituais`, { entry: '6 bananas', offer: '1' })
-    assert.deepEqual(getMarkedNames((await list.user.get(String(headers.location).replace(/#.*/, ''))).text), [
-      'bananas'
-    ])
-    assert.deepEqual(await describeItems(list), ['6 bananas'])
-  })
-
-  test('adds as many checkboxes as a page has, but no more items than the add field does', async t => {
-    const list = await createPrivateList(t)
-    await list.getPage('/habituais')
-    const post = (entryCount: number, lineCount: number) => {
-      const entries = Array.from({ length: entryCount }, (_, entry) =>
-        Array.from({ length: lineCount }, (_, line) => `artigo a${entry}b${line}z`).join('\n')
-      )
-      const fields = new URLSearchParams({ csrf_token: list.user.csrf() ?? '' })
-      for (const entry of entries) fields.append('entry', entry)
-      const headers = { 'content-type': 'application/x-www-form-urlencoded' }
-      return list.user.send('POST', `${list.base}/habituais`, { headers, body: String(fields) })
-    }
-    assert.equal((await post(3, 67)).status, 400)
-    await list.getPage('/habituais')
-    assert.equal((await post(60, 1)).status, 303)
-    assert.equal((await list.getItems()).length, 60)
-  })
-
   test('rejects values that it never sends', async t => {
     const list = await createPrivateList(t)
     await list.getPage()

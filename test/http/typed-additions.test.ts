@@ -4,7 +4,6 @@ import { describe, test } from 'node:test'
 import {
   assertProblemResponse,
   createTestList,
-  extractVisibleText,
   forEachEngine,
   type ItemResponseBody,
   setUpSuiteSite,
@@ -66,34 +65,6 @@ forEachEngine('typed additions', engine => {
   })
 
   describe('that are retried after their text came to be read differently', () => {
-    /** Stores what release 1.0 read from a line: the items, without a digest of the text. */
-    const commitAsRelease1 = async (list: TestList, name: string, quantity = '1') => {
-      const operation = randomUUID()
-      await list.submit('/novo', '/', { operation, product_type: name, quantity })
-      return operation
-    }
-
-    for (const [entry, name, quantity] of [
-      ['2 tbsp olive oil', 'tbsp olive oil', '2'],
-      ['3 iogurtes 0,35€', 'iogurtes 0,35€', '3'],
-      ['vale 1,299€', 'vale 1,299€', '1']
-    ] as const) {
-      test(`are a replay of what an older release stored for “${entry}”`, async () => {
-        const list = await createTestList(site.users.ana)
-        const operation = await commitAsRelease1(list, name, quantity)
-        assert.equal((await list.submit('/', '/', { operation, entry })).status, 303)
-        assert.match(extractVisibleText(await list.getPage()), /já tinha sido/)
-        assert.deepEqual(describeItems(await list.getItems()), [`${quantity}||${name}|`])
-      })
-    }
-
-    test('are no replay of an older release’s change if the text is another', async () => {
-      const list = await createTestList(site.users.ana)
-      const operation = await commitAsRelease1(list, 'leite', '2')
-      for (const entry of ['pão', '2 leite\npão', '3 leite', '2 leite magro', '2 leite 1€'])
-        assert.equal((await list.submit('/', '/', { operation, entry })).status, 409, entry)
-    })
-
     test('are a replay if the account has learned a shop since', async () => {
       const [list, operation] = [await createTestList(site.users.ana), randomUUID()]
       await list.submit('/', '/', { operation, entry: 'broa no Zeca' })

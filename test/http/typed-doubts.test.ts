@@ -128,7 +128,7 @@ forEachEngine('text that is added without a preview', engine => {
 
   test('keeps its note when the filled-in shop is removed', async () => {
     await (await createTestList(site.users.ana)).type('tomilho @Horta')
-    await eventually(async () => assert.match((await site.users.ana.getJson('/sugestoes?q=tomilho')).text, /Horta/))
+    await eventually(async () => assert.match((await site.users.ana.api.get('/suggestions?q=tomilho')).text, /Horta/))
     const list = await createTestList(site.users.ana)
     await list.type('tomilho\n  > fresco')
     await list.pressMessageButton(/^Em qualquer loja$/)

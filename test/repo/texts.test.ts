@@ -68,7 +68,7 @@ test('the check rejects unknown keys, foreign plural forms and wrong placeholder
   assert.equal(findProblem('pl', 'flash.added', ''), undefined)
 })
 
-test('the languages that release 1.2 had are complete', () => {
+test('the parser’s languages are complete', () => {
   for (const language of PARSER_LANGUAGES) {
     const texts = readFile(language)
     assert.deepEqual(

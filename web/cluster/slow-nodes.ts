@@ -14,8 +14,7 @@ class SlowNodes extends HTMLElement {
     if (document.hidden) return
     const response = await fetchJsonForClusterPage('/cluster')
     if (!response?.ok) return
-    // A server of an earlier release does not send `nodesOut`.
-    const { slowNodes, nodesOut = [] } = response.json as { slowNodes: string[]; nodesOut?: string[] }
+    const { slowNodes, nodesOut } = response.json as { slowNodes: string[]; nodesOut: string[] }
     this.showNotice('p', 'cluster.js.slow', slowNodes)
     this.showNotice('#nodes-out', 'cluster.js.nodesOut', nodesOut)
   }

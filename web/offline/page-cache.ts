@@ -39,10 +39,7 @@ export async function findCachedPage(url: string): Promise<Response | undefined>
   const { pathname, searchParams } = new URL(url)
   // Only a list's script can use the sheet's copy: its marks and its forms are out of date.
   if (TILE_SHEET_PATH.test(pathname)) return undefined
-  if (!START_PATHS.includes(pathname)) {
-    // Release 1.0 cached each URL as it was.
-    return (await cache?.match(toCacheKey(url), { ignoreVary: true })) ?? cache?.match(url, { ignoreVary: true })
-  }
+  if (!START_PATHS.includes(pathname)) return cache?.match(toCacheKey(url), { ignoreVary: true })
   // A cache lists its keys in the order in which they were last written.
   const last = ((await cache?.keys()) ?? []).filter(key => /\/(carrinho|listas\/\d+)\/$/.test(key.url)).pop()
   const text = pathname === SHARE_TARGET_PATH && getSharedText(name => searchParams.get(name))

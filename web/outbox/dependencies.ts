@@ -102,12 +102,10 @@ function withKnownSeenAmount(entry: OutboxEntry, parent: OutboxEntry, tickedId =
   return { ...entry, fields }
 }
 
-/**
- * Returns the outcome of the line that a temporary id stands for. Servers of release 1.0 report no `rows`, so the item
- * may have existed before.
- */
+/** Returns the outcome of the line that a temporary id stands for. */
 function findLineOutcome({ outcome }: OutboxEntry, id: string): AddedItemResult['outcome'] | undefined {
   if (!outcome?.isAccepted) return undefined
-  const { rows, status } = outcome.json as { rows?: AddedItemResult[]; status: string }
-  return rows?.[Number(id.split('_')[1])]?.outcome ?? (status === 'again' ? 'present' : 'merged')
+  const { rows } = outcome.json as { rows?: AddedItemResult[] }
+  // The server may have read fewer lines than the page, so the item may have existed before.
+  return rows?.[Number(id.split('_')[1])]?.outcome ?? 'merged'
 }

@@ -24,13 +24,10 @@ interface Batch {
   done: Promise<void>
 }
 
-/**
- * The prefix of the account id in a stored receipt. Release 1.0 has no receipts, but ignores a rejected entry of
- * another account, so receipts are stored in that form.
- */
+/** The prefix of the account id in a stored receipt. */
 const RECEIPT_PREFIX = 'receipt:'
 
-/** Tells other tabs that the records have changed. Release 1.1, which has no key index, sends another message. */
+/** Tells other tabs that the records have changed. Tabs of release 1.4 expect this text. */
 const CHANGE_MESSAGE = 'indexed'
 
 const toRecord = (entry: OutboxEntry): OutboxEntry =>
@@ -94,8 +91,7 @@ export class OutboxStore {
    */
   constructor(isSharedComputer = false) {
     this.isSharedComputer = isSharedComputer
-    this.channel?.addEventListener('message', ({ data }) => {
-      if (data !== CHANGE_MESSAGE) writeKeyIndex(undefined)
+    this.channel?.addEventListener('message', () => {
       // A hidden page may be suspended in the middle of a transaction, so it reads only when it has something to send.
       if (isPageVisible()) void this.read()
       else this.notify()

@@ -4,13 +4,10 @@ import type { JsonObject } from '../shared/request.ts'
 import { refersToOutboxEntry, resolveOutboxEntryReferences } from './dependencies.ts'
 import { type AddedItemResult, isPendingOutboxEntry, type OutboxEntry, type OutboxEntryOutcome } from './entry.ts'
 
-/**
- * Whether an addition named an item that was on the list already. Servers of release 1.0 show that only by offering a
- * follow-up action.
- */
+/** Whether an addition named an item that was on the list already. */
 function hasPresentItem(json: JsonObject): boolean {
-  const { rows, action } = json as { rows?: AddedItemResult[]; action?: unknown }
-  return rows ? rows.some(row => row.outcome === 'present' || row.otherShop) : action !== undefined
+  const { rows = [] } = json as { rows?: AddedItemResult[] }
+  return rows.some(row => row.outcome === 'present' || row.otherShop)
 }
 
 /** Whether the user has to read the outcome or decide something, for which a toast is not enough. */

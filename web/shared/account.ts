@@ -1,7 +1,4 @@
-/**
- * Returns the signed-in account's id, or ''. It is not in `data-account`, because scripts of release 0.3 must reload
- * the page, which they do when that attribute is missing.
- */
+/** Returns the signed-in account's id, or ''. */
 export const readAccountIdFromPage = (): string => document.body.dataset.user ?? ''
 
 /** Whether the user signed in with "This is a shared computer", so that nothing of a list may be stored in the browser. */

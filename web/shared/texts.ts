@@ -5,7 +5,7 @@ import { isolateBidi } from '../../src/shared/text.ts'
 export type { MessageKey }
 
 /**
- * Returns the page's language. Only one that release 1.2 lacks has `data-language`. It is not read from `<html lang>`,
+ * Returns the page's language. Only one that the parser lacks has `data-language`. It is not read from `<html lang>`,
  * which changes when the browser translates the page.
  */
 export function getPageLanguage(): Language {

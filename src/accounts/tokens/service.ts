@@ -104,8 +104,7 @@ export function createTokenService(
       const insertToken = async (tx: Db): Promise<CreateTokenResult> => {
         await lockAccountRow(tx, accountId)
         const validTokens = await tokens.listValid(tx, accountId, now, MAX_TOKENS_PER_ACCOUNT)
-        // Release 1.0 used the idempotency key itself as the id.
-        const existing = validTokens.find(candidate => candidate.id === id || candidate.id === operation)
+        const existing = validTokens.find(candidate => candidate.id === id)
         if (existing) {
           if (existing.lastUsedAt !== null || existing.createdAt <= now - REPLAY_WINDOW_MS)
             return { status: 'keyReused' }

@@ -7,7 +7,7 @@ import { HINT_PATH, type HintCodec, MAX_HINT_TOPICS } from './codec.ts'
 const SEND_INTERVAL_MS = 2
 /** The timeout of a hint. By then the peer's own poll has found the change. */
 const TIMEOUT_MS = 1000
-/** How long a peer gets no hints after each result. A release without hints rejects them, and logs each. */
+/** How long a peer gets no hints after each result. Only another program at its address rejects them. */
 const PAUSE_MS = { delivered: 0, failed: 2000, rejected: 60_000 }
 
 type HintResult = keyof typeof PAUSE_MS

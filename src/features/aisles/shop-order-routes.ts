@@ -1,12 +1,9 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
-import { getRequestTranslator, wantsJson } from '../../http/request/language.ts'
-import { toShopQuery } from '../../http/request/shop-query.ts'
+import { getRequestTranslator } from '../../http/request/language.ts'
 import { rejectAction } from '../../http/response/form-actions.ts'
 import { sendRedirect } from '../../http/response/respond.ts'
-import { listBasePath } from '../../lists/ids.ts'
-import type { LastListService } from '../../lists/last-used/service.ts'
 import {
   parseShopName,
   parseShopReorderForm,
@@ -14,10 +11,8 @@ import {
   shopOrderLearningToggleForm,
   shopReorderForm
 } from '../../lists/shops/schema.ts'
-import type { ShopService } from '../../lists/shops/service.ts'
 import { ANY_SHOP_ROW_KEY } from '../../model/shops/sort-order-format.ts'
-import { badRequestError, notFoundError } from '../../shared/errors.ts'
-import type { RawFormValues } from '../../shared/form-schema.ts'
+import { badRequestError } from '../../shared/errors.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { type ListShopsDeps, loadListShops, readChosenShop } from './list-shops.ts'
 
@@ -28,45 +23,16 @@ export const AISLES_PATH = '/corredores'
 const buildSectionUrl = (base: string, shop: string, section: string): string =>
   `${base}${AISLES_PATH}?${new URLSearchParams({ ...(shop && { loja: shop }), abrir: section })}`
 
-/** Registers `/lojas`, which returns an account's orders as JSON, and redirects browsers to the last used list's page. */
-export function registerShopOrderRoute(
-  app: FastifyInstance,
-  { shopService, lastListService }: { shopService: ShopService; lastListService: LastListService }
-): void {
-  app.get<{ Querystring: RawFormValues }>(SHOPS_PATH, async (request, reply) => {
-    const { id } = getSignedInAccount(request)
-    const shop = parseShopName(request.query.loja)
-    if (shop === undefined && request.query.loja !== undefined) throw notFoundError()
-    reply.header('cache-control', 'no-store')
-    if (!wantsJson(request)) {
-      const base = listBasePath(await lastListService.getListToOpen(request.db, id))
-      if (shop === undefined) return reply.redirect(base + AISLES_PATH)
-      return reply.redirect(buildSectionUrl(base, shop === ANY_SHOP_ROW_KEY ? '' : shop, 'products'))
-    }
-    if (shop === undefined) {
-      const { shops, learns } = await shopService.getOverview(request.db, id)
-      return { shops, learns }
-    }
-    const found = await shopService.findShop(request.db, id, shop)
-    if (!found) throw notFoundError()
-    return { shop: found.shop, names: found.names }
-  })
-}
-
 /**
- * Registers the forms with which an account orders its shops and their items. In a list's scope they cover that list's
- * shops, and return to its page. Any member may use them, as the orders belong to the account.
+ * Registers the forms with which an account orders a list's shops and their items, and which return to that list's
+ * page. Any member may use them, as the orders belong to the account.
  */
 export function registerShopOrderForms(scope: FastifyInstance, deps: ListShopsDeps): void {
   const { shopService } = deps
-  const isListScope = scope.prefix !== ''
-  const config = isListScope
-    ? { page: scope.prefix + AISLES_PATH, requiredRole: 'reader' as const }
-    : { page: SHOPS_PATH }
+  const config = { page: scope.prefix + AISLES_PATH, requiredRole: 'reader' as const }
 
-  /** Returns the URL to redirect to, and the items of the list if there is one. */
-  const loadContext = async (request: FastifyRequest, section: string, shop = '') => {
-    if (!isListScope) return { url: SHOPS_PATH + toShopQuery(shop || undefined) }
+  /** Returns the URL to redirect to, and the list's items. */
+  const loadContext = async (request: FastifyRequest, section: string) => {
     const chosenShop = readChosenShop(request)
     const { items } = await loadListShops(deps, request, chosenShop)
     return { url: buildSectionUrl(request.list.base, chosenShop, section), items }
@@ -81,7 +47,7 @@ export function registerShopOrderForms(scope: FastifyInstance, deps: ListShopsDe
       const { shop, name, target } = move
       const { id } = getSignedInAccount(request)
       const section = shop === '' ? 'shops' : 'products'
-      const { url, items } = await loadContext(request, section, shop)
+      const { url, items } = await loadContext(request, section)
       const result =
         shop === ''
           ? await shopService.moveShop(request.db, id, name, target, items)
@@ -127,7 +93,7 @@ export function registerShopOrderForms(scope: FastifyInstance, deps: ListShopsDe
       const shop = parseShopName(fields.shop)
       const name = fields.name === undefined ? undefined : parseShopName(fields.name)
       if (shop === undefined || (fields.name !== undefined && name === undefined)) throw badRequestError('bad_field')
-      const { url } = await loadContext(request, 'products', name === undefined ? '' : shop)
+      const { url } = await loadContext(request, 'products')
       const forgotten = await shopService.removeOrder(request.db, getSignedInAccount(request).id, shop, name)
       const label = name ?? (shop === ANY_SHOP_ROW_KEY ? getRequestTranslator(request)('list.anywhere') : shop)
       return sendRedirect(reply, {

@@ -17,7 +17,7 @@ import {
 import { sendConfirmation } from '../../http/response/confirmation.ts'
 import type { ServiceRejectionReason } from '../../http/response/error-map.ts'
 import { formIdempotencyKey, rejectForm } from '../../http/response/form-actions.ts'
-import { type FormErrors, NO_ERRORS, sendPage, sendRedirect, sendRejection } from '../../http/response/respond.ts'
+import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import { parseListVersion } from '../../lists/ids.ts'
 import type { ImportRequest } from '../../lists/import-export/replay.ts'
@@ -48,8 +48,7 @@ import {
   countItems,
   EMPTY_INPUT,
   type ImportInput,
-  renderImportPage,
-  toPreviewJson
+  renderImportPage
 } from './import-presenter.ts'
 import { getExpectedCurrency, type ImportTarget, loadImportTargets } from './import-targets.ts'
 
@@ -149,12 +148,7 @@ export async function registerImportRoutes(
       input.tables = tables
       if (parsed.status === 'rejected') return rejectField(sourceField, parsed.why)
       input.parsed = parsed
-      if (!importRequest) {
-        return sendPage(reply, {
-          json: () => toPreviewJson(parsed),
-          page: () => page(NO_ERRORS)
-        })
-      }
+      if (!importRequest) return page(NO_ERRORS)
       if (parsed.lists.length === 0) return rejectField(TEXT_FIELD, { key: 'import.nothing' })
       if (input.to !== '') {
         if (!target) return rejectField('to', { key: 'import.noTarget' })

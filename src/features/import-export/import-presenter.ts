@@ -2,14 +2,12 @@ import type { FastifyReply } from 'fastify'
 import type { ColumnSummary } from '../../formats/parsers/tables/summary.ts'
 import { isSheetRemark, toSheetRemark } from '../../formats/parsers/workbooks/sheet-notes.ts'
 import type { ImportExportItem, ListData, ParsedFile, SheetNote } from '../../formats/types.ts'
-import { toOwnAisleJson } from '../../formats/writers/write.ts'
 import { type ColumnChoices, isLayoutDoubt, presentColumnChooser } from '../../http/request/column-choices.ts'
 import { getRequestLanguage, getRequestMoneyLocale } from '../../http/request/language.ts'
 import type { Confirmation } from '../../http/response/confirmation.ts'
 import type { FormErrors } from '../../http/response/respond.ts'
 import type { Language } from '../../i18n/index.ts'
 import type { ChangeApplied } from '../../lists/changes/results.ts'
-import { toFrozenImportFormat } from '../../lists/frozen-formats.ts'
 import { listBasePath } from '../../lists/ids.ts'
 import { listNameForm } from '../../lists/schema.ts'
 import type { AisleNames } from '../../model/aisles/item-aisle.ts'
@@ -114,15 +112,6 @@ export async function renderImportPage(
     ...formErrors
   })
 }
-
-export const toPreviewJson = ({ lists, unread, doubts, decimal }: ParsedFile) => ({
-  lists: toFrozenImportFormat(
-    lists.map(list => ({ ...list, items: list.items.map(item => ({ ...item, ...toOwnAisleJson(item) })) }))
-  ),
-  unread,
-  doubts,
-  decimal
-})
 
 /** Builds the response to an import that created lists. It shows `name` only if there is a single list. */
 export const buildCreatedConfirmation = (result: ChangeApplied<{ lists: number[]; name: string }>): Confirmation => ({

@@ -113,9 +113,7 @@ export function createOpenIdFlowCookieStore(secrets: string[]) {
 
     /** Finds the pending request with this `state`, and deletes its cookie. */
     takePending(reply: FastifyReply, state: string): (PendingRequest & { since: number }) | undefined {
-      // Release 5be4ddd stored it in the shared cookie.
-      const cookies = [getPendingName(state), COOKIE_NAME].flatMap(name => readSigned(reply.request, name))
-      for (const { kept: flow, since, name } of cookies.filter(isLive)) {
+      for (const { kept: flow, since, name } of readSigned(reply.request, getPendingName(state)).filter(isLive)) {
         if (flow.step !== 'asked' || flow.question.state !== state) continue
         clearCookie(reply, name)
         return { ...flow, since }

@@ -32,16 +32,15 @@ import { renderTileSheet, type TileSheetDeps } from './sheet-html.ts'
 import { buildSheetUrl, parseSheetState, SHEET_PATH, toTileId, withAddedVersion } from './sheet-state.ts'
 
 /**
- * Each `entry` is an item as a line of text. `seen` is when the latest of them was bought. `until` is the list's version
- * for repeating its last trip. `undo` is the version of a tile's addition, a colon and the product's name. `added`, `loja`
- * and `q` are the sheet's state. `offer` marks the buttons that release 1.1 showed on an empty list.
+ * Each `entry` is an item as a line of text. `seen` is when the latest of them was bought. `trip` is the list's version
+ * for repeating those purchases of its last trip that are in `picked`; commas may join their ids. `undo` is the version of a tile's addition, a colon and the product's name. `added`, `loja`
+ * and `q` are the sheet's state.
  *
- * With `trip` in place of `until`, only the purchases in `picked` are repeated; commas may join their ids. The name differs
- * so that a server of release 1.2 rejects the request, and does not add the whole trip.
+ * A change that waits in a browser may have `until` in place of `trip`, and then repeats the whole trip.
  */
 const usualForm: AnyFormDefinition = {
   fields: {},
-  hidden: ['operation', 'seen', 'until', 'trip', 'offer', 'undo', 'added', 'loja', 'vista', 'q'],
+  hidden: ['operation', 'seen', 'until', 'trip', 'undo', 'added', 'loja', 'vista', 'q'],
   repeated: ['entry', 'picked']
 }
 
@@ -83,22 +82,18 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     renderTileSheet(deps, reply, parseSheetState(request.query), NO_ERRORS)
   )
 
-  /** @param items undefined if `typed` cannot be parsed, although an earlier release may have accepted it */
-  const addAndRespond = async (
+  const addTrip = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    items: readonly NewItem[] | undefined,
-    { key, typed }: { key: string | undefined; typed?: TypedRequest }
+    items: readonly NewItem[],
+    key: string | undefined
   ) => {
     const { db, list } = request
-    if (items?.length === 0) return rejectEmptySelection(request, reply)
+    if (items.length === 0) return rejectEmptySelection(request, reply)
     const viewedShop = parseSheetState({ loja: getFormBody(request).vista }).shop
     const redirectTo = `${list.base}/${toShopQuery(viewedShop)}`
     // A regular brings its own shop, or none. The account's usual shop may come from a private list.
-    const result = items
-      ? await itemService.add(db, list, { items, ifListed: 'report', shop: '', viewedShop }, { key, typed })
-      : typed && (await itemService.replayTypedAddition(db, list, key, typed))
-    if (!result) throw badRequestError('bad_field')
+    const result = await itemService.add(db, list, { items, ifListed: 'report', shop: '', viewedShop }, { key })
     switch (result.status) {
       case 'applied':
       case 'replayed':
@@ -128,7 +123,6 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const toKey = getMergeKey(getInputLanguage(request))
     const isListed = listed.some(row => row.doneAt === null && toKey(row) === toKey(item) && !lacksOwnAmount(row))
     const { shop = '' } = state
-    // The tiles of release 1.2 send no `vista`, and give their product the view's shop.
     const shops = getFormBody(request).vista === undefined ? { shop } : { viewedShop: shop }
     // A request that was sent twice finds its own item.
     const result = isListed
@@ -153,19 +147,12 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
 
   scope.post(SHEET_PATH, options, (request, reply) => {
     const fields = getFormBody(request)
-    const texts = getEntryValues(fields).map(String)
-    const items = parseSelectedEntries(fields)?.map(toNewItem)
-    const identity = {
-      // The idempotency key includes the items, because the user may go back to the page and select others.
-      key: formIdempotencyKey(fields, 'usual', ...texts),
-      typed: { text: texts.join('\n'), variant: 'usual' }
-    }
-    const [item, second] = items ?? []
-    const isTile = (fields.added ?? fields.offer) !== undefined
-    // The checkboxes of release 1.1 add several items, and lead to the list.
-    return isTile && item && !second
-      ? addTile(request, reply, item, identity)
-      : addAndRespond(request, reply, items, identity)
+    const [entry, another] = parseSelectedEntries(fields) ?? []
+    if (!entry || another) throw badRequestError('bad_field')
+    const text = rawValue(fields, 'entry')
+    // The idempotency key includes the text, because the user may go back to the page and press another tile.
+    const key = formIdempotencyKey(fields, 'usual', text)
+    return addTile(request, reply, toNewItem(entry), { key, typed: { text, variant: 'usual' } })
   })
 
   scope.post(`${SHEET_PATH}/anular`, { config: { ...options.config, readsHistory: true } }, async (request, reply) => {
@@ -203,7 +190,7 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
       amountFact,
       shares: recipes && shares
     }))
-    return addAndRespond(request, reply, items, { key: formIdempotencyKey(fields, 'last trip', version, ...picked) })
+    return addTrip(request, reply, items, formIdempotencyKey(fields, 'last trip', version, ...picked))
   })
 
   scope.post(`${SHEET_PATH}/esquecer`, options, async (request, reply) => {

@@ -36,7 +36,7 @@ function* iterateJsonChunks(lists: readonly ListData[]): Generator<string> {
 }
 
 /** Returns the members that an item in an own aisle has in JSON, and none for any other item. */
-export const toOwnAisleJson = ({ aisle = '' }: ImportExportItem) =>
+const toOwnAisleJson = ({ aisle = '' }: ImportExportItem) =>
   isOwnAisle(aisle) && { aisle: getBuiltInAisle(aisle), aisleId: getAisleId(aisle) }
 
 const toItemExportJson = (item: ImportExportItem) => ({
@@ -50,7 +50,6 @@ export const toListExportJson = ({ name, isTemplate, currency, layout, items }: 
   name,
   isTemplate,
   ...(currency && { currency }),
-  // Release 1.2 skips a member of this name. It would search most others for items.
   ...(layout && { settings: layout }),
   items: items.map(toItemExportJson)
 })

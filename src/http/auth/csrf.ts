@@ -1,10 +1,9 @@
-import { createHash } from 'node:crypto'
 import { Tokens } from '@fastify/csrf'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Config } from '../../config/config.ts'
 import { cookiesRequiredError, crossSiteRequestError, csrfExpiredError } from '../../shared/errors.ts'
 import { deriveSigningKeys } from '../../shared/signing.ts'
-import { cookieValues, setCookie, trustedCookieValues } from '../request/cookies.ts'
+import { setCookie, trustedCookieValues } from '../request/cookies.ts'
 
 declare module 'fastify' {
   interface FastifyInstance {
@@ -36,10 +35,6 @@ export function registerCsrf(app: FastifyInstance, { config }: { config: Config 
   )
   const [currentIssuer] = issuers
   if (currentIssuer === undefined) throw new Error('no signing key')
-  // Tabs opened under older releases have tokens from another key, and a cookie without `__Host-`.
-  const legacyIssuers = config.sessionSecrets.map(secret =>
-    Tokens({ hmacKey: createHash('sha256').update(`csrf ${secret}`).digest('base64url') })
-  )
   // Concatenate the two: the library's own way of binding a token to a user costs a second hash per page.
   const bindToSession = (request: FastifyRequest, secret: string) => `${secret}.${request.sessionBinding()}`
 
@@ -58,13 +53,8 @@ export function registerCsrf(app: FastifyInstance, { config }: { config: Config 
   const hasValidToken = (request: FastifyRequest): boolean => {
     const token = findCsrfToken(request)
     if (token === undefined) return false
-    const isIssuedBy = (candidates: typeof issuers, values: string[]) =>
-      filterSecrets(values).some(secret =>
-        candidates.some(issuer => issuer.verify(bindToSession(request, secret), token))
-      )
-    return (
-      isIssuedBy(issuers, trustedCookieValues(request, CSRF_COOKIE)) ||
-      isIssuedBy(legacyIssuers, cookieValues(request, CSRF_COOKIE))
+    return filterSecrets(trustedCookieValues(request, CSRF_COOKIE)).some(secret =>
+      issuers.some(issuer => issuer.verify(bindToSession(request, secret), token))
     )
   }
 

@@ -1,7 +1,6 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { Account } from '../../accounts/login/device-token.ts'
-import { clearCookie, clearCookieWithoutHostPrefix, cookieValues } from '../request/cookies.ts'
-import { isHttps } from '../request/https.ts'
+import { clearCookie } from '../request/cookies.ts'
 import { SESSION_COOKIE_NAME } from './session-cookie.ts'
 import { hashSessionId, withCurrentRequest } from './session-store.ts'
 
@@ -51,7 +50,4 @@ export const startLoginSession = (
 export async function endLoginSession(request: FastifyRequest, reply: FastifyReply): Promise<void> {
   await changeSession(request, () => request.session.destroy())
   clearCookie(reply, SESSION_COOKIE_NAME)
-  // Also clear the legacy cookie without the prefix, which is accepted over TLS too.
-  if (isHttps(request) && cookieValues(request, SESSION_COOKIE_NAME).length > 0)
-    clearCookieWithoutHostPrefix(reply, SESSION_COOKIE_NAME)
 }

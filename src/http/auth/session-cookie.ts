@@ -10,7 +10,7 @@ export interface VerifiedSessionId {
   id: string
   /** Whether it came in a `__Host-` cookie, which no other host can have set. */
   hasHostPrefix: boolean
-  /** Whether the cookie uses an old secret or an old name, and must be replaced before that stops being accepted. */
+  /** Whether the cookie uses an old secret, and must be replaced before that stops being accepted. */
   needsReissue: boolean
 }
 
@@ -24,32 +24,25 @@ const MAX_SESSION_COOKIES = 4
 
 /** Creates the functions that sign a session id into a cookie value and read verified ids from a request. */
 export function createSessionCookieCodec(secrets: string[]) {
-  const keys = deriveSigningKeys('session', secrets)
-  // Legacy releases signed with the secrets directly. Accepting those keeps users signed in who have not visited since.
-  const { sign, findSigningKey } = createHmacSigner([...keys, ...secrets])
+  const { sign, findSigningKey } = createHmacSigner(deriveSigningKeys('session', secrets))
 
   return {
     encode: (id: string): string => `${id.slice(0, 32)}~${sign(id)}${id.slice(32)}`,
 
-    /**
-     * Returns each validly signed id once, those from `__Host-` cookies first. A browser may hold a legacy cookie
-     * beside the current one.
-     */
+    /** Returns each validly signed id once, those from `__Host-` cookies first. */
     readVerifiedIds(request: FastifyRequest): VerifiedSessionId[] {
-      const isTls = isHttps(request)
       const verifiedIds = new Map<string, VerifiedSessionId>()
       const verifyCookie = (cookie: string, hasHostPrefix: boolean) => {
         const [, start = '', signature = '', route = ''] = SIGNED_ID.exec(cookie) ?? []
         const id = start + route
         const keyIndex = id === '' ? undefined : findSigningKey(id, signature)
         if (keyIndex === undefined || verifiedIds.has(id)) return
-        const isUnprefixedOverTls = isTls && !hasHostPrefix
-        // Another host of the domain may have planted this cookie, so accept it only with a legacy signature.
-        if (isUnprefixedOverTls && keyIndex < keys.length) return
-        verifiedIds.set(id, { id, hasHostPrefix, needsReissue: isUnprefixedOverTls || keyIndex % keys.length > 0 })
+        verifiedIds.set(id, { id, hasHostPrefix, needsReissue: keyIndex > 0 })
       }
       for (const cookie of hostCookieValues(request, SESSION_COOKIE_NAME)) verifyCookie(cookie, true)
-      for (const cookie of cookieValues(request, SESSION_COOKIE_NAME)) verifyCookie(cookie, false)
+      // Over TLS, another host of the domain may have planted a cookie without the prefix.
+      if (!isHttps(request))
+        for (const cookie of cookieValues(request, SESSION_COOKIE_NAME)) verifyCookie(cookie, false)
       return [...verifiedIds.values()].slice(0, MAX_SESSION_COOKIES)
     }
   }

@@ -75,11 +75,6 @@ export function setCookie(reply: FastifyReply, name: string, value: string, maxA
 
 export const clearCookie = (reply: FastifyReply, name: string): void => setCookie(reply, name, '', 0)
 
-/** Clears the cookie without the `__Host-` prefix, which older releases also set over TLS. */
-export function clearCookieWithoutHostPrefix(reply: FastifyReply, name: string): void {
-  reply.setCookie(name, '', { ...COOKIE_OPTIONS, maxAge: 0 })
-}
-
 /**
  * Removes a pending `Set-Cookie` header for the unprefixed name, as set by a library that does not support the prefix.
  */

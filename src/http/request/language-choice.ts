@@ -1,4 +1,4 @@
-import type { FastifyInstance, FastifyReply } from 'fastify'
+import type { FastifyInstance } from 'fastify'
 import Type from 'typebox'
 import { isSupportedLanguage } from '../../i18n/index.ts'
 import { defineForm } from '../../shared/form-schema.ts'
@@ -11,15 +11,10 @@ const YEAR_SECONDS = 365 * 24 * 60 * 60
 
 const languageForm = defineForm(Type.Object({}), { hidden: ['lang', 'next'] })
 
-/** Stores the user's language in a cookie. Ignores a value that is not a supported language. */
-export function setLanguageCookie(reply: FastifyReply, lang: unknown): void {
-  if (isSupportedLanguage(lang)) setCookie(reply, LANGUAGE_COOKIE_NAME, lang, YEAR_SECONDS)
-}
-
 export function registerSetLanguageRoute(app: FastifyInstance): void {
   app.post('/idioma', { config: { form: languageForm } }, async (request, reply) => {
     const { lang, next } = getFormBody(request)
-    setLanguageCookie(reply, lang)
+    if (isSupportedLanguage(lang)) setCookie(reply, LANGUAGE_COOKIE_NAME, lang, YEAR_SECONDS)
     return reply.redirect(toSafeRedirectPath(next), 303)
   })
 }

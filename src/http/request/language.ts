@@ -15,7 +15,7 @@ export const LANGUAGE_COOKIE_NAME = 'carrinho_lang'
 
 /** Returns the language from the user's cookie, or else the best match for `Accept-Language`. */
 export function getRequestLanguage(request: FastifyRequest): Language {
-  // Accept the unprefixed cookie over TLS too: a legacy or planted one can change only the language.
+  // Accept the unprefixed cookie over TLS too: a planted one can change only the language.
   const chosen = [
     ...trustedCookieValues(request, LANGUAGE_COOKIE_NAME),
     ...cookieValues(request, LANGUAGE_COOKIE_NAME)

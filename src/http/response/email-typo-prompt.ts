@@ -10,10 +10,7 @@ export function applyEmailTypoChoice(form: RawFormValues): RawFormValues {
   return email === '' ? form : { ...form, email }
 }
 
-/**
- * Detects a typo only if the form has the `ask` field. API clients and pages of older releases omit it, and could not
- * show the prompt.
- */
+/** Detects a typo only if the form has the `ask` field. Programs omit it, and could not show the prompt. */
 export const findEmailTypoToConfirm = (form: RawFormValues, email: string): EmailTypo | undefined =>
   rawValue(form, 'ask') === '' ? undefined : detectEmailTypo(email)
 

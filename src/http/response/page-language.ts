@@ -22,7 +22,7 @@ const renderLanguageButtons = (current: Language): string =>
     })
     .join('\n')
 
-/** The scripts of earlier releases read `data-lang`, and fail on any language but the parser's. */
+/** `data-lang` is always one of the parser's languages. Any other is in `data-language`. */
 const renderBodyAttributes = (language: Language): string =>
   `data-lang="${getLocale(toParserLanguage(language))}"${isParserLanguage(language) ? '' : ` data-language="${language}"`}`
 

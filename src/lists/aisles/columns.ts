@@ -1,4 +1,4 @@
-// How items and corrections store an aisle. Releases before 1.3 read and write only the column `aisle`.
+// How items and corrections store an aisle. Rows from before release 1.3 have only the column `aisle`.
 
 import { getBuiltInAisle, isOwnAisle } from '../../model/aisles/item-aisle.ts'
 
@@ -7,6 +7,6 @@ type AisleColumns = Record<'aisle' | 'ownAisle', string>
 export const toAisleColumns = (aisle: string): AisleColumns =>
   isOwnAisle(aisle) ? { aisle: getBuiltInAisle(aisle), ownAisle: aisle } : { aisle, ownAisle: '' }
 
-/** Ignores an own aisle whose fallback differs from `aisle`, because an older server has moved the item since. */
+/** Ignores an own aisle whose fallback differs from `aisle`, because a server before 1.3 moved the item. */
 export const fromAisleColumns = ({ aisle, ownAisle }: AisleColumns): string =>
   ownAisle !== '' && getBuiltInAisle(ownAisle) === aisle ? ownAisle : aisle

@@ -11,7 +11,7 @@ import { toAisleColumns } from './columns.ts'
 export type AisleCorrectionChange = ChoiceChange<string>
 export type AisleCorrections = ReadonlyMap<string, string>
 
-/** An older server replaces a correction's whole row, so its own aisle is never outdated. */
+/** A correction's row is always replaced whole, so its own aisle is never outdated. */
 export const correctedAisleSql: SQL<string> = sql`coalesce(nullif(${aisleCorrections.ownAisle}, ''), ${aisleCorrections.aisle})`
 
 export const aisleCorrectionQueries = createChoiceQueries(aisleCorrections, {

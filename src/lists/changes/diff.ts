@@ -125,10 +125,7 @@ export interface FieldEditConflict {
   yours: string | number | boolean | null
 }
 
-/**
- * Builds the detail for a change of a member's role. The name is empty, and only present because older releases expect
- * it.
- */
+/** Builds the detail for a change of a member's role. The stored format has a name, which stays empty. */
 export const buildMemberChangeDetail = (id: number, before: ListRole | null, after: ListRole | null): ChangeDetail => ({
   items: [],
   member: { id, name: '', before, after }

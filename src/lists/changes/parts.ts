@@ -8,7 +8,7 @@ import { parseChangeDetail } from '../frozen-formats.ts'
 import type { ChangeDetail, ItemChange } from './diff.ts'
 
 const MB = 1024 * 1024
-/** The capacity of `changes.detail` on MariaDB. Release 1.1 can undo only a change of one row, so one that fits stays whole. */
+/** The capacity of `changes.detail` on MariaDB. A change that fits stays whole. */
 const MAX_ROW_BYTES = 16 * MB
 const MAX_PART_BYTES = 4 * MB
 /** Up to this size, the database is not asked for its limit. */

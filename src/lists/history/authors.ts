@@ -14,7 +14,7 @@ type ItemEventKind = 'added' | 'restored' | 'removed' | 'ticked' | 'edited'
 interface ItemEventAuthor extends ChangeAuthor {
   version: number
   itemId: number
-  /** `ticked` includes unticking. A restored item is also `added`, which is all that pages up to release 1.2 know. */
+  /** `ticked` includes unticking. A restored item is also `added`. */
   kind: ItemEventKind
 }
 

@@ -28,10 +28,9 @@ export const formatAdditionPart = (listIndex: number, additionIndex: number): st
   `items of ${listIndex + 1}${additionIndex > 0 ? ` ${additionIndex}` : ''}`
 
 export function createImportReplayOperations({ changes, items }: ListStore) {
-  /** Releases 1.0 and 1.1 stored no digest of an import as it was sent, so their changes match any file. */
   async function findMatchingChange(db: DbSession, accountId: number, { key, textDigest }: ImportRequest) {
     const change = key === undefined ? undefined : await changes.findByKey(db, accountId, key)
-    return change && (change.textDigest === null || change.textDigest === textDigest) ? change : undefined
+    return change?.textDigest === textDigest ? change : undefined
   }
 
   return {
@@ -57,8 +56,6 @@ export function createImportReplayOperations({ changes, items }: ListStore) {
       const change = await findMatchingChange(db, list.actorId, importRequest)
       if (change?.kind !== 'add') return undefined
       const { listId, version, detail } = change
-      // Imported items have no uid.
-      if (detail.items.some(({ after }) => after?.uid)) return undefined
       if (listId !== (isFirstListId(list.id) ? (await items.findList(db, list))?.id : list.id)) return undefined
       await db.awaitDurability()
       return { status: 'replayed', listId, version, count: (detail.each ?? detail.items).length }

@@ -19,7 +19,7 @@ interface AisleEdit {
 interface RequestedAisle {
   aisle?: AisleEdit | undefined
   aisleId?: AisleEdit | undefined
-  /** The aisle that a page showed. Pages before release 1.3 omit it, and show only built-in aisles. */
+  /** The aisle that a page showed. Without it, the sender knows only built-in aisles. */
   seenAisleId?: string | undefined
 }
 

@@ -13,7 +13,6 @@ import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChan
 import { getMergeKey } from '../merge-key.ts'
 import type { ListStore } from '../store.ts'
 import { type ButtonConflict, type ButtonGuard, type ButtonPress, guardButton } from './buttons/guard.ts'
-import { inferMergeOffer } from './buttons/unversioned.ts'
 import { type MergedRow, mergeRows } from './merge.ts'
 import { readNamesakes } from './namesakes.ts'
 import { copyExtrasOnMerge } from './todo-extras.ts'
@@ -113,8 +112,7 @@ export function createRowMergeOperations({ changes }: ListStore) {
         async (tx, list) => {
           const targets = await planRowMerges(tx, list, ids, language)
           if (targets.size === 0) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
-          const infer = inferMergeOffer({ ...press, actorId: changeRequest.actorId }, ids)
-          const guard = await guardButton(tx, list, press, { infer })
+          const guard = await guardButton(tx, list, press)
           for (const [source, target] of targets) assertKeepsEdits(source, target, guard)
           const items: ItemChange[] = await listWriter.removeAll(tx, list, [...targets.keys()])
           for (const { item, content } of new Set(targets.values())) {

@@ -59,16 +59,11 @@ export async function monitorSharedPictureFolder({
     const db = createCheckSession(store)
     await db.withRetry(() => store.pictures.heartbeat(db, { id, name, unseen: joinNames(unseen), seenAt: now }))
     const others = (await findLiveServerPictureFolders(store, db, now)).filter(other => other.id !== id)
-    let missing = await files.writeMarker(
+    const missing = await files.writeMarker(
       id,
       others.map(other => other.id),
       !isVerified
     )
-    if (missing.length > 0) {
-      // A server of an older release removes its marker when it stops, which it may have done in the meantime.
-      const stillLive = new Set((await findLiveServerPictureFolders(store, db, now)).map(other => other.id))
-      missing = missing.filter(other => stillLive.has(other))
-    }
     const previous = unseen
     unseen = others.filter(other => missing.includes(other.id)).map(other => other.name)
     if (joinNames(previous) !== joinNames(unseen)) {
@@ -141,8 +136,7 @@ export async function monitorSharedPictureFolder({
 }
 
 /**
- * Deletes the rows of servers that have no marker here and are not running. A restored backup has such rows, and an
- * older release leaves one when it stops while the database is slow.
+ * Deletes the rows of servers that have no marker here and are not running. A restored backup has such rows.
  */
 async function deleteStoppedServers(store: ListStore, files: FileStore, ownId: string): Promise<void> {
   const rows = await findLiveServerPictureFolders(store, createCheckSession(store))

@@ -1,9 +1,3 @@
-import Type from 'typebox'
-import { defineForm } from '../../shared/form-schema.ts'
-
-/** The form that removes a suggestion: its name, and the time of its last purchase as the page showed it (`seen`). */
-export const removeSuggestionForm = defineForm(Type.Object({}), { hidden: ['name', 'seen'] })
-
 /** Parses a form value as milliseconds since 1970. Returns undefined if it is malformed. */
 export function parseEpochMs(raw: unknown): number | undefined {
   const text = typeof raw === 'number' ? String(raw) : raw

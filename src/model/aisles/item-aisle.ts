@@ -39,10 +39,7 @@ export const toExistingAisle = (aisle: string, names: AisleNames): string =>
 export const withExistingAisle = <I extends { aisle: string }>(item: I, names: AisleNames): I =>
   isOwnAisle(item.aisle) ? { ...item, aisle: toExistingAisle(item.aisle, names) } : item
 
-/**
- * Returns an aisle as an edit form holds it while it is unchanged. A server of release 1.2 would reject the id of an
- * own aisle, so that is only in SEEN_AISLE_ID_FIELD.
- */
+/** Returns an aisle as an edit form holds it while it is unchanged. The id of an own aisle is only in SEEN_AISLE_ID_FIELD. */
 export const toUnchangedAisleInput = (aisle: string): string => (isOwnAisle(aisle) ? '' : aisle)
 
 export const SEEN_AISLE_ID_FIELD = 'seen_aisle_id'

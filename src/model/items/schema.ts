@@ -31,8 +31,8 @@ export const readItemInputs = (raw: RawFormValues): Record<string, string> => ({
 })
 
 /**
- * Validates a submitted item form. A later field that was not submitted is left out of the result, because a page of an
- * older release has no input for it. So is an aisle that was not chosen.
+ * Validates a submitted item form. A later field that was not submitted is left out of the result, because Flask's
+ * clients and changes waiting in a browser lack it. So is an aisle that was not chosen.
  */
 export function parseItemForm(raw: RawFormValues): FormValidationResult<SubmittedItemFields> {
   const checked = itemFieldsForm.check(raw)

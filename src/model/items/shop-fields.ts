@@ -1,12 +1,11 @@
-// Pages submit an item's shops as checkboxes, and another shop in the item's own field. Scripts and pages of release 1.1
-// submit only that field.
+// Pages submit an item's shops as checkboxes, and another shop in the item's own field. Scripts submit only that field.
 
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { combineShopChoices } from '../shops/shop-choices.ts'
 
 export const SHOP_CHOICE_FIELD = 'shops'
 
-/** Stands for `seen_local`, with which an earlier release would take the empty input for the removal of all shops. */
+/** Stands for `seen_local` in a form with checkboxes. */
 export const SEEN_SHOPS_FIELD = 'seen_shops'
 
 const readChosenShops = (fields: RawFormValues): string[] =>

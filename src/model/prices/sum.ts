@@ -5,7 +5,7 @@ import { computeRowTotal, type PricedAmount } from './price.ts'
 /** Amounts are in cents. All members are `bigint`, because ten rows can add up to more than 2^53. */
 export type PriceSum = Record<(typeof SUM_MEMBERS)[number], bigint>
 
-/** `othersPart` is the part of the basket that other users ticked. Pages of earlier releases rely on this order. */
+/** `othersPart` is the part of the basket that other users ticked. Open tabs rely on this order. */
 const SUM_MEMBERS = ['basket', 'total', 'pricedCount', 'unpricedCount', 'othersPart'] as const
 
 const buildSum = (getMember: (name: keyof PriceSum, index: number) => bigint): PriceSum =>

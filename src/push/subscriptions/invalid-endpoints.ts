@@ -4,7 +4,7 @@ export const hasInvalidHost = (endpoint: string): boolean =>
 
 /**
  * Whether an endpoint is what Edge on Android returns in place of a working one. Other hosts at `.invalid` may subscribe,
- * because clients of release 1.2 use them as stand-ins.
+ * because programs use them as stand-ins.
  */
 export const isRemovedEndpoint = (endpoint: string): boolean =>
   new URL(endpoint).hostname === 'permanently-removed.invalid'

@@ -49,7 +49,7 @@ const computeDeviceDigest = ({ endpoint, p256dh, auth }: BrowserSubscription) =>
 
 /**
  * Builds the condition that no other account has subscribed the same device since. Subscribing deletes the earlier rows,
- * but not on a server of release 1.2, and not those of a concurrent request.
+ * but not those of a concurrent request.
  */
 function isLatestSql(db: Db): SQL {
   const { createdAt } = pushSubscriptions
@@ -68,7 +68,7 @@ function isLatestSql(db: Db): SQL {
 
 /**
  * Builds the condition that a subscription is its device's latest, and that its session or token is still valid. So every
- * way of ending one, also on an older release, ends its subscriptions.
+ * way of ending one ends its subscriptions.
  */
 function isLiveSql(db: Db, now: number): SQL {
   const session = db

@@ -3,8 +3,7 @@ import { isReleaseAtLeast } from '../../shared/release.ts'
 import { NoConnection } from '../pool/errors.ts'
 
 /**
- * The oldest supported version of each database server. MariaDB 10.5 is the first with `insert … returning`, which web
- * servers of release 0.2.0 use on the same database. PostgreSQL 14 is the first with a setting that distinguishes a
+ * The oldest supported version of each database server. PostgreSQL 14 is the first with a setting that distinguishes a
  * standby from a primary.
  */
 const MIN_VERSIONS = { MariaDB: '10.5.0', PostgreSQL: '14.0.0' }

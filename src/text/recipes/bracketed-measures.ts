@@ -30,7 +30,7 @@ type Item = Pick<ParsedLine, 'name' | 'unit' | 'explicit'>
  * Returns whether a measure in an ingredient's brackets is its whole amount, and not the size of a piece or container.
  * @param written its text
  */
-export const restatesAmount = (item: Item, written: string): boolean =>
+const restatesAmount = (item: Item, written: string): boolean =>
   item.explicit.quantity &&
   (isDivisible(item.unit) ||
     !(isInContainer({ ...item, name: item.name.replace(BRACKET, '') }) || SIZE_OF_EACH.test(written)))

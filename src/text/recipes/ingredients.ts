@@ -17,10 +17,7 @@ import { isInRecipe, type TextRecipe } from './splitting.ts'
 export type IngredientReading = Pick<TextReading, 'entries' | 'texts' | 'doubts' | 'asides'>
 
 /** Returns the heading that a line is, such as `For the sauce:`. A last line or one with an amount is an ingredient. */
-export function findSectionHeading(
-  ingredients: readonly string[],
-  index: number
-): ReturnType<typeof parseHeadingMarks> {
+function findSectionHeading(ingredients: readonly string[], index: number): ReturnType<typeof parseHeadingMarks> {
   const line = ingredients[index] ?? ''
   return index === ingredients.length - 1 || /^[\d¼-¾⅐-⅞]/.test(line) ? undefined : parseHeadingMarks(line)
 }

@@ -22,7 +22,7 @@ import { parseMeasure } from './bracketed-measures.ts'
 const TOLERANCE = 10
 
 /** Rounds a measure to a useful precision, and pieces up to whole ones. A part of a piece may stay a part. */
-export function scaleAmount({ thousandths, unit }: Amount, factor: number): Amount {
+function scaleAmount({ thousandths, unit }: Amount, factor: number): Amount {
   const exact = Math.round(thousandths * factor)
   const isPart = thousandths < QUANTITY_SCALE && exact < QUANTITY_SCALE
   if (!isDivisible(unit) && !isPart)
@@ -34,7 +34,7 @@ export function scaleAmount({ thousandths, unit }: Amount, factor: number): Amou
   return { thousandths: Math.max(1, Math.round(exact / step)) * step, unit }
 }
 
-export const formatAmount = ({ thousandths, unit }: Amount, language: Language): string =>
+const formatAmount = ({ thousandths, unit }: Amount, language: Language): string =>
   formatRoundTripQuantity(thousandths, unit, language)
 
 const buildAmountPattern = (): string => `${NUMBER}(?:${buildRangePattern()}${NUMBER})?`
@@ -48,7 +48,7 @@ const getFruitCountRegex = cacheByVocabulary(() =>
 )
 
 /** Scales the measures in a text: `water (240 ml)`, but not `tomatoes (two 14 oz cans)`. */
-export function scaleMeasures(text: string, factor: number, language: Language): string {
+function scaleMeasures(text: string, factor: number, language: Language): string {
   return text.replace(getMeasureRegex(), (written, times: string | undefined, next: string) => {
     const isSize = times || isContainer(next, true) || /^(?:each|cada)$/.test(next)
     const measure = isSize ? undefined : parseMeasure(written)
@@ -57,7 +57,7 @@ export function scaleMeasures(text: string, factor: number, language: Language):
 }
 
 /** Scales the count in `juice of 2 limes`, as long as that is a text or a name. */
-export function scaleFruitCount(text: string, factor: number, language: Language): string {
+function scaleFruitCount(text: string, factor: number, language: Language): string {
   return text.replace(getFruitCountRegex(), (whole, start: string, written: string) => {
     const count = parseMeasure(written)
     const words = foldCaseAndAccents(start).split(' ')

@@ -13,14 +13,14 @@ import {
 import { type ClassifiedLine, isCapitalised, isItemLine, isPlainLine, markAsAside } from '../outline/line-roles.ts'
 import { OUTLINE_WORDS } from '../words/index.ts'
 import { isRecipeFact } from './outline.ts'
-import { endsInServings, findServings, type Servings } from './servings.ts'
+import { endsInServings, findServings } from './servings.ts'
 import { introducesIngredients } from './sizes.ts'
 import { isStaple } from './staples.ts'
 
 export interface TextRecipe {
   title: string
   url: string
-  servings: (Servings & { line: number }) | undefined
+  servings: { count: number; line: number } | undefined
   firstLine: number
   lastLine: number
 }
@@ -41,8 +41,8 @@ const isMethod = ({ heading, content }: ClassifiedLine): boolean =>
 
 function readServings(line: ClassifiedLine): TextRecipe['servings'] {
   const mayState = line.isAside ? isRecipeFact(line.content) : isTitle(line) || line.heading?.kind === 'section'
-  const servings = mayState ? findServings(line.content) : undefined
-  return servings && { ...servings, line: line.line }
+  const count = mayState ? findServings(line.content) : undefined
+  return count === undefined ? undefined : { count, line: line.line }
 }
 
 /** Returns for each line whether, as a fact or heading, it belongs to the items below it, and not to those above. */

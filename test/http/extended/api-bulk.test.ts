@@ -344,7 +344,7 @@ forEachEngine('API: bulk operations', engine => {
       { shop: 'Lidl', name: 'Leite', end: '1' }
     ]
     for (const form of moves) {
-      const response = await client.post('/lojas/mover', form)
+      const response = await client.post('/carrinho/lojas/mover', form)
       assert.ok(response.status < 400, response.text)
     }
     assert.deepEqual(await getItemsByShop(), [

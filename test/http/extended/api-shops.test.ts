@@ -87,13 +87,9 @@ forEachEngine('API: order of shops and items', engine => {
       ['Aldi', 'Sal']
     ]
     assert.deepEqual(await getItemsByShop(client.api), expected)
-    assert.deepEqual((await client.getJson('/lojas')).json(), {
-      shops: ['Padaria', 'Lidl', '', 'Aldi'],
-      learns: true
-    })
     // A later move on the page creates a new version, and keeps the rest of the order.
     await client.get('/carrinho/corredores')
-    await client.post('/lojas/mover', { shop: '', name: 'Aldi', before: 'Padaria' })
+    await client.post('/carrinho/lojas/mover', { shop: '', name: 'Aldi', before: 'Padaria' })
     assert.deepEqual(parseOkJson(await client.api.get('/shops')), {
       version: 2,
       shops: ['Aldi', 'Padaria', 'Lidl', ''],
@@ -142,7 +138,7 @@ forEachEngine('API: order of shops and items', engine => {
     const body = { shops: ['Talho', 'Lidl'] }
     const original = await put(client.api, '/shops', body, withKey(key))
     await client.get('/carrinho/corredores')
-    await client.post('/lojas/mover', { shop: '', name: 'Lidl', before: 'Talho' })
+    await client.post('/carrinho/lojas/mover', { shop: '', name: 'Lidl', before: 'Talho' })
     const replay = await put(client.api, '/shops', body, withKey(key))
     assert.deepEqual([replay.json(), replay.headers['idempotency-replayed']], [original.json(), 'true'])
     assert.deepEqual(

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
-import { createHash, createHmac, randomBytes } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
 import { describe, test } from 'node:test'
-import { Tokens } from '@fastify/csrf'
 import {
   createSignedInClient,
   createTestDatabase,
@@ -16,7 +15,6 @@ import {
   type TestResponse
 } from '../../helper.ts'
 
-const item = { product_type: 'Peras', quantity: '3', local: 'Praça' }
 const tlsHeaders = { 'x-forwarded-proto': 'https' }
 const secret = 'the secret of these servers 1234'
 const getSetCookies = (response: TestResponse) => response.headers['set-cookie'] ?? []
@@ -43,12 +41,6 @@ async function identifyList(url: string, cookie: string, headers: Record<string,
   assert.ok([200, 401].includes(response.status), `status ${response.status}`)
   const items = response.status === 200 ? (response.json() as { items: { tipo: string }[] }).items : []
   return { response, firstItem: response.status === 200 ? (items[0]?.tipo ?? 'empty') : undefined }
-}
-
-/** Re-signs a session cookie as releases did before each purpose had its own signing key. */
-function toLegacyCookie(cookie: string, signingSecret = secret): string {
-  const [, start, route = ''] = /^([\w-]{32})~[\w-]{43}((?:\.[\w-]+)?)$/.exec(cookie) ?? []
-  return `${start}~${createHmac('sha256', signingSecret).update(`${start}${route}`).digest('base64url')}${route}`
 }
 
 describe('cookies', () => {
@@ -189,62 +181,11 @@ describe('cookies', () => {
     }
   })
 
-  test('a legacy session cookie stays valid, and is reissued with the __Host- prefix behind TLS', async t => {
-    const client = await signedInOverTls(t, site.server)
-    await client.addItem({ tipo: 'mine' })
-    const currentCookie = client.cookies.get(`__Host-${SESSION_COOKIE_NAME}`) ?? ''
-    const legacyCookie = toLegacyCookie(currentCookie)
-    client.cookies.clear()
-    client.cookies.set(SESSION_COOKIE_NAME, legacyCookie)
-    const response = await client.get('/carrinho/')
-    assert.equal(response.status, 200)
-    assert.equal(client.cookies.get(`__Host-${SESSION_COOKIE_NAME}`), currentCookie)
-    assert.equal(client.cookies.get(SESSION_COOKIE_NAME), legacyCookie, 'the legacy cookie is kept for older servers')
-    assert.match(getSetCookies(response).find(line => line.includes(SESSION_COOKIE_NAME)) ?? '', /Max-Age=51\d{5}/)
-    await client.logout()
-    assert.ok(
-      ![...client.cookies.keys()].some(name => name.includes(SESSION_COOKIE_NAME)),
-      'logout clears both cookies'
-    )
-    client.cookies.set(SESSION_COOKIE_NAME, legacyCookie)
-    assert.equal(await client.isSignedIn(), false)
-
-    const plain = await createSignedInClient(t, site.server)
-    plain.cookies.set(SESSION_COOKIE_NAME, toLegacyCookie(plain.cookies.get(SESSION_COOKIE_NAME) ?? ''))
-    const plainResponse = await plain.get('/carrinho/')
-    assert.equal(plainResponse.status, 200)
-    assert.ok(
-      !getSetCookies(plainResponse).some(line => line.startsWith(SESSION_COOKIE_NAME)),
-      'the cookie is not reissued, as an older server would reject the new one'
-    )
-  })
-
-  test('a legacy CSRF token stays valid together with its cookie', async t => {
-    const legacyTokens = Tokens({ hmacKey: createHash('sha256').update(`csrf ${secret}`).digest('base64url') })
-    for (const client of [await createSignedInClient(t, site.server), await signedInOverTls(t, site.server)]) {
-      const cookie =
-        client.cookies.get(SESSION_COOKIE_NAME) ?? client.cookies.get(`__Host-${SESSION_COOKIE_NAME}`) ?? ''
-      const id = cookie.replace(/~[\w-]{43}/, '')
-      const formSecret = legacyTokens.secretSync()
-      const csrf_token = legacyTokens.create(`${formSecret}.${createHash('sha256').update(id).digest('base64url')}`)
-      assert.equal((await client.postRaw('/carrinho/', { ...item, csrf_token })).status, 403)
-      client.cookies.set('carrinho_csrf', formSecret)
-      assert.equal((await client.postRaw('/carrinho/', { ...item, csrf_token })).status, 303)
-    }
-  })
-
   test('a session signature is not valid for a flash cookie, nor vice versa', async t => {
     const client = await createSignedInClient(t, site.server)
     const session = client.cookies.get(SESSION_COOKIE_NAME) ?? ''
     const [id, signature] = session.split('~')
-    for (const flash of [
-      `${id}.${signature}`,
-      session,
-      `${id}.${toLegacyCookie(session).split('~')[1]}`,
-      'a',
-      '.',
-      'e30.x'
-    ]) {
+    for (const flash of [`${id}.${signature}`, session, 'a', '.', 'e30.x']) {
       const lines = getSetCookies(await client.get('/servidor', { cookie: `carrinho_flash=${flash}` }))
       assert.ok(!lines.some(line => line.startsWith('carrinho_flash')), flash)
     }

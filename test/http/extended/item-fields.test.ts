@@ -274,7 +274,7 @@ forEachEngine('the fields of an item', engine => {
 
       if (!POST_V1_ITEM_FIELD_KEYS.includes(key)) return
 
-      test('an edit from a page of an older release, which lacks the input, keeps it', async () => {
+      test('an edit from a client that lacks the input keeps it', async () => {
         const { list, editPage } = await createListWithItem()
         const oldForm = { product_type: 'Figos', [form.field]: undefined, [`seen_${form.field}`]: undefined }
         assert.equal((await submitPage(editPage, editPage, oldForm)).status, 303)

@@ -90,7 +90,7 @@ describe('the choice of what a price buys', () => {
       assert.equal(await readRowPrice(list), '2,80 €')
     })
 
-    test('leaves a shelf price alone in a form of release 1.1', async () => {
+    test('leaves a shelf price alone in a form with the item’s own fields', async () => {
       const { list, path } = await openItemPage(SHELF)
       await list.user.post(path, { product_type: 'brie', quantity: '1', price: '', price_per: '' })
       await list.getItem('brie')
@@ -145,7 +145,7 @@ describe('the choice of what a price buys', () => {
       assert.equal(await readRowPrice(list), '5,00 €')
     })
 
-    test('is each in a form of release 1.1', async () => {
+    test('is each in a form with the item’s own fields', async () => {
       const list = await createTestList(site.users.ana)
       await list.getPage()
       await list.user.post(`${list.base}/`, { product_type: 'ovos', quantity: '6', price: '1' })

@@ -105,7 +105,7 @@ forEachEngine('the owner of a push endpoint', engine => {
     assert.equal(device.requests.length, 1)
   })
 
-  test('also changes when a server of release 1.2 stores the subscription', async t => {
+  test('is the later of two accounts whose subscriptions are both stored', async t => {
     const { ana, rui, device } = await createHousehold(t)
     await subscribeOnOldRelease(rui.user, device)
     assert.deepEqual([await announce(rui), await announce(ana)], [0, 1])

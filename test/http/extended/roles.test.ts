@@ -99,16 +99,10 @@ const ROUTES_BY_ACCESS = {
     GET /listas/ficheiro.:type
     GET POST /listas/importar
     GET /listas/ultima
-    GET /lojas
-    POST /lojas/aprender
-    POST /lojas/esquecer
-    POST /lojas/mover
     GET /notificacoes/chave
     POST /notificacoes/desligar
     POST /notificacoes/ligar
-    GET /procurar
-    GET /sugestoes
-    POST /sugestoes/esquecer`,
+    GET /procurar`,
   reader: `
     GET /api/v1/lists/:list
     GET /api/v1/lists/:list/changes
@@ -182,7 +176,6 @@ const ROUTES_BY_ACCESS = {
     POST /listas/:list/habituais/repetir
     POST /listas/:list/historico/:version/anular
     POST /listas/:list/historico/:version/repor
-    POST /listas/:list/idioma
     POST /listas/:list/juntar
     POST /listas/:list/limpar
     POST /listas/:list/mais
@@ -193,7 +186,6 @@ const ROUTES_BY_ACCESS = {
     POST /listas/:list/quantidade
     POST /listas/:list/rever
     POST /listas/:list/receita
-    POST /listas/:list/doses
     POST /listas/:list/receitas/abrir
     POST /listas/:list/receitas/adicionar
     POST /listas/:list/receitas/anular
@@ -201,7 +193,6 @@ const ROUTES_BY_ACCESS = {
     POST /listas/:list/receitas/rever
     POST /listas/:list/receitas/:recipe/apagar
     GET POST /listas/:list/receitas/:recipe/editar
-    POST /listas/:list/sair
     GET /listas/:list/sugestoes
     POST /listas/:list/retirar-receita
     POST /listas/:list/substituir-receita

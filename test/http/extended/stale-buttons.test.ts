@@ -13,7 +13,6 @@ import {
   createButtonList,
   offerButton
 } from '../../helper/confirmation-buttons.ts'
-import { isQuickTestRun } from '../../helper/quick-run.ts'
 import { cook, keepRecipe, readRowRecipes } from '../../helper/recipes.ts'
 import {
   createListViaApi,
@@ -214,18 +213,16 @@ test('the table of outdated buttons has every button and every field of an item'
 
 forEachEngine('a button that is pressed after an edit', engine => {
   const site = setUpSuiteSite(engine, { pictures: true })
-  // The clients differ only in how the offer is found, which a few edits show.
+  // The clients differ only in how they send the offer's version, which a few edits show.
   const few: Edit[] = ['none', 'thousandths', 'shop', 'price']
   const editsByClient: Partial<Record<ButtonClient, Edit[]>> =
     engine === 'sqlite'
       ? {
-          'current outbox': ALL_EDITS,
-          outbox: isQuickTestRun ? few : ALL_EDITS,
+          outbox: ALL_EDITS,
           form: few,
-          'scripted form': few,
-          program: few
+          'scripted form': few
         }
-      : { 'current outbox': few }
+      : { outbox: few }
 
   for (const key of CONFIRMATION_BUTTON_KEYS) {
     test(`${key} changes only what it names, or nothing`, async t => {
@@ -277,7 +274,7 @@ describe('a button that is pressed after several changes', () => {
     assert.match(await pressButton(list, press), /changed the amount of “coffee”/)
   })
 
-  for (const client of ['current outbox', 'form', 'scripted form'] as const) {
+  for (const client of ['outbox', 'form', 'scripted form'] as const) {
     test(`the user’s own later step does not hide the partner’s price, from the ${client}`, async () => {
       const list = await createButtonList(site.users, client)
       const { press, itemId } = await offerButton(list, 'offer.basis.all')
@@ -351,6 +348,18 @@ describe('a button that is pressed after several changes', () => {
     assertOk(await api.patch(`/lists/${to}/items/${itemId}`, { note: 'decaf' }, { headers: { 'if-match': '*' } }))
     assertOk(await api.post(`/lists/${to}/move`, { items: [itemId], to: list.id }))
     assert.match(await pressButton(list, press), /changed “coffee and cake”/)
+  })
+
+  test('a waiting button without a version is applied once', async () => {
+    const { list, press, itemId } = await offer('offer.one')
+    const body = new URLSearchParams(press.body)
+    body.delete('shown')
+    await list.edit(itemId, { quantity: 9 })
+    for (const _attempt of [1, 2]) await pressButton(list, { ...press, body: String(body) })
+    assert.deepEqual(
+      (await readRows(list)).map(({ quantity }) => quantity),
+      [10]
+    )
   })
 
   test('a button whose offer has left the history changes nothing', async () => {

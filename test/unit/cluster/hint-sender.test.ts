@@ -56,16 +56,16 @@ describe('the hint sender', () => {
     await eventually(() => assert.ok(frozen.hints[0]?.response.destroyed))
   })
 
-  test('pauses for a peer of an older release, until a new process has its address', async t => {
-    const [older, healthy] = [await startPeer(t, 404), await startPeer(t, 204)]
-    const { send } = startSender(t, [older, healthy])
+  test('pauses for a peer that rejects a hint, until a new process has its address', async t => {
+    const [rejecting, healthy] = [await startPeer(t, 404), await startPeer(t, 204)]
+    const { send } = startSender(t, [rejecting, healthy])
     for (let count = 1; count <= 5; count++) {
       send([`list:${count}`])
       await eventually(() => assert.equal(healthy.hints.length, count))
     }
-    assert.equal(older.hints.length, 1)
-    older.instance = 'upgraded'
+    assert.equal(rejecting.hints.length, 1)
+    rejecting.instance = 'restarted'
     send(['list:9'])
-    await eventually(() => assert.deepEqual(older.hints[1]?.topics, ['list:9']))
+    await eventually(() => assert.deepEqual(rejecting.hints[1]?.topics, ['list:9']))
   })
 })

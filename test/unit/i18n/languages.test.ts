@@ -123,7 +123,7 @@ describe('messages', () => {
     assert.deepEqual(count('ru', [1, 21]), ['one left', '21 left'])
   })
 
-  test('keep the format that the scripts of earlier releases read', () => {
+  test('keep the format that the scripts of the previous release read', () => {
     assert.deepEqual(selectBrowserTexts('en', ['list.js.lines']), {
       'list.js.lines': '{count} items',
       'list.js.lines#one': '{count} item'

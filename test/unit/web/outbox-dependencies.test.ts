@@ -37,7 +37,7 @@ test('an edit’s offer to merge becomes a notice only if the edit had to wait',
   assert.deepEqual([true, false].map(findNotice), ['listed twice', undefined])
 })
 
-describe('an addition that a release 1.0 server confirms without reporting which items are new', () => {
+describe('an addition whose items the server has merged into listed ones', () => {
   const addition = (...names: string[]) => ({
     ...common,
     key: 'first',
@@ -47,7 +47,11 @@ describe('an addition that a release 1.0 server confirms without reporting which
     rows: names.map(type => ({ type, amount: '' }))
   })
   const deletion = { ...common, key: 'second', action: 'apagar', fields: { id: 'first_0' }, name: 'chá' }
-  const outcome = (json: object) => ({ isAccepted: true, at: 0, json: { status: 'added', version: 5, ...json } })
+  const outcome = (json: { ids: number[] }) => ({
+    isAccepted: true,
+    at: 0,
+    json: { status: 'added', version: 5, rows: json.ids.map(() => ({ outcome: 'merged' })), ...json }
+  })
 
   test('is undone when its only item is deleted', () => {
     const [, undo] = recordOutboxEntryOutcome([addition('chá'), deletion], 'first', outcome({ ids: [7] }), true)
@@ -62,11 +66,5 @@ describe('an addition that a release 1.0 server confirms without reporting which
       true
     )
     assert.equal(rejected?.refusal, '')
-  })
-
-  test('remains as a prompt if the server offers another quantity', () => {
-    const json = { ids: [7, 8], message: 'already there', action: { path: '/listas/1/quantidade' } }
-    const [settled] = recordOutboxEntryOutcome([addition('12 ovos', 'sal')], 'first', outcome(json), true)
-    assert.equal(settled?.refusal, 'already there')
   })
 })

@@ -41,7 +41,7 @@ class AddItem extends HTMLElement {
     this.rejectedText = this.field.defaultValue
     this.field.addEventListener('input', this.removeOutdatedError)
     document.addEventListener('click', this.copyTextToLink)
-    // During an upgrade, a page may get an earlier release's version of this script, which would ignore the checkboxes.
+    // Only this script submits the preview's checkboxes.
     document.querySelector('entry-preview')?.removeAttribute('hidden')
   }
 

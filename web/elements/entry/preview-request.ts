@@ -57,7 +57,7 @@ function toChosenItem(entry: ParsedLine & { chosenBasis?: PriceBasis }, currency
 export function toChosenItemFields(entries: readonly ParsedLine[]): { entry: string; chosen: string } {
   const currency = getCurrencyOfLines(entries)
   const chosen = entries.map(entry => toChosenItem(entry, currency))
-  // The text states each basis, because an earlier release assumes another one for eggs.
+  // The text states each basis, so that it has the same items however it is read.
   const items = entries.map(entry => ({ ...entry, currency, isBasisAssumed: false }))
   return { entry: formatListAsText(items, getPageLanguage()), chosen: JSON.stringify(chosen) }
 }

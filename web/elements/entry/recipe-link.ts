@@ -8,11 +8,10 @@ import { findCachedRecipes } from './cached-recipes.ts'
 /** Longer than the server's deadline for a page (DB_REQUEST_MS, at most a minute), so that its message arrives. */
 const TIMEOUT_MS = 70_000
 
-/** A server of release 1.2 sends the recipe only as `text`, together with what was beside its link. */
 interface LinkResponse {
   recipe?: OpenedRecipe
+  /** What was beside the link. */
   otherText?: string
-  text?: string
   message?: string
 }
 
@@ -84,19 +83,17 @@ class RecipeLink extends HTMLElement {
     const response: LinkResponse = navigator.onLine ? await fetchAccountJson(url, TIMEOUT_MS, { entry }) : {}
     const {
       recipe,
-      otherText,
-      text,
+      otherText = '',
       message = ''
-    } = (response.text ?? response.message) ? response : await this.findKept(entry)
+    } = (response.recipe ?? response.message) ? response : await this.findKept(entry)
     if (requestId !== this.requestId) return
     this.showProgress(false)
-    const newText = otherText ?? text
-    if (newText === undefined) return this.report('wrong', message)
+    if (!recipe) return this.report('wrong', message)
     const hadFocus = this.closest('form')?.contains(document.activeElement)
     const preview = document.querySelector('entry-preview')
-    field.value = newText
+    field.value = otherText
     field.dispatchEvent(new Event('input'))
-    if (recipe) preview?.openRecipe(recipe, false)
+    preview?.openRecipe(recipe, false)
     this.report('unseen', t('recipe.ready'))
     // The button is gone, and the field would open a phone's keyboard over the preview.
     if (hadFocus) preview?.querySelector('h2')?.focus()

@@ -42,7 +42,7 @@ class GuestList extends PollingListElement {
   connectedCallback(): void {
     this.copy = this.toListCopy(this, pageRequestedAt)
     this.addEventListener('change', ({ target }) => this.tick(target as HTMLInputElement))
-    // Hides the Save button. `:defined` would also hide it from the script of release 1.0, which needs it.
+    // Hides the Save button.
     this.closest('form')?.classList.add('saves-ticks')
     attachKeyboardNavigation(this)
     for (const box of this.checkboxes) if (box.checked !== box.defaultChecked) this.tick(box)

@@ -1,6 +1,5 @@
 import { MAX_QUANTITY, QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
 import {
-  type AddedItemResult,
   createOutboxEntry,
   getOutboxEntryListVersion,
   isTemporaryItemId,
@@ -33,24 +32,21 @@ interface ToastFollowUpButton {
   path: string
   name: string
   value: string
-  /** The list's version at the offer. Without it, the server has to infer which change made the offer. */
+  /** The list's version at the offer. */
   shown?: number | undefined
 }
 
 const MAX_FOLLOW_UP_BUTTONS = 3
 
 export function getFollowUpButtons({ outcome }: OutboxEntry): ToastFollowUpButton[] {
-  // A server of release 1.3 sends no `shown`.
-  const { action = [], moreActions = [], version, shown = version } = outcome?.json ?? {}
+  const { action = [], moreActions = [], shown } = outcome?.json ?? {}
   const buttons = [action, moreActions].flat().slice(0, MAX_FOLLOW_UP_BUTTONS) as ToastFollowUpButton[]
   return buttons.map(button => ({ ...button, shown: shown as number | undefined }))
 }
 
-/** Returns the item or line that an entry's notice is about. Servers up to release 1.2 send no `attention`. */
-export function getNoticeSubject({ name, outcome }: OutboxEntry): string {
-  const { attention, rows } = (outcome?.json ?? {}) as { attention?: string; rows?: AddedItemResult[] }
-  return attention ?? rows?.find(row => row.outcome === 'present')?.name ?? name
-}
+/** Returns the item or line that an entry's notice is about. */
+export const getNoticeSubject = ({ name, outcome }: OutboxEntry): string =>
+  (outcome?.json.attention as string | undefined) ?? name
 
 /** The list element that the actions are applied to: an `<item-list>`. */
 interface ActionTarget extends HTMLElement {

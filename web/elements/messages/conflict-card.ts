@@ -17,7 +17,7 @@ interface FieldConflict {
 
 /**
  * Returns the card's text, the label for keeping the saved values, and the fields that overwrite them. Returns undefined
- * if the response has no conflicts, as from an older server.
+ * if the response has no conflicts.
  */
 export function describeConflicts({ name: itemName, fields, outcome }: OutboxEntry) {
   const conflicts = (outcome?.json.conflicts ?? []) as FieldConflict[]

@@ -13,5 +13,5 @@ function leavePage(): void {
 }
 
 if (readAccountIdFromPage()) onRevocation(leavePage)
-// A hard reload bypasses the service worker, and that of an earlier release ignores the header.
+// A hard reload bypasses the service worker, and that of release 1.4 ignores the header.
 else if (document.body.dataset.revoked !== undefined) void handleRevocation()

@@ -17,7 +17,7 @@ export interface TileSheetCopy {
   texts: Partial<Record<string, string>>
 }
 
-/** Returns undefined for the login page, the page of an earlier release, and the sheet of another account or list. */
+/** Returns undefined for the login page, and for the sheet of another account or list. */
 export function parseSheetCopy(list: ItemListElement, html: string): TileSheetCopy | undefined {
   const page = parseHtmlPage(html)
   const sheet = page.getElementById('tiles')

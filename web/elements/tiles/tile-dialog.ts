@@ -142,7 +142,7 @@ export class TileDialog {
     else this.goToSection(control as HTMLAnchorElement)
   }
 
-  /** The main script of an earlier release does not cancel the event, and the link is then followed. */
+  /** The link is followed unless a listener cancels the event. */
   private openRecipe(click: Event, tile: HTMLElement): void {
     const event = new CustomEvent('open-recipe', { cancelable: true, detail: JSON.parse(tile.dataset.recipe ?? '') })
     if (document.dispatchEvent(event)) return

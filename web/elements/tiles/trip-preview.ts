@@ -25,9 +25,8 @@ export function enhanceTripPreview(preview: Element, { texts }: TileSheetCopy): 
   showSelection()
 }
 
-/** Returns the form's fields for the outbox. A cached sheet of release 1.2 has no preview. */
+/** Returns the form's fields for the outbox. */
 export function readTripFields(form: HTMLFormElement): Record<string, string> {
   const data = new FormData(form)
-  if (data.has('until')) return { until: String(data.get('until')) }
   return { trip: String(data.get('trip')), picked: data.getAll('picked').join() }
 }

@@ -7,6 +7,7 @@ import type { AcceptedAddition, NewItem, TypedRequest } from '../../../lists/ite
 import { itemFieldsForm, quickEntryForm } from '../../../model/items/schema.ts'
 import { getShopChoiceInputs, SHOP_CHOICE_FIELD } from '../../../model/items/shop-fields.ts'
 import type { RecipeUse } from '../../../model/recipes/recipe.ts'
+import { badRequestError } from '../../../shared/errors.ts'
 import { type AnyFormDefinition, type FieldErrors, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import type { QuickEntryParseInfo } from '../presenters/add-message.ts'
 import { parseConfirmedRecipes } from '../recipes/confirmed-recipes.ts'
@@ -45,19 +46,14 @@ export async function parseAddForm(request: FastifyRequest, deps: EntryTextDeps)
   const fields = getFormBody(request)
   const text = rawValue(fields, 'entry')
   if (fields.chosen !== undefined) {
-    // An earlier release adds the text instead, which names the same items. Either recognises the other's addition by it.
     const chosen = parseChosenItems(rawValue(fields, 'chosen'))
     const { items, uses } = parseConfirmedRecipes(rawValue(fields, 'recipes') || '[]', chosen)
     return { ok: true, isQuick: true, items, merge: true, recipes: uses, typed: { text } }
   }
-  if (text === '' && (fields.entry === undefined || hasItemFields(fields))) return parseItemFields(request, deps)
-  const fromText = await parseAddText(request, deps, text)
-  if (!hasItemFields(fields)) return fromText
-
-  // Without scripts a page of an earlier release sends both of its forms, which the text alone does not identify.
-  if (!fromText.ok) return { ...fromText, typed: undefined }
-  const fromFields = await parseItemFields(request, deps)
-  return fromFields.ok ? { ...fromText, items: [...fromText.items, ...fromFields.items], typed: undefined } : fromFields
+  if (fields.entry !== undefined && !hasItemFields(fields)) return parseAddText(request, deps, text)
+  // No page sends both, and neither may be dropped silently.
+  if (text !== '') throw badRequestError('bad_field')
+  return parseItemFields(request, deps)
 }
 
 export async function parseAddText(request: FastifyRequest, deps: EntryTextDeps, text: string): Promise<ParsedAddForm> {
@@ -73,7 +69,7 @@ async function parseItemFields(request: FastifyRequest, { itemService }: EntryTe
   const checked = parseNewItemForm(await readItemFormValues(request, itemService))
   if (!checked.ok) return { ok: false, isQuick: false, errors: checked.errors }
   // Pages request merging. API clients that send only the legacy fields get a new row for each addition.
-  const merge = rawValue(fields, 'merge') === '1' || fields.boxes !== undefined
+  const merge = rawValue(fields, 'merge') === '1'
   return { ok: true, isQuick: false, items: [checked.value], merge }
 }
 

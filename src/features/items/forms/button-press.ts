@@ -1,6 +1,5 @@
 import type { FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
-import { isFromBrowserOutbox } from '../../../http/response/form-actions.ts'
 import { parseListVersion } from '../../../lists/ids.ts'
 import type { ButtonPress } from '../../../lists/items/service.ts'
 import { getRowButtonIdempotencyKey } from './row-forms.ts'
@@ -11,10 +10,8 @@ import { getRowButtonIdempotencyKey } from './row-forms.ts'
  */
 export function readButtonPress(request: FastifyRequest, ...actionParts: (string | number)[]): ButtonPress {
   const fields = getFormBody(request)
-  const shownVersion = parseListVersion(fields.offered ?? fields.shown)
   return {
     key: getRowButtonIdempotencyKey(fields, ...actionParts),
-    shownVersion,
-    isFromPage: shownVersion !== undefined || isFromBrowserOutbox(request)
+    shownVersion: parseListVersion(fields.offered ?? fields.shown)
   }
 }

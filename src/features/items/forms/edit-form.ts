@@ -76,7 +76,7 @@ export function getEditIdempotencyKey(
   )
 }
 
-/** Returns an empty string for a row that was added offline, and undefined for a page before release 1.3. */
+/** Returns an empty string for a row that was added offline, and undefined if the request has no such field. */
 export function readSeenAisleId(fields: RawFormValues): string | undefined {
   const id = fields[SEEN_AISLE_ID_FIELD]
   return id === '' || isAisleId(id) ? id : undefined

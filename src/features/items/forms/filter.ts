@@ -1,5 +1,4 @@
 import { parseNumericId } from '../../../lists/ids.ts'
-import { itemFieldsForm, quickEntryForm } from '../../../model/items/schema.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { isTextTooLongToClean, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
@@ -26,7 +25,7 @@ export function parsePageAndShopFilter(fields: unknown): PageAndShopFilter {
 
 /**
  * Returns the shop in whose view an addition was entered, from `vista`. Without that field, `loja` becomes the shop of the
- * added items. Servers up to release 1.2 know only `loja`, so forms that do nothing but add send it empty.
+ * added items. A page sends no `vista` outside a shop's view, and neither may a change that waits in a browser.
  */
 export const parseViewedShop = (fields: RawFormValues): string | undefined =>
   fields.vista === undefined ? undefined : parsePageAndShopFilter(fields).shop
@@ -43,15 +42,12 @@ export function buildFilteredListUrl({ base }: ListLocation, { page, shop }: Pag
   return query.size === 0 ? `${base}/` : `${base}/?${query}`
 }
 
-const DRAFT_FIELD_NAMES = Object.values({ ...quickEntryForm.fields, ...itemFieldsForm.fields }).map(({ name }) => name)
 /** The maximum length of a list URL that carries unsent text. Load balancers reject longer URLs. */
 const MAX_URL_LENGTH = 3900
 
-/**
- * Returns a submitted list page's filter and the unsent text of its add-item forms, as hidden inputs for the next form.
- */
+/** Returns a submitted list page's filter and the unsent text of its add field, as hidden inputs for the next form. */
 export const getFilterAndDraftInputs = (fields: RawFormValues): { name: string; value: string }[] =>
-  ['loja', 'pagina', ...DRAFT_FIELD_NAMES]
+  ['loja', 'pagina', 'entry']
     .filter(name => (name === 'loja' ? typeof fields[name] === 'string' : rawValue(fields, name) !== ''))
     .map(name => ({ name, value: (name === 'loja' && rawValue(fields, 'vista')) || rawValue(fields, name) }))
 
@@ -60,10 +56,8 @@ export const getFilterAndDraftInputs = (fields: RawFormValues): { name: string; 
  */
 export function buildListUrlWithDraft(list: ListLocation, fields: RawFormValues): string {
   const url = buildFilteredListUrl(list, parsePageAndShopFilter(fields))
-  if ([quickEntryForm.fields.entry, itemFieldsForm.fields.name].every(({ name }) => rawValue(fields, name) === ''))
-    return url
-  const draft = new URLSearchParams()
-  for (const name of DRAFT_FIELD_NAMES) if (rawValue(fields, name) !== '') draft.set(name, rawValue(fields, name))
-  const urlWithDraft = `${url}${url.includes('?') ? '&' : '?'}${draft}`
+  const entry = rawValue(fields, 'entry')
+  if (entry === '') return url
+  const urlWithDraft = `${url}${url.includes('?') ? '&' : '?'}${new URLSearchParams({ entry })}`
   return urlWithDraft.length <= MAX_URL_LENGTH ? urlWithDraft : url
 }

@@ -1,4 +1,4 @@
-// Pages submit one price and a choice of what it buys. Scripts and pages of release 1.1 submit the item's own fields.
+// Pages submit one price and a choice of what it buys. Scripts submit the item's own fields.
 
 import type { Language } from '../../../i18n/index.ts'
 import { getItemFieldSpec } from '../../../model/items/fields.ts'

@@ -20,7 +20,6 @@ export const itemRowButtonsForm: AnyFormDefinition = {
   hidden: [
     'operation',
     'boxes',
-    'seen',
     'shown',
     'offered',
     'saw',
@@ -41,12 +40,8 @@ export const itemRowButtonsForm: AnyFormDefinition = {
   afterLogin: raw => ({ inputs: getFilterAndDraftInputs(raw), ...encodePreLoginTicks(raw) })
 }
 
-/**
- * Whether a page submitted its HTML form; false for a request from the outbox or an API client. Pages of older releases
- * send `seen` instead of `boxes`.
- */
-export const isSubmittedFromListPage = ({ boxes, seen }: RawFormValues): boolean =>
-  boxes !== undefined || seen !== undefined
+/** Whether a page submitted its HTML form; false for a request from the outbox or an API client. */
+export const isSubmittedFromListPage = ({ boxes }: RawFormValues): boolean => boxes !== undefined
 
 /**
  * Returns the idempotency key for a row button. A page has a single key, so it is combined with the button's action; an
@@ -81,7 +76,7 @@ export function parseItemIdVersionPairs(raw: unknown): SeenItem[] | undefined {
   return items
 }
 
-/** Whether a request has the fields that specify ticks. A page of an older release may send other fields. */
+/** Whether a request has the fields that specify ticks. */
 export const hasTickFields = (fields: RawFormValues): boolean =>
   isSubmittedFromListPage(fields) || fields.done !== undefined || fields.open !== undefined
 

@@ -8,7 +8,6 @@ import { type FormErrors, NO_ERRORS, sendRejection } from '../../../http/respons
 import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
 import type { Addition } from '../../../lists/items/add/types.ts'
-import { isOnePiece } from '../../../model/amounts/units.ts'
 import { itemFieldsForm, quickEntryForm } from '../../../model/items/schema.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { type FieldErrors, rawValue } from '../../../shared/form-schema.ts'
@@ -61,8 +60,8 @@ async function add(request: FastifyRequest, deps: AddItemDeps, form: ParsedAddFo
   // Pages and their outbox post forms, and are told of a duplicate. Other programs send JSON, which adds it up.
   const ifListed = !merge ? 'separate' : hasJsonBody(request) ? 'sum' : 'report'
   // An addition of only duplicates normally records no change. The outbox needs one, so that its late retries are
-  // recognised. So does a JSON response that offers to set the amount: a client may press that button without its version.
-  const recordsEmptyChange = isFromBrowserOutbox(request) || (wantsJson(request) && !items.every(isOnePiece))
+  // recognised.
+  const recordsEmptyChange = isFromBrowserOutbox(request)
   const addition = { items, ifListed, recipes, ...getShops(request) } as const
   return deps.itemService.add(request.db, request.list, addition, { key, typed, recordsEmptyChange })
 }

@@ -4,7 +4,6 @@ import { NO_ERRORS, sendPage } from '../../../http/response/respond.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
 import type { ShopService } from '../../../lists/shops/service.ts'
 import { itemFieldsForm } from '../../../model/items/schema.ts'
-import { MAX_SERVINGS } from '../../../model/limits.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { findRecipeLink } from '../../../shared/share-target.ts'
 import { parseEntryText } from '../forms/entry-text.ts'
@@ -18,7 +17,7 @@ import {
   type ListPageRendererDeps
 } from '../presenters/list-html.ts'
 import { renderNewItemPage } from '../presenters/new-item-html.ts'
-import { registerRecipeLinkRoutes } from '../recipes/link-routes.ts'
+import { registerRecipeLinkRoute } from '../recipes/link-route.ts'
 import type { RecipeLinkDeps } from '../recipes/open-link.ts'
 import { registerRecipePreviewRoutes } from '../recipes/preview-routes.ts'
 import { hasRecipeQuestion, registerAddItemRoute } from './add.ts'
@@ -39,9 +38,7 @@ async function presentRecipeButtons(request: FastifyRequest, deps: ListPageDeps,
     readsLinks,
     possibleTitle,
     hasQuestion: hasRecipeQuestion(entry, possibleTitle, readsLinks),
-    button: recipes.length > 0 ? 'recipes.preview' : linkButton,
-    servings: recipes.find(({ servings }) => servings)?.servings?.count,
-    maxServings: MAX_SERVINGS
+    button: recipes.length > 0 ? 'recipes.preview' : linkButton
   }
 }
 
@@ -90,7 +87,7 @@ export function registerListPageRoutes(scope: FastifyInstance, deps: ListPageDep
   })
 
   registerAddItemRoute(scope, { itemService, shopService, legacyListJson, renderList, recipeLinks })
-  if (recipeLinks) registerRecipeLinkRoutes(scope, { ...deps, renderList })
+  if (recipeLinks) registerRecipeLinkRoute(scope, deps)
   registerRecipePreviewRoutes(scope, { ...deps, renderList })
   registerEntryPreviewRoute(scope, deps)
 }

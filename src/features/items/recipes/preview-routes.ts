@@ -3,10 +3,13 @@ import { requireExistingList } from '../../../http/auth/list-access.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getInputLanguage, getRequestTranslator } from '../../../http/request/language.ts'
 import { sendConfirmation } from '../../../http/response/confirmation.ts'
+import type { ServiceRejectionReason } from '../../../http/response/error-map.ts'
 import { formIdempotencyKey, rejectForm } from '../../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRejection } from '../../../http/response/respond.ts'
 import type { Language } from '../../../i18n/languages.ts'
+import type { ItemService } from '../../../lists/items/service.ts'
 import { parseServings, recipeForm, validateRecipe } from '../../../lists/recipes/schema.ts'
+import { quickEntryForm } from '../../../model/items/schema.ts'
 import { MAX_PREVIEWED_RECIPE_BYTES } from '../../../model/limits.ts'
 import { findUncheckedIndexes, measureIngredients, type OpenedRecipe } from '../../../model/recipes/recipe.ts'
 import { badRequestError, notFoundError } from '../../../shared/errors.ts'
@@ -22,14 +25,32 @@ import { parseAddText } from '../forms/add-form.ts'
 import { saveTicksSentWithOtherAction } from '../forms/checkboxes.ts'
 import { type EntryTextDeps, parseEntryText } from '../forms/entry-text.ts'
 import { buildFilteredListUrl, parsePageAndShopFilter, parseViewedShop } from '../forms/filter.ts'
+import { itemRowButtonsForm } from '../forms/row-forms.ts'
 import { buildAdditionConfirmation } from '../presenters/add-response.ts'
 import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
+import { getAddItemFormState, type ListPageRenderer } from '../presenters/list-html.ts'
 import { parseOpenedRecipe } from './confirmed-recipes.ts'
-import { type RecipeRouteDeps, recipeButtonsForm, rejectRecipe } from './link-routes.ts'
-import { openRecipeLink } from './open-link.ts'
+import { openRecipeLink, type RecipeLinkDeps } from './open-link.ts'
 import { listIngredients, previewFields, type RecipePreviewState, renderRecipePreview } from './preview-html.ts'
 
-type RecipePreviewDeps = RecipeRouteDeps & EntryTextDeps & { legacyListJson: LegacyListJsonPresenter }
+type RecipePreviewDeps = RecipeLinkDeps &
+  EntryTextDeps & { itemService: ItemService; renderList: ListPageRenderer; legacyListJson: LegacyListJsonPresenter }
+
+/** Without scripts, the buttons submit the rows' form. */
+const recipeButtonsForm: AnyFormDefinition = {
+  ...itemRowButtonsForm,
+  hidden: [...itemRowButtonsForm.hidden, 'link', 'titled']
+}
+
+/** Renders the list with an error at the add field, which keeps its text and the offered link. */
+function rejectRecipe(reply: FastifyReply, renderList: ListPageRenderer, reason: ServiceRejectionReason): unknown {
+  const fields = getFormBody(reply.request)
+  const entry = `${rawValue(fields, 'entry')}\n${rawValue(fields, 'link')}`.trim()
+  return rejectForm(reply, reason, {
+    field: quickEntryForm.fields.entry.name,
+    page: errors => renderList(reply.request, reply, getAddItemFormState({ entry }, true), errors)
+  })
+}
 
 /** `recipe` is the recipe as JSON, and `picked` has the index of each checked ingredient. */
 const previewForm: AnyFormDefinition = {

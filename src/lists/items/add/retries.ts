@@ -1,14 +1,12 @@
 // Applies an addition once, however often it is sent. A request whose idempotency key is in use is a retry if
 //  1. its items have the recorded digest, or
-//  2. they have the digest that release 0.2.0 computed for its form, or
+//  2. they have the digest of a simple addition to the first list, or
 //  3. its text has the recorded digest, although another release or other known shops parse it differently, or
-//  4. no text digest was recorded, and the recorded items consist of the text's words, or
-//  5. the key is derived from all that was sent.
+//  4. the key is derived from all that was sent.
 
 import { QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
 import type { SubmittedItemFields } from '../../../model/items/fields.ts'
 import { computeSha256Digest } from '../../../shared/crypto.ts'
-import { foldCaseAndAccents } from '../../../shared/text.ts'
 import type { Db, DbSession } from '../../../store/db-session.ts'
 import { isFirstListId, type ListAccess } from '../../access.ts'
 import { type ChangeDraft, type ChangeRequest, createChangeRequest } from '../../changes/change-log.ts'
@@ -61,69 +59,32 @@ function toChangeRequest(list: ListAccess, addition: Addition, request: Addition
   return { ...changeRequest, ...(legacyDigest && { digest: legacyDigest }), ...(textDigest && { textDigest }) }
 }
 
-/** What one line of a recorded addition became. */
-interface RecordedLine extends SubmittedItemFields {
-  /** Set if the line created the item, so that the item's amount is the line's. */
-  isNew: boolean
-}
-
-const toWords = (text: string): string[] => foldCaseAndAccents(text).match(/\p{L}+/gu) ?? []
-
-/**
- * Decides whether a change without a text digest, which an older release wrote, came from this text. The recorded names
- * must consist of the text's words, and must cover the names that the text gives now. A line whose name is read as
- * before must have the same quantity, and no price.
- */
-function wasParsedFromText(
-  recorded: readonly RecordedLine[],
-  text: string,
-  parsed: readonly SubmittedItemFields[]
-): boolean {
-  // The item of a merged line may have a singular or plural of the name, or may have been renamed or removed since.
-  const created = recorded.filter(({ isNew }) => isNew)
-  const textWords = new Set(toWords(text))
-  if (!created.every(({ name }) => toWords(name).every(word => textWords.has(word)))) return false
-  if (recorded.some(({ name }) => name === '')) return true
-  const recordedWords = new Set(recorded.flatMap(line => toWords([line.name, line.unit, line.shop, line.note].join())))
-  return parsed.every(({ name, thousandths, price }) => {
-    const sameName = created.filter(line => line.name === name)
-    return sameName.length > 0
-      ? price === undefined && sameName.some(line => line.thousandths === thousandths)
-      : toWords(name).every(word => recordedWords.has(word))
-  })
-}
-
 export function createRetryRecognizer({ changes, items }: ListStore) {
   async function readRecordedLines(db: DbSession, list: ListAccess, { detail }: RecordedChange) {
     const outcomes = toItemOutcomes(detail)
     const mergedIds = listRowChanges(outcomes).flatMap(({ id, before }) => (before ? id : []))
     const current = new Map((await items.findByIds(db, list, mergedIds)).map(item => [item.id, item]))
-    return outcomes.map((outcome): RecordedLine => {
+    return outcomes.map((outcome): SubmittedItemFields => {
       const { change } = outcome
       const listed = outcome.status === 'duplicate' && outcome.listed
       const content = { ...(change && current.get(change.id)), ...listed, ...change?.after }
       const { name = '', thousandths = QUANTITY_SCALE, unit = '', shop = '', note = '' } = content
-      return { name, thousandths, unit, shop, note, isNew: outcome.status === 'created' }
+      return { name, thousandths, unit, shop, note }
     })
   }
 
-  /**
-   * Finds the addition that an earlier request with this idempotency key and text recorded.
-   * @param parsed the items that the text gives now; empty if it is now rejected
-   */
+  /** Finds the addition that an earlier request with this idempotency key and text recorded. */
   async function findTextRetry(
     db: DbSession,
     list: ListAccess,
-    { key, typed, isKeyOfContent }: AdditionRequest,
-    parsed: readonly SubmittedItemFields[]
+    { key, typed, isKeyOfContent }: AdditionRequest
   ): Promise<ChangeApplied<AddItemsResult> | undefined> {
     if (key === undefined || !(typed || isKeyOfContent)) return undefined
     const change = await changes.findByKey(db, list.actorId, key)
     if (change?.kind !== 'add') return undefined
-    if (typed && change.textDigest !== null && change.textDigest !== computeTextDigest(list, typed)) return undefined
+    if (typed && change.textDigest !== computeTextDigest(list, typed)) return undefined
     if (change.listId !== (isFirstListId(list.id) ? (await items.findList(db, list))?.id : list.id)) return undefined
     const lines = await readRecordedLines(db, list, change)
-    if (typed && change.textDigest === null && !wasParsedFromText(lines, typed.text, parsed)) return undefined
     await db.awaitDurability()
     const { listId, version } = change
     return { status: 'replayed', listId, version, ...toAddItemsResult(change, lines) }
@@ -141,7 +102,7 @@ export function createRetryRecognizer({ changes, items }: ListStore) {
     const outcome = await changes.applyToList<Rejection, AdditionReport>(db, changeRequest, list, (tx, locked) =>
       work(tx, locked, changeRequest.at)
     )
-    const textRetry = outcome.status === 'keyReused' && (await findTextRetry(db, list, request, addition.items))
+    const textRetry = outcome.status === 'keyReused' && (await findTextRetry(db, list, request))
     return textRetry || toChangeResult(outcome, change => toAddItemsResult(change, addition.items))
   }
 

@@ -2,7 +2,6 @@ import { isValidQuantity } from '../../../model/amounts/quantity.ts'
 import { isOnePiece } from '../../../model/amounts/units.ts'
 import { withRecipeTitles } from '../../../model/recipes/marks.ts'
 import type { Dish } from '../../../model/recipes/shares.ts'
-import { computeSha256Digest } from '../../../shared/crypto.ts'
 import type { Db, DbSession } from '../../../store/db-session.ts'
 import { Rollback } from '../../../store/errors.ts'
 import type { TextEntry } from '../../../text/reader.ts'
@@ -53,9 +52,6 @@ const reportAllDuplicates = (result: ChangeApplied<AddItemsResult>): AcceptedAdd
   !result.hasChanges && result.items.some(({ status }) => status === 'duplicate')
     ? { ...result, status: 'allDuplicates', listVersion: result.version, emptyChange: result }
     : result
-
-/** Marks an API client's addition of items, which would otherwise look like an import that release 1.1 stored. */
-const NO_TEXT_DIGEST = computeSha256Digest('no text')
 
 /** Adds items to a locked list, whether they are typed, sent, imported or copied. Returns the change to record. */
 export async function addToLockedList(
@@ -119,12 +115,12 @@ export function createAddItemOperations(store: ListStore) {
       { merge, ...request }: AdditionRequest & { merge?: boolean } = {}
     ) {
       const addition = { items, ifListed: merge ? 'sum' : 'separate' } as const
-      return add(db, list, addition, { textDigest: NO_TEXT_DIGEST, ...request }) as Promise<AddOutcome>
+      return add(db, list, addition, request) as Promise<AddOutcome>
     },
 
     /** Returns the result of an earlier request with this idempotency key, for a text that this release rejects. */
     async replayTypedAddition(db: DbSession, list: ListAccess, key: string | undefined, typed: TypedRequest) {
-      const retry = await findTextRetry(db, list, { key, typed }, [])
+      const retry = await findTextRetry(db, list, { key, typed })
       return retry && reportAllDuplicates(retry)
     }
   }

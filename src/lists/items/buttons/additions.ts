@@ -12,7 +12,6 @@ import { type AddRejection, addToLockedList } from '../add/service.ts'
 import type { Addition, AdditionContext, AdditionReport, NewItem } from '../add/types.ts'
 import { type ButtonConflict, type ButtonPress, guardButton, outdatedError } from './guard.ts'
 import { addBoughtRows, followListedItems } from './increments.ts'
-import { inferReplacementOffer } from './unversioned.ts'
 
 type ButtonAddition = Addition & Required<Pick<Addition, 'insteadOf'>>
 
@@ -51,7 +50,7 @@ export function createAdditionButtonOperations(store: ListStore) {
   ) {
     const replaced = await listWriter.findByIds(tx, list, addition.insteadOf)
     if (!addition.insteadOf.every(id => replaced.has(id))) throw outdatedError('removed')
-    const guard = await guardButton(tx, list, press, { infer: inferReplacementOffer(replaced), needsOffer: true })
+    const guard = await guardButton(tx, list, press)
     for (const item of replaced.values()) {
       const offered = guard.toOffered(item)
       if (replaced.size === 1 && isWithoutShop(addition.items, offered)) return clearShop(tx, list, item, offered)
@@ -69,12 +68,11 @@ export function createAdditionButtonOperations(store: ListStore) {
       press: ButtonPress & { typed: TypedRequest }
     ) {
       const { actorId, language, localeCurrency: assumedCurrency } = access
-      const adding = press.isFromPage ? 'addUp' : 'sum'
-      const addition: ButtonAddition = { items, insteadOf, ifListed: insteadOf.length > 0 ? 'report' : adding }
+      const addition: ButtonAddition = { items, insteadOf, ifListed: insteadOf.length > 0 ? 'report' : 'addUp' }
       return addOnce<AddRejection | ButtonConflict>(db, access, addition, press, async (tx, list, at) => {
         const context = { actorId, at, language, assumedCurrency }
         if (insteadOf.length > 0) return replace(tx, list, { ...addition, viewedShop }, press, context)
-        const { lines, rests } = await followListedItems(tx, list, items, { ...press, actorId })
+        const { lines, rests } = await followListedItems(tx, list, items, press)
         const change = await addToLockedList(store, tx, list, { ...addition, items: lines }, context)
         const bought = await addBoughtRows(tx, list, rests, change.detail.items, language)
         return { ...change, detail: { ...change.detail, items: [...change.detail.items, ...bought] } }

@@ -14,7 +14,6 @@ import { type ChangeApplied, type ChangeOutcome, type ChangeRejected, toChangeRe
 import type { ListStore } from '../../store.ts'
 import { createSingleItemOperations, type ItemEdits, rememberPriceBasis, toEditSettings } from '../edit.ts'
 import { type ButtonConflict, type ButtonPress, guardButton, outdatedError } from './guard.ts'
-import { inferAmountOffer, inferBasisOffer } from './unversioned.ts'
 
 const hasSameUnit = (a: Amount, b: Amount): boolean => toUnitComparisonKey(a.unit) === toUnitComparisonKey(b.unit)
 const isSameAmount = (a: Amount, b: Amount): boolean => a.thousandths === b.thousandths && hasSameUnit(a, b)
@@ -35,7 +34,6 @@ export function createAmountAndPriceButtonOperations(store: ListStore) {
       const { actorId, language = 'en' } = access
       async function resolve(tx: Db, list: LockedList, item: Item): Promise<ItemEdits> {
         const guard = await guardButton(tx, list, press, {
-          infer: inferAmountOffer({ ...press, actorId }, id),
           // The same confirmation offers to add up, and its user may try that first.
           isIgnored: ({ accountId, kind }) => accountId === actorId && (kind === 'add' || kind === 'adjust')
         })
@@ -68,8 +66,7 @@ export function createAmountAndPriceButtonOperations(store: ListStore) {
         const after = item.price === null ? before : completeEdit(before, switched, toEditSettings(), priceEdit)
         const diff = diffItemContent(before, after)
         if (diff) {
-          const infer = inferBasisOffer({ ...press, actorId: access.actorId }, id)
-          const guard = await guardButton(tx, list, press, { infer })
+          const guard = await guardButton(tx, list, press)
           if (!hasSameUnit(item, guard.toOffered(item))) throw outdatedError('amount', item.name)
           guard.assertUnchanged(item, ['price', 'pricePer'], 'price')
           await listWriter.update(tx, list, id, after)

@@ -11,10 +11,8 @@ const SEARCH_LIMITS = { maxRows: 5000, maxSize: 8 * 1024 * 1024 }
 
 export interface ButtonPress {
   key?: string | undefined
-  /** The list's version when the button was offered. Programs and the pages of earlier releases may not send it. */
+  /** The list's version when the button was offered. Without it, the button acts on the list as it is. */
   shownVersion?: number | undefined
-  /** Set for our own pages and outboxes. Any other client may send a button's request without an offer. */
-  isFromPage?: boolean
 }
 
 type OutdatedReason = 'item' | 'amount' | 'shop' | 'price' | 'removed' | 'recipe' | 'tooOld'
@@ -25,17 +23,12 @@ export const outdatedError = (reason: OutdatedReason, name = ''): Rollback<Butto
   new Rollback<ButtonConflict>({ status: 'outdated', reason, name })
 
 /** For each item that has changed since an offer, the values that its changed fields had then. */
-export type FieldsAtOffer = ReadonlyMap<number, Partial<ItemContent>>
-
-/** Recognises the change that offered a button without a version. See unversioned.ts. */
-export type OfferTest = (change: HistoryChange, earlier: FieldsAtOffer) => boolean
+type FieldsAtOffer = ReadonlyMap<number, Partial<ItemContent>>
 
 interface GuardOptions {
-  /** Used only if the press has no version. */
-  infer?: OfferTest
   /** Changes that do not outdate the button. */
   isIgnored?(change: HistoryChange): boolean
-  /** Whether the button is refused if its offer is too far back to tell. By default, that of a page is. */
+  /** Whether the button is refused if its offer is too far back to tell. By default, it is. */
   needsOffer?: boolean
 }
 
@@ -54,20 +47,15 @@ export interface ButtonGuard {
 async function readChangesSince(
   tx: Db,
   list: LockedList,
-  offer: number | OfferTest,
+  offer: number,
   isIgnored: GuardOptions['isIgnored']
 ): Promise<Pick<ButtonGuard, 'earlier' | 'addedIds' | 'isFound'>> {
   const earlier = new Map<number, Partial<ItemContent>>()
   const addedIds = new Set<number>()
-  const range = {
-    after: Math.max(typeof offer === 'number' ? offer : 0, list.historyStart),
-    before: list.version,
-    ...SEARCH_LIMITS
-  }
+  const range = { after: Math.max(offer, list.historyStart), before: list.version, ...SEARCH_LIMITS }
   let reached = list.version - 1
   let size = 0
   for await (const change of historyQueries.iterateBackwards(tx, list.id, range)) {
-    if (typeof offer !== 'number' && offer(change, earlier)) return { earlier, addedIds, isFound: true }
     reached = change.version - 1
     size += change.size
     if (isIgnored?.(change)) continue
@@ -89,10 +77,10 @@ async function readChangesSince(
 export async function guardButton(
   tx: Db,
   list: LockedList,
-  { shownVersion, isFromPage }: ButtonPress,
-  { infer, isIgnored, needsOffer = isFromPage }: GuardOptions
+  { shownVersion = list.version - 1 }: ButtonPress,
+  { isIgnored, needsOffer = true }: GuardOptions = {}
 ): Promise<ButtonGuard> {
-  const changes = await readChangesSince(tx, list, shownVersion ?? infer ?? list.version - 1, isIgnored)
+  const changes = await readChangesSince(tx, list, shownVersion, isIgnored)
   if (!changes.isFound && needsOffer) throw outdatedError('tooOld')
   const toOffered = (item: Item): Item => ({ ...item, ...changes.earlier.get(item.id) })
   return {

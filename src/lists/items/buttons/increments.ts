@@ -16,8 +16,7 @@ import { findChosenBasis } from '../../prices/basis-choices.ts'
 import type { NewItem } from '../add/types.ts'
 import { assertCapacity } from '../capacity.ts'
 import { readNamesakes } from '../namesakes.ts'
-import { type ButtonGuard, guardButton, outdatedError } from './guard.ts'
-import { type ActorPress, inferIncrementOffer } from './unversioned.ts'
+import { type ButtonGuard, type ButtonPress, guardButton, outdatedError } from './guard.ts'
 
 /** An item as it is, and as it was when the button was shown. */
 type ItemStates = Record<'current' | 'offered', Item>
@@ -27,11 +26,10 @@ async function readNamedItems(
   tx: Db,
   list: LockedList,
   names: ReadonlySet<string>,
-  press: ActorPress
+  press: ButtonPress
 ): Promise<{ named: ItemStates[]; guard: ButtonGuard }> {
   const namesakes = new Map((await readNamesakes(tx, list, [...names])).items.map(item => [item.id, item]))
-  const infer = inferIncrementOffer(press, names, namesakes)
-  const guard = await guardButton(tx, list, press, { infer, needsOffer: false })
+  const guard = await guardButton(tx, list, press, { needsOffer: false })
   if (!guard.isFound) return { named: [], guard }
 
   const renamedIds = [...guard.earlier].flatMap(([id, { name = '' }]) =>
@@ -60,7 +58,7 @@ export async function followListedItems(
   tx: Db,
   list: LockedList,
   lines: readonly NewItem[],
-  press: ActorPress
+  press: ButtonPress
 ): Promise<{ lines: NewItem[]; rests: Map<Item, NewItem[]> }> {
   const toKey = ({ name, shop }: Pick<Item, 'name' | 'shop'>) => `${name}\n${shop}`
   const { named, guard } = await readNamedItems(tx, list, new Set(lines.map(({ name }) => name)), press)
@@ -69,11 +67,11 @@ export async function followListedItems(
   const followed = lines.map(line => {
     const items = itemsByKey.get(toKey(line)) ?? []
     // The rest of a further amount has another unit than its row.
-    const item = items.find(({ offered }) => areUnitsRelated(offered.unit, line.unit)) ?? (press.isFromPage && items[0])
+    const item = items.find(({ offered }) => areUnitsRelated(offered.unit, line.unit)) ?? items[0]
     if (!item) return line
     const { current, offered } = item
-    // The rest replaces a ticked item's amount. Once the item is unticked, only a page's request is known to be a rest.
-    const isRest = offered.doneAt !== null && (current.doneAt !== null || press.isFromPage)
+    // The rest replaces a ticked item's amount.
+    const isRest = offered.doneAt !== null
     if (isRest) guard.assertUnchanged(current, ['thousandths', 'unit'], 'amount')
     if (isRest && current.doneAt === null) throw outdatedError('item', current.name)
     if (isRest) rests.set(current, [...(rests.get(current) ?? []), line])

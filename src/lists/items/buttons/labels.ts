@@ -16,7 +16,6 @@ import {
 } from '../../changes/results.ts'
 import type { ListStore } from '../../store.ts'
 import { type ButtonConflict, type ButtonPress, guardButton } from './guard.ts'
-import { inferLabelOffer } from './unversioned.ts'
 
 export interface LabelledItems {
   label: string
@@ -53,9 +52,7 @@ export function createLabelOperations({ changes }: ListStore) {
         async (tx, list) => {
           const ids = [...new Set(groups.flatMap(group => group.ids))]
           const found = await listWriter.findByIds(tx, list, ids)
-          const allLabels = groups.map(({ label }) => label)
-          const infer = inferLabelOffer({ ...press, actorId: changeRequest.actorId }, ids, allLabels)
-          const guard = await guardButton(tx, list, press, { infer })
+          const guard = await guardButton(tx, list, press)
           const items: ItemChange[] = []
           for (const item of found.values()) {
             const labels = groups.filter(group => group.ids.includes(item.id)).map(({ label }) => label)

@@ -1,45 +1,24 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { formatRecipeAsText } from '../../../../src/features/items/recipes/legacy-text.ts'
 import { removeOwnNotations } from '../../../../src/features/items/recipes/open-link.ts'
-import { parsePastedText } from '../../../../src/formats/parsers/pasted-text.ts'
-import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
 import { dropSharedTitle, findRecipeLink } from '../../../../src/shared/share-target.ts'
+import { readIngredients } from '../../../../src/text/recipes/ingredients.ts'
 
 /** Returns each item's quantity, unit, name, and anything else that it was given. */
-function readItems(text: string): string[] {
-  const parsed = parsePastedText(text)
-  assert.ok(parsed.ok, text)
-  return parsed.entries.map(({ thousandths, unit, name, note, shop, price, aisle, done }) =>
-    [thousandths / 1000, unit, name, note, shop, price, aisle, done].filter(Boolean).join('|')
+const read = (...ingredients: string[]): string[] =>
+  readIngredients(ingredients.map(removeOwnNotations), 'en').entries.map(
+    ({ thousandths, unit, name, note, shop, price, aisle, done }) =>
+      [thousandths / 1000, unit, name, note, shop, price, aisle, done].filter(Boolean).join('|')
   )
-}
 
-const readIngredients = (...ingredients: string[]) =>
-  readItems(formatRecipeAsText({ title: 'Stew', servings: 4, ingredients: ingredients.map(removeOwnNotations) }, 'en'))
-
-describe('a recipe from a page, as text', () => {
-  test('never makes its title or its servings an item, a note or an aisle', () => {
-    for (const language of SUPPORTED_LANGUAGES) {
-      for (const title of ['', 'Pão', 'Molho', 'Sobremesas', '3 leches', 'Rice, peas; 5 € @home', 'Preparação']) {
-        for (const servings of [4, null]) {
-          const recipe = { title, servings, ingredients: ['2 ovos', 'sal'] }
-          const text = formatRecipeAsText(recipe, language)
-          assert.deepEqual(readItems(text), ['2|ovos', '1|sal'], text)
-          const parsed = parsePastedText(text)
-          assert.equal(parsed.ok && (parsed.recipes?.[0]?.servings?.count ?? null), servings)
-        }
-      }
-    }
-  })
-
+describe('a recipe from a page', () => {
   test('has one item for each ingredient, whatever its commas', () => {
-    assert.deepEqual(readIngredients('dill, chives and oil'), ['1|dill, chives and oil'])
-    assert.deepEqual(readIngredients('2 onions,chopped', '1 egg, 2 yolks'), ['2|onions', '1|egg, 2 yolks'])
+    assert.deepEqual(read('dill, chives and oil'), ['1|dill, chives and oil'])
+    assert.deepEqual(read('2 onions,chopped', '1 egg, 2 yolks'), ['2|onions', '1|egg, 2 yolks'])
   })
 
   test('gives no item a price, a shop or a tick', () => {
-    assert.deepEqual(readIngredients('1 onion ($0.25)', '200 g @acme flour', '✓ 2 eggs'), [
+    assert.deepEqual(read('1 onion ($0.25)', '200 g @acme flour', '✓ 2 eggs'), [
       '1|onion',
       '200|g|acme flour',
       '2|eggs'
@@ -47,7 +26,7 @@ describe('a recipe from a page, as text', () => {
   })
 
   test('reads a line with a colon as a part of the recipe, unless it has an amount or is the last', () => {
-    assert.deepEqual(readIngredients('For the sauce:', '2 eggs:', 'Spices:', 'cumin', 'Extras:', 'oil', 'salt:'), [
+    assert.deepEqual(read('For the sauce:', '2 eggs:', 'Spices:', 'cumin', 'Extras:', 'oil', 'salt:'), [
       '2|eggs',
       '1|cumin',
       '1|oil',
@@ -56,7 +35,7 @@ describe('a recipe from a page, as text', () => {
   })
 
   test('reads a size whose hyphen is followed by a space', () => {
-    assert.deepEqual(readIngredients('2 14- ounce cans beans'), ['2|cans|beans (14-ounce)'])
+    assert.deepEqual(read('2 14- ounce cans beans'), ['2|cans|beans (14-ounce)'])
   })
 })
 

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { changeServings } from '../../../../src/features/items/recipes/legacy-text.ts'
 import { parsePastedText } from '../../../../src/formats/parsers/pasted-text.ts'
 import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
 import { parseQuickEntryText } from '../../../../src/text/entries.ts'
@@ -99,9 +98,9 @@ test('a pasted export keeps its aisles, and loses its escapes', () => {
   assert.deepEqual([entry?.name, entry?.shop, entry?.aisle], ['rolls', 'A*B', 'frozen'])
 })
 
-test('a recipe with tags can be scaled', () => {
-  const scaled = changeServings({ text: '<p>Serves 2</p>\n<b>200 g</b> flour<br>2 eggs', originals: '' }, 4, 'en')
-  assert.equal(scaled?.text, 'Serves 4\n400 g flour\n4 eggs')
+test('a recipe with tags keeps its servings and amounts', () => {
+  const { entries, recipes } = paste('<p>Serves 2</p>\n<b>200 g</b> flour<br>2 eggs')
+  assert.deepEqual([recipes?.[0]?.servings?.count, entries.map(({ thousandths }) => thousandths)], [2, [200_000, 2000]])
 })
 
 test('an unknown heading that becomes a shop is a doubt', () => {

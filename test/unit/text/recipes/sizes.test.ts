@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { changeServings, formatRecipeAsText } from '../../../../src/features/items/recipes/legacy-text.ts'
 import { SUPPORTED_LANGUAGES } from '../../../../src/i18n/index.ts'
+import { readIngredients } from '../../../../src/text/recipes/ingredients.ts'
+import { scaleIngredient } from '../../../../src/text/recipes/scaling.ts'
 import { parseQuickEntryOrFail } from '../entry-helpers.ts'
 
 const read = (text: string): string[] => parseQuickEntryOrFail(text).map(({ name, note }) => `${name}|${note}`)
@@ -14,7 +15,7 @@ const SIZED = {
   '2 large cloves garlic': 'garlic|large',
   '1 cebola grande': 'cebola|grande',
   '1 cebola média picada': 'cebola|média',
-  '2 tomates grandes e maduros': 'tomates|maduros, grandes',
+  '2 tomates grandes e maduros': 'tomates|grandes, maduros',
   '3 ovos L': 'ovos|L',
   '2 huevos medianos': 'huevos|medianos',
   '1 cebolla de tamaño mediano': 'cebolla|de tamaño mediano'
@@ -23,10 +24,12 @@ const SIZED = {
 describe('the size of an ingredient', () => {
   test('goes to the note in a recipe from a link, also after scaling', () => {
     for (const language of SUPPORTED_LANGUAGES) {
-      const recipe = { title: 'Tortilla', servings: 2, ingredients: Object.keys(SIZED) }
-      const text = formatRecipeAsText(recipe, language)
-      assert.deepEqual(read(text), Object.values(SIZED))
-      assert.deepEqual(read(changeServings({ text, originals: '' }, 6, language)?.text ?? ''), Object.values(SIZED))
+      const { entries } = readIngredients(Object.keys(SIZED), language)
+      for (const items of [entries, entries.map(entry => scaleIngredient(entry, 3, language))])
+        assert.deepEqual(
+          items.map(({ name, note }) => `${name}|${note}`),
+          Object.values(SIZED)
+        )
     }
   })
 

@@ -127,6 +127,22 @@ describe('an ingredient for twice the servings', () => {
   }
 })
 
+test('a scaled amount is rounded to whole grams and pieces, unless the recipe uses only a part of one', () => {
+  for (const [line, factor, expected] of [
+    ['250 g rice', 1 / 3, '83 g'],
+    ['500 g rice', 25, '12.5 kg'],
+    ['⅓ cup oil', 3, '1 cup'],
+    ['3 eggs', 0.75, '3'],
+    ['3 cloves garlic, crushed', 0.5, '2 cloves'],
+    ['½ lemon', 0.5, '0.25'],
+    ['½ lemon', 3, '2']
+  ] as const) {
+    const [entry = assert.fail(line)] = readIngredients([line], 'en').entries
+    const { thousandths, unit } = scaleIngredient(entry, factor, 'en')
+    assert.equal(formatItemQuantityLabel(thousandths, unit, 'en'), expected, line)
+  }
+})
+
 test('a row for many recipes names the latest that fit into its column', () => {
   const toItem = (recipes: string) => ({ thousandths: 1000, unit: '', doneAt: null, recipes })
   const titles = Array.from({ length: 20 }, (_, n) => `${n} ${'"'.repeat(130)}`)
