@@ -1,5 +1,6 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
+// Its successor, @prometheus-io/client, has required Node 22 since its first release (0.16.0).
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client'
 import type { ServerState } from '../../cluster/server-state.ts'
 import { createSlowDbNodeFinder } from '../../cluster/slow-nodes.ts'
