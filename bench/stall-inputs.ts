@@ -56,7 +56,6 @@ export const HARD_FILES: Record<string, (scale: number) => Buffer | string> = {
       sheets: [buildSheetXml(buildRowXml('milk|Lidl').repeat(1000 * scale), Array(5000 * scale).fill('B1:XFD1048576'))]
     }),
   'text, short lines': scale => 'a\n'.repeat(799 * scale),
-  'text, legacy encoding': scale => Buffer.alloc(500_000 * scale, 'é', 'latin1'),
   'text, line breaks': scale => `a${'\r'.repeat(500_000 * scale)}a`,
   'text, quotation marks': scale => '"'.repeat(100_000 * scale),
   'CSV, many lists with prices': scale =>

@@ -95,4 +95,4 @@ export const exportQuerySchema = Type.Object(
   { additionalProperties: false }
 )
 
-export const IMPORT_API_DESCRIPTION = `The body is a file of up to ${MAX_IMPORT_MB} MB (an export: ${MAX_IMPORTED_EXPORT_MB} MB) and ${MAX_ITEMS_PER_LIST} items: plain text, Markdown, CSV, JSON, or a spreadsheet (xlsx), of this application or another one. The format is detected from the content. All of its lists are created, or none. A file with items, none of which can be read, is rejected.`
+export const IMPORT_API_DESCRIPTION = `The body is a file of up to ${MAX_IMPORT_MB} MB (an export: ${MAX_IMPORTED_EXPORT_MB} MB) and ${MAX_ITEMS_PER_LIST} items: plain text, Markdown, CSV, JSON, or a spreadsheet (xlsx), of this application or another one. The format is detected from the content. Text must be UTF-8, with or without a byte order mark. All of its lists are created, or none. A file with items, none of which can be read, is rejected.`

@@ -14,7 +14,7 @@ const koffan = ['Semana: 1 Leite (meio gordo)', 'Semana: 2 kg queijo ✓', 'Fest
 
 /** The expected items and remarks for each sample file. */
 const files: Record<string, [items: string[], remarks?: string[]]> = {
-  'excel-portugal.csv': [
+  'excel-portugal-utf8.csv': [
     ['Compras de sábado: 2 Pão de forma @Lidl ✓', 'Compras de sábado: 1.5 kg Açúcar', 'Compras de sábado: 0.75 Maçãs'],
     ['2 file.aside']
   ],
@@ -22,7 +22,6 @@ const files: Record<string, [items: string[], remarks?: string[]]> = {
   'excel-england.csv': [
     [': 2 pints Milk, semi-skimmed @Tesco ✓', ': 1.25 kg Cheddar (the "mature" one)', ': 1500 g Rice @Aldi']
   ],
-  'excel-unicode.txt': [[': 2 Milk @Target', ': 1.5 lb Apples @Trader Joe’s']],
   'workbook.xlsx': [
     [
       'Compras de sábado: 1.5 kg Laranjas @Mercado (Data: 2026-04-03) ✓',
@@ -47,6 +46,9 @@ const files: Record<string, [items: string[], remarks?: string[]]> = {
   'grocy-names.json': [[': 2 Pacotes Leite @Lidl', ': 1 Velas de aniversário ✓', ': 1 Pacote Sal (grosso)']]
 }
 
+/** `test/http/import-encodings.test.ts` checks the message for these. */
+const NOT_UTF8_FILES = ['excel-portugal.csv', 'excel-unicode.txt']
+
 describe('sample import files', () => {
   for (const [name, [items, remarks = []]] of Object.entries(files)) {
     test(`parses ${name}`, async () => {
@@ -59,7 +61,7 @@ describe('sample import files', () => {
   }
 
   test('every sample file has a test case', () => {
-    assert.deepEqual(readdirSync(folder).sort(), Object.keys(files).sort())
+    assert.deepEqual(readdirSync(folder).sort(), [...Object.keys(files), ...NOT_UTF8_FILES].sort())
   })
 
   test('rejects an export of products or recipes', () => {
