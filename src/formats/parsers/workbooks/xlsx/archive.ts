@@ -63,7 +63,7 @@ export async function openXmlArchive(bytes: Buffer): Promise<XmlArchive> {
     if (!entry) throw new Error(`${path} is missing`)
     const elements: XmlElement[] = []
     const parser = createXmlParser(element => elements.push(element))
-    const decoder = new TextDecoder()
+    const decoder = new TextDecoder('utf-8', { fatal: true })
     let checksum = 0
     for await (const chunk of await zip.openReadStreamPromise(entry)) {
       checksum = crc32(chunk, checksum)

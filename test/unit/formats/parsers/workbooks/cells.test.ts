@@ -72,3 +72,9 @@ test('a sheet that is cut off, altered, larger than declared, too deep or define
   for (const bytes of [altered, understated, ...sheets.map(sheet => withSheet(sheet))])
     assert.deepEqual(await decodeImportFileToText(bytes), { status: 'rejected', why: { key: 'file.sheet' } })
 })
+
+test('a sheet that is not UTF-8 is rejected', async () => {
+  const xml = '<worksheet><sheetData><row><c t="inlineStr"><is><t>pão</t></is></c></row></sheetData></worksheet>'
+  const bytes = zipSync({ ...unzipSync(withSheet(xml)), [SHEET_PATH]: Buffer.from(xml, 'latin1') })
+  assert.deepEqual(await decodeImportFileToText(bytes), { status: 'rejected', why: { key: 'file.sheet' } })
+})
