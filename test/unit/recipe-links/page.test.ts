@@ -258,9 +258,9 @@ describe('a page’s character set', () => {
     }
   })
 
-  test('is UTF-8 or else Windows-1252 if none, or an unknown one, is declared', () => {
-    assert.deepEqual(readRecipe(renderJsonLdPage(SOUP), 'text/html; charset=none'), PARSED_SOUP)
-    assert.equal(readRecipe(legacyBytes('')).title, 'Pão €')
+  test('is UTF-8 if none, or an unknown one, is declared', () => {
+    for (const contentType of ['text/html', 'text/html; charset=none'])
+      assert.equal(readRecipe(Buffer.from(renderSoup({ name: 'Pão €' })), contentType).title, 'Pão €')
   })
 
   test('that browsers refuse to decode gives no recipe', () => {
