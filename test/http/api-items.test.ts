@@ -254,6 +254,7 @@ forEachEngine('API: items', engine => {
       'application/x-www-form-urlencoded',
       'multipart/form-data; boundary=x',
       'application/xml',
+      'application/json; charset=',
       'nonsense'
     ]) {
       assertProblemResponse(await send('{"name":"a"}', { 'content-type': type }), 415, 'unsupported_media_type')
@@ -264,7 +265,7 @@ forEachEngine('API: items', engine => {
     assertProblemResponse(await send(Buffer.from([0x7b, 0xff, 0x7d])), 400, 'not_utf8')
     assertProblemResponse(await send(Buffer.from('{"name":"pão"}', 'latin1')), 400, 'not_utf8')
     assertProblemResponse(
-      await send('{"name":"pão"}', { 'content-type': 'application/json; charset=latin1' }),
+      await send(Buffer.from('{"name":"pão"}', 'latin1'), { 'content-type': 'application/json; charset=latin1' }),
       400,
       'not_utf8'
     )

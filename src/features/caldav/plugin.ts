@@ -8,7 +8,7 @@ import { getApiCaller } from '../../http/api/bearer.ts'
 import { ApiProblem } from '../../http/api/problem.ts'
 import { registerTokenRateLimits, requireCompatibleSchema } from '../../http/api/token-guards.ts'
 import type { AccountRateLimits } from '../../http/request/account-limits.ts'
-import { assertUtf8Charset, MAX_REQUEST_BODY_BYTES, registerBodyHeaderChecks } from '../../http/request/body-parser.ts'
+import { MAX_REQUEST_BODY_BYTES, registerContentEncodingCheck } from '../../http/request/body-parser.ts'
 import { waitUntilSent } from '../../http/request/history-concurrency.ts'
 import type { TodoService } from '../../lists/todos/service.ts'
 import { createPerKeyQueue } from '../../shared/fair-queue.ts'
@@ -84,10 +84,9 @@ export async function registerCalDav(app: FastifyInstance, deps: CalDavDeps): Pr
 
 /** The method decides how a body is read, because apps are careless with content types. */
 function registerBodyParser(scope: FastifyInstance): void {
-  registerBodyHeaderChecks(scope)
+  registerContentEncodingCheck(scope)
   scope.removeAllContentTypeParsers()
   scope.addContentTypeParser('*', { parseAs: 'buffer' }, async (request: FastifyRequest, body: Buffer) => {
-    assertUtf8Charset(request, body)
     request.db.resetDeadline()
     return body
   })

@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify'
-import { assertUtf8Charset, decodeUtf8, parseQueryString, registerBodyHeaderChecks } from '../request/body-parser.ts'
+import { decodeUtf8, parseQueryString, registerContentEncodingCheck } from '../request/body-parser.ts'
 import { ApiProblem, createInvalidFieldsProblem } from './problem.ts'
 
 /**
@@ -20,7 +20,7 @@ function assertEmptyBody(body: unknown): void {
 
 /** Registers the API's body parser, which accepts only UTF-8 JSON without duplicate members. */
 export function registerJsonBodyParser(scope: FastifyInstance): void {
-  registerBodyHeaderChecks(scope)
+  registerContentEncodingCheck(scope)
   scope.removeAllContentTypeParsers()
   const parseJson = scope.getDefaultJsonParser('error', 'error')
   scope.addContentTypeParser(
@@ -28,7 +28,6 @@ export function registerJsonBodyParser(scope: FastifyInstance): void {
     { parseAs: 'buffer' },
     (request, body, done) => {
       try {
-        assertUtf8Charset(request, body as Buffer)
         const text = decodeUtf8(body as Buffer)
         // Some clients send a Content-Type without a body.
         if (text === '') return done(null, undefined)

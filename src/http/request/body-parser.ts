@@ -1,4 +1,3 @@
-import { isAscii } from 'node:buffer'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { badRequestError, invalidUtf8Error, unsupportedMediaTypeError } from '../../shared/errors.ts'
 import type { AnyFormDefinition, RawFormValues } from '../../shared/form-schema.ts'
@@ -82,30 +81,26 @@ function parseForm(body: Uint8Array): RawFormValues {
 const isWellFormedText = (value: unknown) => typeof value !== 'string' || !/\p{Cs}/u.test(value)
 
 /**
- * Registers the parsers for form bodies, JSON bodies and query strings. They reject anything but UTF-8, because storing
- * garbled text is worse than storing none.
+ * Registers the parsers for form bodies, JSON bodies and query strings. They ignore a declared charset and reject
+ * invalid UTF-8, because storing garbled text is worse than storing none.
  */
 export function registerBodyParsers(app: FastifyInstance): void {
   app.removeContentTypeParser(['text/plain', 'application/json'])
   app.addContentTypeParser(
     'application/x-www-form-urlencoded',
     { parseAs: 'buffer' },
-    async (request: FastifyRequest, body: Buffer) => {
-      assertUtf8Charset(request, body)
-      return parseForm(body)
-    }
+    async (_request: FastifyRequest, body: Buffer) => parseForm(body)
   )
   const parseJson = app.getDefaultJsonParser('error', 'error')
   app.addContentTypeParser('application/json', { parseAs: 'buffer' }, (request, body, done) => {
     try {
-      assertUtf8Charset(request, body as Buffer)
       parseJson(request, decodeUtf8(body as Buffer), done)
     } catch (error) {
       done(error as Error)
     }
   })
 
-  registerBodyHeaderChecks(app)
+  registerContentEncodingCheck(app)
 
   // Parse the query in a hook: an error in Fastify's own query parser would not reach the error pages.
   app.addHook('preValidation', (request, _reply, done) => {
@@ -134,42 +129,13 @@ const isCompressed = ({ headers }: FastifyRequest): boolean =>
   (headers['content-length'] !== undefined || headers['transfer-encoding'] !== undefined) &&
   !/^(identity)?$/i.test(headers['content-encoding']?.trim() ?? '')
 
-/**
- * Rewrites a content type with only `charset` and `boundary`, correctly quoted. Fastify rejects loose spellings such as
- * an empty `charset=`, which API clients may rely on.
- */
-function normalizeContentType(contentType: string): string {
-  const [type, ...parameters] = contentType.split(';')
-  const recognised = parameters.flatMap(parameter => {
-    const [, name, value] = /^(charset|boundary)\s*=(.*)/i.exec(parameter.trim()) ?? []
-    return value ? `${name}="${value.trim().replace(/^'(.*)'$|"/g, '$1')}"` : []
-  })
-  return [type, ...recognised].join('; ')
-}
-
-/** Registers a hook that normalises a loosely written content type and rejects compressed request bodies with 415. */
-export function registerBodyHeaderChecks(app: FastifyInstance): void {
+/** Registers a hook that rejects compressed request bodies with 415. */
+export function registerContentEncodingCheck(app: FastifyInstance): void {
   app.addHook('preParsing', async (request, reply, payload) => {
-    const { headers } = request.raw
-    if (headers['content-type']) headers['content-type'] = normalizeContentType(headers['content-type'])
     if (!isCompressed(request)) return payload
     reply.header('accept-encoding', 'identity')
     throw unsupportedMediaTypeError()
   })
-}
-
-/** Matches the charsets that encode ASCII in the same way as UTF-8. */
-const ASCII_COMPATIBLE = /^(latin-?1|iso-?8859-?\d{1,2}|(windows|cp)-?125\d)$/i
-const isAsciiOnly = (body: Buffer): boolean => isAscii(body) && !/%[89a-f][\da-f]/i.test(body.toString())
-
-/**
- * Rejects a body that declares a charset other than UTF-8, unless it decodes identically in both.
- * @throws AppError not_utf8
- */
-export function assertUtf8Charset(request: FastifyRequest, body: Buffer): void {
-  const [, charset = 'utf-8'] = /;\s*charset\s*=\s*["']?([^\s"';]+)/i.exec(request.headers['content-type'] ?? '') ?? []
-  if (/^(utf-?8|us-ascii)$/i.test(charset) || (ASCII_COMPATIBLE.test(charset) && isAsciiOnly(body))) return
-  throw invalidUtf8Error()
 }
 
 /**

@@ -73,40 +73,21 @@ forEachEngine('character encoding of requests', engine => {
     assert.deepEqual(await client.items(), [])
   })
 
-  const send = (client: TestClient, type: string, charset: string, name: string) => {
-    const fields = { product_type: name, quantity: '1', local: 'x' }
-    const body = type === FORM_TYPE ? String(new URLSearchParams(fields)) : JSON.stringify(fields)
-    const csrf = { 'x-csrf-token': client.csrf() ?? '' }
-    return client.send('POST', '/carrinho/', {
-      headers: { 'content-type': `${type}; charset=${charset}`, accept: JSON_TYPE, ...csrf },
-      body
-    })
-  }
-  const ASCII_COMPATIBLE = ['iso-8859-1', 'ISO-8859-1', 'ISO8859-15', '"windows-1252"', 'cp1252', 'latin1']
-
-  test('another declared charset is rejected if the body would decode differently', async t => {
+  test('a body is read as UTF-8, whatever charset it declares', async t => {
     const client = await createSignedInClient(t, site.server)
-    for (const type of [FORM_TYPE, JSON_TYPE]) {
-      for (const charset of ASCII_COMPATIBLE)
-        assertRejected(await send(client, type, charset, 'Café'), `${type} ${charset}`)
-      for (const charset of ['utf-16', 'utf-7', 'shift_jis', 'none']) {
-        assertRejected(await send(client, type, charset, 'a'), `${type} ${charset}`)
-      }
+    for (const [type, body] of [
+      [FORM_TYPE, 'product_type=Café&quantity=1&local=form'],
+      [JSON_TYPE, '{"product_type": "Café", "quantity": 1, "local": "json"}']
+    ] as const) {
+      const csrf = { 'x-csrf-token': client.csrf() ?? '' }
+      const headers = { 'content-type': `${type}; charset=ISO-8859-1`, accept: JSON_TYPE, ...csrf }
+      assertRejected(await client.send('POST', '/carrinho/', { headers, body: latin1(body) }), type)
+      assert.equal((await client.send('POST', '/carrinho/', { headers, body })).status, 201, type)
     }
-    assert.deepEqual(await client.items(), [])
-  })
-
-  test('an ASCII-compatible charset is accepted for an ASCII body', async t => {
-    const client = await createSignedInClient(t, site.server)
-    for (const type of [FORM_TYPE, JSON_TYPE]) {
-      for (const charset of ASCII_COMPATIBLE) {
-        assert.equal((await send(client, type, charset, `${type} 100% ${charset}`)).status, 201, `${type} ${charset}`)
-      }
-    }
-    assert.equal((await client.items()).length, 2 * ASCII_COMPATIBLE.length)
-    for (const charset of ['', '""', "'utf-8'"]) {
-      assert.equal((await send(client, FORM_TYPE, charset, `Café ${charset}`)).status, 201, charset)
-    }
+    assert.deepEqual(
+      (await client.items()).map(({ tipo }) => tipo),
+      ['Café', 'Café']
+    )
   })
 
   test('invalid UTF-8 in a query string is rejected on every page', async t => {
