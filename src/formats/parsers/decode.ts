@@ -53,5 +53,5 @@ function decodeText(bytes: Buffer): string | undefined {
  */
 function isBinary(text: string): boolean {
   const start = text.slice(0, 100_000)
-  return (start.match(/[^\P{Cc}\s]/gu)?.length ?? 0) > start.length / 100
+  return (start.match(/[^\P{Cc}\s]/gu)?.length ?? 0) > start.length / 10
 }

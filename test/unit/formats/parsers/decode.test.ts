@@ -23,6 +23,10 @@ describe('decodeImportFileToText', () => {
     })
   }
 
+  test('decodes a short UTF-8 file with a stray control character', async () => {
+    assert.deepEqual(await decodeImportFileToText(Buffer.from(`${text}\0`)), { status: 'decoded', text: `${text}\0` })
+  })
+
   test('rejects binary, empty and oversized files with a specific reason', async () => {
     for (const [key, magicBytes] of Object.entries({
       'file.pdf': '%PDF-1.7\n',
