@@ -2,7 +2,8 @@ import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { Account } from '../../accounts/login/device-token.ts'
 import { clearCookie } from '../request/cookies.ts'
 import { SESSION_COOKIE_NAME } from './session-cookie.ts'
-import { hashSessionId, withCurrentRequest } from './session-store.ts'
+import { loadSession } from './session-selection.ts'
+import { hashSessionId, NO_SESSION_ID, withCurrentRequest } from './session-store.ts'
 
 /** Returns the hash of the current session's id. Only for routes behind `requireLogin`. */
 export function getCurrentSessionHash({ account, session }: FastifyRequest): string {
@@ -37,7 +38,9 @@ export const startLoginSession = (
 ): Promise<void> =>
   changeSession(request, async () => {
     request.isSharedComputer = isShared
-    await request.session.regenerate()
+    // `regenerate` would keep the session's key in the store, which must be the hash of its id.
+    await request.session.destroy()
+    await loadSession(request, NO_SESSION_ID)
     const { session, headers, ip } = request
     const userAgent = (headers['user-agent'] ?? '').replace(/[^\x20-\x7e]/g, '').slice(0, 255)
     Object.assign(session, {

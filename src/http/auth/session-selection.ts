@@ -14,7 +14,8 @@ export function passFirstIdToLibrary(request: FastifyRequest, runLibraryHook: ()
   withCurrentRequest(shouldLoad ? request : undefined, runLibraryHook)
 }
 
-const loadSession = (request: FastifyRequest, id: string) =>
+/** Replaces the request's session. For `NO_SESSION_ID`, it gets a new one that is not stored. */
+export const loadSession = (request: FastifyRequest, id: string): Promise<void> =>
   new Promise<void>((resolve, reject) => {
     withCurrentRequest(request, () =>
       request.server.decryptSession(id, request, error => (error ? reject(error) : resolve()))

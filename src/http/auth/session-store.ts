@@ -109,6 +109,8 @@ export function createDatabaseSessionStore(
       db.withRetry(add).then(() => done(), done)
     },
 
+    compareAndSet: (_id, _generation, _session, done) => done(new Error('a stored session must not be changed')),
+
     destroy(id, done) {
       const db = currentRequest?.db
       if (!db) return done()
