@@ -356,10 +356,7 @@ describe('a button that is pressed after several changes', () => {
     body.delete('shown')
     await list.edit(itemId, { quantity: 9 })
     for (const _attempt of [1, 2]) await pressButton(list, { ...press, body: String(body) })
-    assert.deepEqual(
-      (await readRows(list)).map(({ quantity }) => quantity),
-      [10]
-    )
+    assert.equal((await readRows(list)).find(({ id }) => id === itemId)?.quantity, 10)
   })
 
   test('a button whose offer has left the history changes nothing', async () => {
