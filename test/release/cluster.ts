@@ -1,4 +1,4 @@
-// A cluster of an earlier release, and the write load under which it is upgraded.
+// A cluster of the previous release, and the write load under which it is upgraded.
 
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
@@ -24,13 +24,12 @@ import {
   type TestResponse,
   waitUntilServersAlternate
 } from '../helper.ts'
-import type { EarlierRelease } from './releases.ts'
+import { RELEASE_1_4 } from './releases.ts'
 import { callApiInReleaseTest } from './sample-data.ts'
 
-/** Starts two servers of an earlier release behind HAProxy. `run` runs a command, by default of the current release. */
-export async function startEarlierCluster(t: TestCleanupScope, engine: TestDatabaseEngine, release: EarlierRelease) {
-  const { commit, hasApi } = release
-  const oldCli = await installEarlierRelease(commit)
+/** Starts two servers of release 1.4 behind HAProxy. `run` runs a command, by default of the current release. */
+export async function startEarlierCluster(t: TestCleanupScope, engine: TestDatabaseEngine) {
+  const oldCli = await installEarlierRelease(RELEASE_1_4.commit)
   const database = await createTestDatabase(t, engine, { migrate: false })
   const files = await createTempFolder(t)
   const timeouts = {
@@ -59,25 +58,20 @@ export async function startEarlierCluster(t: TestCleanupScope, engine: TestDatab
 
   const signUp = async () => {
     const client = await createSignedInClient(t, site)
-    const token = hasApi && (await run(['token', 'add', client.account.email, '--scope', 'write'], oldCli))
-    return { client, token: token ? token.trim() : undefined }
+    const token = await run(['token', 'add', client.account.email, '--scope', 'write'], oldCli)
+    return { client, token: token.trim() }
   }
   const replaceServer = async (server: TestServer) => {
     assert.equal(await server.stop(), 0)
     return startTestServerProcess(t, { ...env, PORT: String(server.port), SERVER_NAME: server.name })
   }
-  return { release, oldCli, database, env, site, servers, run, signUp, replaceServer }
+  return { oldCli, database, env, site, servers, run, signUp, replaceServer }
 }
 
 const THINK_MS = 50
 
 /** Keeps adding items through the list page and the API, retrying each until a server responds without a 5xx. */
-export function startWriting(
-  t: TestCleanupScope,
-  site: { url: string },
-  client: TestClient,
-  token: string | undefined
-) {
+export function startWriting(t: TestCleanupScope, site: { url: string }, client: TestClient, token: string) {
   const written: string[] = []
   const failures: string[] = []
   let isStopped = false
@@ -107,13 +101,10 @@ export function startWriting(
     const form = buildAddItemFormFields(client, { tipo })
     return () => client.postRaw('/carrinho/', form)
   })
-  const apiWriter =
-    token === undefined
-      ? undefined
-      : write('program', async name => {
-          const key = randomUUID()
-          return () => callApiInReleaseTest(site, token, 'POST', '/lists/first/items', { name }, key)
-        })
+  const apiWriter = write('program', async name => {
+    const key = randomUUID()
+    return () => callApiInReleaseTest(site, token, 'POST', '/lists/first/items', { name }, key)
+  })
   const finished = Promise.all([pageWriter, apiWriter])
   finished.catch(() => {})
   return {

@@ -19,7 +19,7 @@ import { RELEASE_1_4 } from './releases.ts'
 forEachEngine('sharing beside a server of release 1.4', engine => {
   const skip = skipWithoutCommit(RELEASE_1_4.commit) ?? skipWithoutHaproxy() ?? false
   test('keeps the past for earlier members, hides it from later ones, and ends orphaned links', { skip }, async t => {
-    const { database, servers, run, signUp, replaceServer } = await startEarlierCluster(t, engine, RELEASE_1_4)
+    const { database, servers, run, signUp, replaceServer } = await startEarlierCluster(t, engine)
     const createUser = async () => {
       const { client, token } = await signUp()
       return toTestUser(database, client, token)

@@ -1,4 +1,4 @@
-// Follows docs/upgrading.md from each release since 1.0, while their tabs, offline devices, API clients and task apps stay in use.
+// Follows docs/upgrading.md from release 1.4, while its tabs, offline devices, API clients and task apps stay in use.
 
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
@@ -51,31 +51,23 @@ import {
   skipWithoutHaproxy,
   type TestApi,
   TestClient,
-  type TestDatabaseEngine,
   TestList,
   TIMEOUTS
 } from '../helper.ts'
 import { startEarlierCluster, startWriting } from './cluster.ts'
 import { toTestUser } from './household-data.ts'
-import { type EarlierRelease, RELEASE_1_0, RELEASE_1_1, RELEASE_1_2, RELEASE_1_3 } from './releases.ts'
+import { RELEASE_1_4 } from './releases.ts'
 import { omitNewlyAddedProperties } from './sample-data.ts'
 
 type Cluster = Awaited<ReturnType<typeof startEarlierCluster>>
 
-/** The files that a page of this release may request from an old server, which lacks them. */
-const NEW_ASSETS = /\/((aisles|products)\.\w+\.svg|(retry-scripts|app\.pt|tiles|switcher|push)\.\w+\.(js|css))$/
-
 /** Opens one list in the tabs of its owner, a partner and a guest. The test never reloads them. */
-async function openFamilyTabs(t: TestContext, browser: Browser, { release, site, signUp }: Cluster) {
+async function openFamilyTabs(t: TestContext, browser: Browser, { site, signUp }: Cluster) {
   const [{ client: ana }, { client: rui }] = [await signUp(), await signUp()]
   await ana.addItem({ tipo: 'Leite' })
   const base = await shareFirstListViaForms(ana, rui)
   const open = (options = {}) =>
-    openIsolatedPage(
-      t,
-      { browser, server: site },
-      { allowsNetworkErrors: true, allowsMissingAssets: NEW_ASSETS, ...options }
-    )
+    openIsolatedPage(t, { browser, server: site }, { allowsNetworkErrors: true, ...options })
   const [owner, partner, guest] = [await open({ as: ana }), await open({ as: rui }), await open()]
   await openListAndAwaitEventStream(owner, '/carrinho/')
   await openListAndAwaitEventStream(partner, `${base}/`)
@@ -114,7 +106,7 @@ async function openFamilyTabs(t: TestContext, browser: Browser, { release, site,
       await waitUntilTappable(guest)
       await locateItemCheckbox(guest, 'Leite').check()
       await guest.locator('#f-entry').fill(`2 ${name}`)
-      await guest.locator(release === RELEASE_1_0 ? '.saving button' : '.quick button').click()
+      await guest.locator('.quick button').click()
       await expectInAllTabs(name)
       await expectOnServer('✓ 5 Leite')
     }
@@ -122,42 +114,31 @@ async function openFamilyTabs(t: TestContext, browser: Browser, { release, site,
 }
 
 /** Opens a list on a device that then loses its connection, and leaves several changes in its outbox. */
-async function openOfflineDevice(t: TestContext, browser: Browser, { release, database, site, servers }: Cluster) {
+async function openOfflineDevice(t: TestContext, browser: Browser, { database, site, servers }: Cluster) {
   const { page, client, proxy } = await openListBehindTestProxy(
     t,
     { scope: t, database, server: { ...servers[0], ...site }, browser },
-    { serviceWorkers: 'allow', allowsMissingAssets: NEW_ASSETS }
+    { serviceWorkers: 'allow' }
   )
-  const hasPrices = release !== RELEASE_1_0
-  const expectUnsent = (count: number) =>
-    release === RELEASE_1_0 ? page.getByText(`Por enviar: ${count}`).waitFor() : expectUnsentChangeCount(page, count)
   dropAllRequests(proxy)
   await locateItemCheckbox(page, 'Leite').click()
   await clickItemAction(page, 'Ovos', 'list.more')
   await clickRemoveItem(page, 'Sal')
-  await submitQuickEntry(page, hasPrices ? '2 peras 0,50 €\npilhas' : '2 peras\npilhas')
-  await expectUnsent(4)
+  await submitQuickEntry(page, '2 peras 0,50 €\npilhas')
+  await expectUnsentChangeCount(page, 4)
   await clickItemAction(page, 'peras', 'list.more')
   await page.keyboard.press('Escape')
   await locateItemCheckbox(page, 'pilhas').click()
-  await expectUnsent(6)
-  if (hasPrices) {
-    const editor = await openRowEditor(page, 'Pão')
-    // Only the editor of 1.1 has the field `price_per`. Later ones fold the price away.
-    if (release === RELEASE_1_1) {
-      await editor.locator('[name="price"]').fill('3,20')
-      await editor.locator('[name="price_per"]').fill('2')
-    } else {
-      await editor.locator('summary').click()
-      await editor.locator('[name="price"]').fill('1,60')
-      await editor.locator('label', { has: page.locator('[name="price_basis"][value="each"]') }).click()
-    }
-    await editor.getByRole('button', { name: 'Guardar' }).click()
-    await expectUnsent(7)
-  }
+  await expectUnsentChangeCount(page, 6)
+  const editor = await openRowEditor(page, 'Pão')
+  await editor.locator('summary').click()
+  await editor.locator('[name="price"]').fill('1,60')
+  await editor.locator('label', { has: page.locator('[name="price_basis"][value="each"]') }).click()
+  await editor.getByRole('button', { name: 'Guardar' }).click()
+  await expectUnsentChangeCount(page, 7)
   const expectSaved = async () => {
     await expectItemsOnServer(client, ['5 Pão', '✓ 5 Leite', '6 Ovos', '3 peras', '✓ 1 pilhas'])
-    if (hasPrices) await eventually(async () => assert.match((await client.get('/carrinho/')).text, /8,00\s€/))
+    await eventually(async () => assert.match((await client.get('/carrinho/')).text, /8,00\s€/))
   }
   const oldWorker = {
     status: 200,
@@ -186,7 +167,7 @@ async function updateServiceWorker(page: Page, proxy: InterceptingHttpProxy): Pr
  * Returns one round of an API client that mirrors a list. It validates the responses from behind HAProxy against the
  * OpenAPI document of the old release.
  */
-async function startSyncClient(t: TestContext, { release, site, servers, signUp }: Cluster) {
+async function startSyncClient(t: TestContext, { site, servers, signUp }: Cluster) {
   const { token } = await signUp()
   const api = new TestClient(t, site, token).api
   const { id } = parseSuccessJson<{ id: string }>(await api.post('/lists', { name: 'Casa' }))
@@ -227,13 +208,11 @@ async function startSyncClient(t: TestContext, { release, site, servers, signUp 
     await write('POST', `${list}/add`, { items: [{ name: 'Pão' }, { name: 'Sal' }], merge: true })
 
     const directApis = servers.map(server => new TestClient(t, server, token).api)
-    if (release !== RELEASE_1_0) {
-      // Each server gets the first delivery of a text that the releases read differently.
-      const text = 'nappies size 4 £10\n12 eggs £2.80\nfiambre £8.99/kg\n2 dz limões'
-      for (const direct of directApis) {
-        await write('POST', '/lists/first/add', { text, merge: true }, {}, direct)
-        await write('POST', '/lists/first/add', { text: 'milk\n2 l milk\n2 onions (300 g)' }, {}, direct)
-      }
+    // Each server gets the first delivery of a text that the releases may read differently.
+    const text = 'nappies size 4 £10\n12 eggs £2.80\nfiambre £8.99/kg\n2 dz limões'
+    for (const direct of directApis) {
+      await write('POST', '/lists/first/add', { text, merge: true }, {}, direct)
+      await write('POST', '/lists/first/add', { text: 'milk\n2 l milk\n2 onions (300 g)' }, {}, direct)
     }
     for (const direct of directApis) {
       for (const { send, body } of sent) {
@@ -321,32 +300,16 @@ async function assertAislesAndPricesSurviveOldServer(t: TestContext, cluster: Cl
   )
 }
 
-async function assertShelfPricesSurviveOldServer(t: TestContext, cluster: Cluster) {
-  const { onOld, onNew } = await createListOnBothReleases(t, cluster)
-  await onNew.post('/add', { text: 'fiambre £8.99/kg' })
-  await onOld.undo(await onOld.edit('fiambre', { done: true }))
-  await onOld.edit('fiambre', { name: 'presunto', note: 'fatiado' })
-  const addition = await onNew.post('/add', { text: 'queijo £12/kg' })
-  // Release 1.1 takes the shelf price, which it does not know, for a later edit.
-  assert.equal((await onOld.user.api.post(`${onOld.apiPath}/changes/${addition}/undo`)).status, 409)
-  await onNew.undo(addition)
-
-  await onNew.edit('presunto', { quantity: 250, unit: 'g' })
-  const items = (await onNew.getItems()).map(({ name, note, total }) => ({ name, note, total }))
-  assert.deepEqual(items, [{ name: 'presunto', note: 'fatiado', total: 2.25 }])
-  assert.equal((await onOld.getItem('presunto')).total, 2.25)
-}
-
-function defineUpgradeTest(engine: TestDatabaseEngine, release: EarlierRelease, version: string): void {
+forEachEngine('a rolling upgrade with clients of release 1.4', engine => {
   const skip =
     BROWSER_SUITE_OPTIONS.skip ||
-    (skipWithoutCommit(release.commit) ?? skipWithoutDumpProgram(engine) ?? skipWithoutHaproxy() ?? false)
+    (skipWithoutCommit(RELEASE_1_4.commit) ?? skipWithoutDumpProgram(engine) ?? skipWithoutHaproxy() ?? false)
   let browser: Browser | undefined
   after(() => browser?.close())
 
   test('keeps open tabs and API clients up to date, and applies every change once', { skip }, async t => {
     browser = await launchChromium()
-    const cluster = await startEarlierCluster(t, engine, release)
+    const cluster = await startEarlierCluster(t, engine)
     const { database, oldCli, site, servers, run, signUp, replaceServer } = cluster
     const tabs = await openFamilyTabs(t, browser, cluster)
     const leftOpen = await openOfflineDevice(t, browser, cluster)
@@ -355,14 +318,14 @@ function defineUpgradeTest(engine: TestDatabaseEngine, release: EarlierRelease, 
     const early = await openOfflineDevice(t, browser, cluster)
     for (const { page } of [reopened, closed]) await page.goto('about:blank')
     const synchronise = await startSyncClient(t, cluster)
-    const synchroniseTaskApp = release.hasFeaturesOf13 ? await startTaskApp(cluster) : undefined
+    const synchroniseTaskApp = await startTaskApp(cluster)
     const writer = await signUp()
     const writing = startWriting(t, site, writer.client, writer.token)
     const expectService = async (itemName: string) => {
       await Promise.all([
         writing.waitForProgress(),
         synchronise(),
-        synchroniseTaskApp?.(),
+        synchroniseTaskApp(),
         tabs.expectLiveUpdate(itemName)
       ])
     }
@@ -378,12 +341,11 @@ function defineUpgradeTest(engine: TestDatabaseEngine, release: EarlierRelease, 
     await eventually(async () => {
       const status = await run(['status'])
       assert.ok(status.includes(`${servers[0].name}, release ${RELEASE_VERSION},`), status)
-      assert.ok(status.includes(`${servers[1].name}, release ${version},`), status)
+      assert.ok(status.includes(`${servers[1].name}, release 1.4.0,`), status)
     })
     await expectService('bananas')
     await tabs.addAsMembers('mel', 'atum')
     await assertAislesAndPricesSurviveOldServer(t, cluster)
-    if (release === RELEASE_1_1) await assertShelfPricesSurviveOldServer(t, cluster)
     // The balancer divides this outbox between the two releases.
     early.reconnectWithOldWorker()
     await early.expectSaved()
@@ -420,18 +382,4 @@ function defineUpgradeTest(engine: TestDatabaseEngine, release: EarlierRelease, 
       await locateItemCheckbox(page, 'peras').waitFor()
     }
   })
-}
-
-const RELEASES = {
-  '1.0.0': RELEASE_1_0,
-  '1.1.0': RELEASE_1_1,
-  // The released commits, which are later than those of the fixtures.
-  '1.2.0': { ...RELEASE_1_2, commit: '17d0ec1c' },
-  '1.3.0': { ...RELEASE_1_3, commit: 'f6df3137' }
-}
-
-for (const [version, release] of Object.entries(RELEASES)) {
-  forEachEngine(`a rolling upgrade with clients of release ${version}`, engine =>
-    defineUpgradeTest(engine, release, version)
-  )
-}
+})
