@@ -38,7 +38,7 @@ const READ_ENTRIES = `(async () => {
 export async function recordOutbox(
   t: TestContext,
   { database, server }: Pick<TestSite, 'database' | 'server'>,
-  { users, hasFeaturesOf11, hasFeaturesOf12, hasFeaturesOf14, idsSince13, photo }: RecordingContext
+  { users, ids, photo }: RecordingContext
 ): Promise<RecordedOutbox> {
   const { client } = users.ana
   const browser = await launchChromium()
@@ -55,16 +55,13 @@ export async function recordOutbox(
       .click()
   }
   // Without a service worker, the page has the sheet offline only if it has opened it before.
-  if (hasFeaturesOf12) await inTileSheet(async () => {})
+  await inTileSheet(async () => {})
   await goOffline(page)
-  const edit = async (name: string, line: string, fields: Record<string, string>) => {
+  const edit = async (name: string, fields: Record<string, string>) => {
     const editor = await openRowEditor(page, name)
-    if (hasFeaturesOf11) {
-      // Release 1.1 has no folded fields.
-      for (const summary of await editor.locator('summary').all()) await summary.click()
-      for (const [field, value] of Object.entries(fields)) await editor.locator(`[name="${field}"]`).fill(value)
-      await editor.locator('[name="aisle"]').selectOption('baby')
-    } else await editor.locator('input').first().fill(line)
+    await editor.locator('summary').click()
+    for (const [field, value] of Object.entries(fields)) await editor.locator(`[name="${field}"]`).fill(value)
+    await editor.locator('[name="aisle"]').selectOption('baby')
     await editor.getByRole('button', { name: 'Guardar' }).click()
   }
   const raise = async (name: string) => {
@@ -72,7 +69,7 @@ export async function recordOutbox(
     await page.keyboard.press('Escape')
   }
   const actions = [
-    () => submitQuickEntry(page, `2 kg peras @Lidl\npilhas${hasFeaturesOf11 ? '\n2 chocolates 1,25 €' : ''}`),
+    () => submitQuickEntry(page, '2 kg peras @Lidl\npilhas\n2 chocolates 1,25 €'),
     () => raise('peras'),
     () => raise('Ovos'),
     () => locateItemCheckbox(page, 'Leite').click(),
@@ -82,7 +79,7 @@ export async function recordOutbox(
     () => clickRemoveItem(page, 'Sal'),
     () => page.locator('toast-region').getByRole('button', { name: 'Anular' }).click(),
     () =>
-      edit('Pão', '2 kg Broa @Padaria', {
+      edit('Pão', {
         product_type: 'Broa',
         quantity: '2',
         unit: 'kg',
@@ -93,52 +90,40 @@ export async function recordOutbox(
     async () => {
       const editor = await openRowEditor(page, 'Sal')
       await editor.locator('[type="file"]').setInputFiles({ name: 'sal.jpg', mimeType: 'image/jpeg', buffer: photo })
+    },
+    () => inTileSheet(() => page.locator('.tile[value="bananas"]').first().click()),
+    async () => {
+      await locateQuickEntryField(page).fill('mel\nCongelados:\n2 pizas 3,50 € @Lidl\nfiambre 8,99 €/kg')
+      await page.locator('entry-preview').getByRole('checkbox', { name: 'mel' }).uncheck()
+      await locateQuickEntryButton(page).click()
+    },
+    async () => {
+      const editor = await openRowEditor(page, 'Ovos')
+      await editor.locator('summary').click()
+      await editor.locator('[name="price"]').fill('0,30')
+      await editor.locator('label', { has: page.locator('[name="price_basis"][value="each"]') }).click()
+      await editor.getByRole('button', { name: 'Guardar' }).click()
+    },
+    () => submitQuickEntry(page, '3 l leite\n2 pacotes de peras @Lidl'),
+    async () => {
+      const editor = await openRowEditor(page, 'Sal')
+      await editor.locator('summary').click()
+      await editor.locator('[name="aisle"]').selectOption(ids.aisle)
+      await editor.getByRole('button', { name: 'Guardar' }).click()
+    },
+    async () => {
+      await page.locator('.open-tiles').first().click()
+      await page.getByRole('link', { name: 'Panquecas' }).click()
+      await page.locator('entry-preview').getByRole('checkbox', { name: 'manteiga' }).uncheck()
+      await locateQuickEntryButton(page).click()
+    },
+    () => locateItemCheckbox(page, 'farinha').click(),
+    async () => {
+      await page.locator('.open-tiles').first().click()
+      await page.getByRole('link', { name: 'Panquecas' }).click()
+      await page.getByRole('button', { name: translateToPortuguese('recipe.takeOff') }).click()
     }
   ]
-  if (hasFeaturesOf12) {
-    actions.push(
-      () => inTileSheet(() => page.locator('.tile[value="bananas"]').first().click()),
-      async () => {
-        await locateQuickEntryField(page).fill('mel\nCongelados:\n2 pizas 3,50 € @Lidl\nfiambre 8,99 €/kg')
-        await page.locator('entry-preview').getByRole('checkbox', { name: 'mel' }).uncheck()
-        await locateQuickEntryButton(page).click()
-      },
-      async () => {
-        const editor = await openRowEditor(page, 'Ovos')
-        await editor.locator('summary').click()
-        await editor.locator('[name="price"]').fill('0,30')
-        await editor.locator('label', { has: page.locator('[name="price_basis"][value="each"]') }).click()
-        await editor.getByRole('button', { name: 'Guardar' }).click()
-      }
-    )
-  }
-  if (idsSince13) {
-    actions.push(
-      () => submitQuickEntry(page, '3 l leite\n2 pacotes de peras @Lidl'),
-      async () => {
-        const editor = await openRowEditor(page, 'Sal')
-        await editor.locator('summary').click()
-        await editor.locator('[name="aisle"]').selectOption(idsSince13.aisle)
-        await editor.getByRole('button', { name: 'Guardar' }).click()
-      },
-      async () => {
-        await page.locator('.open-tiles').first().click()
-        await page.getByRole('link', { name: 'Panquecas' }).click()
-        await page.locator('entry-preview').getByRole('checkbox', { name: 'manteiga' }).uncheck()
-        await locateQuickEntryButton(page).click()
-      }
-    )
-  }
-  if (hasFeaturesOf14) {
-    actions.push(
-      () => locateItemCheckbox(page, 'farinha').click(),
-      async () => {
-        await page.locator('.open-tiles').first().click()
-        await page.getByRole('link', { name: 'Panquecas' }).click()
-        await page.getByRole('button', { name: translateToPortuguese('recipe.takeOff') }).click()
-      }
-    )
-  }
   const readEntries = () => page.evaluate<RecordedOutbox['entries']>(READ_ENTRIES)
   for (const [index, act] of actions.entries()) {
     await act()

@@ -77,7 +77,7 @@ forEachEngine(
       const waitingForm = buildAddItemFormFields(owner, { tipo: 'Mel' })
       const salt = await callApiInReleaseTest(server, token, 'POST', '/lists/first/items', { name: 'Sal' })
       const priceChoices = await createPriceChoiceData(home, owner)
-      const push = await createPushData(unavailablePushService, members, 'de')
+      const push = await createPushData(unavailablePushService, members)
       const aisles = await createAisleData(owner)
       const recipes = await createRecipeData(owner)
       const taskApp = await createTaskAppData(owner)
@@ -177,7 +177,7 @@ forEachEngine('an archive of a database that an earlier release left', engine =>
 })
 
 forEachEngine('an archive that an earlier release wrote', engine => {
-  for (const { commit } of EARLIER_RELEASES.filter(({ hasFeaturesOf14 }) => hasFeaturesOf14)) {
+  for (const { commit } of EARLIER_RELEASES.filter(({ hasArchive }) => hasArchive)) {
     const skip = skipWithoutDumpProgram(engine) ?? false
     test(`of ${commit} restores on ${NEXT_ENGINE[engine]} to what migrating gives`, { skip }, async t => {
       const { database, filesDir } = await restoreReleaseDump(t, commit, engine)

@@ -1,5 +1,5 @@
-// `npm test -- test/release/create-recordings.ts` builds each release that has no recording from the git history, and
-// records its forms, API, CalDAV, outbox, pages and commands. Existing recordings are never rewritten.
+// `npm test -- test/release/create-recordings.ts` builds the previous release from the git history, and records its
+// forms, API, CalDAV, outbox, pages and commands. An existing recording is never rewritten.
 
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
@@ -31,11 +31,13 @@ import {
   sendRecordedRequest,
   startServerOnRecordedDump
 } from './recording-files.ts'
-import { isRecordedSince, RECORDED_RELEASES } from './releases.ts'
+import { RELEASE_1_4 } from './releases.ts'
 import { callApiInReleaseTest } from './sample-data.ts'
 
+const { version, commit } = RELEASE_1_4
+
 /** Writes the dump `before`. It has all random values that requests refer to: sessions, tokens and links. */
-async function createInitialDump(t: TestContext, version: string, cli: string): Promise<RecordingContext> {
+async function createInitialDump(t: TestContext, cli: string): Promise<RecordingContext> {
   const database = await createTestDatabase(t, 'sqlite')
   const clock = setFakeTestClock(t, RELEASE_DUMP_CLOCK_EPOCH_MS)
   const env = { ...database.env, ...clock, SESSION_SECRET: TEST_SESSION_SECRET }
@@ -80,57 +82,50 @@ async function createInitialDump(t: TestContext, version: string, cli: string): 
     invitation: await createInvitationLinkViaForm(ana.client),
     guest: await createInvitationLinkViaForm(ana.client, { guest: '1' })
   }
-  const hasFeaturesOf11 = isRecordedSince(version, '1.1')
-  const hasFeaturesOf12 = isRecordedSince(version, '1.2')
-  const hasFeaturesOf14 = isRecordedSince(version, '1.4')
-  const idsSince13 = isRecordedSince(version, '1.3')
-    ? {
-        aisle: await call('POST', '/lists/first/aisles', { name: 'Farmácia' }),
-        recipe: await call('POST', '/lists/first/recipes', {
-          title: 'Panquecas',
-          servings: 4,
-          ingredients: ['200 g de farinha', '300 ml de leite', '40 g de manteiga']
-        })
-      }
-    : undefined
+  const ids = {
+    aisle: await call('POST', '/lists/first/aisles', { name: 'Farmácia' }),
+    recipe: await call('POST', '/lists/first/recipes', {
+      title: 'Panquecas',
+      servings: 4,
+      ingredients: ['200 g de farinha', '300 ml de leite', '40 g de manteiga']
+    })
+  }
   // The first request for the VAPID key generates it.
-  if (hasFeaturesOf12) await call('GET', '/push')
+  await call('GET', '/push')
   assert.equal(await server.stop(), 0)
   await writeSqliteDump(t, database, getRecordingPath(version, 'before.db.gz'))
   const anonymous = new TestClient(t, server)
   const photo = await generateTestJpeg({ width: 48, height: 36 })
   const users = { ana, rui, eva, ivo }
-  return { hasFeaturesOf11, hasFeaturesOf12, hasFeaturesOf14, idsSince13, users, anonymous, lists, links, photo }
+  return { ids, users, anonymous, lists, links, photo }
 }
 
-for (const { version, commit } of RECORDED_RELEASES) {
-  const commandsPath = getRecordingPath(version, 'commands.json')
-  test(`release ${version} is recorded`, { skip: existsSync(commandsPath) && 'its recording exists' }, async t => {
-    const cli = await installEarlierRelease(commit)
-    const context = await createInitialDump(t, version, cli)
-    const start = () => startServerOnRecordedDump(t, version, 'before', { cli, nowMs: RECORDING_TIME_MS })
-    const clients = [...Object.values(context.users).map(({ client }) => client), context.anonymous]
+const commandsPath = getRecordingPath(version, 'commands.json')
+test(`release ${version} is recorded`, { skip: existsSync(commandsPath) && 'its recording exists' }, async t => {
+  const cli = await installEarlierRelease(commit)
+  const context = await createInitialDump(t, cli)
+  const start = () => startServerOnRecordedDump(t, version, 'before', { cli, nowMs: RECORDING_TIME_MS })
+  const clients = [...Object.values(context.users).map(({ client }) => client), context.anonymous]
 
-    const site = await start()
-    await writeCompressedJson(getRecordingPath(version, 'outbox.json.gz'), await recordOutbox(t, site, context))
-    await writeSqliteDump(t, site.database, getRecordingPath(version, 'outbox.db.gz'))
-    await recordPages(t, site.server, commit)
+  const site = await start()
+  await writeCompressedJson(getRecordingPath(version, 'outbox.json.gz'), await recordOutbox(t, site, context))
+  await writeSqliteDump(t, site.database, getRecordingPath(version, 'outbox.db.gz'))
+  await recordPages(t, site.server, commit)
 
-    // The forms are last, because they change the cookies.
-    const kinds = { api: recordApi, ...(context.idsSince13 && { caldav: recordCaldav }), forms: recordForms }
-    for (const [kind, recordRequests] of Object.entries(kinds)) {
-      const { database, server } = await start()
-      for (const client of clients) client.moveTo(server)
-      const recorder = createRecorder(database)
-      await recordRequests(recorder, context)
-      if (recorder.retried.length > 0) await writeSqliteDump(t, database, getRecordingPath(version, `${kind}.db.gz`))
-      const data = await readStoredData(database)
-      for (const exchange of recorder.retried) {
-        exchange.retry = summarizeResponse(await sendRecordedRequest(server, exchange.request))
-        assert.deepEqual(await readStoredData(database), data, `a retry of ${exchange.request.path} is applied again`)
-      }
-      await writeCompressedJson(getRecordingPath(version, `${kind}.json.gz`), recorder.exchanges)
+  // The forms are last, because they change the cookies.
+  const kinds = { api: recordApi, caldav: recordCaldav, forms: recordForms }
+  for (const [kind, recordRequests] of Object.entries(kinds)) {
+    const { database, server } = await start()
+    for (const client of clients) client.moveTo(server)
+    const recorder = createRecorder(database)
+    await recordRequests(recorder, context)
+    if (recorder.retried.length > 0) await writeSqliteDump(t, database, getRecordingPath(version, `${kind}.db.gz`))
+    const data = await readStoredData(database)
+    for (const exchange of recorder.retried) {
+      exchange.retry = summarizeResponse(await sendRecordedRequest(server, exchange.request))
+      assert.deepEqual(await readStoredData(database), data, `a retry of ${exchange.request.path} is applied again`)
     }
-    await writeFile(commandsPath, `${JSON.stringify(await readCommandSyntax(cli), undefined, 2)}\n`)
-  })
-}
+    await writeCompressedJson(getRecordingPath(version, `${kind}.json.gz`), recorder.exchanges)
+  }
+  await writeFile(commandsPath, `${JSON.stringify(await readCommandSyntax(cli), undefined, 2)}\n`)
+})

@@ -53,11 +53,8 @@ export async function startDumpPushService(t: TestCleanupScope, status: number) 
 }
 
 /** Subscribes the owner's session and token. `service` must be unavailable, so that the messages stay queued. */
-export async function createPushData(
-  service: PushService,
-  { owner, partner }: Users,
-  language: string
-): Promise<DumpedPush> {
+export async function createPushData(service: PushService, { owner, partner }: Users): Promise<DumpedPush> {
+  const language = 'de'
   const muted = await createSharedTestList({ ana: owner, rui: partner })
   assert.equal((await muted.ana.submit('/notificacoes', '/notificacoes', { muted: '1' })).status, 303)
   const { rui } = await createSharedTestList({ ana: owner, rui: partner })

@@ -12,8 +12,7 @@ interface CallOptions {
 }
 
 export async function recordApi({ record }: Recorder, context: RecordingContext): Promise<void> {
-  const { hasFeaturesOf11, hasFeaturesOf12, idsSince13, users, anonymous, lists, links, photo } = context
-  const since11 = (members: object) => (hasFeaturesOf11 ? members : {})
+  const { users, anonymous, lists, links, photo, ids } = context
 
   function call(method: string, path: string, content?: object | string, options: CallOptions = {}) {
     const { token = users.ana.token, status, isForeignFile } = options
@@ -39,22 +38,20 @@ export async function recordApi({ record }: Recorder, context: RecordingContext)
   const [cheeseId, riceId, teaId] = [randomUUID(), randomUUID(), randomUUID()]
   const cheese = `${first}/items/${cheeseId}`
   const fields = { name: 'Queijo', quantity: 1.5, unit: 'kg', shop: 'Praça', note: 'curado' }
-  const later = since11({ aisle: 'pets', price: 8.9, pricePer: 0.5 })
-  await call('POST', `${first}/items`, { id: cheeseId, ...fields, ...later })
+  const aisleAndPrice = { aisle: 'pets', price: 8.9, pricePer: 0.5 }
+  await call('POST', `${first}/items`, { id: cheeseId, ...fields, ...aisleAndPrice })
   await call('POST', `${first}/items`, { ...fields, merge: true })
   const items = [
-    { ...fields, ...later, id: riceId, name: 'Arroz' },
+    { ...fields, ...aisleAndPrice, id: riceId, name: 'Arroz' },
     { id: teaId, name: 'Chá' }
   ]
   await call('POST', `${first}/add`, { items })
   await call('POST', `${first}/add`, { items: [{ name: 'Chá', quantity: 2 }], merge: true })
-  if (hasFeaturesOf11) {
-    await call('POST', `${first}/add`, { text: '2 kg laranjas @Lidl\n3 iogurtes (naturais)\n2 chocolates 1,25 €' })
-    await call('POST', `${first}/add`, { text: '6 apples @Tesco' }, { headers: { 'accept-language': 'en' } })
-  }
+  await call('POST', `${first}/add`, { text: '2 kg laranjas @Lidl\n3 iogurtes (naturais)\n2 chocolates 1,25 €' })
+  await call('POST', `${first}/add`, { text: '6 apples @Tesco' }, { headers: { 'accept-language': 'en' } })
   const outdated = await matchCurrent(cheese)
   const edited = { name: 'Queijo da Serra', quantity: 500, unit: 'g', shop: 'Feira', note: '', done: true }
-  await call('PATCH', cheese, { ...edited, ...since11({ aisle: 'baby', price: 2.1, pricePer: 100 }) }, outdated)
+  await call('PATCH', cheese, { ...edited, aisle: 'baby', price: 2.1, pricePer: 100 }, outdated)
   await call('PATCH', cheese, { note: 'fresco' }, { ...outdated, status: 412 })
   await call('PATCH', cheese, { note: 'fresco' }, { status: 428 })
   await call('POST', `${first}/items`, { name: '' }, { status: 400 })
@@ -79,7 +76,7 @@ export async function recordApi({ record }: Recorder, context: RecordingContext)
   await call('POST', `${party}/fill`, { from: lists.template, merge: true })
   await call('POST', `${party}/undo`, { since: before.version })
   await call('POST', '/lists', { name: 'Férias', isTemplate: true })
-  const settings = { name: 'Festa de anos', isTemplate: true, ...since11({ hasAisles: false, currency: 'GBP' }) }
+  const settings = { name: 'Festa de anos', isTemplate: true, hasAisles: false, currency: 'GBP' }
   for (const [name, value] of Object.entries({ ...settings, isPutAway: true })) {
     await call('PATCH', party, { [name]: value }, await matchCurrent(party))
   }
@@ -98,55 +95,51 @@ export async function recordApi({ record }: Recorder, context: RecordingContext)
   await call('POST', `${first}/invitations`, { role: 'reader', days: 30, isReusable: true })
   await call('POST', `${first}/guest-links`, { may: 'read', days: 3 })
 
-  if (hasFeaturesOf12) {
-    const hamId = randomUUID()
-    const ham = `${first}/items/${hamId}`
-    await call('POST', `${first}/items`, { id: hamId, name: 'Presunto', shelfPrice: 9.5, shelfUnit: 'lb' })
-    await call('PATCH', ham, { shelfPrice: 20, shelfUnit: 'kg' }, await matchCurrent(ham))
-    await call('PATCH', ham, { quantity: 250, unit: 'g' }, await matchCurrent(ham))
-    await call('POST', `${first}/add`, { items: [{ name: 'Presunto', quantity: 1, unit: 'kg' }], merge: true })
-    await call('POST', `${first}/add`, { items: [{ name: 'Azeite', shelfPrice: 7, shelfUnit: 'l' }] })
-    await call('POST', `${first}/add`, { text: 'fiambre 8,99 €/kg' })
+  const hamId = randomUUID()
+  const ham = `${first}/items/${hamId}`
+  await call('POST', `${first}/items`, { id: hamId, name: 'Presunto', shelfPrice: 9.5, shelfUnit: 'lb' })
+  await call('PATCH', ham, { shelfPrice: 20, shelfUnit: 'kg' }, await matchCurrent(ham))
+  await call('PATCH', ham, { quantity: 250, unit: 'g' }, await matchCurrent(ham))
+  await call('POST', `${first}/add`, { items: [{ name: 'Presunto', quantity: 1, unit: 'kg' }], merge: true })
+  await call('POST', `${first}/add`, { items: [{ name: 'Azeite', shelfPrice: 7, shelfUnit: 'l' }] })
+  await call('POST', `${first}/add`, { text: 'fiambre 8,99 €/kg' })
 
-    await read('/push')
-    const ivo = { token: users.ivo.token, headers: { 'accept-language': 'es' } }
-    const subscribe = (device: string, options: CallOptions) => {
-      const subscription = {
-        endpoint: `${UNUSED_PUSH_ENDPOINT}/${device}`,
-        expirationTime: null,
-        keys: SUBSCRIPTION_KEYS
-      }
-      return call('POST', '/push/subscriptions', subscription, options)
+  await read('/push')
+  const ivo = { token: users.ivo.token, headers: { 'accept-language': 'es' } }
+  const subscribe = (device: string, options: CallOptions) => {
+    const subscription = {
+      endpoint: `${UNUSED_PUSH_ENDPOINT}/${device}`,
+      expirationTime: null,
+      keys: SUBSCRIPTION_KEYS
     }
-    // These are not retried. A subscription stores the server's address, so a retry to another test server updates it,
-    // and a deletion is a replay for some minutes only.
-    await subscribe('phone', { ...ivo, status: 201 })
-    const { id } = (await subscribe('tablet', { ...ivo, status: 201 })).json() as { id: string }
-    await call('DELETE', `/push/subscriptions/${id}`, undefined, { ...ivo, status: 204 })
-    await call('POST', `${first}/announcements`, { kind: 'shopping' })
-    await call('POST', '/recipes/read', { url: 'not a link' }, { status: 400 })
+    return call('POST', '/push/subscriptions', subscription, options)
   }
+  // These are not retried. A subscription stores the server's address, so a retry to another test server updates it,
+  // and a deletion is a replay for some minutes only.
+  await subscribe('phone', { ...ivo, status: 201 })
+  const { id } = (await subscribe('tablet', { ...ivo, status: 201 })).json() as { id: string }
+  await call('DELETE', `/push/subscriptions/${id}`, undefined, { ...ivo, status: 204 })
+  await call('POST', `${first}/announcements`, { kind: 'shopping' })
+  await call('POST', '/recipes/read', { url: 'not a link' }, { status: 400 })
 
-  if (idsSince13) {
-    const [aisles, recipes] = [`${first}/aisles`, `${first}/recipes`]
-    const { aisle, recipe } = idsSince13
-    await call('POST', aisles, { name: 'Jardim' })
-    await call('PATCH', `${aisles}/dairy`, { name: 'Frescos' })
-    await call('PUT', `${aisles}/order`, { aisles: ['frozen', aisle] })
-    await call('PUT', `${aisles}/order?shop=Lidl`, { aisles: [aisle, 'drinks'] })
-    await call('POST', `${first}/items`, { name: 'Aspirina', aisleId: aisle })
-    await call('PATCH', eggs, { aisleId: aisle }, await matchCurrent(eggs))
-    for (const path of [aisles, `${aisles}?shop=Lidl`]) await read(path)
-    await call('DELETE', `${aisles}/${aisle}`)
-    await call('POST', `${first}/changes/${(await read<{ version: number }>(first)).version}/undo`)
+  const [aisles, recipes] = [`${first}/aisles`, `${first}/recipes`]
+  const { aisle, recipe } = ids
+  await call('POST', aisles, { name: 'Jardim' })
+  await call('PATCH', `${aisles}/dairy`, { name: 'Frescos' })
+  await call('PUT', `${aisles}/order`, { aisles: ['frozen', aisle] })
+  await call('PUT', `${aisles}/order?shop=Lidl`, { aisles: [aisle, 'drinks'] })
+  await call('POST', `${first}/items`, { name: 'Aspirina', aisleId: aisle })
+  await call('PATCH', eggs, { aisleId: aisle }, await matchCurrent(eggs))
+  for (const path of [aisles, `${aisles}?shop=Lidl`]) await read(path)
+  await call('DELETE', `${aisles}/${aisle}`)
+  await call('POST', `${first}/changes/${(await read<{ version: number }>(first)).version}/undo`)
 
-    const soup = { title: 'Sopa', servings: 2, url: 'https://recipes.example/sopa', ingredients: ['3 cenouras'] }
-    await call('POST', recipes, soup)
-    await call('POST', recipes, { ...soup, title: 'Outra sopa' }, { status: 409 })
-    await read(recipes)
-    await call('DELETE', `${recipes}/${recipe}`)
-    for (const text of ['2 l leite', '500 ml leite', 'pão @Padaria']) await call('POST', `${first}/add`, { text })
-  }
+  const soup = { title: 'Sopa', servings: 2, url: 'https://recipes.example/sopa', ingredients: ['3 cenouras'] }
+  await call('POST', recipes, soup)
+  await call('POST', recipes, { ...soup, title: 'Outra sopa' }, { status: 409 })
+  await read(recipes)
+  await call('DELETE', `${recipes}/${recipe}`)
+  for (const text of ['2 l leite', '500 ml leite', 'pão @Padaria']) await call('POST', `${first}/add`, { text })
 
   for (const format of ['json', 'csv', 'md']) {
     const { text } = await call('GET', `${first}/export?format=${format}`)
@@ -155,7 +148,7 @@ export async function recordApi({ record }: Recorder, context: RecordingContext)
   await call('GET', '/export?format=csv')
   await call('POST', '/import?preview=true', '2 kg batatas\n3 cebolas')
   await call('POST', '/import?name=Sopa&decimal=point', 'name;quantity;unit\nbatatas;1.250;kg')
-  if (hasFeaturesOf11) await call('POST', `/import?to=${lists.template}`, '2 kg batatas\n3 cebolas')
-  // Release 1.0 reads the price as a note, and 1.1 as a price. This is last, because later ids would depend on it.
+  await call('POST', `/import?to=${lists.template}`, '2 kg batatas\n3 cebolas')
+  // A later release may read this file differently. It is last, because later ids would depend on that.
   await call('POST', '/import?name=Talho', 'Artigo;Quantidade;Preço\nBifes;4;7,50', { isForeignFile: true })
 }

@@ -17,10 +17,8 @@ interface SubmitOptions {
 }
 
 export async function recordForms({ record }: Recorder, context: RecordingContext): Promise<void> {
-  const { hasFeaturesOf11, hasFeaturesOf12, hasFeaturesOf14, idsSince13, users, anonymous, lists, links, photo } =
-    context
+  const { users, anonymous, lists, links, photo, ids } = context
   const [ana, rui, eva, ivo] = [users.ana.client, users.rui.client, users.eva.client, users.ivo.client]
-  const since11 = (values: Record<string, string>) => (hasFeaturesOf11 ? values : {})
 
   /** Loads `page`, unless it is undefined, and submits its form that posts to `action`. */
   async function submit(
@@ -66,24 +64,23 @@ export async function recordForms({ record }: Recorder, context: RecordingContex
   const party = `/listas/${lists.party}`
 
   const cheese = { product_type: 'Queijo', quantity: '1,5', unit: 'kg', local: 'Praça', note: 'curado' }
-  await submit(ana, '/carrinho/novo', list, { ...cheese, ...since11({ aisle: 'pets', price: '8,90' }) })
+  await submit(ana, '/carrinho/novo', list, { ...cheese, aisle: 'pets', price: '8,90' })
   // This item is already on the list, so nothing changes.
   await submit(ana, '/carrinho/novo', list, { product_type: 'Pão', local: 'Mercado' })
   await submit(ana, list, list, { entry: '2 kg laranjas @Lidl\n3 iogurtes (naturais)\npilhas' })
   await submit(ana, `${list}?loja=Lidl`, list, { entry: '4 limões' })
   await submit(ana, list, list, { entry: 'pilhas' })
   await submit(ana, list, '/carrinho/mais')
-  if (hasFeaturesOf11) await submit(ana, list, list, { entry: '2 chocolates 1,25 €' })
+  await submit(ana, list, list, { entry: '2 chocolates 1,25 €' })
 
   const [cheeseId, milkId, saltId, eggsId] = await Promise.all(['Queijo', 'Leite', 'Sal', 'Ovos'].map(findId))
   const item = `/carrinho/artigo/${cheeseId}`
   const edited = { product_type: 'Queijo da Serra', quantity: '500', unit: 'g', local: 'Feira', note: 'amanteigado' }
-  await submit(ana, item, item, { ...edited, ...since11({ aisle: 'baby', price: '2,10' }) })
+  await submit(ana, item, item, { ...edited, aisle: 'baby', price: '2,10' })
   // Rui edits on an outdated page, and resolves the conflict.
   const sharedItem = `/listas/${lists.first}/artigo/${cheeseId}`
   await rui.get(sharedItem)
-  const basis: Record<string, string> = hasFeaturesOf12 ? { price_basis: 'all' } : { price_per: '2' }
-  await submit(ana, item, item, { ...cheese, ...since11({ aisle: 'pets', price: '9', ...basis }) })
+  await submit(ana, item, item, { ...cheese, aisle: 'pets', price: '9', price_basis: 'all' })
   await submit(rui, undefined, sharedItem, { note: 'da Beira' }, { status: 409 })
   await submit(rui, undefined, sharedItem, { pick_note: 'theirs', product_type: 'Queijo da Beira' })
   await submit(ana, item, '/carrinho/quantidade')
@@ -96,105 +93,92 @@ export async function recordForms({ record }: Recorder, context: RecordingContex
   await submit(ana, `/carrinho/artigo/${saltId}`, '/carrinho/apagar')
   await submit(ana, '/carrinho/historico', /historico.*anular$/)
   const tiles = '/carrinho/habituais'
-  if (hasFeaturesOf12) await submit(ana, tiles, tiles, {}, { choose: 'Arroz' })
-  else await submit(ana, tiles, tiles, { entry: 'Arroz' })
+  await submit(ana, tiles, tiles, {}, { choose: 'Arroz' })
   await submit(ana, '/carrinho/mover', '/carrinho/mover', { id: `${saltId}`, to: lists.party }, { choose: 'mover' })
   await submit(ana, '/carrinho/mover', '/carrinho/mover', { id: `${eggsId}`, to: lists.party }, { choose: 'copiar' })
 
-  if (hasFeaturesOf12) {
-    await submit(ana, list, list, { entry: '4 pêssegos 2 €' })
-    await submit(ana, list, '/carrinho/preco')
-    await submit(ana, list, list, { entry: 'fiambre 8,99 €/kg' })
-    await submit(ana, list, list, { entry: '500 g laranjas @Lidl' })
-    await submit(ana, list, '/carrinho/mais')
-    await submit(ana, list, list, { entry: '750 g laranjas @Lidl' })
-    await submit(ana, list, '/carrinho/quantidade')
-    await submit(ana, list, list, { entry: 'Quiosque:\njornal\nselos' })
-    await submit(ana, list, '/carrinho/tornar-loja')
-    const stamps = `/carrinho/artigo/${await findId('selos')}`
-    await submit(ana, stamps, stamps, { product_type: 'jornal' })
-    await submit(ana, list, '/carrinho/juntar')
-    const nuts = { product_type: 'Nozes', quantity: '3', shops: ['Mercado', 'Lidl'], price: '6 €', price_basis: 'all' }
-    await submit(ana, '/carrinho/novo', list, nuts)
-    const nutsPage = `/carrinho/artigo/${await findId('Nozes')}`
-    await submit(ana, nutsPage, nutsPage, { shops: 'Lidl', local: 'Feira', price_basis: 'each' })
+  await submit(ana, list, list, { entry: '4 pêssegos 2 €' })
+  await submit(ana, list, '/carrinho/preco')
+  await submit(ana, list, list, { entry: 'fiambre 8,99 €/kg' })
+  await submit(ana, list, list, { entry: '500 g laranjas @Lidl' })
+  await submit(ana, list, '/carrinho/mais')
+  await submit(ana, list, list, { entry: '750 g laranjas @Lidl' })
+  await submit(ana, list, '/carrinho/quantidade')
+  await submit(ana, list, list, { entry: 'Quiosque:\njornal\nselos' })
+  await submit(ana, list, '/carrinho/tornar-loja')
+  const stamps = `/carrinho/artigo/${await findId('selos')}`
+  await submit(ana, stamps, stamps, { product_type: 'jornal' })
+  await submit(ana, list, '/carrinho/juntar')
+  const nuts = { product_type: 'Nozes', quantity: '3', shops: ['Mercado', 'Lidl'], price: '6 €', price_basis: 'all' }
+  await submit(ana, '/carrinho/novo', list, nuts)
+  const nutsPage = `/carrinho/artigo/${await findId('Nozes')}`
+  await submit(ana, nutsPage, nutsPage, { shops: 'Lidl', local: 'Feira', price_basis: 'each' })
 
-    const tile = await submit(ana, `${tiles}?loja=Lidl`, tiles, {}, { choose: 'bananas' })
-    await submit(ana, tile.headers.location?.replace(/#.*/, ''), `${tiles}/anular`)
-    await submit(ana, tiles, `${tiles}/esquecer`, { entry: 'Arroz' })
-    const recipe = new URLSearchParams({ text: 'Arroz doce\n4 porções\n200 g de arroz\n1 l de leite' })
-    const shared = (await ana.get(`/receber?${recipe}`)).headers.location
-    if (idsSince13) {
-      await submit(ana, shared, '/carrinho/receitas/abrir')
-      await submit(ana, undefined, '/carrinho/receitas/rever', {}, { choose: '5' })
-      await submit(ana, undefined, '/carrinho/receitas/adicionar', { title: 'Arroz-doce', picked: '0' })
-    } else await submit(ana, shared, '/carrinho/doses', {}, { choose: '5' })
+  const tile = await submit(ana, `${tiles}?loja=Lidl`, tiles, {}, { choose: 'bananas' })
+  await submit(ana, tile.headers.location?.replace(/#.*/, ''), `${tiles}/anular`)
+  await submit(ana, tiles, `${tiles}/esquecer`, { entry: 'Arroz' })
+  const recipe = new URLSearchParams({ text: 'Arroz doce\n4 porções\n200 g de arroz\n1 l de leite' })
+  const shared = (await ana.get(`/receber?${recipe}`)).headers.location
+  await submit(ana, shared, '/carrinho/receitas/abrir')
+  await submit(ana, undefined, '/carrinho/receitas/rever', {}, { choose: '5' })
+  await submit(ana, undefined, '/carrinho/receitas/adicionar', { title: 'Arroz-doce', picked: '0' })
 
-    await submit(ana, list, '/carrinho/avisar')
-    for (const choose of ['1', '0', '1'])
-      await submit(ana, '/carrinho/notificacoes', '/carrinho/notificacoes', {}, { choose })
-    await postAsScript(ana, '/carrinho/rever', { entry: 'Artigo\tQuantidade\nmel\t2\npêssegos\t3', offer: '1' })
-    await record(ivo, 'GET', '/notificacoes/chave', { headers: { accept: 'application/json' }, isRetried: false })
-    await postAsScript(ivo, '/notificacoes/ligar', { endpoint: UNUSED_PUSH_ENDPOINT, ...SUBSCRIPTION_KEYS })
-    await postAsScript(ivo, '/notificacoes/desligar', {})
+  await submit(ana, list, '/carrinho/avisar')
+  for (const choose of ['1', '0', '1'])
+    await submit(ana, '/carrinho/notificacoes', '/carrinho/notificacoes', {}, { choose })
+  await postAsScript(ana, '/carrinho/rever', { entry: 'Artigo\tQuantidade\nmel\t2\npêssegos\t3', offer: '1' })
+  await record(ivo, 'GET', '/notificacoes/chave', { headers: { accept: 'application/json' }, isRetried: false })
+  await postAsScript(ivo, '/notificacoes/ligar', { endpoint: UNUSED_PUSH_ENDPOINT, ...SUBSCRIPTION_KEYS })
+  await postAsScript(ivo, '/notificacoes/desligar', {})
+
+  const aisles = '/carrinho/corredores'
+  const eggsPage = `/carrinho/artigo/${eggsId}`
+  await submit(ana, eggsPage, eggsPage, { aisle: ids.aisle })
+  await submit(ana, aisles, `${aisles}/nome`, { name: 'Horta' })
+  await submit(ana, aisles, `${aisles}/apagar`)
+  await submit(ana, aisles, `${aisles}/anular`)
+  await submit(ana, `${aisles}?loja=Lidl`, `${aisles}/mover?seta=down`)
+  await submit(ana, `${aisles}?loja=Lidl`, `${aisles}/esquecer`)
+  await submit(ana, aisles, `${aisles}/nome`, { name: 'Jardim' }, { isLast: true })
+
+  const recipes = '/carrinho/receitas'
+  const pancakes = `${recipes}/${ids.recipe}`
+  await submit(ana, pancakes, `${recipes}/adicionar`, { picked: ['0', '1'] })
+  const soup = {
+    title: 'Sopa',
+    ingredients: '3 cenouras\n1 nabo',
+    servings: '2',
+    url: 'https://recipes.example/sopa'
   }
+  await submit(ana, `${recipes}/nova`, `${recipes}/nova`, soup)
+  await submit(ana, `${pancakes}/editar`, `${pancakes}/editar`, { title: 'Crepes', servings: '6' })
+  await submit(ana, `${pancakes}/editar`, `${pancakes}/apagar`)
+  await submit(ana, recipes, `${recipes}/anular`)
 
-  if (idsSince13) {
-    const aisles = '/carrinho/corredores'
-    const eggsPage = `/carrinho/artigo/${eggsId}`
-    await submit(ana, eggsPage, eggsPage, { aisle: idsSince13.aisle })
-    await submit(ana, aisles, `${aisles}/nome`, { name: 'Horta' })
-    await submit(ana, aisles, `${aisles}/apagar`)
-    await submit(ana, aisles, `${aisles}/anular`)
-    await submit(ana, `${aisles}?loja=Lidl`, `${aisles}/mover?seta=down`)
-    await submit(ana, `${aisles}?loja=Lidl`, `${aisles}/esquecer`)
-    await submit(ana, aisles, `${aisles}/nome`, { name: 'Jardim' }, { isLast: true })
+  await submit(ana, `${list}?loja=Lidl`, list, { entry: 'tremoços' })
+  await submit(ana, `${list}?loja=Lidl`, '/carrinho/so-aqui')
+  const boughtIds = await Promise.all(['tremoços', 'Nozes'].map(findId))
+  await submit(rui, `/listas/${lists.first}/`, `/listas/${lists.first}/marcar`, { done: `${boughtIds[0]}` })
+  await submit(ana, list, '/carrinho/marcar', { done: boughtIds })
+  await submit(ana, list, '/carrinho/limpar', {}, { isLast: true })
+  await submit(ana, tiles, `${tiles}/repetir`)
+  await submit(ana, '/conta/ligar', '/conta/ligar', { name: 'Lembretes', password: users.ana.password })
+  await submit(anonymous, links.guest, links.guest, { entry: 'pipocas' })
+  await submit(anonymous, links.guest, `${links.guest}/anular`)
 
-    const recipes = '/carrinho/receitas'
-    const pancakes = `${recipes}/${idsSince13.recipe}`
-    await submit(ana, pancakes, `${recipes}/adicionar`, { picked: ['0', '1'] })
-    const soup = {
-      title: 'Sopa',
-      ingredients: '3 cenouras\n1 nabo',
-      servings: '2',
-      url: 'https://recipes.example/sopa'
-    }
-    await submit(ana, `${recipes}/nova`, `${recipes}/nova`, soup)
-    await submit(ana, `${pancakes}/editar`, `${pancakes}/editar`, { title: 'Crepes', servings: '6' })
-    await submit(ana, `${pancakes}/editar`, `${pancakes}/apagar`)
-    await submit(ana, recipes, `${recipes}/anular`)
-
-    await submit(ana, `${list}?loja=Lidl`, list, { entry: 'tremoços' })
-    await submit(ana, `${list}?loja=Lidl`, '/carrinho/so-aqui')
-    const ids = await Promise.all(['tremoços', 'Nozes'].map(findId))
-    await submit(rui, `/listas/${lists.first}/`, `/listas/${lists.first}/marcar`, { done: `${ids[0]}` })
-    await submit(ana, list, '/carrinho/marcar', { done: ids })
-    await submit(ana, list, '/carrinho/limpar', {}, { isLast: true })
-    await submit(ana, tiles, `${tiles}/repetir`)
-    await submit(ana, '/conta/ligar', '/conta/ligar', { name: 'Lembretes', password: users.ana.password })
-    await submit(anonymous, links.guest, links.guest, { entry: 'pipocas' })
-    await submit(anonymous, links.guest, `${links.guest}/anular`)
-  }
-
-  if (hasFeaturesOf14) {
-    const recipes = '/carrinho/receitas'
-    const pancakes = `${recipes}/${idsSince13?.recipe}`
-    await submit(ana, list, list, { entry: 'manteiga 2,40 €' })
-    await submit(ana, pancakes, `${recipes}/adicionar`, { picked: ['0', '2'] })
-    await submit(ana, pancakes, '/carrinho/retirar-receita')
-    await submit(ana, '/conta/desligar', '/conta/desligar')
-  }
+  await submit(ana, list, list, { entry: 'manteiga 2,40 €' })
+  await submit(ana, pancakes, `${recipes}/adicionar`, { picked: ['0', '2'] })
+  await submit(ana, pancakes, '/carrinho/retirar-receita')
+  await submit(ana, '/conta/desligar', '/conta/desligar')
 
   await submit(ana, '/listas/', '/listas/', { name: 'Férias' })
   const options = `${party}/opcoes`
   await submit(ana, options, `${party}/nome`, { name: 'Festa de anos' })
   await submit(ana, options, '/listas/encher')
   await submit(ana, `${party}/historico/5`, `${party}/historico/5/repor`)
-  if (hasFeaturesOf11) {
-    const grouping = hasFeaturesOf14 ? `${party}/corredores` : options
-    for (const choose of ['0', '1']) await submit(ana, grouping, `${party}/corredores`, {}, { choose })
-    await submit(ana, '/carrinho/opcoes', '/carrinho/moeda', { currency: 'GBP' })
-  }
+  const grouping = `${party}/corredores`
+  for (const choose of ['0', '1']) await submit(ana, grouping, grouping, {}, { choose })
+  await submit(ana, '/carrinho/opcoes', '/carrinho/moeda', { currency: 'GBP' })
   await submit(ana, options, `${party}/modelo`)
   await submit(ana, options, `${party}/modelo`)
   await submit(ana, options, `${party}/guardar`)
@@ -202,13 +186,12 @@ export async function recordForms({ record }: Recorder, context: RecordingContex
   await submit(ana, options, `${party}/apagar-lista`)
   await submit(ana, '/listas/', `${party}/recuperar`)
 
-  const shops = hasFeaturesOf14 ? '/carrinho/corredores' : '/lojas'
-  const market = `${shops}?loja=Mercado`
-  await submit(ana, shops, /\/lojas\/mover/, {}, { choose: 'Mercado' })
+  const market = `${aisles}?loja=Mercado`
+  await submit(ana, aisles, /\/lojas\/mover/, {}, { choose: 'Mercado' })
   await submit(ana, market, /\/lojas\/mover/, {}, { choose: 'Leite' })
   await submit(ana, market, /\/lojas\/esquecer/, {}, { choose: 'Sal' })
   await submit(ana, market, /\/lojas\/esquecer/, {}, { choose: 'Mercado' })
-  await submit(ana, shops, /\/lojas\/aprender/)
+  await submit(ana, aisles, /\/lojas\/aprender/)
 
   await submit(anonymous, links.guest, links.guest, { entry: '2 gelados' })
   await submit(anonymous, links.guest, links.guest, { done: `${eggsId}` })
@@ -216,12 +199,10 @@ export async function recordForms({ record }: Recorder, context: RecordingContex
   await submit(ana, sharing, sharing, { role: 'reader', days: '30', many: '1' })
   await submit(ana, sharing, sharing, { role: 'reader', days: '7', guest: '1' })
   await submit(eva, links.invitation, links.invitation)
-  if (hasFeaturesOf11) {
-    await submit(ana, `${party}/partilhar`, `${party}/partilhar/convidar`, {}, { choose: 'reader' })
-    await submit(ana, `${party}/partilhar`, `${party}/partilhar/convidar`, {}, { choose: 'writer' })
-    await submit(eva, '/listas/', '/convites/aceitar')
-    await submit(ana, `${party}/partilhar`, `${party}/partilhar/retirar`)
-  }
+  await submit(ana, `${party}/partilhar`, `${party}/partilhar/convidar`, {}, { choose: 'reader' })
+  await submit(ana, `${party}/partilhar`, `${party}/partilhar/convidar`, {}, { choose: 'writer' })
+  await submit(eva, '/listas/', '/convites/aceitar')
+  await submit(ana, `${party}/partilhar`, `${party}/partilhar/retirar`)
   await submit(ana, `${party}/partilhar`, `${party}/partilhar/revogar`)
   // Access is lost on another list, so that the earlier requests can still be retried.
   const members = `/listas/${lists.template}/partilhar`
@@ -234,7 +215,7 @@ export async function recordForms({ record }: Recorder, context: RecordingContex
   await submit(ana, undefined, importing, { name: 'Sopa' }, { choose: 'import', files: [] })
   const exported = (await ana.get(`${party}/ficheiro.csv`)).text
   await submit(ana, importing, importing, {}, { choose: 'look', files: upload(exported, 'festa.csv') })
-  await submit(ana, undefined, importing, since11({ to: lists.template }), { choose: 'import', files: [] })
+  await submit(ana, undefined, importing, { to: lists.template }, { choose: 'import', files: [] })
 
   const { email, password } = users.ivo
   await submit(ivo, '/conta/tokens', '/conta/tokens/revogar')
@@ -245,7 +226,7 @@ export async function recordForms({ record }: Recorder, context: RecordingContex
     password: users.ana.password
   })
   await submit(anonymous, '/login', '/idioma', {}, { choose: 'en' })
-  await submit(anonymous, '/login?next=/conta', '/login', { email, password, ...since11({ shared: '1' }) })
+  await submit(anonymous, '/login?next=/conta', '/login', { email, password, shared: '1' })
   await submit(ivo, '/conta', '/conta/sessoes', { password })
   await submit(ivo, '/conta', '/conta/identidade', { name: 'Ivo Reis', email: 'ivo.reis@example.org', password })
   const newPassword = 'outra frase comprida'

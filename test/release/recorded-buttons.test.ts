@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { TestClient } from '../helper.ts'
-import { withCorrectedButtonItems } from './corrected-results.ts'
 import { readCompressedJson } from './dump-files.ts'
 import { assertMatchesRecording, readStoredData, summarizeResponse } from './recorded-values.ts'
 import {
@@ -11,17 +10,11 @@ import {
   sendRecordedRequest,
   startServerOnRecordedDump
 } from './recording-files.ts'
-import { listRecordedReleasesSince } from './releases.ts'
+import { RELEASE_1_4 } from './releases.ts'
 
-/** Release 1.2 replaced the item for *Any shop*. It now keeps its id, so all later ids differ, too. */
-const withoutIds = (value: unknown, { key }: RecordedButton): unknown =>
-  JSON.parse(
-    JSON.stringify(value, (name, member) =>
-      ['id', 'ids'].includes(name) || (key === 'list.anywhere' && name === 'outcome') ? typeof member : member
-    )
-  )
+const { version } = RELEASE_1_4
 
-async function start(t: TestContext, version: string, dump: string) {
+async function start(t: TestContext, dump: string) {
   const { partnerToken, buttons } = await readCompressedJson<RecordedButtons>(
     getRecordingPath(version, 'buttons.json.gz')
   )
@@ -43,51 +36,39 @@ async function forEachButton(buttons: RecordedButton[], check: (button: Recorded
     await check(button).catch((error: Error) => assert.fail(`${button.key}, ${button.client}: ${error.message}`))
 }
 
-/**
- * Release 1.2 neither recorded this offer nor sent the page's version with it. The partner's edit before the offer looks
- * like one after it, so the button is refused.
- */
-const hasUnknownOffer = (version: string, { key, client }: RecordedButton) =>
-  version === '1.2' && key === 'offer.quantity' && client === 'scripted form'
-
-for (const { version } of listRecordedReleasesSince('1.2')) {
-  describe(`the confirmation buttons of release ${version}`, () => {
-    test('get the recorded responses, give the recorded items, and are applied once', async t => {
-      const { buttons, press, readItems } = await start(t, version, 'buttons-offered')
-      await forEachButton(buttons, async button => {
-        const items = hasUnknownOffer(version, button)
-          ? await readItems(button)
-          : withCorrectedButtonItems(version, button)
-        assertMatchesRecording(withoutIds(await press(button), button), withoutIds(button.response, button))
-        assert.equal((await press(button)).status, button.retry.status)
-        assertMatchesRecording(withoutIds(await readItems(button), button), withoutIds(items, button))
-      })
-    })
-
-    test('are replays if that release has already applied them', async t => {
-      const { buttons, database, press } = await start(t, version, 'buttons-pressed')
-      const data = await readStoredData(database)
-      await forEachButton(buttons, async button => assertMatchesRecording(await press(button), button.retry))
-      assert.deepEqual(await readStoredData(database), data)
-    })
-
-    test('keep what a partner has changed since they were offered', async t => {
-      const { buttons, api, press, readItems } = await start(t, version, 'buttons-offered')
-      const added: Record<string, number> = {
-        'offer.one': 1,
-        'offer.each': 1,
-        'offer.amount': 2,
-        'offer.sum': 5,
-        'offer.sums': 5
-      }
-      await forEachButton(buttons, async button => {
-        const { key, listId, itemId } = button
-        const edit = { quantity: 9, shop: 'Aldi', price: 8, pricePer: 2 }
-        await api.patch(`/lists/${listId}/items/${itemId}`, edit, { headers: { 'if-match': '*' } })
-        await press(button)
-        const item = (await readItems(button)).find(({ id }) => id === itemId)
-        assertMatchesRecording(item ?? {}, { ...edit, quantity: edit.quantity + (added[key] ?? 0) })
-      })
+describe(`the confirmation buttons of release ${version}`, () => {
+  test('get the recorded responses, give the recorded items, and are applied once', async t => {
+    const { buttons, press, readItems } = await start(t, 'buttons-offered')
+    await forEachButton(buttons, async button => {
+      assertMatchesRecording(await press(button), button.response)
+      assert.equal((await press(button)).status, button.retry.status)
+      assertMatchesRecording(await readItems(button), button.items)
     })
   })
-}
+
+  test('are replays if that release has already applied them', async t => {
+    const { buttons, database, press } = await start(t, 'buttons-pressed')
+    const data = await readStoredData(database)
+    await forEachButton(buttons, async button => assertMatchesRecording(await press(button), button.retry))
+    assert.deepEqual(await readStoredData(database), data)
+  })
+
+  test('keep what a partner has changed since they were offered', async t => {
+    const { buttons, api, press, readItems } = await start(t, 'buttons-offered')
+    const added: Record<string, number> = {
+      'offer.one': 1,
+      'offer.each': 1,
+      'offer.amount': 2,
+      'offer.sum': 5,
+      'offer.sums': 5
+    }
+    await forEachButton(buttons, async button => {
+      const { key, listId, itemId } = button
+      const edit = { quantity: 9, shop: 'Aldi', price: 8, pricePer: 2 }
+      await api.patch(`/lists/${listId}/items/${itemId}`, edit, { headers: { 'if-match': '*' } })
+      await press(button)
+      const item = (await readItems(button)).find(({ id }) => id === itemId)
+      assertMatchesRecording(item ?? {}, { ...edit, quantity: edit.quantity + (added[key] ?? 0) })
+    })
+  })
+})

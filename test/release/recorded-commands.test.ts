@@ -1,24 +1,20 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
-import { before, test } from 'node:test'
+import { test } from 'node:test'
 import { type CommandSyntax, readCommandSyntax } from './commands.ts'
 import { getRecordingPath } from './recording-files.ts'
-import { RECORDED_RELEASES } from './releases.ts'
+import { RELEASE_1_4 } from './releases.ts'
 
-let current: CommandSyntax
-before(async () => {
-  current = await readCommandSyntax()
+const { version } = RELEASE_1_4
+
+test(`every command of release ${version} still has its arguments and flags`, async () => {
+  const current = await readCommandSyntax()
+  const recorded: CommandSyntax = JSON.parse(await readFile(getRecordingPath(version, 'commands.json'), 'utf8'))
+  for (const [name, { arguments: expected, flags }] of Object.entries(recorded)) {
+    const command = current[name] ?? assert.fail(`${name} is missing`)
+    // Optional arguments may be appended.
+    const actual = command.arguments.filter((argument, index) => index < expected.length || argument !== '[]')
+    assert.deepEqual(actual, expected, `the arguments of ${name} have changed`)
+    for (const flag of flags) assert.ok(command.flags.includes(flag), `${name} has no flag ${flag}`)
+  }
 })
-
-for (const { version } of RECORDED_RELEASES) {
-  test(`every command of release ${version} still has its arguments and flags`, async () => {
-    const recorded: CommandSyntax = JSON.parse(await readFile(getRecordingPath(version, 'commands.json'), 'utf8'))
-    for (const [name, { arguments: expected, flags }] of Object.entries(recorded)) {
-      const command = current[name] ?? assert.fail(`${name} is missing`)
-      // Optional arguments may be appended.
-      const actual = command.arguments.filter((argument, index) => index < expected.length || argument !== '[]')
-      assert.deepEqual(actual, expected, `the arguments of ${name} have changed`)
-      for (const flag of flags) assert.ok(command.flags.includes(flag), `${name} has no flag ${flag}`)
-    }
-  })
-}

@@ -5,14 +5,8 @@ import type { RecordedExchange, RecordedRequest } from './recording-files.ts'
 
 /** What the dump `before` holds. */
 export interface RecordingContext {
-  /** False for release 1.0, which lacks aisles, prices, direct invitations and typed lines in the API. */
-  hasFeaturesOf11: boolean
-  /** False before release 1.2, which added notifications, tiles, the preview, price choices and merging. */
-  hasFeaturesOf12: boolean
-  /** False before release 1.4, which can take a dish off the list, and has the shops on each list's page of aisles. */
-  hasFeaturesOf14: boolean
-  /** The ids of an own aisle and of a recipe on Ana's first list. They are missing before release 1.3, which added both. */
-  idsSince13?: Record<'aisle' | 'recipe', string> | undefined
+  /** The ids of an own aisle and of a recipe on Ana's first list. */
+  ids: Record<'aisle' | 'recipe', string>
   /** Ana owns all lists. Rui is a writer of her first list and her template. Eva and Ivo are members of none. */
   users: Record<'ana' | 'rui' | 'eva' | 'ivo', { client: TestClient; token: string; email: string; password: string }>
   anonymous: TestClient

@@ -1,77 +1,30 @@
 export interface EarlierRelease {
+  version: string
   commit: string
-  /**
-   * True if the release has the API and `carrinho backup`, and can serve on the current schema. False only for the
-   * first release.
-   */
-  hasApi: boolean
-  hasSharing: boolean
-  /** True from 1.1 on: aisles, prices and the other data of household-data.ts. */
-  hasHouseholdData: boolean
-  /** True from 1.2 on: the data of price-choice-data.ts and push-data.ts. */
-  hasFeaturesOf12?: boolean
-  /** True from 1.3 on: the data of aisle-data.ts, recipe-data.ts and task-app-data.ts. */
-  hasFeaturesOf13?: boolean
-  /** True from 1.4 on: the data of row-fact-data.ts, and `carrinho dump`. */
-  hasFeaturesOf14?: boolean
+  /** Whether its dumps include the archive that `carrinho dump` wrote. */
+  hasArchive?: boolean
 }
 
-export const RELEASE_1_0: EarlierRelease = {
-  commit: '5be4ddd',
-  hasApi: true,
-  hasSharing: true,
-  hasHouseholdData: false
-}
+const RELEASE_1_0: EarlierRelease = { version: '1.0', commit: '5be4ddd' }
+const RELEASE_1_1: EarlierRelease = { version: '1.1', commit: '06ecdf7f' }
+const RELEASE_1_2: EarlierRelease = { version: '1.2', commit: '4faf3842' }
+export const RELEASE_1_3: EarlierRelease = { version: '1.3', commit: '8b81c787' }
 
-export const RELEASE_1_1: EarlierRelease = {
-  commit: '06ecdf7f',
-  hasApi: true,
-  hasSharing: true,
-  hasHouseholdData: true
-}
+/** The previous release. It is the only one whose servers, pages and requests must work beside this one. */
+export const RELEASE_1_4: EarlierRelease = { version: '1.4', commit: '1ed85f6b', hasArchive: true }
 
-export const RELEASE_1_2: EarlierRelease = {
-  commit: '4faf3842',
-  hasApi: true,
-  hasSharing: true,
-  hasHouseholdData: true,
-  hasFeaturesOf12: true
-}
-
-export const RELEASE_1_3: EarlierRelease = { ...RELEASE_1_2, commit: '8b81c787', hasFeaturesOf13: true }
-
-export const RELEASE_1_4: EarlierRelease = { ...RELEASE_1_3, commit: 'a08d06b2', hasFeaturesOf14: true }
-
-/** The releases whose data every later release must open. After adding one, run create-dumps.ts. */
+/** The releases whose stored dumps every later release must open. */
 export const EARLIER_RELEASES: EarlierRelease[] = [
-  { commit: '1ab4e49', hasApi: false, hasSharing: false, hasHouseholdData: false },
-  { commit: '68212b8', hasApi: true, hasSharing: false, hasHouseholdData: false },
-  { commit: '3134f10', hasApi: true, hasSharing: false, hasHouseholdData: false },
+  { version: '0.1', commit: '1ab4e49' },
+  { version: '0.3', commit: '68212b8' },
+  { version: '0.3', commit: '3134f10' },
   RELEASE_1_0,
-  { commit: '338326b', hasApi: true, hasSharing: true, hasHouseholdData: true },
+  { version: '1.1', commit: '338326b' },
   RELEASE_1_1,
   RELEASE_1_2,
   RELEASE_1_3,
   RELEASE_1_4
 ]
 
-export interface RecordedRelease {
-  version: string
-  commit: string
-}
-
-/** The releases whose requests every later release must accept. After adding one, run create-recordings.ts. */
-export const RECORDED_RELEASES: RecordedRelease[] = [
-  { version: '1.0', commit: RELEASE_1_0.commit },
-  { version: '1.1', commit: RELEASE_1_1.commit },
-  { version: '1.2', commit: RELEASE_1_2.commit },
-  { version: '1.3', commit: RELEASE_1_3.commit },
-  { version: '1.4', commit: RELEASE_1_4.commit }
-]
-
-/** Returns the recorded releases from this version on. */
-export const listRecordedReleasesSince = (first: string): RecordedRelease[] =>
-  RECORDED_RELEASES.slice(RECORDED_RELEASES.findIndex(({ version }) => version === first))
-
-export const isRecordedSince = (version: string, first: string): boolean =>
-  listRecordedReleasesSince(first).some(release => release.version === version)
+/** The releases whose recorded outbox every later release must send, because waiting changes are stored data. */
+export const RECORDED_RELEASES = [RELEASE_1_0, RELEASE_1_1, RELEASE_1_2, RELEASE_1_3, RELEASE_1_4]

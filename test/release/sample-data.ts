@@ -76,7 +76,7 @@ export async function createSampleLists(site: { url: string }, token: string): P
   await call('PUT', '/shops', { shops: ['Padaria', 'Straße'] })
 }
 
-/** Adds items through the form that every release has, with names that a wrong encoding or quoting would damage. */
+/** Adds items through the form, with names that a wrong encoding or quoting would damage. */
 export async function addItemsWithUnusualNames(client: TestClient): Promise<void> {
   for (const tipo of ['🥖 baguete', 'Maçãs', '\\ "; \'--', 'מלפפון']) {
     assert.equal((await client.addItem({ tipo })).status, 303)

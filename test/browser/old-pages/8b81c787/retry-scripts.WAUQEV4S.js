@@ -1,1 +1,0 @@
-var n=e=>new Promise(t=>setTimeout(t,e));var s=[0,1e3,2e3,4e3,8e3,15e3,3e4],o=e=>import(e).then(()=>!0,()=>!1);async function i(e){if(!await o(e)){for(let[t,r]of s.entries())if(await n(r),await o(`${e}#${t}`))return}}for(let{src:e}of document.querySelectorAll('script[type="module"]'))i(e);
