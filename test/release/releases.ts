@@ -3,6 +3,8 @@ export interface EarlierRelease {
   commit: string
   /** Whether its dumps include the archive that `carrinho dump` wrote. */
   hasArchive?: boolean
+  /** Whether it signed cookies and CSRF tokens with keys that are no longer accepted, so its users must sign in again. */
+  hasObsoleteSignatures?: boolean
 }
 
 const RELEASE_1_0: EarlierRelease = { version: '1.0', commit: '5be4ddd' }
@@ -15,7 +17,7 @@ export const RELEASE_1_4: EarlierRelease = { version: '1.4', commit: '1ed85f6b',
 
 /** The releases whose stored dumps every later release must open. */
 export const EARLIER_RELEASES: EarlierRelease[] = [
-  { version: '0.1', commit: '1ab4e49' },
+  { version: '0.1', commit: '1ab4e49', hasObsoleteSignatures: true },
   { version: '0.3', commit: '68212b8' },
   { version: '0.3', commit: '3134f10' },
   RELEASE_1_0,

@@ -36,7 +36,14 @@ function resumeSession(t: TestCleanupScope, server: { url: string }, { account, 
   return Object.assign(client, { account })
 }
 
-for (const { commit } of EARLIER_RELEASES) {
+async function signInAgain(t: TestCleanupScope, server: { url: string }, { account }: ReleaseDumpUser) {
+  const client = new TestClient(t, server)
+  await client.login(account)
+  await client.get('/carrinho/')
+  return Object.assign(client, { account })
+}
+
+for (const { commit, hasObsoleteSignatures } of EARLIER_RELEASES) {
   forEachEngine(`an upgrade from the stored dump of ${commit}`, engine => {
     const skip = skipWithoutDumpProgram(engine) ?? false
     test('preserves data, logins, links and idempotency keys, and accepts new writes', { skip }, async t => {
@@ -53,9 +60,11 @@ for (const { commit } of EARLIER_RELEASES) {
       }
       const server = await startTestServerProcess(t, { ...env, ...pushService?.env })
 
-      const owner = resumeSession(t, server, users[0])
+      const openSession = hasObsoleteSignatures ? signInAgain : resumeSession
+      const owner = await openSession(t, server, users[0])
       const { token = '' } = users[0]
-      assert.equal((await owner.postRaw('/carrinho/', sentForm)).status, 303)
+      const form = hasObsoleteSignatures ? { ...sentForm, csrf_token: owner.csrf() ?? '' } : sentForm
+      assert.equal((await owner.postRaw('/carrinho/', form)).status, 303)
       if (sentRequest) {
         const { path, body, key, response } = sentRequest
         const replay = await callApiInReleaseTest(server, token, 'POST', path, body, key)
@@ -64,7 +73,7 @@ for (const { commit } of EARLIER_RELEASES) {
       }
       // Compare after the retries, which also proves that they changed nothing.
       for (const user of users) {
-        const responses = await fetchAccountTestSnapshot(resumeSession(t, server, user), user.token)
+        const responses = await fetchAccountTestSnapshot(await openSession(t, server, user), user.token)
         assert.deepEqual(omitNewlyAddedProperties(user.responses, responses), user.responses)
         await new TestClient(t, server).login(user.account)
       }
