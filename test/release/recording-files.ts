@@ -74,6 +74,8 @@ export async function startServerOnRecordedDump(
 ) {
   const database = await createTestDatabase(t, 'sqlite')
   await restoreSqliteDump(database, getRecordingPath(version, `${dump}.db.gz`))
+  // Some dumps were taken while their server ran. Its heartbeat would block the upgrade from a release before 1.4.
+  await database.query('delete from servers')
   const env = {
     ...database.env,
     ...buildShiftedClockEnv(nowMs),
