@@ -34,8 +34,6 @@ interface OpenPageOptions extends BrowserContextOptions {
   as?: TestClient
   /** Ignores network errors in the console, for tests that cut the connection to the server. */
   allowsNetworkErrors?: boolean
-  /** The URLs of assets that may be missing, for tests with a server of another release. */
-  allowsMissingAssets?: RegExp
   /** Blocks the event stream, so that the page receives no live updates. */
   blocksEventStream?: boolean
   /** Another origin that the test may navigate to. */
@@ -53,7 +51,6 @@ export async function openIsolatedPage(
     as: client,
     blocksEventStream = false,
     allowsNetworkErrors = blocksEventStream,
-    allowsMissingAssets,
     externalOrigin,
     ...options
   }: OpenPageOptions = {}
@@ -94,7 +91,6 @@ export async function openIsolatedPage(
     if (!isAllowedOrigin) problems.push(`request to another host: ${request.url()}`)
   })
   context.on('response', response => {
-    if (response.status() === 404 && allowsMissingAssets?.test(response.url())) return
     if (response.status() >= 400 && !['document', 'fetch', 'eventsource'].includes(response.request().resourceType())) {
       problems.push(`${response.status()}: ${response.url()}`)
     }

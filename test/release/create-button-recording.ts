@@ -29,7 +29,7 @@ test(`the buttons of release ${version} are recorded`, {
   const cookie = [...household.ana.cookies].map(pair => pair.join('=')).join('; ')
 
   const offers = []
-  for (const client of ['current outbox', 'form', 'scripted form'] as const) {
+  for (const client of ['outbox', 'form', 'scripted form'] as const) {
     for (const key of CONFIRMATION_BUTTON_KEYS) {
       const list = await createButtonList(household, client)
       offers.push({ client, key, list, ...(await offerButton(list, key)) })

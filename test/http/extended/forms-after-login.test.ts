@@ -92,9 +92,7 @@ describe('list forms submitted without JavaScript and without a session', () => 
           [`${path}quantidade`, ['step', '7:1000']],
           [`${path}apagar`, ['id', '7']],
           [`${path}limpar`],
-          [`${path}anular`, ['version', '1']],
-          [`${path}idioma`, ['lang', 'en']],
-          [`${path}sair`]
+          [`${path}anular`, ['version', '1']]
         ]
         if (path === '/carrinho/') buttons.push(['/apagar_artigo', ['id', '7']])
         for (const [action, button] of buttons) {

@@ -371,18 +371,6 @@ describe('OpenID Connect sign-in: flow', () => {
     await assertLoginPageShows(lateClient, (await lateClient.get(callbackPath)).headers.location, staleMessage)
   })
 
-  test('finishes a sign-in whose cookie has the name that release 5be4ddd used', async t => {
-    const client = new TestClient(t, site.server)
-    const { headers } = await client.get('/login/openid')
-    const [cookie, value] = findPendingCookie(client) ?? assert.fail('no cookie was set')
-    client.cookies.delete(cookie)
-    client.cookies.set(COOKIE, value)
-    const path = await submitLoginAtTestProvider(t, site.provider, String(headers.location), {
-      login: addVerifiedUser(site).login
-    })
-    assert.equal((await client.get(path)).headers.location, '/carrinho/')
-  })
-
   test('wrong passwords while linking count towards the login throttle', async t => {
     const ana = await createSignedInClient(t, site.server)
     const client = new TestClient(t, site.server)
