@@ -257,3 +257,25 @@ forEachEngine('taking a dish off the list', engine => {
     assert.deepEqual(await describeRows(own), [])
   })
 })
+
+describe('a row that a server of release 1.3 edited without its facts', () => {
+  const site = setUpSuiteSite('sqlite', { household: true })
+  const updateRow = (list: TestList, assignments: string) =>
+    site.database.query(`update compras set ${assignments} where list_id = ${list.id}`)
+
+  test('follows its new price, and not the fact about the earlier one', async () => {
+    const list = await follow(await createTestList(site.users.ana), ['milk £1.45'])
+    await updateRow(list, "quantidade = 2, thousandths = 2000, unit = 'l', price = 60, price_per = 1000")
+    await list.edit('milk', { quantity: 3 })
+    assert.deepEqual(await describeRows(list), ['3 l milk = 1.8'])
+  })
+
+  test('has no share of a dish whose mark was removed', async () => {
+    const list = await follow(await createTestList(site.users.ana), ['4 eggs'])
+    const cake = await cookNew(list, 'Cake', '2 eggs')
+    await updateRow(list, "quantidade = 4, thousandths = 4000, recipes = ''")
+    await cook(list, cake)
+    await takeOff(list, cake)
+    assert.deepEqual(await describeRows(list), ['4 eggs'])
+  })
+})

@@ -67,7 +67,7 @@ export class PreviewRecipes {
       key: String(firstLine),
       title,
       url,
-      servings: servings ? { count: servings, line: firstLine, before: '', after: '' } : undefined,
+      servings: servings ? { count: servings, line: firstLine } : undefined,
       firstLine,
       lastLine: firstLine + ingredients.length,
       settings: { chosenServings: chosenServings ?? undefined, keeps: title !== '' && fitsList(recipe), name: title },
