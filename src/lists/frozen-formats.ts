@@ -186,8 +186,8 @@ export function toAddItemsDigestInput(items: readonly SubmittedItemFields[]): (s
 }
 
 /**
- * Computes the digest that release 0.2.0 computed for the same form. During a rolling upgrade, a form may reach an old
- * server and its retry a new one. Returns undefined for additions that 0.2.0 had no form for.
+ * Computes the digest of a simple addition, in the form that every release since 0.2.0 has stored. Returns undefined
+ * for any other addition.
  */
 export function computeLegacyAddDigest(
   items: readonly (SubmittedItemFields & { done?: boolean })[]
