@@ -33,8 +33,8 @@ import { buildSheetUrl, parseSheetState, SHEET_PATH, toTileId, withAddedVersion 
 
 /**
  * Each `entry` is an item as a line of text. `seen` is when the latest of them was bought. `trip` is the list's version
- * for repeating those purchases of its last trip that are in `picked`; commas may join their ids. `undo` is the version of a tile's addition, a colon and the product's name. `added`, `loja`
- * and `q` are the sheet's state.
+ * for repeating those purchases of its last trip that are in `picked`; commas may join their ids. `undo` is the version of
+ * a tile's addition, a colon and the product's name. `added`, `loja` and `q` are the sheet's state.
  *
  * A change that waits in a browser may have `until` in place of `trip`, and then repeats the whole trip.
  */

@@ -25,7 +25,7 @@ export function parsePageAndShopFilter(fields: unknown): PageAndShopFilter {
 
 /**
  * Returns the shop in whose view an addition was entered, from `vista`. Without that field, `loja` becomes the shop of the
- * added items. A page sends no `vista` outside a shop's view, and neither may a change that waits in a browser.
+ * added items. A page omits `vista` outside a shop's view, and an old change that waits in a browser always does.
  */
 export const parseViewedShop = (fields: RawFormValues): string | undefined =>
   fields.vista === undefined ? undefined : parsePageAndShopFilter(fields).shop
