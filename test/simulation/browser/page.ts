@@ -128,6 +128,8 @@ export class SimulatedPage {
     const readForm = (form: HTMLFormElement) => [...new window.FormData(form)] as [string, string][]
     Object.defineProperty(window.document, 'hidden', { get: () => this.isLeft || isHidden() })
     window.Element.prototype.scrollIntoView = () => {}
+    // jsdom lacks `CSS`. idiomorph escapes an id only between the quotes of an attribute selector.
+    Object.assign(window, { CSS: { escape: (id: string) => id.replace(/["\\]/g, '\\$&') } })
     window.HTMLFormElement.prototype.submit = function (this: HTMLFormElement) {
       navigateTo(this.getAttribute('action') ?? '', { method: 'POST', body: new URLSearchParams(readForm(this)) })
     }
