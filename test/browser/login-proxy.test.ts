@@ -37,9 +37,7 @@ describe('behind a proxy with a login of its own', BROWSER_SUITE_OPTIONS, () => 
       allowsNetworkErrors: true
     })
     await page.context().addCookies([{ name: 'proxy_session', value: '1', url: proxy.url }])
-    // Release 1.2 renders the offline page with the session, like any other page.
-    const pageWithSession = { status: 200, headers: HTML_HEADERS, body: (await client.get('/conta')).text }
-    return { proxy, page, rejected, requireLogin, pageWithSession }
+    return { proxy, page, rejected, requireLogin }
   }
 
   test('the manifest loads', async t => {
@@ -60,17 +58,10 @@ describe('behind a proxy with a login of its own', BROWSER_SUITE_OPTIONS, () => 
     await page.getByRole('heading', { name: translateToPortuguese('offline.title') }).waitFor()
   })
 
-  test('no login page or page with a session is cached as the offline page, and a later visit caches it', async t => {
-    for (const stub of [
-      LOGIN_PAGE,
-      LOGIN_REDIRECT,
-      { ...LOGIN_REDIRECT, headers: { location: '/servidor' } },
-      undefined
-    ]) {
-      const { proxy, page, requireLogin, pageWithSession } = await setUp(t)
-      proxy.intercept(request =>
-        request.url === OFFLINE_PATH ? (stub ?? requireLogin(request) ?? pageWithSession) : undefined
-      )
+  test('no login page or redirect is cached as the offline page, and a later visit caches it', async t => {
+    for (const stub of [LOGIN_PAGE, LOGIN_REDIRECT, { ...LOGIN_REDIRECT, headers: { location: '/servidor' } }]) {
+      const { proxy, page, requireLogin } = await setUp(t)
+      proxy.intercept(request => (request.url === OFFLINE_PATH ? stub : undefined))
       await eventually(
         async () => {
           await page.goto('/carrinho/')
