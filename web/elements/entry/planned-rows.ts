@@ -39,7 +39,10 @@ const DEFAULTS = {
 
 /** Returns the page's items and those in `offPage`, the newest first. An item with several shops has several rows. */
 export function readListedRows(offPage: PreviewResponse['listed'] = []): ListedRow[] {
-  const displayed = Array.from(document.querySelectorAll('item-list [data-item]:not(.going)'), readDisplayedItem)
+  const list = document.querySelector('item-list')
+  // A page of release 1.4 may load this script, and its list lacks the method.
+  const current = list?.getCurrentRows?.() ?? list
+  const displayed = Array.from(current?.querySelectorAll('[data-item]:not(.going)') ?? [], readDisplayedItem)
   const rows = [
     ...offPage.map(item => ({ ...DEFAULTS, ...item, id: String(item.id) })),
     ...displayed.map(item => ({ ...item, doneAt: item.isTicked ? 1 : null }))

@@ -1,5 +1,9 @@
 import { getOutboxEntryListVersion, isPendingOutboxEntry, type OutboxEntry } from '../../outbox/entry.ts'
-import { findOutboxEntriesNotYetInPage, type RenderedListStamp } from '../../outbox/optimistic-row-states.ts'
+import {
+  findOutboxEntriesNotYetInPage,
+  getOptimisticRowUpdates,
+  type RenderedListStamp
+} from '../../outbox/optimistic-row-states.ts'
 import {
   hasMemoryOnlyOutboxEntries,
   isPageFromOfflineCache,
@@ -11,7 +15,7 @@ import {
 } from '../../outbox/page-outbox.ts'
 import { readAccountIdFromPage } from '../../shared/account.ts'
 import type { ListIdAndVersion } from '../../shared/connectivity-check.ts'
-import { parseHtmlPage } from '../../shared/dom.ts'
+import { parseHtmlPage, querySelectorOrThrow } from '../../shared/dom.ts'
 import { sleep } from '../../shared/request.ts'
 import { ItemActionsPanel } from '../editor/item-panel.ts'
 import { isTypingQuickEntryDraft, reloadPageKeepingDraft } from '../entry/draft.ts'
@@ -54,6 +58,8 @@ export class ItemListElement extends RefreshingListElement {
   private serverHtml = ''
   /** The keys of the outbox entries that the rows already show. */
   private appliedKeys = new Set<string>()
+  /** The keys of the additions that are shown without waiting for the server. */
+  private readonly earlyKeys = new Set<string>()
   /** When `serverHtml` was requested. */
   private requestedAt = pageRequestedAt
   /** The keys of this list's pending entries, as last seen. The list refreshes when one is no longer pending. */
@@ -264,8 +270,30 @@ export class ItemListElement extends RefreshingListElement {
    */
   private findEntriesToShow(copy: RenderedListStamp): OutboxEntry[] {
     return findOutboxEntriesNotYetInPage(pageOutbox.entries, copy).filter(
-      ({ action, hasWaited }) => action !== '' || hasWaited || this.isOffline
+      ({ key, action, hasWaited }) => action !== '' || hasWaited || this.isOffline || this.earlyKeys.has(key)
     )
+  }
+
+  private get unshownEntries(): OutboxEntry[] {
+    return findOutboxEntriesNotYetInPage(pageOutbox.entries, this.copy).filter(({ key }) => !this.appliedKeys.has(key))
+  }
+
+  /** Returns the rows with the whole outbox applied: the list itself, or a copy while an addition is not shown. */
+  getCurrentRows(): ParentNode {
+    if (this.unshownEntries.length === 0) return this
+    const rows = querySelectorOrThrow(parseHtmlPage(this.serverHtml), 'item-list')
+    applyOutboxEntriesToListDom(rows, findOutboxEntriesNotYetInPage(pageOutbox.entries, this.copy))
+    return rows
+  }
+
+  /** A panel changes what its row shows, so an addition to that row must be shown first. */
+  private togglePanel(row: Element): void {
+    const entries = this.unshownEntries
+    if (entries.flatMap(getOptimisticRowUpdates).some(({ id }) => id === row.getAttribute('data-item'))) {
+      for (const { key } of entries) this.earlyKeys.add(key)
+      keepRowsInPlace(this, this.showOutbox)
+    }
+    this.panel.toggle(row)
   }
 
   private get version(): number {
@@ -286,7 +314,7 @@ export class ItemListElement extends RefreshingListElement {
     if (!button) return
     event.preventDefault()
     this.taps.pause()
-    if (row && button === findRowQuantityButton(row)) this.panel.toggle(row)
+    if (row && button === findRowQuantityButton(row)) this.togglePanel(row)
     else if (button.matches('.clear, [name=meus]')) void this.changes.clearBasket(button)
     else if (button.hasAttribute('formaction')) void this.changes.runButton(button)
   }
@@ -296,7 +324,8 @@ export class ItemListElement extends RefreshingListElement {
     const entries = this.findEntriesToShow(this.copy)
     const unapplied = entries.filter(({ key }) => !this.appliedKeys.has(key))
     for (const { key } of unapplied) this.appliedKeys.add(key)
-    applyOutboxEntriesToListDom(this, unapplied)
+    // An addition that is shown late must not overwrite the entries after it.
+    if (unapplied[0]) applyOutboxEntriesToListDom(this, entries.slice(entries.indexOf(unapplied[0])))
     markRowsWithUnsentChanges(this, entries)
     this.showPrices(entries)
     const pendingKeys = new Set(this.ownEntries.filter(isPendingOutboxEntry).map(({ key }) => key))
