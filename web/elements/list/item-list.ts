@@ -289,7 +289,8 @@ export class ItemListElement extends RefreshingListElement {
   /** A panel changes what its row shows, so an addition to that row must be shown first. */
   private togglePanel(row: Element): void {
     const entries = this.unshownEntries
-    if (entries.flatMap(getOptimisticRowUpdates).some(({ id }) => id === row.getAttribute('data-item'))) {
+    const changedIds = entries.flatMap(getOptimisticRowUpdates).map(({ id, replaces }) => replaces ?? id)
+    if (changedIds.includes(row.getAttribute('data-item') ?? '')) {
       for (const { key } of entries) this.earlyKeys.add(key)
       keepRowsInPlace(this, this.showOutbox)
     }
