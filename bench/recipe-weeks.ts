@@ -29,11 +29,11 @@ function addWeek({ language, recipes }: Week, addsStaples: boolean) {
       const position = entries.filter(({ line }) => line === entry.line).indexOf(entry)
       const product = [products[entry.line]].flat()[position]
       if (!product || (!addsStaples && isInEveryKitchen(entry, language))) return []
-      const item = { ...toNewItem(entry), ...toIngredientFields(title, entry.explicit.quantity, true) }
+      const item = { ...toNewItem(entry), ...toIngredientFields(title, true) }
       return { ...item, content: toContent(item), product }
     })
   )
-  const targets = mergeAdditions([], lines, { language, keepsOneRow: true, findPriceBasis: guessPriceBasis })
+  const targets = mergeAdditions([], lines, { language, mode: 'report', findPriceBasis: guessPriceBasis })
   return lines.map(({ product }, index) => ({ product, row: targets[index]?.row }))
 }
 

@@ -1,6 +1,7 @@
 import type { Language } from '../i18n/index.ts'
 import type { SubmittedItemFields } from '../model/items/fields.ts'
 import type { AisleOrder } from '../model/layout/layout.ts'
+import type { RowFacts } from '../model/row/columns.ts'
 import type { FieldError } from '../shared/field-error.ts'
 import type { PlaceNames } from '../text/outline/headings.ts'
 import type { LineRemark } from '../text/remarks.ts'
@@ -8,7 +9,7 @@ import type { LineRemark } from '../text/remarks.ts'
 /** Format-independent types for importing and exporting lists. */
 
 /** An item in an imported or exported file. An imported item has an aisle or price only if the file does. */
-export interface ImportExportItem extends SubmittedItemFields {
+export interface ImportExportItem extends SubmittedItemFields, Partial<RowFacts> {
   done: boolean
   /** See `PriceFields`. */
   isBasisAssumed?: boolean

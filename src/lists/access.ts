@@ -24,6 +24,8 @@ export interface ListRef {
    * only the changes after it, also when they own the list by now.
    */
   historyStart?: number
+  /** The language that the actor writes in, if known. It decides what is one product, and the aisle of some words. */
+  language?: Language | undefined
 }
 
 /**
@@ -36,8 +38,6 @@ export interface ListAccess extends ListRef {
   historyStart: number
   /** The owner's name, if the actor is not the owner. */
   owner?: string
-  /** The language that the actor writes in, if known. It decides the aisle of words that differ between languages. */
-  language?: Language
   /** The currency of the actor's locale, if known. A list takes it with a first price that names no currency. */
   localeCurrency?: string
   /** Set if the account has no access to a list with this id, so no query will find it. */

@@ -4,13 +4,14 @@
 
 import type { ListData } from '../formats/types.ts'
 import { getBuiltInAisle, isOwnAisle } from '../model/aisles/item-aisle.ts'
-import { FACT_KEYS, type ItemFacts, NO_FACTS } from '../model/items/facts.ts'
 import {
   getItemFieldSpec,
   type ItemFieldKey,
   POST_V1_ITEM_FIELD_KEYS,
   type SubmittedItemFields
 } from '../model/items/fields.ts'
+import type { RowFacts } from '../model/row/columns.ts'
+import { NO_FACTS } from '../model/row/columns.ts'
 import { computeSha256Digest } from '../shared/crypto.ts'
 import type { ChangeDetail, ItemChange, ItemContent } from './changes/diff.ts'
 
@@ -49,21 +50,30 @@ interface StoredItemChange extends ItemChange {
   /** Stands apart for the same reason. */
   recipes?: { before?: string; after?: string }
   /** Keys that a release does not know are ignored here, so this is the place for any further field. */
-  facts?: { before?: Partial<ItemFacts>; after?: Partial<ItemFacts> }
+  facts?: { before?: Partial<RowFacts>; after?: Partial<RowFacts> }
 }
 
 type Side = 'before' | 'after'
 const SIDES: readonly Side[] = ['before', 'after']
 const isLaterField = ([key]: [string, unknown]): boolean => key in LATER_DEFAULTS
 
-const listFacts = (content: Partial<ItemFacts> | null | undefined) =>
+const FACT_KEYS = ['amountFact', 'shares', 'priceFact', 'needs'] as const
+
+const listFacts = (content: Partial<RowFacts> | null | undefined) =>
   FACT_KEYS.flatMap(key => (content?.[key] === undefined ? [] : [[key, content[key]] as const]))
 
 function toStoredChange(change: ItemChange): StoredItemChange {
   const stored: StoredItemChange = { ...change }
   for (const side of SIDES) {
     if (!change[side]) continue
-    let { recipes, amountFact: _amountFact, shares: _shares, priceFact: _priceFact, ...content } = change[side]
+    let {
+      recipes,
+      amountFact: _amountFact,
+      shares: _shares,
+      priceFact: _priceFact,
+      needs: _needs,
+      ...content
+    } = change[side]
     if (recipes || (recipes === '' && change.before && change.after))
       stored.recipes = { ...stored.recipes, [side]: recipes }
     if (content.aisle && isOwnAisle(content.aisle)) {
@@ -84,7 +94,7 @@ function toStoredChange(change: ItemChange): StoredItemChange {
 }
 
 function fromStoredChange({ later, ownAisle, recipes, facts, ...change }: StoredItemChange): ItemChange {
-  const defaults = change.before && change.after ? {} : { ...LATER_DEFAULTS, ...NO_FACTS, recipes: '' }
+  const defaults = change.before && change.after ? {} : { ...LATER_DEFAULTS, ...NO_FACTS }
   const convert = (side: Side) =>
     change[side] && {
       ...fromStoredItem(change[side]),
@@ -158,7 +168,7 @@ export function parseChangeDetail({ kind, itemId, detail }: StoredChange): Chang
   if (itemId === null) return { items: [] }
   const { type, quantity, shop, note = '' } = parsed
   const stored = { uid: null, type, thousandths: quantity * 1000, unit: '', shop, note, doneAt: null, pictures: null }
-  const content = { ...fromStoredItem(stored), ...LATER_DEFAULTS, ...NO_FACTS, recipes: '' } as ItemContent
+  const content = { ...fromStoredItem(stored), ...LATER_DEFAULTS, ...NO_FACTS } as ItemContent
   return {
     items: [
       kind === 'add' ? { id: itemId, before: null, after: content } : { id: itemId, before: content, after: null }

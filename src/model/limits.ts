@@ -18,8 +18,12 @@ export const MAX_ITEMS_PER_LIST = 10_000
 export const MAX_ITEMS_AFTER_UNDO = 2 * MAX_ITEMS_PER_LIST
 /** The maximum number of characters in an item's note. */
 export const MAX_NOTE_LENGTH = 500
-/** The maximum number of further amounts in a note, which bounds the work of a merge. */
+/** The maximum number of a row's further amounts, which bounds the work of a merge. */
 export const MAX_FURTHER_AMOUNTS = 10
+/** The maximum number of characters in a note with the lines that show its row's amounts. It is the column's width. */
+export const MAX_RENDERED_NOTE_LENGTH = 800
+/** The maximum number of a row's needs: one for each kept recipe, and some more. A further dish starts another row. */
+export const MAX_NEEDS_PER_ROW = 250
 
 /** The maximum number of aisle corrections that a list remembers, and of price bases. The oldest is deleted first. */
 export const MAX_PRODUCT_CHOICES_PER_LIST = 2000

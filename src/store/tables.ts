@@ -61,9 +61,9 @@ export const items = table('compras', {
   doneAt: number('done_at'),
   /** The hashes of the item's pictures, separated by spaces; null if it has none. */
   pictures: text('pictures'),
-  /** Empty unless the item is an ingredient. See src/model/recipes/marks.ts. */
+  /** These five are described in src/model/row/columns.ts. */
   recipes: text('recipes').notNull(),
-  /** These three are described in src/model/items/facts.ts. */
+  needs: text('needs').notNull(),
   amountFact: text('amount_fact').notNull(),
   shares: text('shares').notNull(),
   priceFact: text('price_fact').notNull(),

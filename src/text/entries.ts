@@ -1,14 +1,9 @@
 /** Parses the text of the add field, within its limits. */
 
 import { MAX_NOTE_LENGTH } from '../model/limits.ts'
+import { isNoteTooLong } from '../model/row/columns.ts'
 import type { FieldError } from '../shared/field-error.ts'
-import {
-  foldCaseAndAccents,
-  hasControlCharacters,
-  hasMoreCodePointsThan,
-  hasVisibleCharacters,
-  truncate
-} from '../shared/text.ts'
+import { foldCaseAndAccents, hasControlCharacters, hasVisibleCharacters, truncate } from '../shared/text.ts'
 import { hasExportMarks, parseLineMarks } from './exports/marks.ts'
 import { validateItemNameAndShop } from './items/line.ts'
 import { stripMarkup } from './markup/markup.ts'
@@ -77,7 +72,7 @@ function readLines(decoded: DecodedText, options: TextReadOptions): TextReading 
 
 export function findNoteError(note: string): FieldError | undefined {
   if (hasControlCharacters(note.replace(/\n/g, ''))) return { key: 'field.controlCharacters' }
-  return hasMoreCodePointsThan(note, MAX_NOTE_LENGTH) ? createLengthError(MAX_NOTE_LENGTH) : undefined
+  return isNoteTooLong(note) ? createLengthError(MAX_NOTE_LENGTH) : undefined
 }
 
 /** Returns whether a heading had no effect, or may have been meant as an item, as `pão:` may. */

@@ -1,6 +1,6 @@
 import type { ItemContent } from '../../src/lists/changes/diff.ts'
-import { NO_FACTS } from '../../src/model/items/facts.ts'
 import { withItemFieldDefaults } from '../../src/model/items/fields.ts'
+import { NO_FACTS } from '../../src/model/row/columns.ts'
 
 /** Builds an item's content, with defaults for the fields that are not given. */
 export const buildTestItemContent = (overrides: Partial<ItemContent> = {}): ItemContent => ({
@@ -8,7 +8,6 @@ export const buildTestItemContent = (overrides: Partial<ItemContent> = {}): Item
   ...withItemFieldDefaults({ name: 'Leite', thousandths: 2000, shop: 'Mercearia' }),
   doneAt: null,
   pictures: null,
-  recipes: '',
   ...NO_FACTS,
   ...overrides
 })

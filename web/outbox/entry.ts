@@ -1,4 +1,4 @@
-import type { ItemFacts } from '../../src/model/items/facts.ts'
+import type { RowFacts } from '../../src/model/row/columns.ts'
 import { generateIdempotencyKey } from '../shared/idempotency-key.ts'
 import type { JsonObject } from '../shared/request.ts'
 
@@ -75,8 +75,10 @@ export interface ExpectedResult {
   remark: string
 }
 
+type RowFactsOnPage = Partial<Pick<RowFacts, 'needs' | 'amountFact' | 'priceFact'>>
+
 /** The server's result for one line of an addition. */
-export interface AddedItemResult extends Partial<ItemFacts> {
+export interface AddedItemResult extends RowFactsOnPage {
   name: string
   thousandths: number
   unit: string
@@ -87,13 +89,12 @@ export interface AddedItemResult extends Partial<ItemFacts> {
   /** Set if a merge changed the note. */
   note?: string
   otherShop?: string
-  recipes?: string
   isTicked: boolean
   outcome: 'created' | 'merged' | 'present'
 }
 
 /** The state that a row is set to. Applying it is idempotent, which matters when a response was lost. */
-export interface ItemRowTargetState extends Partial<ItemFacts> {
+export interface ItemRowTargetState extends RowFactsOnPage {
   id: string
   name?: string
   thousandths?: number
@@ -106,8 +107,6 @@ export interface ItemRowTargetState extends Partial<ItemFacts> {
   pricePer?: number | null
   shelfPrice?: number | null
   shelfUnit?: string
-  /** See src/model/recipes/marks.ts. */
-  recipes?: string
   isTicked?: boolean
   /** False also creates the row if the list lacks it. */
   isRemoved?: boolean

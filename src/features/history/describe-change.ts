@@ -21,7 +21,8 @@ import {
 } from '../../model/items/fields.ts'
 import { invertLayoutChange } from '../../model/layout/layout.ts'
 import { getPricePer } from '../../model/prices/price.ts'
-import { formatRecipeTitles } from '../../model/recipes/marks.ts'
+import { listStoredDishes } from '../../model/row/columns.ts'
+import { formatDishTitles } from '../../model/row/stored-needs.ts'
 import { isolateBidi } from '../../shared/text.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
 import { describeLayoutChange } from './describe-layout.ts'
@@ -101,7 +102,8 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
         : describeUndo(invertEntry(entry), context)
   }
   if (touched.length === 0) return t('history.nothing')
-  if (entry.detail.takenOff) return t('history.recipeTakenOff', { title: entry.detail.takenOff.title })
+  if (entry.detail.takenOff)
+    return t('history.recipeTakenOff', { title: entry.detail.takenOff.title || t('recipes.untitled') })
   switch (entry.kind) {
     case 'remove':
       return describeItems('removed', touched)
@@ -229,13 +231,14 @@ function describeEdit(change: ItemChange, { t, lang, findItem, aisleNames }: His
       })
     )
   }
-  const titles = formatRecipeTitles(after?.recipes)
-  if (titles !== formatRecipeTitles(before?.recipes) && titles !== '') parts.push(t('list.js.forRecipes', { titles }))
+  const titles = formatDishTitles(listStoredDishes(after ?? {}))
+  if (titles !== formatDishTitles(listStoredDishes(before ?? {})) && titles !== '')
+    parts.push(t('list.js.forRecipes', { titles }))
   if (after?.doneAt !== undefined && before?.doneAt !== after.doneAt) {
     parts.push(t(after.doneAt === null ? 'history.field.open' : 'history.field.done'))
   }
   const name = content.name ?? t('history.someItem')
-  // Only the row's mark changed, because its product was entered again.
+  // Only the row's needs changed, because its product was entered again.
   return parts.length === 0 ? t('history.added', { name }) : t('history.edited', { name, what: parts.join('; ') })
 }
 

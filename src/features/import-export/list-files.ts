@@ -10,6 +10,7 @@ import type { ListService } from '../../lists/service.ts'
 import { memberQueries } from '../../lists/sharing/queries.ts'
 import { withItemFieldDefaults } from '../../model/items/fields.ts'
 import { MAX_ITEMS_PER_LIST } from '../../model/limits.ts'
+import { pickRowColumns } from '../../model/row/columns.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { joinWithoutBlocking } from '../../shared/join-without-blocking.ts'
 
@@ -39,7 +40,11 @@ export async function loadListForExport(
     isTemplate: view.list.isTemplate,
     ...(view.list.currency && { currency: view.list.currency }),
     ...toOptionalLayoutMember(view.layout),
-    items: view.items.map(item => ({ ...withItemFieldDefaults(item), done: item.doneAt !== null }))
+    items: view.items.map(item => ({
+      ...withItemFieldDefaults(item),
+      ...pickRowColumns(item),
+      done: item.doneAt !== null
+    }))
   }
 }
 

@@ -11,7 +11,7 @@ import { type ChangeApplied, isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import { parseListVersion } from '../../lists/ids.ts'
 import type { ItemService } from '../../lists/items/service.ts'
-import { computeRecipeDigest, findListedRecipeIds } from '../../lists/recipes/keeping.ts'
+import { computeRecipeDigest, findListedDishes } from '../../lists/recipes/keeping.ts'
 import { recipeForm, validateRecipe } from '../../lists/recipes/schema.ts'
 import type { KeptRecipeService } from '../../lists/recipes/service.ts'
 import type { KeptRecipe } from '../../model/recipes/recipe.ts'
@@ -86,6 +86,7 @@ export function registerRecipePageRoutes(scope: FastifyInstance, deps: RecipePag
     const view = await itemService.findListView(db, list)
     if (!view) throw notFoundError()
     const recipes = await keptRecipeService.findAll(db, list)
+    const listed = findListedDishes(recipes, view.items)
     const rows = []
     for (const recipe of recipes) {
       rows.push({ ...recipe, products: summarizeIngredients(recipe, getInputLanguage(request)) })
@@ -95,7 +96,8 @@ export function registerRecipePageRoutes(scope: FastifyInstance, deps: RecipePag
     return reply.page('recipes/index', {
       base: list.base,
       mayWrite: hasRole(list.role, 'writer'),
-      listedIds: findListedRecipeIds(recipes, view.items),
+      listedIds: listed.flatMap(({ id }) => id ?? []),
+      otherDishes: listed.filter(({ id }) => id === undefined),
       version: view.list.version,
       operation: generateRandomId(),
       recipes: rows.sort((a, b) => a.title.localeCompare(b.title, list.language))

@@ -22,7 +22,8 @@ import { getMergeKey } from '../../lists/merge-key.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
 import { parseEpochMs } from '../../lists/suggestions/schema.ts'
 import { MAX_SHOWN_REGULARS } from '../../lists/suggestions/tiles.ts'
-import { hasHouseholdAmount, readNeeds } from '../../model/merging/needs.ts'
+import { decodeRow, toDisplayedColumns } from '../../model/row/columns.ts'
+import { getOwnAmounts, listDishNeeds } from '../../model/row/row.ts'
 import { badRequestError, nothingToUndoError } from '../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { MAX_QUICK_ENTRY_LINES, parseQuickEntryText } from '../../text/entries.ts'
@@ -58,8 +59,11 @@ interface AdditionIdentity {
 const getTileId = ({ query }: FastifyRequest, name: string): string =>
   toTileId(name, 'second' in (query as RawFormValues))
 
-/** On a recipe's row, a tile sets the household's share. */
-const lacksOwnAmount = (row: Item): boolean => row.recipes !== '' && !hasHouseholdAmount(readNeeds(row))
+/** On a recipe's row, a tile sets what the household needs itself. */
+function lacksOwnAmount(item: Item): boolean {
+  const row = decodeRow(item)
+  return listDishNeeds(row).length > 0 && getOwnAmounts(row).length === 0
+}
 
 /** Registers a list's sheet of tiles, and the routes of its forms. */
 export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItemsDeps): void {
@@ -180,16 +184,11 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const picked = parsePickedIds(fields)
     const selection = fields.trip === undefined ? undefined : picked
     const purchases = await listSuggestionService.findLastTrip(request.db, request.list, version, selection)
-    const items = purchases.map(({ name, thousandths, unit, shop, note, recipes, amountFact, shares }) => ({
-      name,
-      thousandths,
-      unit,
-      shop: fields.vista === undefined ? shop : '',
-      note,
-      recipes,
-      amountFact,
-      shares: recipes && shares
-    }))
+    const items = purchases.map(purchase => {
+      const { name, thousandths, unit, shop } = purchase
+      const { note, needs, amountFact } = toDisplayedColumns(purchase, getInputLanguage(request))
+      return { name, thousandths, unit, shop, note, needs, amountFact }
+    })
     return addTrip(request, reply, items, formIdempotencyKey(fields, 'last trip', version, ...picked))
   })
 

@@ -5,16 +5,19 @@ import { itemFieldsForm } from '../../model/items/schema.ts'
 import { MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH, MAX_NOTE_LENGTH, MAX_OWNED_LISTS } from '../../model/limits.ts'
 import { FALLBACK_CURRENCY, resolveCurrency } from '../../model/prices/currency.ts'
 import { centsToDecimal, hasAnyPrice } from '../../model/prices/price.ts'
+import { isNoteTooLong } from '../../model/row/columns.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import type { RawFormValues } from '../../shared/form-schema.ts'
-import { CONTROL_CHARS_REGEX_CLASS, hasMoreCodePointsThan, stripInvisible, truncate } from '../../shared/text.ts'
+import { CONTROL_CHARS_REGEX_CLASS, stripInvisible, truncate } from '../../shared/text.ts'
 import type { ItemMarks } from '../../text/exports/marks.ts'
 import type { ParsedLine } from '../../text/items/line.ts'
 import { findAislesByHeading, pickOnlyAisle } from '../../text/outline/aisle-names.ts'
 import { type KnownPlaces, labelToNote } from '../../text/outline/headings.ts'
 import type { ClassifiedLine } from '../../text/outline/line-roles.ts'
 import { joinItemNotes } from '../../text/reader.ts'
+import { parseRowJson } from '../row-json.ts'
 import type { ImportExportItem, ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
+import type { JsonObject } from './json/members.ts'
 
 /** An item of a file, before it is validated. */
 export type FileItem = Omit<ParsedLine, 'explicit' | 'line'> & { ownAisleId?: string | undefined }
@@ -99,7 +102,7 @@ export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: 
   /** Cleans a note, and truncates it with a warning if it is too long. */
   function truncateNote(text: string, line: number | undefined): string {
     const cleaned = cleanNote(text.slice(0, MAX_IMPORT_VALUE_LENGTH))
-    if (!hasMoreCodePointsThan(cleaned, MAX_NOTE_LENGTH)) return cleaned
+    if (!isNoteTooLong(cleaned)) return cleaned
     reportWarning(cleaned, { key: 'file.noteCut', params: { max: MAX_NOTE_LENGTH } }, line)
     return [...cleaned.slice(0, 2 * MAX_NOTE_LENGTH)].slice(0, MAX_NOTE_LENGTH).join('').trim()
   }
@@ -122,7 +125,12 @@ export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: 
      * Adds an item, or reports its text as skipped if it is invalid. The first price with a currency gives the list its
      * own; a price in another one goes into the note.
      */
-    addItem(list: ListData, item: FileItem, text: string, { line, laterFields }: Partial<FileLine> = {}) {
+    addItem(
+      list: ListData,
+      item: FileItem,
+      text: string,
+      { line, laterFields, json }: Partial<FileLine> & { json?: JsonObject } = {}
+    ) {
       const price = item.price === undefined ? undefined : centsToDecimal(item.price)
       const shelfPrice = item.shelfPrice === undefined ? undefined : centsToDecimal(item.shelfPrice)
       const currency =
@@ -156,7 +164,8 @@ export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: 
       if (item.isBasisAssumed && !isForeign) checked.isBasisAssumed = true
       if (item.ownAisleId) checked.aisle = withAisleId(item.aisle ?? '', item.ownAisleId)
       count += 1
-      list.items.push({ ...checked, done: item.done } as ImportExportItem)
+      const imported = { ...checked, done: item.done } as ImportExportItem
+      list.items.push({ ...imported, ...(json && parseRowJson(json, imported)) })
     },
 
     /** Returns whether the file exceeds a limit, which `result` then names. */

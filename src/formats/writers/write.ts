@@ -1,6 +1,7 @@
 import type { Language } from '../../i18n/index.ts'
 import { getAisleId, getBuiltInAisle, isOwnAisle } from '../../model/aisles/item-aisle.ts'
 import { itemFieldsToApiJson, withItemFieldDefaults } from '../../model/items/fields.ts'
+import { toRowJson } from '../row-json.ts'
 import type { ImportExportItem, ListData } from '../types.ts'
 import { iterateCsvChunks } from './csv.ts'
 import { iterateMarkdownChunks } from './markdown.ts'
@@ -42,7 +43,8 @@ const toOwnAisleJson = ({ aisle = '' }: ImportExportItem) =>
 const toItemExportJson = (item: ImportExportItem) => ({
   ...itemFieldsToApiJson(withItemFieldDefaults(item)),
   ...toOwnAisleJson(item),
-  done: item.done
+  done: item.done,
+  ...toRowJson(item)
 })
 
 /** Converts a list to the JSON of exports and import previews, which has the API's field names. */

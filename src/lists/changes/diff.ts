@@ -1,5 +1,4 @@
 import type { Amount } from '../../model/amounts/units.ts'
-import { NO_FACTS } from '../../model/items/facts.ts'
 import type { LayoutChange } from '../../model/layout/layout.ts'
 import type { KeptRecipe } from '../../model/recipes/recipe.ts'
 import type { items, ListRole } from '../../store/tables.ts'
@@ -82,7 +81,7 @@ export interface ChangeDetail {
   unkept?: string[]
   /** For an addition that kept a recipe, an earlier one with the same title. */
   twin?: RecipeTwin
-  /** The title of the dish that was taken off, and the names of its rows that were left alone. */
+  /** The title of the dish that was taken off. Release 1.4 reads `untouched`, the names of rows that it left alone. */
   takenOff?: { title: string; untouched: string[] }
   app?: AppWrite
   /** The name of a to-do that an app deleted, and whose item has stayed under another. */
@@ -141,6 +140,8 @@ export const isEffectiveChange = ({ before, after }: ItemChange): boolean =>
 export const changesList = ({ list, layout, recipe, recipes, items }: ChangeDetail): boolean =>
   (list ?? layout ?? recipe ?? recipes) !== undefined || items.some(isEffectiveChange)
 
+const DROPPED_FACTS = ['amountFact', 'shares', 'priceFact']
+
 /**
  * Returns whether the fields that a change set still have those values. The time of a tick is ignored, because clocks
  * differ. So is the uid, which an item loses if another item has it, the aisle if the change stored none, and a missing
@@ -149,8 +150,9 @@ export const changesList = ({ list, layout, recipe, recipes, items }: ChangeDeta
 export const isUnchangedSince = (item: ItemContent, after: Partial<ItemContent>): boolean =>
   Object.entries(after).every(([field, value]) => {
     const current = item[field as keyof ItemContent]
+    if (field === 'needs' && current === '') return true
     if (field === 'doneAt') return (current === null) === (value === null)
-    if (field in NO_FACTS && (current === '' || value === '')) return true
+    if (DROPPED_FACTS.includes(field) && (current === '' || value === '')) return true
     return field === 'uid' || (field === 'aisle' && value === '') || current === value
   })
 

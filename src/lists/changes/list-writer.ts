@@ -1,4 +1,5 @@
 import { and, asc, count, eq, getTableColumns, inArray, type Placeholder, type SQL, sql } from 'drizzle-orm'
+import type { Language } from '../../i18n/languages.ts'
 import { getRowQuantityInThousandths, toLegacyQuantity } from '../../model/amounts/quantity.ts'
 import { groupBy } from '../../shared/group-by.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
@@ -96,11 +97,14 @@ export interface LockedList extends ListRow {
   itemListId: number
   /** That of the `ListRef` with which the list was locked. */
   historyStart: number
+  /** The input language of the user who has locked the list, which decides what is one product. */
+  language: Language | undefined
 }
 
-export const toLockedList = (list: ListRow, historyStart = 0): LockedList => ({
+export const toLockedList = (list: ListRow, { historyStart = 0, language }: Partial<ListRef> = {}): LockedList => ({
   ...list,
   historyStart,
+  language,
   itemListId: list.firstOf === null ? list.id : 0
 })
 
@@ -221,7 +225,7 @@ export const listWriter = {
     for (const ref of refs) {
       // The row exists, because its version has just been incremented.
       const [row] = await selectList(tx, { ref }, isFirstListId(ref.id))
-      locked.push(toLockedList(row as ListRow, ref.historyStart))
+      locked.push(toLockedList(row as ListRow, ref))
     }
     return locked
   },

@@ -1,4 +1,6 @@
 import { MAX_ITEMS_AFTER_UNDO } from '../../model/limits.ts'
+import { decodeRow } from '../../model/row/columns.ts'
+import { listDishNeeds } from '../../model/row/row.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import { diffItemContent, type ItemChange, type ItemContent, isUnchangedSince } from '../changes/diff.ts'
@@ -16,6 +18,13 @@ async function assertUndoCapacity(tx: Db, list: LockedList, growth: number): Pro
   if (growth > 0 && (await listWriter.count(tx, list)) + growth > MAX_ITEMS_AFTER_UNDO)
     throw new Rollback({ status: 'undoFull' })
 }
+
+/** Whether a change of only the amounts would no longer fit the needs that an item has got since. */
+const dropsLaterDishes = (item: ItemContent, after: Partial<ItemContent> | null): boolean =>
+  after !== null &&
+  after.needs === undefined &&
+  item.needs !== '' &&
+  listDishNeeds(decodeRow({ ...item, ...after })).length < listDishNeeds(decodeRow(item)).length
 
 /**
  * Applies item changes to a locked list.
@@ -41,6 +50,7 @@ export async function applyItemChanges(
     if (change.before === null && item) throw overtakenError()
     if (change.before === null) return change
     if (!item || !isUnchangedSince(item, change.before)) throw overtakenError()
+    if (dropsLaterDishes(item, change.after)) throw overtakenError()
     return 'uid' in change.before ? { ...change, before: { ...change.before, uid: item.uid } } : change
   })
   const removed = changes.flatMap(({ id, after }) => (after === null ? id : []))

@@ -63,6 +63,9 @@ export const getAuthorNameUnlessSelf = (
 /** The maximum number of tick changes that can be undone together. No history page shows more. */
 export const MAX_TICK_CHANGES_PER_UNDO = 100
 
+/** Merges the rows that the undo of a version has restored, and returns the entries to record instead. */
+type RestoredRowMerger = (tx: Db, list: LockedList, items: ItemChange[], version: number) => Promise<ItemChange[]>
+
 type MovePair = NonNullable<ChangeDetail['pair']>
 
 const undoError = (status: UndoRejection['status']) => new Rollback<UndoRejection>({ status })
@@ -193,7 +196,13 @@ export function createUndoOperations({ accounts, changes, history, items, member
      * write to both. Otherwise only this list is reverted, and the items that left it are recreated from its own
      * history.
      */
-    async undo(db: DbSession, listAccess: ListAccess, version: number, key?: string): Promise<UndoOutcome> {
+    async undo(
+      db: DbSession,
+      listAccess: ListAccess,
+      version: number,
+      key?: string,
+      mergeRestored?: RestoredRowMerger
+    ): Promise<UndoOutcome> {
       const changeRequest = createChangeRequest(listAccess.actorId, key, 'undo', listAccess.id, version)
       // Both lists of a move are locked together, and only the change identifies the other list.
       const summary = await summarize(db, listAccess, version)
@@ -230,13 +239,14 @@ export function createUndoOperations({ accounts, changes, history, items, member
         const reverted = isLayoutOnly(change.detail)
           ? await revertItemAisles(tx, list, change.detail.items)
           : await applyItemChanges(tx, list, invertItemChanges(change.detail.items), () => pair !== undefined)
+        const merged = (await mergeRestored?.(tx, list, reverted, version)) ?? reverted
         const layout = change.detail.layout && (await revertLayout(tx, list, change.detail.layout))
         const listChange = change.detail.list && { before: change.detail.list.after, after: change.detail.list.before }
         if (change.detail.list) await revertListSettings(tx, list, change.detail.list)
         const aisles = await revertAisleCorrections(tx, list, change.detail.aisles ?? [])
         const recipes = await revertRecipeChanges(tx, list, change.detail.recipes ?? [])
         const settings = { ...(listChange && { list: listChange }), ...aisles, ...layout, ...recipes }
-        return recordChange(list, await finishUndo(tx, list, change, reverted, settings))
+        return recordChange(list, await finishUndo(tx, list, change, merged, settings))
       })
       return toChangeResult(outcome, ({ detail }) => ({
         kind: summary?.kind ?? 'undo',

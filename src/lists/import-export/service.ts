@@ -1,9 +1,6 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { ImportExportItem, ListData } from '../../formats/types.ts'
 import type { Language } from '../../i18n/index.ts'
-import { NO_FACTS } from '../../model/items/facts.ts'
-import { withItemFieldDefaults } from '../../model/items/fields.ts'
-import { normalizePrice } from '../../model/prices/conversion.ts'
 import { FALLBACK_CURRENCY } from '../../model/prices/currency.ts'
 import { hasAnyPrice } from '../../model/prices/price.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
@@ -15,9 +12,11 @@ import type { ItemContent } from '../changes/diff.ts'
 import { listWriter } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type RecordedChange, toChangeResult } from '../changes/results.ts'
 import { toFrozenImportFormat } from '../frozen-formats.ts'
+import { toContent } from '../items/add/complete.ts'
 import { createRetryRecognizer } from '../items/add/retries.ts'
 import { type AddRejection, addToLockedList } from '../items/add/service.ts'
 import type { NewItem } from '../items/add/types.ts'
+import { hasDishTitles, withoutDishTitles } from '../items/dish-titles.ts'
 import type { LayoutRejection } from '../layout/queries.ts'
 import { assertCanOwnMoreLists, type ListLimitExceeded } from '../list-quota.ts'
 import type { ListService } from '../service.ts'
@@ -76,19 +75,9 @@ export async function withGuessedAisles(lists: readonly ListData[], language?: L
   return completed
 }
 
-const toImportedContent = (item: ImportExportItem, at: number): ItemContent =>
-  normalizePrice({
-    ...withItemFieldDefaults(item),
-    uid: null,
-    doneAt: item.done ? at : null,
-    pictures: null,
-    recipes: '',
-    ...NO_FACTS
-  })
-
 /** Creates the service that imports lists atomically and undoes imports. */
 export function createImportService(store: ListStore, { remove }: Pick<ListService, 'remove'>) {
-  const { lists, changes, history } = store
+  const { lists, changes, history, members } = store
   const { addOnce } = createRetryRecognizer(store)
 
   return {
@@ -101,8 +90,11 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
       const { actorId, language, localeCurrency: assumedCurrency } = list
       return addOnce<AddRejection | LayoutRejection>(db, list, addition, request, async (tx, locked, at) => {
         const merged = await importLayouts(tx, locked, importedLists)
-        // A file does not say whether its `25 g` for 1.20 is the price of a pack.
-        const items = toItemsForExistingList(merged.lists).map(item => ({ ...item, priceFact: '' }))
+        const imported = toItemsForExistingList(merged.lists).map(item => ({ ...item, isPriceGuessed: true }))
+        const hidesTitles = imported.some(hasDishTitles) && (await members.isVisibleToOthers(tx, locked, actorId))
+        const hideTitles = (item: NewItem) =>
+          hasDishTitles(item) ? { ...item, needs: withoutDishTitles(toContent(item), language).needs } : item
+        const items = hidesTitles ? imported.map(hideTitles) : imported
         const matched = { ...addition, items }
         const change = await addToLockedList(store, tx, locked, matched, { actorId, at, language, assumedCurrency })
         return { ...change, detail: { ...change.detail, ...merged.detail } }
@@ -153,7 +145,9 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
           // Version 1 creates the list with its aisles. The following changes, which can be undone, add its items.
           let version = 1
           for (const [index, addition] of additions.entries()) {
-            const contents = addition.map(item => toImportedContent(item, changeRequest.at))
+            const contents = addition.map(item =>
+              toContent({ ...item, isPriceGuessed: true }, changeRequest.at, language)
+            )
             const listAtAddition = { ...list, version: version + 1 }
             const ids = await listWriter.add(tx, listAtAddition, contents)
             const added = contents.map((after, at) => ({ id: ids[at] as number, before: null, after })).reverse()

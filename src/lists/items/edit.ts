@@ -1,8 +1,10 @@
 import { isValidQuantity, toUnitComparisonKey } from '../../model/amounts/quantity.ts'
+import type { Amount } from '../../model/amounts/units.ts'
 import { areUnitsRelated } from '../../model/amounts/units.ts'
-import { applyStep, completeEdit, type EditSettings } from '../../model/items/edits.ts'
+import { applyStep, completeEdit } from '../../model/items/edits.ts'
 import type { EditableItem, ItemFieldKey, ItemFieldValue } from '../../model/items/fields.ts'
 import { findPriceBasis, hasBasisChoice, type PriceBasis } from '../../model/prices/basis.ts'
+import type { NoteAmountEdit } from '../../model/row/columns.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import { guessPriceBasis } from '../../text/prices/packs.ts'
@@ -26,12 +28,13 @@ import {
 } from '../changes/results.ts'
 import { toItemEditDigestInput } from '../frozen-formats.ts'
 import type { ItemRef } from '../ids.ts'
-import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
+import { findChosenBasis, priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
 import { chooseListCurrency, type OtherCurrencyRejection, writeListCurrency } from '../prices/list-currency.ts'
 import type { ChoiceChange } from '../product-choices.ts'
 import type { ListStore } from '../store.ts'
 import { type ButtonConflict, outdatedError } from './buttons/guard.ts'
 import { toStoredAisleEdit, updateAisle } from './edit-aisle.ts'
+import { resolveNoteEdit } from './edit-note.ts'
 import { findMergeableIds } from './merge-rows.ts'
 import type { ItemWithSharedFlag } from './queries.ts'
 
@@ -48,6 +51,9 @@ interface FieldEdit<V> {
 export type ItemEdits = { [K in ItemFieldKey]?: FieldEdit<EditableItem[K]> } & {
   done?: FieldEdit<boolean>
   aisleId?: FieldEdit<string>
+  /** The changes of the amounts below the item's name. */
+  amounts?: FieldEdit<readonly NoteAmountEdit[]>
+  ownAmount?: FieldEdit<Amount>
 }
 
 interface EditOptions extends Precondition {
@@ -55,8 +61,10 @@ interface EditOptions extends Precondition {
   currency?: string | undefined
   /** @see RequestedAisle */
   seenAisleId?: string | undefined
-  /** @see PriceEdit.isRate */
+  /** @see RowEdit.isRate */
   isRate?: boolean
+  /** Set if a user has entered the quantity, which may then be what one pack holds. */
+  isEntered?: boolean
   /** Runs first under the list's lock, and returns the edits to apply. It may reject them by throwing `Rollback`. */
   resolve?(tx: Db, list: LockedList, item: Item): Promise<ItemEdits>
 }
@@ -75,13 +83,7 @@ type StepRejection = OutOfBounds | ButtonConflict
 type ConflictRejection = { status: 'conflict'; conflicts: FieldEditConflict[] }
 
 type EditContext = Pick<ListAccess, 'language' | 'localeCurrency'> &
-  Pick<EditOptions, 'currency' | 'seenAisleId' | 'isRate'> &
-  Pick<EditSettings, 'findTypedBasis'> & { at: number }
-
-export const toEditSettings = (language: EditSettings['language'] = 'en'): EditSettings => ({
-  language,
-  guessPriceBasis
-})
+  Pick<EditOptions, 'currency' | 'seenAisleId' | 'isRate' | 'isEntered'> & { at: number }
 
 /**
  * Sets fields of an item of a locked list. Returns the change to record.
@@ -92,12 +94,19 @@ export async function editLockedItem(
   list: LockedList,
   item: Item,
   fields: ItemEdits,
-  { at, language, localeCurrency, currency: typedCurrency, seenAisleId, isRate, findTypedBasis }: EditContext
+  { at, language, localeCurrency, currency: typedCurrency, seenAisleId, isRate, isEntered }: EditContext
 ): Promise<ChangeDraft<EditReport>> {
   const before = toItemContent(item)
   const aisle = await toStoredAisleEdit(tx, list, item.aisle, { ...fields, seenAisleId })
   const { edited, sets, conflicts } = applyEdits(before, { ...fields, ...(aisle && { aisle }) }, at)
-  const after = completeEdit(before, edited, { ...toEditSettings(language), findTypedBasis }, { ...sets, isRate })
+  const note = fields.note && resolveNoteEdit(before, fields.note)
+  if (note?.conflict) conflicts.push(note.conflict)
+  const amounts = [...(note?.amounts ?? []), ...(fields.amounts?.value ?? [])]
+  const rowEdit = { ...sets, isRate, words: note?.words, amounts, ownAmount: fields.ownAmount?.value }
+  const mayBeOnePack = isEntered && before.price !== null && edited.thousandths !== before.thousandths
+  const basis = mayBeOnePack ? ((await findChosenBasis(tx, list, edited)) ?? guessPriceBasis(edited)) : 'each'
+  const after = completeEdit(before, edited, { language: language ?? 'en', findPriceBasis: () => basis }, rowEdit)
+  if (!after) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
   const aisles = await updateAisle(tx, list, { before, after }, aisle !== undefined, language)
   const diff = diffItemContent(before, after)
   if (conflicts.length > 0 && !diff) throw new Rollback<ConflictRejection>({ status: 'conflict', conflicts })
@@ -138,10 +147,10 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
       { verb = 'adjust', unit }: IdempotencyVerbOption & { unit?: string | undefined } = {}
     ): Promise<ChangeApplied<{ id: number; thousandths: number }> | ChangeRejected | ItemNotFound | StepRejection> {
       const changeRequest = createChangeRequest(list.actorId, key, verb, list.id, ref, delta)
-      const settings = toEditSettings(list.language)
+      const { language = 'en' } = list
       const outcome = await changeItem<StepRejection>(db, changeRequest, list, ref, {}, async (tx, list, item) => {
         const [before, step] = [toItemContent(item), { thousandths: delta, unit: unit ?? item.unit }]
-        const after = applyStep(before, step, settings)
+        const after = applyStep(before, step, language)
         if (!after && !areUnitsRelated(step.unit, item.unit)) throw outdatedError('amount', item.name)
         if (!after) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
         await listWriter.update(tx, list, item.id, after)
@@ -170,7 +179,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
       ref: ItemRef,
       fields: ItemEdits,
       key?: string,
-      { currency, seenAisleId, isRate, resolve, ...precondition }: EditOptions = {}
+      { currency, seenAisleId, isRate, isEntered, resolve, ...precondition }: EditOptions = {}
     ): Promise<
       | ChangeApplied<{ id: number; item: ItemWithSharedFlag | undefined; report?: EditReport }>
       | {
@@ -192,7 +201,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
         toPreconditionDigestInput(precondition).join(),
         toItemEditDigestInput(fields)
       )
-      const context = { ...list, at: changeRequest.at, currency, seenAisleId, isRate }
+      const context = { ...list, at: changeRequest.at, currency, seenAisleId, isRate, isEntered }
       const outcome = await changeItem<OutOfBounds | ConflictRejection | OtherCurrencyRejection, EditReport>(
         db,
         changeRequest,
@@ -237,7 +246,7 @@ function applyEdits(
   fields: ItemEdits,
   at: number
 ): { edited: ItemContent; sets: Record<'price' | 'pricePer', boolean>; conflicts: FieldEditConflict[] } {
-  const { done, aisleId: _, ...valueEdits } = fields
+  const { done, aisleId: _aisleId, note: _note, amounts: _amounts, ownAmount: _ownAmount, ...valueEdits } = fields
   const after = { ...before }
   const conflicts: FieldEditConflict[] = []
   if (done) after.doneAt = done.value ? (before.doneAt ?? at) : null

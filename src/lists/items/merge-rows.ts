@@ -1,12 +1,16 @@
 // Merges stored rows of one product, as an edit, a move or an import may leave them. Only the user decides to do so.
 
 import type { Language } from '../../i18n/index.ts'
+import { findRelated } from '../../model/amounts/sums.ts'
 import { createMergeCandidates } from '../../model/merging/candidates.ts'
+import { decodeRow } from '../../model/row/columns.ts'
+import { getOwnAmounts } from '../../model/row/row.ts'
 import { groupBy } from '../../shared/group-by.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import { createChangeRequest } from '../changes/change-log.ts'
+import type { ItemContent } from '../changes/diff.ts'
 import { diffItemContent, type ItemChange } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
@@ -82,6 +86,44 @@ export async function findMergeableIds(
   )
 }
 
+/** Typing would ask whether two such amounts add up, so the list only offers to merge their rows. */
+function mayBeRepeated(a: ItemContent, b: ItemContent): boolean {
+  const own = getOwnAmounts(decodeRow(a))
+  return getOwnAmounts(decodeRow(b)).some(({ unit }) => findRelated(own, unit))
+}
+
+/** Creates the last step of a page's undo. It merges each restored item into a row that its product has got meanwhile. */
+export const createRestoredRowMerger =
+  (language: Language | undefined) =>
+  async (tx: Db, list: LockedList, entries: ItemChange[], undoneVersion: number): Promise<ItemChange[]> => {
+    const ids = entries.flatMap(({ id, before, after }) => (before === null && after?.doneAt === null ? id : []))
+    if (ids.length === 0 || ids.length > MAX_MERGED_ROWS) return entries
+    const restored = [...(await listWriter.findByIds(tx, list, ids)).values()]
+    const names = restored.map(({ name }) => name)
+    const { items } = await readNamesakes(tx, list, names, undefined, language)
+    const later = items.filter(({ id, version }) => version > undoneVersion && !entries.some(entry => entry.id === id))
+    const toKey = getMergeKey(language)
+    const sources = restored.filter(item => {
+      const rows = later.filter(row => row.doneAt === null && toKey(row) === toKey(item))
+      return rows.length > 0 && !rows.some(row => mayBeRepeated(row, item))
+    })
+    const planned = [...planMerges(sources, later, sources.length, language)]
+    const targets = new Map(planned.filter(([, { item }]) => later.includes(item)))
+    const mergedIds = [...targets.keys()].map(({ id }) => id)
+    await listWriter.remove(tx, list, mergedIds)
+    return [...entries.filter(({ id }) => !mergedIds.includes(id)), ...(await writeTargets(tx, list, targets))]
+  }
+
+async function writeTargets(tx: Db, list: LockedList, targets: RowMerges): Promise<ItemChange[]> {
+  const entries: ItemChange[] = []
+  for (const { item, content } of new Set(targets.values())) {
+    const diff = diffItemContent(item, content)
+    if (diff) await listWriter.update(tx, list, item.id, content)
+    entries.push({ id: item.id, before: {}, after: {}, ...diff })
+  }
+  return entries
+}
+
 /** The fields of which a merge keeps only one row's value. */
 const UNCOMBINED_FIELDS = ['name', 'shop', 'aisle', 'shelfPrice'] as const
 
@@ -114,12 +156,8 @@ export function createRowMergeOperations({ changes }: ListStore) {
           if (targets.size === 0) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
           const guard = await guardButton(tx, list, press)
           for (const [source, target] of targets) assertKeepsEdits(source, target, guard)
-          const items: ItemChange[] = await listWriter.removeAll(tx, list, [...targets.keys()])
-          for (const { item, content } of new Set(targets.values())) {
-            const diff = diffItemContent(item, content)
-            if (diff) await listWriter.update(tx, list, item.id, content)
-            items.push({ id: item.id, before: {}, after: {}, ...diff })
-          }
+          const removed = await listWriter.removeAll(tx, list, [...targets.keys()])
+          const items = [...removed, ...(await writeTargets(tx, list, targets))]
           const targetIds = new Map([...targets].map(([source, { item }]) => [source.id, item.id]))
           return { kind: 'edit', detail: { items }, otherBytes: await copyExtrasOnMerge(tx, list.id, targetIds) }
         }

@@ -1,5 +1,3 @@
-import { hideDishes } from '../../model/recipes/dishes.ts'
-import { listRecipeTitles } from '../../model/recipes/marks.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess, ListId } from '../access.ts'
@@ -31,6 +29,7 @@ import { addToLockedList } from './add/service.ts'
 import type { Addition, NewItem } from './add/types.ts'
 import { dedupeItemsById, type ItemsNotFound, type StrictBulkChangeOption } from './bulk.ts'
 import { assertCapacity } from './capacity.ts'
+import { hasDishTitles, withoutDishTitles } from './dish-titles.ts'
 import { findMergeableIds } from './merge-rows.ts'
 
 type CopyApplied = ChangeApplied<NotedPricesReport & { items: ItemOutcome[] }>
@@ -45,6 +44,9 @@ interface MoveReport extends NotedPricesReport {
   /** The moved items whose product was already on the target list. */
   mergeableIds: number[]
 }
+
+/** `strict` is set for a program, whose items share a row only if their quantities add up. */
+type CopyOptions = StrictBulkChangeOption & { merge?: boolean }
 
 /** A copy is unticked. If it has no price, it may get its last one. */
 const toCopy = ({ price, uid: _, ...item }: Item): NewItem => (price === null ? item : { ...item, price })
@@ -128,7 +130,7 @@ export function createItemMoveCopyOperations(store: ListStore) {
       refs: readonly ItemRef[],
       to: ListId,
       key?: string,
-      { merge = false, strict = false }: StrictBulkChangeOption & { merge?: boolean } = {}
+      { merge = false, strict = false }: CopyOptions = {}
     ): Promise<CopyApplied | ChangeRejected | ItemsNotFound | CopyRejection | NothingToDoResult> {
       const changeRequest = createChangeRequest(list.actorId, key, 'copy', list.id, to, refs.join(), String(merge))
       const targetAccess = await members.resolveAccess(db, list.actorId, to)
@@ -152,7 +154,7 @@ export function createItemMoveCopyOperations(store: ListStore) {
       list: ListAccess,
       from: ListId,
       key?: string,
-      { merge = true, strict = false }: StrictBulkChangeOption & { merge?: boolean } = {}
+      { merge = true, strict = false }: CopyOptions = {}
     ): Promise<CopyApplied | ChangeRejected | CopyRejection | NothingToDoResult> {
       const changeRequest = createChangeRequest(list.actorId, key, 'fill', list.id, from, String(merge))
       const source = await members.resolveAccess(db, list.actorId, from)
@@ -175,9 +177,9 @@ export function createItemMoveCopyOperations(store: ListStore) {
   ): Promise<{ arrivals: readonly Item[]; report: NotedPricesReport }> {
     const { items: noted, report } = noteForeignPrices(found, { from: from.currency, to: target.currency }, language)
     const matched = await matchAislesByName(tx, from, target, noted)
-    const hasTitles = found.some(({ recipes }) => listRecipeTitles(recipes).length > 0)
+    const hasTitles = found.some(hasDishTitles)
     const hidesTitles = hasTitles && (await members.isVisibleToOthers(tx, target, actorId))
-    return { arrivals: hidesTitles ? matched.map(item => ({ ...item, ...hideDishes(item) })) : matched, report }
+    return { arrivals: hidesTitles ? matched.map(item => withoutDishTitles(item, language)) : matched, report }
   }
 
   /**
@@ -218,10 +220,10 @@ export function createItemMoveCopyOperations(store: ListStore) {
         const { arrivals, report } = await toArrivals(tx, from, list, found, target)
         const addition: Addition = {
           items: arrivals.map(toCopy),
-          ifListed: merge ? 'sum' : 'separate',
+          ifListed: !merge ? 'separate' : strict ? 'sum' : 'join',
           source: isFill || from.isTemplate ? 'template' : 'copy'
         }
-        const context = { ...changeRequest, assumedCurrency: from.currency }
+        const context = { ...changeRequest, assumedCurrency: from.currency, language: target.language }
         const { detail, sideEffects = {} } = await addToLockedList(store, tx, list, addition, context)
         const pictures = collectPictureHashes(detail.items.map(({ after }) => after))
         await copyPicturesToAccount(tx, pictures, from.ownerId, { ownerId: list.ownerId, ...changeRequest })

@@ -1,10 +1,10 @@
 import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
 import { FALLBACK_CURRENCY, resolveCurrency } from '../../model/prices/currency.ts'
 import { hasAnyPrice } from '../../model/prices/price.ts'
-import { movePriceToNote } from '../../model/prices/price-note.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import { type Item, type LockedList, listWriter } from '../changes/list-writer.ts'
+import { movePriceToNote } from './price-note.ts'
 
 /** The rejection of a price that names another currency than the list's, which is `currency`. */
 export interface OtherCurrencyRejection {

@@ -2,8 +2,6 @@
 
 import { randomBytes } from 'node:crypto'
 import { MAX_RECIPES_PER_LIST } from '../../model/limits.ts'
-import { isForDish, type KeptDish, renameDish } from '../../model/recipes/dishes.ts'
-import { listRecipeTitles } from '../../model/recipes/marks.ts'
 import {
   findUncheckedIndexes,
   type KeptRecipe,
@@ -11,9 +9,11 @@ import {
   type RecipeUse,
   toLinkKey
 } from '../../model/recipes/recipe.ts'
-import type { Dish } from '../../model/recipes/shares.ts'
+import { decodeRow, withRow } from '../../model/row/columns.ts'
+import type { ListedDish } from '../../model/row/dishes.ts'
+import { isForDish, renameDish } from '../../model/row/dishes.ts'
+import type { Dish } from '../../model/row/row.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
-import { groupBy } from '../../shared/group-by.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
@@ -108,35 +108,35 @@ export async function storeRecipeUses(tx: Db, list: LockedList, uses: readonly R
   return { dishes, detail }
 }
 
-export const toKeptDish = ({ id, title }: RecipeSummary, all: readonly RecipeSummary[]): KeptDish => ({
+export const toListedDish = ({ id, title }: Dish, kept: readonly RecipeSummary[]): ListedDish => ({
   id,
   title,
-  keptIds: new Set(all.map(recipe => recipe.id))
+  keptIds: new Set(kept.map(recipe => recipe.id))
 })
 
-/** Returns the ids of the recipes that have rows still to buy. */
-export function findListedRecipeIds(recipes: readonly RecipeSummary[], items: readonly ItemContent[]): string[] {
-  const open = items.filter(item => item.doneAt === null && item.recipes !== '')
-  const marks = groupBy(
-    open.flatMap(item => listRecipeTitles(item.recipes).map(title => ({ title, item }))),
-    ({ title }) => title
+/** Returns the dishes that have rows still to buy. One that the list does not keep has no id. */
+export function findListedDishes(recipes: readonly RecipeSummary[], items: readonly ItemContent[]): Dish[] {
+  const open = items.filter(item => item.doneAt === null && (item.needs || item.recipes))
+  const dishes = open.flatMap(item => decodeRow(item).needs.flatMap(({ dish }) => dish ?? []))
+  const listed = Array.from(new Map(dishes.map(dish => [`${dish.id} ${dish.title}`, dish])).values()).flatMap(
+    (dish): Dish[] => {
+      const byId = recipes.filter(({ id }) => id === dish.id)
+      const kept = byId.length > 0 ? byId : recipes.filter(({ title }) => title === dish.title)
+      return kept.length > 0 ? kept : [{ id: undefined, title: dish.title }]
+    }
   )
-  return recipes.flatMap(recipe => {
-    const rows = marks.get(recipe.title)
-    const dish = rows && toKeptDish(recipe, recipes)
-    return dish && rows.some(({ item }) => isForDish(item, dish)) ? recipe.id : []
-  })
+  return [...new Map(listed.map(({ id, title }) => [id ?? `\n${title}`, { id, title }])).values()]
 }
 
 async function renameInItems(tx: Db, list: LockedList, recipe: KeptRecipe, title: string): Promise<ItemChange[]> {
-  const dish = toKeptDish(recipe, await recipeQueries.findSummaries(tx, list))
+  const dish = toListedDish(recipe, await recipeQueries.findSummaries(tx, list))
   const changes: ItemChange[] = []
   for (const item of await listWriter.findAll(tx, list)) {
-    const renamed = renameDish(item, dish, title)
-    const diff = diffItemContent(item, renamed)
-    if (!diff) continue
-    await listWriter.update(tx, list, item.id, { ...toItemContent(item), ...renamed })
-    changes.push({ id: item.id, ...diff })
+    const row = decodeRow(item)
+    if (!isForDish(row, dish)) continue
+    const renamed = withRow(toItemContent(item), renameDish(row, dish, title), list.language ?? 'en')
+    await listWriter.update(tx, list, item.id, renamed)
+    changes.push({ id: item.id, before: {}, after: {}, ...diffItemContent(item, renamed) })
   }
   return changes
 }

@@ -1,5 +1,4 @@
 import { listStoredProductKeys, toProductKey } from '../../model/aisles/product-key.ts'
-import { omitIngredients } from '../../model/merging/needs.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
@@ -9,6 +8,7 @@ import type { ListStore } from '../store.ts'
 import {
   findPastPurchases,
   isPurchase,
+  omitIngredients,
   type Purchase,
   rankPurchases,
   type ScoredPurchase,

@@ -4,9 +4,10 @@ import { hash } from 'node:crypto'
 import type { Language } from '../../i18n/index.ts'
 import { toProductKey } from '../../model/aisles/product-key.ts'
 import { toUnitComparisonKey } from '../../model/amounts/quantity.ts'
-import { isQuantityStated } from '../../model/amounts/row-amounts.ts'
 import { convertQuantity } from '../../model/amounts/units.ts'
-import { omitIngredients } from '../../model/merging/needs.ts'
+import { decodeRow, withRow } from '../../model/row/columns.ts'
+import { toHouseholdRow } from '../../model/row/dishes.ts'
+import { getQuantity } from '../../model/row/row.ts'
 import { toShopsComparisonKey } from '../../model/shops/shop-names.ts'
 import { DAY_MS } from '../../shared/time.ts'
 import type { Db } from '../../store/db-session.ts'
@@ -29,6 +30,14 @@ export type Purchase = ItemContent & { doneAt: number }
 export type ScoredPurchase = Purchase & { score: number }
 
 export const isPurchase = (item: Partial<ItemContent> | null): item is Purchase => Boolean(item?.doneAt)
+
+/** Leaves out the items that only dishes asked for, and gives the others what the household asked for. */
+export const omitIngredients = <I extends ItemContent>(items: readonly I[], language: Language = 'en'): I[] =>
+  items.flatMap(item => {
+    if (!item.needs && !item.recipes) return item
+    const row = toHouseholdRow(decodeRow(item))
+    return row ? withRow(item, row, language) : []
+  })
 
 /** Returns the ticked items that left a list up to a version, latest change first. Undone changes do not count. */
 export async function findPastPurchases(
@@ -77,7 +86,8 @@ function selectLatest(purchases: readonly Purchase[], spanMs: number): Purchase[
 
 /** Any amount is larger than none. Of two that do not convert, neither is. */
 function isLarger(a: Purchase, b: Purchase): boolean {
-  if (!isQuantityStated(a) || !isQuantityStated(b)) return isQuantityStated(a)
+  const [first, second] = [getQuantity(decodeRow(a)), getQuantity(decodeRow(b))]
+  if (!first || !second) return first !== undefined
   return (convertQuantity(a.thousandths, a.unit, b.unit) ?? 0) > b.thousandths
 }
 

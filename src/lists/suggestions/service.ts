@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { toProductKey } from '../../model/aisles/product-key.ts'
 import { inflectUnit } from '../../model/amounts/quantity.ts'
-import { omitIngredients } from '../../model/merging/needs.ts'
 import { foldItemName } from '../../model/names/fold.ts'
 import { listNameForms } from '../../model/names/forms.ts'
+import { listStoredDishes } from '../../model/row/columns.ts'
 import { AppError } from '../../shared/errors.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
@@ -11,7 +11,7 @@ import type { ListChangeEvent } from '../changes/change-log.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import type { ListStore } from '../store.ts'
 import { findProductForms, mergeProductForms } from './products.ts'
-import { isPurchase } from './purchases.ts'
+import { isPurchase, omitIngredients } from './purchases.ts'
 import { getPurchaseRecencyScore, type SuggestionRecord, type SuggestionRow } from './queries.ts'
 import { findUndoneUses, toUseRemoval, type UseRemoval } from './undone-uses.ts'
 
@@ -248,7 +248,7 @@ export function createSuggestionService(store: ListStore, onError: (error: unkno
       const { actorId, kind, detail, added } = change
       if (kind === 'edit') {
         const oldNames = detail.items.flatMap(({ before }) =>
-          before?.name === undefined || before.recipes ? [] : before
+          before?.name === undefined || listStoredDishes(before).length > 0 ? [] : before
         )
         enqueueDeletions(actorId, oldNames)
       }

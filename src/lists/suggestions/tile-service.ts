@@ -1,7 +1,8 @@
 import type { Language } from '../../i18n/index.ts'
 import { type AisleNames, withExistingAisle } from '../../model/aisles/item-aisle.ts'
 import { toProductKey } from '../../model/aisles/product-key.ts'
-import { isListedByHousehold } from '../../model/recipes/marks.ts'
+import { decodeRow } from '../../model/row/columns.ts'
+import { listOwnNeeds } from '../../model/row/row.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import { applyAisleCorrections, withGuessedAisle } from '../aisles/assign.ts'
@@ -173,7 +174,9 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
         ...(await (query === '' ? browse() : search())),
         isVisibleToOthers,
         lastTrip: selectLastTrip(past, language),
-        listedKeys: new Set(items.filter(item => item.doneAt === null && isListedByHousehold(item)).map(toKey)),
+        listedKeys: new Set(
+          items.filter(item => item.doneAt === null && listOwnNeeds(decodeRow(item)).length > 0).map(toKey)
+        ),
         undoableVersions: new Map(added.map(item => [toKey(item), item.version]))
       }
     }

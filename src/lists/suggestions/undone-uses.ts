@@ -1,4 +1,5 @@
 import { foldItemName } from '../../model/names/fold.ts'
+import { listStoredDishes } from '../../model/row/columns.ts'
 import type { Db } from '../../store/db.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
@@ -48,7 +49,7 @@ export async function findUndoneUses(store: ListStore, db: Db, undo: ListChangeE
     // An item's use has another time if the item was deleted and restored, or if an older release added it.
     const others = undo.detail.items
       .flatMap(({ id, before }) =>
-        before && !before.recipes && addedIds.has(id) ? toUseRemoval(accountId, before) : []
+        before && listStoredDishes(before).length === 0 && addedIds.has(id) ? toUseRemoval(accountId, before) : []
       )
       .filter(({ folded }) => !names.includes(folded))
     removals.push(...names.map(folded => ({ accountId, folded, isMatch })), ...others)

@@ -8,11 +8,11 @@ import { completeExtras, serializeExtras, type TodoExtras } from '../items/todo-
 import {
   type Copy,
   isInNote,
-  joinNote,
+  joinDescription,
   PARTS,
   type Part,
   type PartValues,
-  splitNote,
+  splitDescription,
   toPartValues
 } from './copy-parts.ts'
 import { type EarlierState, listStatesSince, type TodoHistory } from './earlier-states.ts'
@@ -89,8 +89,8 @@ function toNewSummary(parsed: NewItem, item: Item, stale: Part[]): NewItem {
 
 function toNewNote(sent: string, current: string, edited: Part[], stale: Part[]): string {
   if (!stale.some(isInNote)) return sent
-  const choose = (part: 'words' | 'lines') => splitNote(edited.includes(part) ? sent : current)[part]
-  return edited.some(isInNote) ? joinNote({ words: choose('words'), lines: choose('lines') }) : current
+  const choose = (part: 'words' | 'lines') => splitDescription(edited.includes(part) ? sent : current)[part]
+  return edited.some(isInNote) ? joinDescription({ words: choose('words'), lines: choose('lines') }) : current
 }
 
 /** Decides what a submitted to-do changes. test/http/caldav/app-sequences.test.ts has the cases. */
@@ -102,7 +102,7 @@ export async function reconcileTodo(
   const currentNote = cleanDescription(current.description)
   const hasOtherNote = !isSameText(submitted.description, currentNote)
   const isCut = hasOtherNote && toItemNote(submitted.description) !== submitted.description
-  const description = isCut ? joinNote(splitNote(submitted.description)) : submitted.description
+  const description = isCut ? joinDescription(splitDescription(submitted.description)) : submitted.description
   const hasOtherSummary = summary !== '' && !isSameText(summary, current.summary)
   const changesTick = isDone !== (item.doneAt !== null)
   const sentExtras = withRevision(submitted.extras, findRevision(current.extras))

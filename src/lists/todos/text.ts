@@ -13,6 +13,7 @@ import {
 import type { Amount, NamedAmount } from '../../model/amounts/units.ts'
 import { MAX_NOTE_LENGTH } from '../../model/limits.ts'
 import { resolveCurrency } from '../../model/prices/currency.ts'
+import { isNoteTooLong } from '../../model/row/columns.ts'
 import {
   CONTROL_CHARS_REGEX_CLASS,
   hasVisibleCharacters,
@@ -50,7 +51,8 @@ export const cleanSummary = (text: string): string => cleanDescription(text).rep
 /** Compares cleaned texts. An app may return them in another Unicode form. */
 export const isSameText = (a: string, b: string): boolean => a === b || normalizeText(a) === normalizeText(b)
 
-export const toItemNote = (description: string): string => truncate(description, MAX_NOTE_LENGTH)
+export const toItemNote = (description: string): string =>
+  isNoteTooLong(description) ? truncate(description, MAX_NOTE_LENGTH) : description
 
 /** Puts a remark from the summary, as in `garlic, crushed`, above the description. */
 export const joinNotes = (remark: string, description: string): string =>

@@ -2,12 +2,11 @@
 
 import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
 import { MAX_TODO_EXTRAS_BYTES } from '../../model/limits.ts'
-import { splitOffRest } from '../../model/merging/rest.ts'
 import { type PriceBasis, toPricePer } from '../../model/prices/basis.ts'
-import type { PriceBasisFinder } from '../../model/prices/pack-price.ts'
+import { decodeRow, withRow } from '../../model/row/columns.ts'
+import { listIncreases, splitOffRest } from '../../model/row/rest.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
-import { guessPriceBasis } from '../../text/prices/packs.ts'
 import type { ChangeDraft } from '../changes/change-log.ts'
 import { changesList, diffItemContent, getChangedItemId, type ItemChange, type ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
@@ -87,7 +86,10 @@ export async function addTodo(
   await releaseIdentity(tx, list, { name, uid }, at)
   const parsed = parseSummary(summary || getTranslatorForLanguage(language)('caldav.untitled'), context)
   const note = joinNotes(parsed.note, description)
-  const addition = { items: [{ ...parsed, note: toItemNote(note), done: isDone }], ifListed: 'separate' } as const
+  const addition = {
+    items: [{ ...parsed, note: toItemNote(note), done: isDone, isNoteLiteral: true }],
+    ifListed: 'separate'
+  } as const
   const change = await addToLockedList(store, tx, list, addition, { ...context, assumedCurrency: localeCurrency })
   const itemId = getChangedItemId(change)
   await todoQueries.saveIdentity(tx, { listId: list.id, itemId, name, uid, checkedAt: at })
@@ -121,8 +123,7 @@ async function applyUpdate(
     const items = await listWriter.tickAll(tx, list, [item], { done: isDone ? [item.id] : [], at: context.at })
     return { kind: 'tick', detail: { items } }
   }
-  const findTypedBasis: PriceBasisFinder = row => basis ?? guessPriceBasis(row)
-  const editContext = { ...context, currency: summary?.currency, findTypedBasis }
+  const editContext = { ...context, currency: summary?.currency, isEntered: true }
   return editLockedItem(tx, list, item, { ...edits, done: { value: isDone } }, editContext)
 }
 
@@ -136,15 +137,17 @@ async function keepRest(
   { item, ticked, seen }: { item: Item; ticked: ItemContent; seen: ItemContent },
   language: Language
 ): Promise<ItemChange[] | undefined> {
-  const basis = await findChosenBasis(tx, list, ticked)
-  const split = splitOffRest(ticked, seen, language, row => basis ?? guessPriceBasis(row))
-  if (!split) return undefined
+  const [row, seenRow] = [decodeRow(ticked), decodeRow(seen)]
+  const increases = listIncreases(seenRow, row)
+  const split = increases.length > 0 ? splitOffRest(row, increases, seenRow) : undefined
+  if (!split?.bought) return undefined
   assertCapacity(await listWriter.count(tx, list), 1)
-  const rest = { ...split.rest, uid: null, doneAt: null }
+  const bought = withRow(ticked, split.bought, language)
+  const rest = { ...withRow(ticked, split.rest, language), uid: null, doneAt: null }
   const [restId] = (await listWriter.add(tx, list, [rest])) as [number]
-  await listWriter.update(tx, list, item.id, split.bought)
+  await listWriter.update(tx, list, item.id, bought)
   return [
-    { id: item.id, before: {}, after: {}, ...diffItemContent(item, split.bought) },
+    { id: item.id, before: {}, after: {}, ...diffItemContent(item, bought) },
     { id: restId, before: null, after: rest }
   ]
 }
@@ -169,7 +172,7 @@ export async function updateTodo(
 
   const { note, seen, ignored } = update
   const edited = { ...toItemContent(item), ...change.detail.items[0]?.after }
-  // A restated amount follows the quantity.
+  // A restated amount follows the quantity, and an amount that the app has left out stays.
   if (edited.note !== item.note && edited.note !== toItemNote(note)) ignored.push('lines')
   const isNewTick = update.isDone && item.doneAt === null
   const items = isNewTick && seen && (await keepRest(tx, list, { item, ticked: edited, seen }, context.language))

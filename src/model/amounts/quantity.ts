@@ -97,13 +97,6 @@ export const formatQuantityWithUnit = (thousandths: number, unit: string, langua
 export const formatItemQuantityLabel = (thousandths: number, unit: string, language: Language): string =>
   thousandths === QUANTITY_SCALE && unit === '' ? '' : formatQuantityWithUnit(thousandths, unit, language)
 
-/** Like `formatItemQuantityLabel`, but shows a stated 1 beside further amounts, where it differs from no amount. */
-export const formatRowQuantityLabel = (
-  { thousandths, unit, note, amountFact }: { thousandths: number; unit: string; note: string; amountFact: string },
-  language: Language
-): string =>
-  formatItemQuantityLabel(thousandths, unit, language) || (amountFact === 'stated' && /^\+ \d/m.test(note) ? '1' : '')
-
 /**
  * Formats an amount so that `parseThousandthsWithUnitHint` parses it back unchanged, adding a leading zero if it would
  * be ambiguous.

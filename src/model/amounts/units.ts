@@ -9,7 +9,7 @@ export interface Amount {
 
 export type NamedAmount = Amount & { name: string }
 
-/** This is also how an item without an amount is stored. See `isQuantityStated`. */
+/** This is also how an item without an amount is stored. See ../row/columns.ts. */
 export const ONE_PIECE: Amount = { thousandths: QUANTITY_SCALE, unit: '' }
 
 export const isOnePiece = ({ thousandths, unit }: Amount): boolean => thousandths === QUANTITY_SCALE && unit === ''

@@ -1,133 +1,107 @@
-// What follows from an edit for the rest of an item. The server and a page without a connection both apply it.
+// Applies the fields that a user has set to an item's row. The server and a page without a connection both do so.
 
 import type { Language } from '../../i18n/languages.ts'
-import { hasMoreCodePointsThan } from '../../shared/text.ts'
-import { listAmounts } from '../amounts/further-amounts.ts'
 import { isValidQuantity } from '../amounts/quantity.ts'
-import {
-  appendRestatedAmount,
-  readRestatedAmount,
-  removeRestatedAmount,
-  restateAmount
-} from '../amounts/restated-amount.ts'
-import { addRowAmounts, findPart, isQuantityStated, subtractRowAmounts, toAmountFact } from '../amounts/row-amounts.ts'
-import { type Amount, areUnitsRelated, convertQuantity, isOnePiece } from '../amounts/units.ts'
-import { MAX_NOTE_LENGTH } from '../limits.ts'
+import { findRelated, isSameAmount, subtractAmounts, sumAmounts } from '../amounts/sums.ts'
+import { type Amount, convertQuantity } from '../amounts/units.ts'
 import type { MergeableItem } from '../merging/field-rules.ts'
-import { countAsOne, formatNeeds, getHouseholdAmounts, readNeeds, sumDishAmounts } from '../merging/needs.ts'
+import type { PriceBasisFinder } from '../merging/one-row.ts'
 import { canApplyShelfPrice, updatePriceAfterEdit } from '../prices/conversion.ts'
-import type { PriceBasisFinder } from '../prices/pack-price.ts'
-import { hasAnyPrice } from '../prices/price.ts'
-import { applyStatedPrice, followAmounts, PRICE_FOR_EACH, recordEnteredPrice } from '../prices/row-price.ts'
-import { isPackPrice, readStatedPrice, withPriceFact } from '../prices/stated-price.ts'
-import { serializeShares } from '../recipes/shares.ts'
+import { getPricePer } from '../prices/price.ts'
+import { decodeRow, fitsColumns, NO_FACTS, type NoteAmountEdit, pickRowColumns, withRow } from '../row/columns.ts'
+import { isPackPrice } from '../row/cost.ts'
+import { replaceAmount, setNote, setOwnAmount, setQuantity, setRestatedAmount, setTotal } from '../row/edit.ts'
+import { followPrice, PRICE_FOR_EACH, toEnteredRowPrice } from '../row/pricing.ts'
+import { getTotal, type Price, type Row } from '../row/row.ts'
 
 export interface EditSettings {
   /** Decides the decimal separator in the note. */
   language: Language
-  guessPriceBasis: PriceBasisFinder
-  /** Set if the amount was typed with the name, as in `12 eggs`, where it may be what one pack holds. */
-  findTypedBasis?: PriceBasisFinder | undefined
+  /** Set if a new count may be what one pack holds, as in `12 eggs`. A program's count is one of packs. */
+  findPriceBasis?: PriceBasisFinder | undefined
 }
 
-/** Whether the user gave the price's fields a value, which then stays. */
-export interface PriceEdit extends Record<'price' | 'pricePer', boolean> {
+/** What an edit does besides setting an item's fields. */
+export interface RowEdit {
+  /** The new words of the note. */
+  words?: string | undefined
+  amounts?: readonly NoteAmountEdit[] | undefined
+  /** What the household needs itself, whatever the dishes do. */
+  ownAmount?: Amount | undefined
+  /** Whether the user gave these fields a value, which then stays. */
+  price?: boolean
+  pricePer?: boolean
   /** Set if the user has said that the price scales with the amount. */
   isRate?: boolean | undefined
 }
 
 type Item = Omit<MergeableItem, 'doneAt'>
 
-const NO_PRICE_EDIT: PriceEdit = { price: false, pricePer: false }
-
-const hasSameQuantity = (a: Amount, b: Amount): boolean => a.thousandths === b.thousandths && a.unit === b.unit
-
-/** Scales the note's restated amount with the quantity, unless the user has rewritten it. */
-function followQuantity(before: Item, after: Item, language: Language): string {
-  const [restated, written] = [readRestatedAmount(before.note), readRestatedAmount(after.note)]
-  if (!restated || !written || !hasSameQuantity(restated, written)) return after.note
-  const words = removeRestatedAmount(after.note)
-  const note = appendRestatedAmount(words, restateAmount(after, [{ amount: before, restated }]), language)
-  return hasMoreCodePointsThan(note, MAX_NOTE_LENGTH) ? words : note
+function editNeeds(row: Row, before: Item, after: Item, { words, amounts = [], ownAmount }: RowEdit): Row {
+  let edited = words === undefined ? row : setNote(row, words)
+  for (const { seen, wanted } of amounts) if (!seen.isRestated) edited = replaceAmount(edited, seen, wanted)
+  const { thousandths, unit } = after
+  edited = setQuantity(edited, before, { thousandths, unit })
+  if (ownAmount) edited = setOwnAmount(edited, ownAmount)
+  for (const { seen, wanted } of amounts) if (seen.isRestated) edited = setRestatedAmount(edited, wanted)
+  return edited
 }
 
-function completeAmounts<I extends Item>(before: Item, after: I, language: Language): I {
-  if (hasSameQuantity(before, after)) return after
-  const needs = readNeeds(before)
-  // An ingredient without an amount counts as one piece, like any other row.
-  const isCountedNow = needs.total.parts.length === 0 && after.unit === ''
-  // Replacing `2 l` with 1 removes the amount. A step up and a step down leave `potatoes` without one.
-  const isRelated = areUnitsRelated(before.unit, after.unit)
-  const staysOpenEnded = isRelated && (isOnePiece(before) ? needs.isOpenEnded : before.amountFact === 'none')
-  return {
-    ...after,
-    note: followQuantity(before, after, language),
-    amountFact: staysOpenEnded ? 'none' : toAmountFact(after, isRelated),
-    shares: isCountedNow ? serializeShares(countAsOne(needs).shares) : after.shares
-  }
-}
-
-/** Gives an item whose amounts have changed the price that goes with them. */
-function followPrice<I extends Item>(before: Item, after: I, settings: EditSettings): I {
-  // The household's own row counts packs. On a recipe's `2 eggs`, the user may go on counting pieces.
-  const isOwn = readNeeds(before).isListed || !isPackPrice(readStatedPrice(before))
-  return followAmounts(before, after, settings.findTypedBasis ?? (isOwn ? PRICE_FOR_EACH : settings.guessPriceBasis))
-}
-
-function completePrice<I extends Item>(before: Item, after: I, edit: PriceEdit, settings: EditSettings): I {
-  const priced = updatePriceAfterEdit(before, after, edit)
-  const stated = readStatedPrice(before)
-  const hasNewAmounts = JSON.stringify(listAmounts(before)) !== JSON.stringify(listAmounts(after))
+/** @param priced the item with its new price, or with its old one converted to a new unit */
+function editPrice(before: Item, priced: Item, [row, edited]: [Row, Row], edit: RowEdit, settings: EditSettings) {
+  if (priced.price === null) return undefined
+  const buys = { thousandths: getPricePer(priced), unit: priced.unit }
+  const enter = (isRate: boolean): Price => toEnteredRowPrice(edited, Number(priced.price), buys, isRate)
   const hasNewPrice = priced.price !== before.price || priced.pricePer !== before.pricePer
-  if ((edit.price || edit.pricePer) && (hasNewPrice || hasNewAmounts)) {
-    const correctsRate =
-      stated.kind === 'amount' && stated.price === before.price && priced.pricePer === before.pricePer
-    const recorded = recordEnteredPrice(priced, !edit.isRate && !correctsRate)
-    const isFinal = edit.pricePer || isPackPrice(readStatedPrice(recorded))
-    return isFinal ? recorded : applyStatedPrice(recorded, readStatedPrice(recorded), PRICE_FOR_EACH)
+  if ((edit.price || edit.pricePer) && (hasNewPrice || !isSameAmount(before, priced))) {
+    const { price } = row
+    const isCorrected = price && !isPackPrice(price) && price.cents === before.price && isSameAmount(price.buys, buys)
+    return isCorrected ? { kind: price.kind, cents: priced.price, buys } : enter(edit.isRate === true)
   }
-  if (before.price === null || canApplyShelfPrice(after, after.unit)) return withPriceFact(priced, 'amount')
-  if (!hasNewAmounts) return priced
-  const keepsTotal = !isPackPrice(stated) && isQuantityStated(before) && !areUnitsRelated(before.unit, after.unit)
-  return keepsTotal ? withPriceFact(priced, '') : followPrice(before, priced, settings)
+  if (!row.price || canApplyShelfPrice(before, priced.unit)) return enter(true)
+  const findBasis = (count: Amount) => (settings.findPriceBasis ?? PRICE_FOR_EACH)({ ...count, name: priced.name })
+  // In a unit that the price says nothing about, the row keeps its cost.
+  return followPrice(row, edited, findBasis) ?? { ...enter(true), isGuessed: true as const }
 }
 
-/** Completes an item whose fields a user has set with what follows for its note, its price and its facts. */
-export function completeEdit<I extends Item>(before: Item, after: I, settings: EditSettings, edit = NO_PRICE_EDIT): I {
-  const edited = completeAmounts(before, after, settings.language)
-  return hasAnyPrice(before) || hasAnyPrice(after)
-    ? completePrice(before, edited, edit, settings)
-    : updatePriceAfterEdit(before, edited, edit)
+/**
+ * Completes an item whose fields a user has set, apart from its note, with what follows for its row. Returns undefined
+ * if the columns have no room for that.
+ */
+export function completeEdit<I extends Item>(
+  before: Item,
+  after: I,
+  settings: EditSettings,
+  edit: RowEdit = {}
+): I | undefined {
+  const priced = updatePriceAfterEdit(before, after, { price: edit.price === true, pricePer: edit.pricePer === true })
+  const row = decodeRow(before)
+  const needs = editNeeds(row, before, after, edit)
+  const hasSameAmounts = needs === row && before.unit === after.unit
+  const priceKeys = ['price', 'pricePer', 'shelfPrice', 'shelfUnit'] as const
+  if (hasSameAmounts && priceKeys.every(key => before[key] === priced[key])) return priced
+  const { shelfPrice } = decodeRow({ ...priced, ...NO_FACTS, note: '' })
+  const edited = { ...needs, shelfPrice, price: editPrice(before, priced, [row, needs], edit, settings) }
+  if (!fitsColumns(edited)) return undefined
+  const item = withRow({ ...after, ...pickRowColumns(before) }, edited, settings.language)
+  // A program may set what a price is to buy, and no price yet.
+  return item.price === null ? { ...item, pricePer: priced.pricePer } : item
 }
 
 /**
  * Adds a step, which may be negative, to an item. One in a unit that the row no longer has goes to its further amounts.
  * Returns undefined if the item has no room for it, or nothing to take it from.
  */
-export function applyStep<I extends Item>(item: I, step: Amount, settings: EditSettings): I | undefined {
+export function applyStep<I extends Item>(item: I, step: Amount, language: Language): I | undefined {
   const delta = convertQuantity(step.thousandths, step.unit, item.unit)
   if (delta !== undefined) {
     const thousandths = item.thousandths + Math.round(delta)
-    return isValidQuantity(thousandths) ? completeEdit(item, { ...item, thousandths }, settings) : undefined
+    const stepped = isValidQuantity(thousandths) && completeEdit(item, { ...item, thousandths }, { language })
+    return stepped && isValidQuantity(stepped.thousandths) ? stepped : undefined
   }
-  const needs = readNeeds(item)
-  const size = { parts: [{ ...step, thousandths: Math.abs(step.thousandths) }] }
-  if (step.thousandths < 0 && !findPart(needs.total, step.unit)) return undefined
-  const total = step.thousandths < 0 ? subtractRowAmounts(needs.total, size) : addRowAmounts(needs.total, size)
-  const stored = formatNeeds({ ...needs, total, isOpenEnded: !isQuantityStated(item) }, settings.language)
-  return stored && { ...item, ...stored }
-}
-
-/** Returns an item's quantity and note if the household needs `amount`, and its dishes what they added. */
-export function setHouseholdAmount(item: Item, amount: Amount, language: Language): Amount & { note?: string } {
-  const needs = readNeeds(item)
-  const forDishes = findPart(sumDishAmounts(needs.shares), amount.unit)
-  if (!forDishes) return amount
-  const own = findPart(getHouseholdAmounts(needs), amount.unit)
-  const others = subtractRowAmounts(needs.total, { parts: own ? [own] : [] })
-  const stored = formatNeeds(
-    { ...needs, total: addRowAmounts({ parts: [amount] }, others), isOpenEnded: false },
-    language
-  )
-  return stored ?? amount
+  const row = decodeRow(item)
+  const [total, size] = [getTotal(row), { ...step, thousandths: Math.abs(step.thousandths) }]
+  if (step.thousandths < 0 && !findRelated(total, step.unit)) return undefined
+  const edited = setTotal(row, step.thousandths < 0 ? subtractAmounts(total, [size]) : sumAmounts([...total, size]))
+  return fitsColumns(edited) ? withRow(item, edited, language) : undefined
 }

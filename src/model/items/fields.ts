@@ -5,6 +5,7 @@ import Type, { type Static, type TSchema } from 'typebox'
 import type { Language, MessageKey } from '../../i18n/index.ts'
 import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
 import {
+  defineForm,
   type FormFieldJsonSchema,
   integerField,
   multilineField,
@@ -25,14 +26,8 @@ import {
 } from '../amounts/quantity.ts'
 import { parseUnitField } from '../amounts/standard-units.ts'
 import type { NamedAmount } from '../amounts/units.ts'
-import { MAX_NOTE_LENGTH } from '../limits.ts'
-import {
-  type ItemFieldMergeRule,
-  keepExistingOnMerge,
-  mergeAisles,
-  mergeNotes,
-  mergeShops
-} from '../merging/field-rules.ts'
+import { MAX_NOTE_LENGTH, MAX_RENDERED_NOTE_LENGTH } from '../limits.ts'
+import { type ItemFieldMergeRule, keepExistingOnMerge, mergeAisles, mergeShops } from '../merging/field-rules.ts'
 import {
   centsToJson,
   DEFAULT_SHELF_UNIT,
@@ -44,6 +39,7 @@ import {
   SHELF_UNITS,
   type ShelfPrice
 } from '../prices/price.ts'
+import { isNoteTooLong } from '../row/columns.ts'
 
 /** The fields of an item that a user sets directly. Each is a column of the table `items`. */
 export type EditableItem = NamedAmount & ItemPrice & ShelfPrice & { shop: string; note: string; aisle: string }
@@ -70,7 +66,7 @@ interface FieldSpec<V> {
   /** Convert between the stored value and the API's, if the two differ. */
   toJson?(value: V, item: Partial<EditableItem>): unknown
   fromJson?(json: unknown): FieldValidationResult<V>
-  /** Combines the values of two merged items. Null for the amount and the price, whose fields are merged together. */
+  /** Combines the values of two merged items. Null for the amount, the note and the price, whose fields are merged together. */
   merge: ItemFieldMergeRule<V> | null
   /** Describes an edit in the history, with `{before}` and `{after}`. Null for the two parts of the amount. */
   historyText: MessageKey | null
@@ -81,6 +77,19 @@ interface FieldSpec<V> {
 function parseJsonQuantity(quantity: unknown): FieldValidationResult<number> {
   const value = toThousandths(Number(quantity))
   return value ? { value } : createFieldErrorResult('field.amount', { max: MAX_QUANTITY })
+}
+
+const renderedNoteForm = defineForm(
+  Type.Object({ note: multilineField({ label: 'label.note', maxLength: MAX_RENDERED_NOTE_LENGTH }) })
+)
+
+/** A client may send a note back with the lines that show the item's amounts. */
+function parseNote(raw: unknown): FieldValidationResult<string> {
+  const result = renderedNoteForm.checkField('note', raw)
+  const isTooLong = result.error ? result.error.key === 'field.tooLong' : isNoteTooLong(String(result.value))
+  return isTooLong
+    ? createFieldErrorResult('field.tooLong', { max: MAX_NOTE_LENGTH })
+    : (result as FieldValidationResult<string>)
 }
 
 const createPriceInput = (field: string, label: MessageKey) =>
@@ -153,13 +162,17 @@ export const ITEM_FIELDS = {
   note: {
     default: '',
     form: multilineField({ field: 'note', label: 'label.note', maxLength: MAX_NOTE_LENGTH }),
+    parse: parseNote,
     apiName: 'note',
     apiSchema: Type.String({
-      maxLength: MAX_NOTE_LENGTH,
-      description: 'A free-text note, which may have several lines.'
+      maxLength: MAX_RENDERED_NOTE_LENGTH,
+      description:
+        `A free-text note of up to ${MAX_NOTE_LENGTH} characters, which may have several lines. After them, responses have a ` +
+        'line for each further amount, such as `+ 3 tbsp`. If you send such a line back changed, the amount changes. If you ' +
+        'leave it out, the amount stays.'
     }),
     apiExample: 'sem caroço',
-    merge: mergeNotes,
+    merge: null,
     historyText: 'history.field.note',
     shortLabel: 'file.column.note'
   },

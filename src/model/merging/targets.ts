@@ -1,6 +1,7 @@
 // Decides which row each item of an addition goes into.
 
-import { parseRowAmounts } from '../amounts/row-amounts.ts'
+import { decodeRow } from '../row/columns.ts'
+import { type Dish, getTotal } from '../row/row.ts'
 import { isInShopView } from '../shops/shop-view.ts'
 import { createMergeCandidates } from './candidates.ts'
 import { type MergeableItem, mergeShops } from './field-rules.ts'
@@ -10,7 +11,7 @@ export interface IncomingItem<C = MergeableItem> {
   content: C
   isBasisAssumed?: boolean | undefined
   /** Set for a recipe's ingredient, which adds nothing if it has no amount. */
-  isIngredient?: boolean | undefined
+  dish?: Dish | undefined
   /** Set if the user has seen its sum with a listed amount, and agreed to it. */
   addsUp?: boolean | undefined
   /** The shop in whose view the item was entered, if it names no shop itself. */
@@ -50,7 +51,7 @@ interface MergeRule<C> {
   keepsOneRow: boolean
 }
 
-export const hasAmount = ({ content }: IncomingItem): boolean => parseRowAmounts(content).parts.length > 0
+export const hasAmount = ({ content }: IncomingItem): boolean => getTotal(decodeRow(content)).length > 0
 
 const isOpen = ({ content }: IncomingItem): boolean => content.doneAt === null
 
@@ -99,7 +100,7 @@ export function findMergeTargets<C extends MergeableItem, I extends C>(
     const { row } = target
     candidates.put(row)
     if (!isOpen(line)) tickedRows.add(row)
-    if (!line.isIngredient && hasAmount(line)) rowsWithNewAmount.add(row)
+    if (!line.dish && hasAmount(line)) rowsWithNewAmount.add(row)
     const isNewToBuy = isOpen(row) && row.item?.doneAt !== null
     const otherShop = keepsOneRow && isNewToBuy && listedShops.get(toKey(row.content))
     return otherShop && mergeShops(otherShop, row.content.shop) === undefined ? { ...target, otherShop } : target

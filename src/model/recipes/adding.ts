@@ -2,18 +2,17 @@
 
 import type { Language } from '../../i18n/languages.ts'
 import type { FieldError } from '../../shared/field-error.ts'
-import { formatAmounts } from '../amounts/further-amounts.ts'
+import { formatAmounts } from '../amounts/sums.ts'
 import type { MergeableItem } from '../merging/field-rules.ts'
-import { readNeeds } from '../merging/needs.ts'
 import { hasAmount, type IncomingItem, type MergeTarget } from '../merging/targets.ts'
-import { createRecipeMark } from './marks.ts'
+import { decodeRow } from '../row/columns.ts'
+import { getTotal, hasOpenNeed } from '../row/row.ts'
 
-export type IngredientFields = Pick<IncomingItem, 'isIngredient' | 'addsUp'> & { recipes?: string }
+export type IngredientFields = Pick<IncomingItem, 'dish' | 'addsUp'>
 
 /** @param isConfirmed whether the user has seen the ingredient in a preview, with its sum */
-export const toIngredientFields = (title: string, hasQuantity: boolean, isConfirmed: boolean): IngredientFields => ({
-  recipes: createRecipeMark(title, hasQuantity),
-  isIngredient: true,
+export const toIngredientFields = (title: string, isConfirmed: boolean): IngredientFields => ({
+  dish: { title },
   ...(isConfirmed && { addsUp: true })
 })
 
@@ -30,8 +29,8 @@ export function describeSum(
   const isListed = row.item?.doneAt === null
   const isShared = targets.filter(other => other.row === row).length > 1
   if (!line.addsUp || isDuplicate || !hasAmount(line) || !(isListed || isShared)) return undefined
-  const { total, isOpenEnded } = readNeeds(row.content)
-  const params = { amount: formatAmounts(total.parts, language) }
-  if (isOpenEnded) return { key: 'recipe.onTop', params }
+  const merged = decodeRow(row.content)
+  const params = { amount: formatAmounts(getTotal(merged), language) }
+  if (hasOpenNeed(merged)) return { key: 'recipe.onTop', params }
   return { key: isListed ? 'recipe.listedSum' : 'recipe.sum', params }
 }

@@ -1,12 +1,11 @@
 /** Moves the measures that restate or extend an amount out of a name, where they would make it another product. */
 
 import type { Language } from '../../i18n/languages.ts'
-import { appendFurtherAmounts, sumByUnitGroup } from '../../model/amounts/further-amounts.ts'
 import { formatQuantityWithUnit, isValidQuantity, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
-import { appendRestatedAmount } from '../../model/amounts/restated-amount.ts'
+import { sumAmounts } from '../../model/amounts/sums.ts'
 import { type Amount, convertQuantity } from '../../model/amounts/units.ts'
-import { MAX_NOTE_LENGTH } from '../../model/limits.ts'
 import { hasAnyPrice } from '../../model/prices/price.ts'
+import { isNoteTooLong, joinNote } from '../../model/row/columns.ts'
 import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { parseNameAndAmount } from '../amounts/amount.ts'
 import { isDivisible, isInContainer, isWeightOrVolume } from '../amounts/units.ts'
@@ -58,9 +57,9 @@ export function moveMeasuresToNote<E extends ParsedLine>(entry: E, written: stri
   const name = entry.name.replace(BRACKET, take).trim()
   const words = entry.note.replace(ESTIMATE, (match, text) => take(match, undefined, text)).replace(/^, /, '')
   const { thousandths, unit } = entry
-  const [amount, ...further] = sumByUnitGroup([{ thousandths, unit }, ...extensions]).values()
-  const note = appendFurtherAmounts(appendRestatedAmount(words, restated, language), further, language)
-  const fits = name !== '' && !hasMoreCodePointsThan(note, MAX_NOTE_LENGTH) && isValidQuantity(amount?.thousandths ?? 0)
+  const [amount, ...further] = sumAmounts([{ thousandths, unit }, ...extensions])
+  const note = joinNote({ words, restated, further }, language)
+  const fits = name !== '' && !isNoteTooLong(note) && isValidQuantity(amount?.thousandths ?? 0)
   return fits ? { ...entry, ...amount, name, note } : entry
 }
 

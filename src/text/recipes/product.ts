@@ -3,11 +3,10 @@
 
 import type { Language } from '../../i18n/languages.ts'
 import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
-import { removeAmountLines } from '../../model/amounts/row-amounts.ts'
 import { type Amount, ONE_PIECE } from '../../model/amounts/units.ts'
-import { MAX_NOTE_LENGTH } from '../../model/limits.ts'
-import { OPTIONAL_NOTES } from '../../model/merging/needs.ts'
 import { hasAnyPrice } from '../../model/prices/price.ts'
+import { isNoteTooLong, splitNote } from '../../model/row/columns.ts'
+import { OPTIONAL_NOTES } from '../../model/row/merge.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { parseNameAndAmount } from '../amounts/amount.ts'
 import { isDivisible, isKitchenMeasure, isSpoonOrCup } from '../amounts/units.ts'
@@ -139,15 +138,14 @@ type Entry = ParsedLine & { label?: string; hasOwnNote?: true }
 function readProduct<E extends Entry>(entry: E, written: string, language: Language): E {
   // Any other line of the note is the user's own, a heading or an amount.
   const [firstLine = '', ...otherLines] = entry.note.split('\n')
-  const isKept = entry.hasOwnNote || firstLine === entry.label || removeAmountLines(firstLine) === ''
+  const isKept = entry.hasOwnNote || firstLine === entry.label || splitNote(firstLine).words === ''
   const { name, lines, amount } = joinParts(readHead(keepSoldPreparations(splitEntry(entry, isKept ? '' : firstLine))))
   const { thousandths, unit } = amount ?? entry
   const note = [...lines, isKept && firstLine, ...otherLines].filter(Boolean).join('\n')
   const explicit = { ...entry.explicit, quantity: amount !== undefined, unit: unit !== '' }
   const plain = { ...entry, thousandths, unit, name, note, explicit }
   const product = readRecipeMeasures(plain, entry.explicit.quantity ? written : `1 ${name}`, language)
-  const isTooLong =
-    hasMoreCodePointsThan(product.name, MAX_TEXT_FIELD_LENGTH) || hasMoreCodePointsThan(product.note, MAX_NOTE_LENGTH)
+  const isTooLong = hasMoreCodePointsThan(product.name, MAX_TEXT_FIELD_LENGTH) || isNoteTooLong(product.note)
   return isTooLong || !/\p{L}/u.test(product.name) ? entry : product
 }
 

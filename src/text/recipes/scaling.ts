@@ -1,14 +1,16 @@
 /** Multiplies the amounts of an ingredient. */
 
 import type { Language } from '../../i18n/languages.ts'
-import { formatRoundTripQuantity, inflectUnit, MAX_QUANTITY, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import {
-  formatRowAmounts,
-  parseRowAmounts,
-  removeAmountLines,
-  scaleRowAmounts
-} from '../../model/amounts/row-amounts.ts'
+  formatRoundTripQuantity,
+  inflectUnit,
+  isValidQuantity,
+  MAX_QUANTITY,
+  QUANTITY_SCALE
+} from '../../model/amounts/quantity.ts'
+import { restateAmount, sumAmounts } from '../../model/amounts/sums.ts'
 import type { Amount } from '../../model/amounts/units.ts'
+import { isNoteTooLong, joinNote, splitNote } from '../../model/row/columns.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { buildRangePattern, NUMBER } from '../amounts/recipe-notation.ts'
 import { isContainer, isDivisible, isInContainer } from '../amounts/units.ts'
@@ -70,13 +72,14 @@ function scaleEntry<E extends ParsedLine>(entry: E, factor: number, language: La
   if (!entry.explicit.quantity) return { ...entry, name: scaleFruitCount(entry.name, factor, language) }
   // After a count, a measure may be the size of one piece.
   const scale = (text: string) => (isDivisible(entry.unit) ? scaleMeasures(text, factor, language) : text)
-  const amounts = scaleRowAmounts(parseRowAmounts({ ...entry, amountFact: 'stated' }), part =>
-    scaleAmount(part, factor)
-  )
-  const words = scale(removeAmountLines(entry.note))
+  const { words, restated, further } = splitNote(entry.note)
+  const written = { amounts: [entry], restated }
+  const amounts = [entry, ...further].map(({ thousandths, unit }) => ({ thousandths, unit }))
+  const [amount, ...scaled] = sumAmounts(amounts).map(part => scaleAmount(part, factor)) as [Amount, ...Amount[]]
+  const lines = joinNote({ words: scale(words), restated: restateAmount(amount, [written]), further: scaled }, language)
   // A note without room keeps its lines as they were written.
-  const scaled = formatRowAmounts(amounts, words, language) ?? { ...scaleAmount(entry, factor), note: entry.note }
-  const { thousandths, unit, note } = scaled
+  const fits = !isNoteTooLong(lines) && scaled.every(part => isValidQuantity(part.thousandths))
+  const [{ thousandths, unit }, note] = [amount, fits ? lines : entry.note]
   return { ...entry, thousandths, unit: inflectUnit(thousandths, unit), name: scale(entry.name), note }
 }
 
@@ -89,7 +92,7 @@ const SECOND_COUNT = /(?:[(\n]|[,+] )(?:about |cerca de |un[oa]s )?\d+(?:[-–]\
 
 function hasUnscaledAmount(entry: ParsedLine): boolean | undefined {
   const { name, unit, note, explicit } = entry
-  const text = `${name}\n${removeAmountLines(note)}`
+  const text = `${name}\n${splitNote(note).words}`
   const hasMeasure = (part: string) => scaleMeasures(part, 2, 'en') !== part
   const hasCount = text.match(SECOND_COUNT)?.some(clause => !hasMeasure(clause) && !/each|cada/.test(clause))
   return isDivisible(unit) ? hasCount : (hasCount || hasMeasure(text)) && !(explicit.quantity && isInContainer(entry))

@@ -8,10 +8,12 @@ import {
   parseQuantityField
 } from '../../../src/model/amounts/quantity.ts'
 import { parseUnitField } from '../../../src/model/amounts/standard-units.ts'
+import { readAmountEntries } from '../../../src/model/items/amount-fields.ts'
 import { MAX_NOTE_LENGTH } from '../../../src/model/limits.ts'
 import type { EnteredPrice } from '../../../src/model/prices/entered-price.ts'
 import { buildPriceEditFields, PRICE_CHOICE_FIELD } from '../../../src/model/prices/form-fields.ts'
 import { hasAnyPrice } from '../../../src/model/prices/price.ts'
+import { decodeRow } from '../../../src/model/row/columns.ts'
 import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../../src/shared/text.ts'
 import { type ItemRowTargetState, isTemporaryItemId } from '../../outbox/entry.ts'
 import { createElement, createNonSubmitButton, setElementTextIfChanged } from '../../shared/dom.ts'
@@ -21,6 +23,7 @@ import { getPageLanguage, type MessageKey, t } from '../../shared/texts.ts'
 import type { DisplayedItem } from '../list/item-rows.ts'
 import { listAisles } from '../list/list-aisles.ts'
 import { keepAboveKeyboard, scrollIntoViewWithFocus } from './above-keyboard.ts'
+import { AmountEntries } from './amount-entries.ts'
 import { PriceEditor } from './price-editor.ts'
 import { diffItem, predictEdit } from './row-edits.ts'
 import { ShopEditor } from './shop-editor.ts'
@@ -38,6 +41,9 @@ export interface ItemEditorHost {
 
 type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement
 
+/** Returns an item with only the words of its note, which are what an editor shows there. */
+const withWords = (item: DisplayedItem): DisplayedItem => ({ ...item, note: decodeRow(item).note })
+
 /** Returns an item's form fields, apart from its prices. */
 const toFormFields = ({ name, thousandths, unit, shop, note, aisle }: DisplayedItem): Record<string, string> => ({
   product_type: name,
@@ -50,7 +56,7 @@ const toFormFields = ({ name, thousandths, unit, shop, note, aisle }: DisplayedI
 
 /** Returns the fields of an edit, each with the value that the user saw. The server leaves the unchanged ones alone. */
 function buildEditFields(item: DisplayedItem, edited: DisplayedItem, entered?: EnteredPrice): Record<string, string> {
-  const seen = Object.entries(toFormFields(item)).map(([name, value]) => [`seen_${name}`, value])
+  const seen = Object.entries(toFormFields(withWords(item))).map(([name, value]) => [`seen_${name}`, value])
   // An unsent item without a price may get its last one, which the user has not seen.
   const isPriceUnknown = isTemporaryItemId(item.id) && !hasAnyPrice(item)
   const prices = Object.entries(buildPriceEditFields(item, edited, entered, getPageLanguage())).filter(
@@ -67,13 +73,24 @@ function buildEditFields(item: DisplayedItem, edited: DisplayedItem, entered?: E
   }
 }
 
-function saveChanges({ item, save, close }: ItemEditorHost, edited: DisplayedItem, entered?: EnteredPrice): void {
-  const effect = diffItem(item, predictEdit(item, edited, entered))
+/** @param edited has only words in its note */
+function saveChanges(
+  { item, save, close }: ItemEditorHost,
+  edited: DisplayedItem,
+  entered?: EnteredPrice,
+  amountFields: Record<string, string> = {}
+): void {
+  const { edits: amounts } = readAmountEntries(amountFields)
+  const words = edited.note === withWords(item).note ? undefined : edited.note
+  // The server explains an edit that the row has no room for.
+  const predicted = predictEdit(item, { ...edited, note: item.note }, { entered, words, amounts })
+  const effect = diffItem(item, predicted ?? item)
   close()
-  if (Object.keys(effect).length === 0) return
-  const { thousandths, unit } = edited
+  if (predicted && Object.keys(effect).length === 0) return
+  const { thousandths, unit } = predicted ?? item
   const hasNewAmount = thousandths !== item.thousandths || unit !== item.unit
-  save(buildEditFields(item, edited, entered), { ...effect, id: item.id, ...(hasNewAmount && { thousandths, unit }) })
+  const fields = { ...buildEditFields(item, edited, entered), ...(amounts.length > 0 && amountFields) }
+  save(fields, { ...effect, id: item.id, ...(hasNewAmount && { thousandths, unit }) })
 }
 
 function setUpControl<C extends Control>(control: C, attributes: Record<string, string | number>): C {
@@ -122,7 +139,7 @@ function createControls(item: DisplayedItem) {
     note: setUpControl(createElement('textarea'), { name: 'note', rows: 1, maxlength: MAX_NOTE_LENGTH }),
     aisle: setUpControl(createAisleSelect(item), { name: 'aisle' })
   }
-  const values = toFormFields(item)
+  const values = toFormFields(withWords(item))
   for (const control of Object.values(filled)) control.value = values[control.name] ?? ''
   return {
     ...filled,
@@ -141,6 +158,7 @@ class ItemEditor {
   private readonly host: ItemEditorHost
   private readonly prices: PriceEditor
   private readonly shops: ShopEditor
+  private readonly amounts: AmountEntries
   private readonly pageControl: HTMLElement
   private readonly summary = createElement('span')
   private readonly error = Object.assign(createElement('p', 'wrong'), { id: 'e-editor' })
@@ -150,6 +168,7 @@ class ItemEditor {
     this.controls = createControls(host.item)
     this.prices = new PriceEditor(host.item, this.controls.price)
     this.shops = new ShopEditor(host.item.shop, this.controls.shop)
+    this.amounts = new AmountEntries(decodeRow(host.item))
     this.pageControl = createPageLinkOrPictureInput(host)
     this.error.setAttribute('role', 'alert')
     const actions = createParent(
@@ -171,6 +190,7 @@ class ItemEditor {
     return [
       createField('file.column.name', name),
       createParent('div', 'amount-fields', createField('file.column.quantity', quantity), unit),
+      ...this.amounts.elements,
       createField('file.column.note', note)
     ]
   }
@@ -224,7 +244,7 @@ class ItemEditor {
 
   private save(): void {
     const { controls, host } = this
-    for (const control of Object.values(controls))
+    for (const control of [...Object.values(controls), ...this.amounts.inputs])
       for (const name of ['aria-invalid', 'aria-describedby']) control.removeAttribute(name)
     const { thousandths, unit } = this.readAmount()
     const price = this.prices.read()
@@ -234,13 +254,17 @@ class ItemEditor {
       shop: this.shops.value,
       aisle: controls.aisle.value
     }
+    const { errors } = readAmountEntries(this.amounts.fields)
+    const invalid = this.amounts.inputs.find(({ name }) => name in errors)
+    const error = invalid && errors[invalid.name]
     if (!hasVisibleCharacters(texts.name)) this.reject(controls.name, t('field.required'))
     else if (thousandths === undefined) this.reject(controls.quantity, t('field.amount', { max: MAX_QUANTITY }))
     else if (unit === undefined) this.reject(controls.unit, t('field.unit'))
+    else if (invalid && error) this.reject(invalid, t(error.key as MessageKey, error.params))
     else if (Array.from(texts.shop).length > MAX_TEXT_FIELD_LENGTH)
       this.reject(controls.shop, t('field.tooLong', { max: MAX_TEXT_FIELD_LENGTH }))
     else if (price.error) this.reject(controls.price, price.error)
-    else saveChanges(host, { ...host.item, ...texts, thousandths, unit }, price.entered)
+    else saveChanges(host, { ...host.item, ...texts, thousandths, unit }, price.entered, this.amounts.fields)
   }
 
   private readonly onInput = ({ target }: Event): void => {
@@ -258,7 +282,8 @@ class ItemEditor {
     if (!pageUrl) return
     const { price: _, ...controls } = this.controls
     const query = new URLSearchParams({
-      ...buildEditFields(item, item),
+      ...buildEditFields(item, withWords(item)),
+      ...this.amounts.fields,
       ...Object.fromEntries(Object.values(controls).map(({ name, value }) => [name, value])),
       local: this.shops.value,
       ...this.prices.pageFields
@@ -293,7 +318,7 @@ export const showPriceEditor = (panel: Element, host: ItemEditorHost): void => s
 export function showAislePicker(panel: Element, host: ItemEditorHost): void {
   const picker = createElement('div', 'editor aisle-picker')
   for (const { id: aisle, name, isNamedByUser } of listAisles()) {
-    const button = createNonSubmitButton('', name, () => saveChanges(host, { ...host.item, aisle }))
+    const button = createNonSubmitButton('', name, () => saveChanges(host, { ...withWords(host.item), aisle }))
     button.translate = !isNamedByUser
     button.dataset.aisle = aisle
     button.setAttribute('aria-pressed', String(aisle === host.item.aisle))

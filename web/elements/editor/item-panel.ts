@@ -87,7 +87,7 @@ export class ItemActionsPanel {
       createElement('span', ITEM_ROW_CSS_CLASSES.amount),
       createStep(1, '+', t('list.more')),
       link,
-      ...(list.hasAttribute('data-priced') ? [createTool('set-price', t('file.column.price'), 'showPriceEditor')] : []),
+      createTool('set-price', t('file.column.price'), 'showPriceEditor'),
       ...(list.hasAttribute('data-no-aisles') ? [] : [aisleButton]),
       createNonSubmitButton('bad', t('list.remove'), () => actions.remove(id))
     )

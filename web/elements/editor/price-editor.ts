@@ -17,7 +17,8 @@ import { computeRowTotal, hasAnyPrice, MAX_PRICE } from '../../../src/model/pric
 import { parsePriceInput } from '../../../src/text/prices/input.ts'
 import { createElement, querySelectorOrThrow, setElementTextIfChanged } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
-import { type DisplayedItem, hasListPrices } from '../list/item-rows.ts'
+import type { DisplayedItem } from '../list/item-rows.ts'
+import { hasListPrices } from '../list/item-rows.ts'
 import { createPriceFormat } from '../list/price-rows.ts'
 import { predictEdit } from './row-edits.ts'
 
@@ -86,7 +87,9 @@ export class PriceEditor {
     if (amount) this.showChoices(amount)
     const { entered, error } = this.read()
     const cents =
-      amount && !error ? computeRowTotal(predictEdit(this.item, { ...this.item, ...amount }, entered)) : null
+      amount && !error
+        ? computeRowTotal(predictEdit(this.item, { ...this.item, ...amount }, { entered }) ?? this.item)
+        : null
     // A total that equals the price says nothing new.
     const isObvious = cents === null || cents === parsePriceInput(this.input.value, this.format.currency)?.cents
     const text = isObvious ? '' : t('price.toBuy', { total: formatMoney(cents, this.format) })
@@ -97,7 +100,7 @@ export class PriceEditor {
   private showOwnPrice(amount: Amount): void {
     const { item } = this
     const own = toEnteredPrice(item)
-    const predicted = predictEdit(item, { ...item, ...amount })
+    const predicted = predictEdit(item, { ...item, ...amount }) ?? item
     const converted = own.cents === null || amount.unit === item.unit ? own : toEnteredPrice(predicted)
     const { cents, choice } = own.choice === 'all' ? { ...own, cents: computeRowTotal(predicted) } : converted
     this.input.value = formatPriceInput(cents, this.format.language)

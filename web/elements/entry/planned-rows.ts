@@ -2,16 +2,16 @@
 
 import { QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
 import { areUnitsRelated } from '../../../src/model/amounts/units.ts'
-import { NO_FACTS, pickFacts } from '../../../src/model/items/facts.ts'
-import { withLineFacts } from '../../../src/model/items/line-facts.ts'
+import { withRowFacts } from '../../../src/model/items/new-rows.ts'
 import type { MergeableItem } from '../../../src/model/merging/field-rules.ts'
+import type { PriceBasisFinder } from '../../../src/model/merging/one-row.ts'
 import { mergeIntoOneRow } from '../../../src/model/merging/one-row.ts'
 import { findMergeTargets, hasAmount, type IncomingItem, type MergeTarget } from '../../../src/model/merging/targets.ts'
 import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
 import { NO_PRICE, NO_SHELF_PRICE, normalizePrice } from '../../../src/model/prices/conversion.ts'
-import type { PriceBasisFinder } from '../../../src/model/prices/pack-price.ts'
 import type { IngredientFields } from '../../../src/model/recipes/adding.ts'
-import { isListedByHousehold } from '../../../src/model/recipes/marks.ts'
+import { decodeRow, NO_FACTS } from '../../../src/model/row/columns.ts'
+import { listOwnNeeds } from '../../../src/model/row/row.ts'
 import type { ParsedLine } from '../../../src/text/items/line.ts'
 import type { PreviewResponse } from '../../../src/text/preview-format.ts'
 import { guessPriceBasis } from '../../../src/text/prices/packs.ts'
@@ -31,7 +31,6 @@ const DEFAULTS = {
   thousandths: QUANTITY_SCALE,
   note: '',
   doneAt: null,
-  recipes: '',
   ...NO_PRICE,
   ...NO_SHELF_PRICE,
   ...NO_FACTS
@@ -45,7 +44,7 @@ export function readListedRows(offPage: PreviewResponse['listed'] = []): ListedR
   const displayed = Array.from(current?.querySelectorAll('[data-item]:not(.going)') ?? [], readDisplayedItem)
   const rows = [
     ...offPage.map(item => ({ ...DEFAULTS, ...item, id: String(item.id) })),
-    ...displayed.map(item => ({ ...item, doneAt: item.isTicked ? 1 : null }))
+    ...displayed.map(item => ({ ...NO_FACTS, ...item, doneAt: item.isTicked ? 1 : null }))
   ]
   const getPosition = ({ id }: ListedRow) => Number(id) || Number.MAX_SAFE_INTEGER
   return Array.from(new Map(rows.map(row => [row.id, row])).values()).sort((a, b) => getPosition(b) - getPosition(a))
@@ -61,26 +60,27 @@ function describe({ row, isDuplicate, otherShop }: MergeTarget<MergeableItem, Li
     return t('list.js.noRoom')
   if (!row.item || line.content.doneAt !== null) return ''
   if (row.item.doneAt !== null) return t('list.js.comesBack')
-  if (!isDuplicate && !line.isIngredient && !isListedByHousehold(row.item)) return t('recipe.besides')
+  if (!isDuplicate && !line.dish && listOwnNeeds(decodeRow(row.item)).length === 0) return t('recipe.besides')
   return t(hasAmount(line) && !isDuplicate ? 'list.js.amountAdded' : 'preview.js.listed')
 }
 
 export function planItems(items: readonly EnteredItem[], listed: readonly ListedRow[]): PlannedItem[] {
   const viewedShop = readViewedShop()
   const lines = items.map(item => ({
-    content: withLineFacts(normalizePrice({ ...DEFAULTS, ...item, doneAt: item.done ? 1 : null }), {
-      ...item,
-      isCounted: item.explicit?.quantity
-    }),
+    content: withRowFacts(
+      normalizePrice({ ...DEFAULTS, ...item, doneAt: item.done ? 1 : null }),
+      { ...item, isCounted: item.explicit?.quantity },
+      getPageLanguage()
+    ),
     viewedShop: item.shop ? undefined : viewedShop,
     isBasisAssumed: item.isBasisAssumed,
-    isIngredient: item.isIngredient,
+    dish: item.dish,
     addsUp: item.addsUp
   }))
   const rows = listed.map(item => ({ item, content: item }))
   const targets = findMergeTargets<MergeableItem, ListedRow>(rows, lines, {
     toKey: createMergeKey(toDistinctFormKey, getInputLanguage()),
-    merge: (row, line) => mergeIntoOneRow(row, line, { language: getPageLanguage(), findPriceBasis }),
+    merge: (row, line) => mergeIntoOneRow(row, line, { language: getPageLanguage(), mode: 'report', findPriceBasis }),
     keepsOneRow: true
   })
   return targets.map((target, index) => {
@@ -90,9 +90,10 @@ export function planItems(items: readonly EnteredItem[], listed: readonly Listed
 }
 
 export function toRowState(item: MergeableItem): ExpectedResult['after'] {
-  const { name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit, recipes, doneAt } = item
+  const { name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit, doneAt } = item
   const prices = { price, pricePer, shelfPrice, shelfUnit }
-  return { name, thousandths, unit, shop, note, ...prices, recipes, ...pickFacts(item), isTicked: doneAt !== null }
+  const facts = { needs: item.needs, amountFact: item.amountFact, priceFact: item.priceFact }
+  return { name, thousandths, unit, shop, note, ...prices, ...facts, isTicked: doneAt !== null }
 }
 
 /** Returns what the list shows for each item until the server has responded. */

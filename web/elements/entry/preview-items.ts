@@ -41,7 +41,7 @@ export function toPreviewItems(
 ): PreviewItem[] {
   const usualShops = new Map(remembered.map(({ name, shop }) => [toDistinctFormKey(name), shop]))
   const rows = readListedRows(listed)
-  const isLeftOut = ({ key, isIngredient }: PreviewEntry) => isIngredient === true && uncheckedKeys.has(key)
+  const isLeftOut = ({ key, dish }: PreviewEntry) => dish !== undefined && uncheckedKeys.has(key)
   const added = planItems(
     entries.filter(entry => !isLeftOut(entry)),
     rows

@@ -110,7 +110,7 @@ export class PreviewRecipes {
   toIngredient(entry: PreviewEntry): PreviewEntry {
     const recipe = this.shown.find(range => isInRecipe(entry, range))
     if (!recipe) return entry
-    const fields = toIngredientFields(getTitle(recipe), entry.explicit.quantity, true)
+    const fields = toIngredientFields(getTitle(recipe), true)
     return { ...scaleIngredient(entry, getFactor(recipe), getInputLanguage()), ...fields }
   }
 

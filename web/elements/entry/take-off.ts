@@ -1,14 +1,17 @@
 // Takes a kept recipe's dish off the list (src/lists/items/buttons/take-off.ts), also without a connection.
 
-import { isForDish, type KeptDish, takeOffDish } from '../../../src/model/recipes/dishes.ts'
 import type { OpenedRecipe } from '../../../src/model/recipes/recipe.ts'
+import { decodeRow, withRow } from '../../../src/model/row/columns.ts'
+import type { ListedDish } from '../../../src/model/row/dishes.ts'
+import { isForDish, takeOffDish } from '../../../src/model/row/dishes.ts'
 import { createOutboxEntry, getOutboxEntryListVersion } from '../../outbox/entry.ts'
 import { getPageLanguage, t } from '../../shared/texts.ts'
 import { readListVersion } from '../list/item-rows.ts'
 import { findCachedRecipes } from './cached-recipes.ts'
 import { readListedRows, toRowState } from './planned-rows.ts'
 
-const findDishRows = (dish: KeptDish) => readListedRows().filter(row => row.doneAt === null && isForDish(row, dish))
+const findDishRows = (dish: ListedDish) =>
+  readListedRows().filter(row => row.doneAt === null && isForDish(decodeRow(row), dish))
 
 export const isOnList = ({ id = '', title }: OpenedRecipe): boolean =>
   findDishRows({ id, title, keptIds: new Set() }).length > 0
@@ -24,8 +27,10 @@ export async function takeOffRecipe({ id = '', title }: OpenedRecipe): Promise<v
     name: `${t('recipe.takeOff')}: ${dish.title}`,
     before: rows.map(row => ({ ...toRowState(row), id: row.id, isRemoved: false })),
     after: rows.map(row => {
-      const rest = takeOffDish(row, dish, getPageLanguage())
-      return rest === null ? { id: row.id, isRemoved: true } : { ...toRowState(rest ?? row), id: row.id }
+      const rest = takeOffDish(decodeRow(row), dish)
+      return rest
+        ? { ...toRowState(withRow(row, rest, getPageLanguage())), id: row.id }
+        : { id: row.id, isRemoved: true }
     })
   }
   const entry = await list.changes.submit(createOutboxEntry({ ...list.entryTarget, ...content }))

@@ -1,7 +1,6 @@
 // Reads and changes the rows that views/partials/rows.njk renders.
 
-import { formatRowQuantityLabel } from '../../../src/model/amounts/quantity.ts'
-import { formatRecipeTitles } from '../../../src/model/recipes/marks.ts'
+import { formatDishTitles, formatRowQuantityLabel, parseStoredNeeds } from '../../../src/model/row/stored-needs.ts'
 import type { ItemRowTargetState } from '../../outbox/entry.ts'
 import { parseQuantityLabel } from '../../outbox/optimistic-row-states.ts'
 import { createElement, updateAttribute } from '../../shared/dom.ts'
@@ -69,9 +68,8 @@ export const readDisplayedItem = (row: Element): DisplayedItem => ({
   shelfPrice: readNumberAttribute(row, 'data-shelf-price'),
   // Importing `DEFAULT_SHELF_UNIT` would add its module to the script of a first visit.
   shelfUnit: row.getAttribute('data-shelf-unit') ?? 'kg',
-  recipes: row.getAttribute('data-recipes') ?? '',
+  needs: row.getAttribute('data-needs') ?? '',
   amountFact: row.getAttribute('data-amount-fact') ?? '',
-  shares: row.getAttribute('data-shares') ?? '',
   priceFact: row.getAttribute('data-price-fact') ?? '',
   isTicked: findItemRowCheckbox(row)?.checked ?? false
 })
@@ -89,9 +87,9 @@ export function setDisplayedNote(row: Element, note: string): void {
   } else row.setAttribute('data-note', note)
 }
 
-export function setDisplayedRecipes(row: Element, mark: string): void {
-  const titles = formatRecipeTitles(mark)
-  updateAttribute(row, 'data-recipes', mark || null)
+export function setDisplayedNeeds(row: Element, needs: string): void {
+  const titles = formatDishTitles(parseStoredNeeds(needs)?.needs)
+  updateAttribute(row, 'data-needs', needs || null)
   row.querySelector('.for')?.remove()
   if (titles) row.querySelector('label')?.append(createElement('span', 'for', t('list.js.forRecipes', { titles })))
 }

@@ -107,7 +107,7 @@ export class ListUserActionHandler {
     const { name, thousandths } = item
     const next = thousandths + delta
     if (next <= 0 || next > MAX_QUANTITY * QUANTITY_SCALE) return
-    const effect = { ...this.predictStep?.(item, delta), id, thousandths: next }
+    const effect = { thousandths: next, ...this.predictStep?.(item, delta), id }
     const earlier = Object.entries(item).filter(([key]) => key in effect)
     const [before, after] = [[{ ...Object.fromEntries(earlier), id, name }], [effect]]
     const text = ({ amount }: JsonObject) => t('list.js.counted', { type: name, amount: String(amount ?? '') })

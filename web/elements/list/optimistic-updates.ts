@@ -20,9 +20,9 @@ import {
   pinShopAndAisle,
   readDisplayedQuantity,
   readItemNameFromRow,
+  setDisplayedNeeds,
   setDisplayedNote,
   setDisplayedQuantity,
-  setDisplayedRecipes,
   showBasketHeading,
   toggleRowDeletedStyle
 } from './item-rows.ts'
@@ -61,12 +61,12 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
       for (const icon of ['data-icon', 'data-picture']) row.removeAttribute(icon)
     if (name !== undefined) setElementTextIfChanged(row.querySelector(`.${ITEM_ROW_CSS_CLASSES.name}`), name)
     if (note !== undefined) setDisplayedNote(row, note)
+    if (effect.needs !== undefined) setDisplayedNeeds(row, effect.needs)
     updateAttribute(row, 'data-amount-fact', effect.amountFact)
     if (delta !== undefined) setDisplayedQuantity(row, Math.max(readDisplayedQuantity(row).thousandths + delta, 1))
     // This also updates the labels, which contain the name.
     if ((thousandths ?? name ?? note) !== undefined)
       setDisplayedQuantity(row, thousandths ?? readDisplayedQuantity(row).thousandths, unit)
-    if (effect.recipes !== undefined) setDisplayedRecipes(row, effect.recipes)
     updateAttribute(row, 'data-shops', shop)
     updateAttribute(row, 'data-aisle', aisle)
     // `<price-sum>` writes the price's text.
@@ -74,7 +74,6 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
     updateAttribute(row, 'data-price-per', pricePer)
     updateAttribute(row, 'data-shelf-price', effect.shelfPrice)
     updateAttribute(row, 'data-shelf-unit', effect.shelfUnit)
-    updateAttribute(row, 'data-shares', effect.shares)
     updateAttribute(row, 'data-price-fact', effect.priceFact)
     const box = findItemRowCheckbox(row)
     if (box && isTicked !== undefined) box.checked = box.defaultChecked = isTicked

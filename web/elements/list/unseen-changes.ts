@@ -1,3 +1,5 @@
+import type { Amount } from '../../../src/model/amounts/units.ts'
+import { parseStoredNeeds } from '../../../src/model/row/stored-needs.ts'
 import { isSessionEndingPath, isSharedComputer, PUSH_STORAGE_KEY } from '../../shared/account.ts'
 import { createNonSubmitButton, setElementTextIfChanged } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
@@ -9,10 +11,16 @@ const SEEN_AFTER_MS = 4_000
 const STORAGE_PREFIX = 'carrinho-unseen-'
 
 /** Importing `listIncreases` would add the table of units to the script of a first visit. */
-const mayBeMore = (item: DisplayedItem, earlier: DisplayedItem): boolean =>
-  item.thousandths > earlier.thousandths ||
-  (item.unit !== '' && earlier.unit === '') ||
-  item.note.split('\n').some(line => line.startsWith('+ ') && !earlier.note.split('\n').includes(line))
+function mayBeMore(item: DisplayedItem, earlier: DisplayedItem): boolean {
+  const [now = [], before = []] = [item, earlier].map(row => parseStoredNeeds(row.needs)?.total ?? [row])
+  const isNew = ({ thousandths, unit }: Amount) =>
+    !before.some(old => old.unit === unit && old.thousandths >= thousandths)
+  return (
+    item.thousandths > earlier.thousandths ||
+    (item.unit !== '' && earlier.unit === '') ||
+    (item.needs !== '' && item.note !== earlier.note && now.some(isNew))
+  )
+}
 
 /** Whether a change gives the shopper more to buy. */
 const needsAttention = ({ kind, item, earlier }: RemoteChange): boolean =>

@@ -1,7 +1,7 @@
 // Knows which products are on the list, and which of them tiles have added. It outlasts the sheet.
 
 import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
-import { isListedByHousehold } from '../../../src/model/recipes/marks.ts'
+import { parseStoredNeeds } from '../../../src/model/row/stored-needs.ts'
 import { formatItemAsQuickEntry } from '../../../src/text/exports/format.ts'
 import { createMergeKey } from '../../../src/text/product-names.ts'
 import {
@@ -42,6 +42,9 @@ const toTileKey = ({ type, amount }: EnteredNameAndAmount): string =>
 
 /** The server rejects an undo after an edit of any other field of a new item. */
 const EDITABLE_FIELDS = ['unit', 'note', 'price'] as const
+
+const isNeededByHousehold = (row: DisplayedItem): boolean =>
+  parseStoredNeeds(row.needs)?.needs.some(({ dish }) => !dish) ?? true
 
 const findResult = ({ outcome }: OutboxEntry): AddedItemResult | undefined =>
   (outcome?.json.rows as AddedItemResult[] | undefined)?.[0]
@@ -105,7 +108,7 @@ export class TileAdditions {
   getState(product: EnteredNameAndAmount): TileState {
     const key = toTileKey(product)
     const addition = this.additions.get(key)
-    const isListed = this.openRows.get(key)?.some(isListedByHousehold) || this.elsewhere.has(key)
+    const isListed = this.openRows.get(key)?.some(isNeededByHousehold) || this.elsewhere.has(key)
     if (!addition || !this.list.changes.findUndo(addition.entry)) return isListed ? 'listed' : 'absent'
     const row = this.findOwnRow(key, addition)
     if (row) return isChanged(addition, row) ? 'changed' : 'added'
@@ -115,7 +118,11 @@ export class TileAdditions {
   }
 
   isForRecipe(product: EnteredNameAndAmount): boolean {
-    return this.openRows.get(toTileKey(product))?.some(({ recipes }) => recipes !== '') ?? false
+    return (
+      this.openRows
+        .get(toTileKey(product))
+        ?.some(({ needs }) => parseStoredNeeds(needs)?.needs.some(({ dish }) => dish)) ?? false
+    )
   }
 
   /**

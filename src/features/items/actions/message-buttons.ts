@@ -4,8 +4,9 @@ import { getRequestLanguage } from '../../../http/request/language.ts'
 import { MERGE_BUTTON_TARGET, parseMergeButtonValue } from '../../../http/response/merge-button.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
-import { formatAmounts, listAmounts } from '../../../model/amounts/further-amounts.ts'
+import { formatAmounts } from '../../../model/amounts/sums.ts'
 import { formatItemPriceLabel } from '../../../model/prices/labels.ts'
+import { listShownAmounts } from '../../../model/row/columns.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
 import { BASIS_BUTTON_TARGET, buildPriceBasisButton, parseBasisButtonValue } from '../forms/basis-button.ts'
 import { readButtonPress } from '../forms/button-press.ts'
@@ -58,7 +59,7 @@ export const mergeRowsAction = defineListAction({
     const [id, another] = result.ids
     const item = id && !another ? await itemService.find(db, list, id) : undefined
     if (!item) return { ...result, message: { key: 'flash.rowsMerged' } }
-    const amount = formatAmounts(listAmounts(item), getRequestLanguage(request))
+    const amount = formatAmounts(listShownAmounts(item), getRequestLanguage(request))
     return { ...result, message: { key: 'flash.rowMerged', params: { type: item.name, amount } } }
   }
 })

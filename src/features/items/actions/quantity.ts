@@ -1,8 +1,9 @@
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
-import { formatAmounts, listAmounts } from '../../../model/amounts/further-amounts.ts'
 import { parseUnitField } from '../../../model/amounts/standard-units.ts'
+import { formatAmounts } from '../../../model/amounts/sums.ts'
 import { areUnitsRelated } from '../../../model/amounts/units.ts'
+import { listShownAmounts } from '../../../model/row/columns.ts'
 import type { RawFormValues } from '../../../shared/form-schema.ts'
 import { readButtonPress } from '../forms/button-press.ts'
 import { getRowButtonIdempotencyKey, parseQuantityStep, type QuantityStep } from '../forms/row-forms.ts'
@@ -39,9 +40,9 @@ export const quantityAction = defineListAction({
       return { status: 'itemsRemoved', ids: [step.id], json: { status: 'applied', found: false } }
     if (!isSuccess(result)) return result
     const { status, version, item, thousandths, report } = result
-    const { unit = '', note = '' } = item ?? {}
+    const { unit = '' } = item ?? {}
     const isFurther = !areUnitsRelated(parseStepUnit(context.fields) ?? unit, unit)
-    const shown = listAmounts({ thousandths, unit, note: isFurther ? note : '' })
+    const shown = isFurther && item ? listShownAmounts(item) : [{ thousandths, unit }]
     const amount = formatAmounts(shown, getRequestLanguage(context.request))
     const total = report && describeNewTotal(context.request, step.id, report)
     return {

@@ -1,27 +1,28 @@
 // The buttons for a kept recipe that lead back to the list.
 
+import { getRequestTranslator } from '../../../http/request/language.ts'
 import { formIdempotencyKey } from '../../../http/response/form-actions.ts'
-import type { MessageDescriptor } from '../../../i18n/index.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
 import { isRecipeId } from '../../../lists/recipes/schema.ts'
+import type { Dish } from '../../../model/row/row.ts'
 import { parseReplaceRecipeButtonValue, REPLACE_RECIPE_BUTTON_TARGET } from '../forms/replace-recipe-button.ts'
-import { joinFirstFew, truncateName } from '../presenters/add-message.ts'
+import { truncateName } from '../presenters/add-message.ts'
 import { defineListAction } from './handler.ts'
 import { describeButton } from './message-buttons.ts'
 
+/** The button's value is a kept recipe's id, or for any other dish its title after `=`. */
+const parseDish = (value: string): Partial<Dish> | undefined =>
+  value.startsWith('=') ? { title: value.slice(1) } : isRecipeId(value) ? { id: value } : undefined
+
 export const takeOffRecipeAction = defineListAction({
-  ...describeButton({ path: 'retirar-receita', field: 'receita' }, id => (isRecipeId(id) ? id : undefined)),
-  async run({ itemService, db, list, fields }, { value: id, press }) {
+  ...describeButton({ path: 'retirar-receita', field: 'receita' }, parseDish),
+  async run({ itemService, request, db, list, fields }, { value: dish, press }) {
     // The page of recipes has one key for all its buttons.
-    const key = formIdempotencyKey(fields, 'take off', id)
-    const result = await itemService.takeOffRecipe(db, list, id, { ...press, key })
+    const key = formIdempotencyKey(fields, 'take off', dish.id ?? `=${dish.title}`)
+    const result = await itemService.takeOffRecipe(db, list, dish, { ...press, key })
     if (!isSuccess(result) && result.status !== 'nothingToDo') return result
-    const { untouched } = result
-    const params = { title: truncateName(result.title) }
-    const leftAlone: MessageDescriptor[] =
-      untouched.length > 0 ? [{ key: 'recipes.leftAlone', params: { names: joinFirstFew(untouched) } }] : []
-    if (isSuccess(result)) return { ...result, message: { key: 'recipes.takenOff', params, also: leftAlone } }
-    return { ...result, message: leftAlone[0] ?? { key: 'recipes.notListed', params } }
+    const params = { title: truncateName(result.title || getRequestTranslator(request)('recipes.untitled')) }
+    return { ...result, message: { key: isSuccess(result) ? 'recipes.takenOff' : 'recipes.notListed', params } }
   }
 })
 

@@ -4,6 +4,7 @@ import { appendMessages, type Language, type MessageDescriptor } from '../../../
 import type { ItemChange } from '../../../lists/changes/diff.ts'
 import { type ChangeApplied, isSuccess } from '../../../lists/changes/results.ts'
 import { parseListVersion, parseNumericIds } from '../../../lists/ids.ts'
+import { createRestoredRowMerger } from '../../../lists/items/merge-rows.ts'
 import type { Item } from '../../../lists/items/service.ts'
 import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
 import { nothingToUndoError } from '../../../shared/errors.ts'
@@ -25,7 +26,11 @@ export const undoAction = defineListAction({
     return version !== undefined && done && open ? { version, ticks: { done, open } } : undefined
   },
   async run({ historyService, itemService, request, db, list, fields }, { version, ticks }) {
-    const result = await historyService.undo(db, list, version, getRowButtonIdempotencyKey(fields, 'undo', version))
+    const key = getRowButtonIdempotencyKey(fields, 'undo', version)
+    // A tick that waits for an item needs that item's own row.
+    const hasTicks = ticks.done.length + ticks.open.length > 0
+    const merger = hasTicks ? undefined : createRestoredRowMerger(list.language)
+    const result = await historyService.undo(db, list, version, key, merger)
     // The items are also back if the change was undone before, as for another of its items.
     const isRestored = isSuccess(result) || result.status === 'undone'
     const saved = isRestored

@@ -5,7 +5,8 @@ import { parseNumericId } from '../../../lists/ids.ts'
 import { findPriceBasis, hasBasisChoice, isPriceBasis, type PriceBasis } from '../../../model/prices/basis.ts'
 import { formatMoney } from '../../../model/prices/currency.ts'
 import { formatPriceWithBasis, type PriceFormat } from '../../../model/prices/labels.ts'
-import { isPriceDerived, type PricedRow } from '../../../model/prices/stated-price.ts'
+import type { RowColumns } from '../../../model/row/columns.ts'
+import { decodeRow } from '../../../model/row/columns.ts'
 
 export const BASIS_BUTTON_TARGET = { path: 'preco', field: 'base' }
 
@@ -15,11 +16,13 @@ export const BASIS_BUTTON_TARGET = { path: 'preco', field: 'base' }
  */
 export function buildPriceBasisButton(
   base: string,
-  item: PricedRow & { id: number },
+  item: RowColumns & { id: number },
   format: PriceFormat,
   name?: string
 ): FlashActionButton | undefined {
-  if (!item.price || !hasBasisChoice(item) || isPriceDerived(item)) return undefined
+  // A multiple of the stated price, or a sum of prices, has no basis to switch.
+  const { price: stated } = decodeRow(item)
+  if (!item.price || !hasBasisChoice(item) || stated?.kind === 'sum' || stated?.cents !== item.price) return undefined
   const basis = findPriceBasis(item) === 'all' ? 'each' : 'all'
   const price =
     basis === 'all'

@@ -6,6 +6,7 @@ import { getRequestLanguage } from '../../../http/request/language.ts'
 import { formIdempotencyKey } from '../../../http/response/form-actions.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
 import { isAisleId, SEEN_AISLE_ID_FIELD } from '../../../model/aisles/item-aisle.ts'
+import { AMOUNT_ENTRY_FIELDS, readAmountEntries } from '../../../model/items/amount-fields.ts'
 import { ITEM_FIELD_KEYS, type ItemFieldKey } from '../../../model/items/fields.ts'
 import { itemFieldsForm, parseItemForm } from '../../../model/items/schema.ts'
 import {
@@ -17,6 +18,11 @@ import {
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { PRICE_KEYS, resolvePriceChoice } from './price-choice.ts'
 
+const AMOUNT_ENTRY_NAMES = AMOUNT_ENTRY_FIELDS.flatMap(Object.values<string>)
+
+export const pickAmountEntryValues = (fields: RawFormValues): Record<string, string> =>
+  Object.fromEntries(AMOUNT_ENTRY_NAMES.flatMap(name => (name in fields ? [[name, rawValue(fields, name)]] : [])))
+
 /** The item's edit form. `seen_…` holds a field's initial value, and `pick_…` the value chosen after a conflict. */
 export const editForm: AnyFormDefinition = {
   fields: itemFieldsForm.fields,
@@ -24,6 +30,7 @@ export const editForm: AnyFormDefinition = {
     ...itemFieldsForm.hidden,
     SEEN_SHOPS_FIELD,
     SEEN_AISLE_ID_FIELD,
+    ...AMOUNT_ENTRY_NAMES,
     ...Object.values(itemFieldsForm.fields).flatMap(({ name }) => [`seen_${name}`, `pick_${name}`])
   ],
   repeated: [SHOP_CHOICE_FIELD],
@@ -72,7 +79,8 @@ export function getEditIdempotencyKey(
     fields,
     'edit',
     parseItemIdParam(request) ?? 0,
-    ...findChangedFields(fields).map(name => checked.value[name])
+    ...findChangedFields(fields).map(name => checked.value[name]),
+    ...readAmountEntries(fields).edits.map(edit => JSON.stringify(edit))
   )
 }
 

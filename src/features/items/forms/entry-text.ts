@@ -63,7 +63,7 @@ export const quickEntryToNewItems = ({ entries, texts, recipes }: QuickEntryPars
     return {
       ...toNewItem(entry),
       written: texts[index] ?? '',
-      ...(recipe && toIngredientFields(recipe.title, entry.explicit.quantity, false))
+      ...(recipe && toIngredientFields(recipe.title, false))
     }
   })
 

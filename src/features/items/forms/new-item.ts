@@ -32,7 +32,7 @@ export function parseNewItemForm({ fields, currency }: ItemFormValues): FormVali
   if (!checked.ok) return checked
   const choice = readPriceChoice(fields)
   const isBasisOmitted = choice === 'all' || (choice === '' && !checked.value.pricePer)
-  const { price = null, ...item } = { ...applyPriceChoice(checked.value, choice), isBasisOmitted }
+  const { price = null, ...item } = { ...applyPriceChoice(checked.value, choice), isBasisOmitted, isNoteLiteral: true }
   // An empty price input means that the user gave no price, so the item may get its last one.
   return { ok: true, value: { ...item, ...(price !== null && { price }), ...(currency && { currency }) } }
 }

@@ -11,6 +11,7 @@ import type { HistoryService } from '../../../lists/history/service.ts'
 import type { Item, ItemService, ItemWithSharedFlag } from '../../../lists/items/service.ts'
 import { getAisleId, toUnchangedAisleInput } from '../../../model/aisles/item-aisle.ts'
 import { formatQuantityWithUnit, getQuantityStep } from '../../../model/amounts/quantity.ts'
+import { readAmountEntries, toAmountEntryValues } from '../../../model/items/amount-fields.ts'
 import {
   buildRecordFromItemFields,
   formatItemFieldValue,
@@ -22,6 +23,7 @@ import {
 import { parsePictureHashes } from '../../../model/items/picture-hashes.ts'
 import { itemFieldsForm, readItemInputs } from '../../../model/items/schema.ts'
 import { resolveShopChoices } from '../../../model/items/shop-fields.ts'
+import { decodeRow } from '../../../model/row/columns.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type FieldErrors, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
@@ -33,6 +35,7 @@ import {
   getSeenValues,
   hasSeenValue,
   parseItemIdParam,
+  pickAmountEntryValues,
   readSeenAisleId,
   toSeenFields,
   withBothPriceFields
@@ -64,9 +67,13 @@ export function registerEditItemRoutes(
       form.field,
       toItemFormValue(key, item[key], getRequestLanguage(request))
     ]),
+    note: decodeRow(item).note,
     aisle: toUnchangedAisleInput(item.aisle),
     aisle_id: getAisleId(item.aisle)
   })
+
+  const toAmountValues = (request: FastifyRequest, item: Item) =>
+    toAmountEntryValues(decodeRow(item), getRequestLanguage(request))
 
   interface EditPageState {
     item: ItemWithSharedFlag
@@ -154,11 +161,21 @@ export function registerEditItemRoutes(
     }
     const currentValues = toFormValues(request, item)
     const seenFields = toSeenFields(currentValues)
-    const values = { ...currentValues, ...seenFields, ...resolveShopChoices(request.query) }
+    const values = {
+      ...currentValues,
+      ...seenFields,
+      ...toAmountValues(request, item),
+      ...resolveShopChoices(request.query)
+    }
     return renderPage(
       request,
       reply,
-      { item, form: readItemInputs(values), seen: getSeenValues(values), choices: [] },
+      {
+        item,
+        form: { ...readItemInputs(values), ...pickAmountEntryValues(values) },
+        seen: getSeenValues(values),
+        choices: []
+      },
       NO_ERRORS
     )
   })
@@ -170,7 +187,7 @@ export function registerEditItemRoutes(
       const { list } = request
       const { fields: submitted, currency } = await readItemFormValues(request, itemService)
       const fields = resolvePriceChoice(submitted, getRequestLanguage(request))
-      const form = readItemInputs(getFormBody(request))
+      const form = { ...readItemInputs(getFormBody(request)), ...pickAmountEntryValues(submitted) }
       const seen = getSeenValues(submitted)
       const checked = itemFieldsForm.check(fields)
       const pageWith = (state: EditPageState) => ({
@@ -186,13 +203,15 @@ export function registerEditItemRoutes(
           ...pageWith({ item, form, seen, choices: [] })
         })
       }
-      if (!checked.ok) return rejectFields(checked.errors)
+      const { edits: amounts, errors } = readAmountEntries(fields)
+      if (!checked.ok) return rejectFields({ ...checked.errors, ...errors })
+      if (Object.keys(errors).length > 0) return rejectFields(errors)
       const id = parseItemIdParam(request)
       if (id === undefined) throw notFoundError()
 
       const before = itemFieldsForm.check(getSeenValues(fields))
       const changed = findChangedFields(fields)
-      if (changed.length === 0 && !currency) {
+      if (changed.length + amounts.length === 0 && !currency) {
         return sendConfirmation(reply, {
           message: { key: 'flash.unchanged', params: { type: checked.value.name } },
           json: message => ({ status: 'applied', message })
@@ -204,11 +223,19 @@ export function registerEditItemRoutes(
           return [name, { value: checked.value[name], ...(isSeen && { seen: before.value[name] }) }]
         })
       )
-      const result = await itemService.edit(request.db, list, id, edits, getEditIdempotencyKey(request, fields), {
-        currency,
-        seenAisleId: readSeenAisleId(fields),
-        isRate: isNewRate(submitted)
-      })
+      const result = await itemService.edit(
+        request.db,
+        list,
+        id,
+        { ...edits, ...(amounts.length > 0 && { amounts: { value: amounts } }) },
+        getEditIdempotencyKey(request, fields),
+        {
+          currency,
+          seenAisleId: readSeenAisleId(fields),
+          isRate: isNewRate(submitted),
+          isEntered: true
+        }
+      )
       switch (result.status) {
         case 'applied':
         case 'replayed': {
@@ -240,6 +267,7 @@ export function registerEditItemRoutes(
             const field = conflict.field as ItemFieldKey
             const format = (value: ItemFieldValue) =>
               formatItemFieldValue(field, value, getRequestLanguage(request), aisleNames)
+            if (field === 'note') return { field, theirs: String(conflict.theirs), yours: String(conflict.yours) }
             return { field, theirs: format(item[field]), yours: format(checked.value[field]) }
           })
           // All other fields show the item as it is now, or the next save would put their old values back.
@@ -249,7 +277,7 @@ export function registerEditItemRoutes(
           // The price input shows a shelf price only in the absence of a price.
           if (yours.shelf_price) yours.price = ''
           return rejectForm(reply, 'conflict', {
-            ...pageWith({ item, form: { ...savedValues, ...yours }, choices }),
+            ...pageWith({ item, form: { ...savedValues, ...toAmountValues(request, item), ...yours }, choices }),
             ...(wantsJson(request) && { json: { conflicts: await toConflictsJson(request, item, choices) } })
           })
         }

@@ -14,6 +14,7 @@ import { getMergeKey } from '../../../lists/merge-key.ts'
 import { quickEntryForm } from '../../../model/items/schema.ts'
 import { MAX_INGREDIENTS } from '../../../model/limits.ts'
 import { hasBasisChoice } from '../../../model/prices/basis.ts'
+import { toDisplayedColumns } from '../../../model/row/columns.ts'
 import { listShopChoices } from '../../../model/shops/shop-choices.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type AnyFormDefinition, rawValue } from '../../../shared/form-schema.ts'
@@ -90,16 +91,11 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
       }),
       listed: view.items
         .filter(({ name, doneAt }) => doneAt === null && productKeys.has(toKey(name)))
-        .map(({ id, name, thousandths, unit, shop, note, recipes, amountFact, shares }) => ({
-          id,
-          name,
-          thousandths,
-          unit,
-          shop,
-          note,
-          ...(recipes && { recipes, shares }),
-          ...(amountFact && { amountFact })
-        })),
+        .map(item => {
+          const { id, name, thousandths, unit, shop } = item
+          const { note, needs, amountFact } = toDisplayedColumns(item, parseOptions.language)
+          return { id, name, thousandths, unit, shop, note, ...(needs && { needs }), ...(amountFact && { amountFact }) }
+        }),
       remembered: await itemService.findRememberedNames(db, list, names),
       priceBases,
       ...(mayBePastedTable(text, parseOptions.language) && {

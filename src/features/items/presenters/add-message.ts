@@ -1,12 +1,13 @@
 import { isLayoutDoubt } from '../../../http/request/column-choices.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
+import { toContent } from '../../../lists/items/add/complete.ts'
 import { type AddedItem, type DuplicateItem, listRowChanges, type RowChange } from '../../../lists/items/service.ts'
-import { formatAmounts, listAmounts, readFurtherAmounts } from '../../../model/amounts/further-amounts.ts'
 import { formatQuantityWithUnit } from '../../../model/amounts/quantity.ts'
+import { formatAmounts } from '../../../model/amounts/sums.ts'
 import { type Amount, areUnitsRelated, convertQuantity, isOnePiece } from '../../../model/amounts/units.ts'
-import { hasEnteredAmount } from '../../../model/items/line-facts.ts'
-import { readNeeds } from '../../../model/merging/needs.ts'
-import { formatRecipeTitles } from '../../../model/recipes/marks.ts'
+import { hasEnteredAmount } from '../../../model/items/new-rows.ts'
+import { decodeRow, listShownAmounts } from '../../../model/row/columns.ts'
+import { getTotal, hasOpenNeed, listDishNeeds } from '../../../model/row/row.ts'
 import { pickShopSpelling, toShopsComparisonKey } from '../../../model/shops/shop-names.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { isolateBidi, truncate } from '../../../shared/text.ts'
@@ -27,7 +28,7 @@ type AppliedItem = Extract<AddedItem, { status: 'created' | 'merged' }>
 
 /** Such as `salt to taste`, which never adds up. */
 export const isAmountlessIngredient = ({ completed }: AddedItem): boolean =>
-  Boolean(completed.isIngredient) && !hasEnteredAmount(completed)
+  completed.dish !== undefined && !hasEnteredAmount(completed)
 
 export const truncateName = (name: string): string => truncate(name, MAX_NAME_LENGTH)
 
@@ -37,13 +38,13 @@ const isWithoutRoom = ({ completed, listed }: DuplicateItem): boolean =>
 
 /** What the household enters is compared with its own share. */
 export const getComparedAmount = ({ completed, listed }: DuplicateItem): Amount =>
-  (!completed.isIngredient && listed.own) || listed
+  (!completed.dish && listed.own) || listed
 
 /** Whether the user wrote a quantity that the item on the list does not have. */
 export function isQuantityDropped(item: DuplicateItem): boolean {
   const [{ completed }, listed] = [item, getComparedAmount(item)]
   const thousandths = convertQuantity(completed.thousandths, completed.unit, listed.unit)
-  if (isWithoutRoom(item) || readFurtherAmounts(completed.note).length > 0) return true
+  if (isWithoutRoom(item) || listShownAmounts(toContent(completed)).length > 1) return true
   return !isOnePiece(completed) && thousandths !== listed.thousandths
 }
 
@@ -66,7 +67,7 @@ export function buildItemsAddedMessage(
 ): MessageDescriptor {
   const duplicates = items.filter(item => item.status === 'duplicate')
   const applied = items.filter(item => item.status === 'created' || item.status === 'merged')
-  const byRecipe = groupBy(applied, ({ requested }) => formatRecipeTitles(requested.recipes))
+  const byRecipe = groupBy(applied, ({ requested }) => requested.dish?.title ?? '')
   const messages = Array.from(byRecipe, ([title, group]): MessageDescriptor => {
     const [only, another] = group as [AppliedItem, AppliedItem?]
     if (title === '')
@@ -193,9 +194,10 @@ export const joinFirstShops = (shops: readonly string[]): string =>
 function describeSingleAddition(item: AppliedItem, language: Language, isQuick: boolean): MessageDescriptor {
   const { status, completed, change } = item
   const { shop, done } = completed
-  const { name, thousandths, unit, note } = { ...completed, ...change.after, ...change.row }
+  const content = change.row ?? { ...toContent(completed), ...change.after }
+  const { name, thousandths, unit } = content
   if (!isQuick && status === 'created') return { key: 'flash.added', params: { type: name } }
-  const amount = formatAmounts(listAmounts({ thousandths, unit, note }), language)
+  const amount = formatAmounts(listShownAmounts(content), language)
   const params = { type: name, amount, shop }
   const mergedShop = getMergedShop(item)
   const shopNotice: MessageDescriptor[] = mergedShop ? [{ key: 'flash.keptShop', params: { shop: mergedShop } }] : []
@@ -208,11 +210,11 @@ function describeSingleAddition(item: AppliedItem, language: Language, isQuick: 
   const also: MessageDescriptor[] = hasGainedShop(change)
     ? [{ key: 'flash.gotShop', params: { type: name, shop } }]
     : shopNotice
-  const needs = change.row && readNeeds(change.row)
-  if (needs?.isOpenEnded && needs.shares.length > 0 && !wasUnticked(change))
+  const row = decodeRow(content)
+  if (hasOpenNeed(row) && listDishNeeds(row).length > 0 && !wasUnticked(change))
     return {
       key: 'flash.addedBesideRecipe',
-      params: { ...params, amount: formatAmounts(needs.total.parts, language) },
+      params: { ...params, amount: formatAmounts(getTotal(row), language) },
       also
     }
   return { key: wasUnticked(change) ? 'flash.cameBack' : 'flash.merged', params, also }

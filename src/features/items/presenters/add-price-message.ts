@@ -1,9 +1,9 @@
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
 import { type AddedItem, listRowChanges, type RowChange } from '../../../lists/items/service.ts'
-import { readFurtherAmounts } from '../../../model/amounts/further-amounts.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../model/prices/labels.ts'
 import { computeRowTotal, hasAnyPrice } from '../../../model/prices/price.ts'
+import { listShownAmounts } from '../../../model/row/columns.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { PRICE_FOR_EACH_DOUBT } from '../../../text/prices/doubts.ts'
 import type { LineRemark } from '../../../text/remarks.ts'
@@ -46,7 +46,7 @@ export function buildPriceBasisButtons(
     const priced = pricedByRow.get(id) ?? []
     if (priced.length === 0) return []
     // Such a row's price may come from a sum of totals, which has no basis to switch.
-    if (!row || priced.length > 1 || readFurtherAmounts(row.note).length > 0) return []
+    if (!row || priced.length > 1 || listShownAmounts(row).length > 1) return []
     const button = buildPriceBasisButton(
       base,
       { ...row, id },

@@ -39,17 +39,16 @@ function toRowJson(item: AddedItem) {
   const { completed, change, otherShop } = item
   const row = item.status === 'duplicate' ? item.listed : (change?.row ?? change?.after)
   const { name, thousandths, unit } = { ...completed, ...row }
-  const { price, pricePer, note, recipes, amountFact, shares, priceFact } = change?.after ?? {}
+  const { price, pricePer, note, needs, amountFact, priceFact } = change?.after ?? {}
   return {
     name,
     thousandths,
     unit,
     ...(typeof price === 'number' && { price, pricePer }),
-    ...(change?.before && note !== undefined && { note }),
+    ...((change?.before || needs) && note !== undefined && { note }),
     ...(otherShop && { otherShop }),
-    ...(recipes && { recipes }),
-    ...(amountFact && { amountFact }),
-    ...(shares && { shares }),
+    ...((change?.before ? needs !== undefined : needs) && { needs }),
+    ...((change?.before ? amountFact !== undefined : amountFact) && { amountFact }),
     ...(priceFact && { priceFact }),
     isTicked: change?.row ? change.row.doneAt !== null : Boolean(completed.done),
     outcome: JSON_OUTCOMES[item.status]

@@ -1,11 +1,13 @@
 import type { FlashActionButton, FlashButtonLabel } from '../../../http/response/flash.ts'
 import type { Language } from '../../../i18n/index.ts'
+import { toContent } from '../../../lists/items/add/complete.ts'
 import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import { formatItemQuantityLabel, formatQuantityWithUnit, isValidQuantity } from '../../../model/amounts/quantity.ts'
-import { formatRowAmounts, parseRowAmounts } from '../../../model/amounts/row-amounts.ts'
 import { type Amount, addAmounts, areUnitsRelated } from '../../../model/amounts/units.ts'
 import type { ItemPrice } from '../../../model/prices/price.ts'
+import { decodeRow, joinNote } from '../../../model/row/columns.ts'
+import { getFurtherAmounts, getRestatedAmount } from '../../../model/row/row.ts'
 import { formatListAsText, type ItemToFormatAsText } from '../../../text/exports/format.ts'
 import { formatLabelButtonValue, LABEL_BUTTON_TARGET } from '../forms/label-button.ts'
 import { getComparedAmount, isAmountlessIngredient } from './add-message.ts'
@@ -78,8 +80,12 @@ export function buildDuplicateButtons(
   if (!only) return []
   const items = duplicates.map(({ completed, listed: { name, shop } }) => {
     const { thousandths, unit } = completed
-    const amounts = formatRowAmounts(parseRowAmounts({ ...completed, amountFact: 'stated' }), '', context.language)
-    return { name, shop, thousandths, unit, ...amounts }
+    const row = decodeRow(toContent(completed))
+    const note = joinNote(
+      { words: '', restated: getRestatedAmount(row), further: getFurtherAmounts(row) },
+      context.language
+    )
+    return { name, shop, thousandths, unit, note }
   })
   const addUp = (label: FlashButtonLabel) => buildAddItemsButton(context, label, items)
   const format = ({ thousandths, unit }: Amount) => formatItemQuantityLabel(thousandths, unit, context.language)

@@ -6,6 +6,9 @@ import { getTranslatorForLanguage, type Language } from '../../../i18n/index.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
 import { type AisleNames, SEEN_AISLE_ID_FIELD, toUnchangedAisleInput } from '../../../model/aisles/item-aisle.ts'
 import { formatAisle } from '../../../model/aisles/labels.ts'
+import { MAX_UNIT_LENGTH } from '../../../model/amounts/quantity.ts'
+import { formatAmounts } from '../../../model/amounts/sums.ts'
+import { listAmountEntries } from '../../../model/items/amount-fields.ts'
 import { itemFieldsForm } from '../../../model/items/schema.ts'
 import { SEEN_SHOPS_FIELD, SHOP_CHOICE_FIELD } from '../../../model/items/shop-fields.ts'
 import { listAisleIds } from '../../../model/layout/names.ts'
@@ -22,6 +25,7 @@ import { splitShopNames } from '../../../model/shops/shop-names.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { parsePriceInput } from '../../../text/prices/input.ts'
+import { pickAmountEntryValues } from '../forms/edit-form.ts'
 import { AUTOMATIC_PRICE_CHOICE, CHOSEN_PRICE_FIELDS, readPricedItem, toItemPageValues } from '../forms/price-choice.ts'
 import { loadExpectedCurrency } from '../forms/price-input.ts'
 
@@ -56,6 +60,19 @@ function presentPrice(fields: RawFormValues, { errors }: FormErrors, language: L
   ]
   return { values, priceChoices: { name: PRICE_CHOICE_FIELD, selected, buttons, hasEach: choices.has('each') } }
 }
+
+/** Returns the inputs of each amount below the item's name. */
+const presentAmountEntries = (fields: RawFormValues, language: Language) =>
+  listAmountEntries(fields).map(({ names, seen }) => ({
+    names,
+    text: formatAmounts([seen], language),
+    quantity: {
+      name: names.quantity,
+      label: seen.isRestated ? 'list.js.restatedAmount' : 'list.js.furtherAmount',
+      limits: ''
+    },
+    unit: { name: names.unit, label: 'label.unit', limits: `maxlength="${MAX_UNIT_LENGTH}"` }
+  }))
 
 /** Returns a checkbox for each known shop, and as `typed` the form's shops that have none. */
 function presentShops(fields: RawFormValues, known: readonly string[]) {
@@ -112,11 +129,17 @@ export async function presentItemInputs(
   ].join(' · ')
   const detailFields = Object.entries(itemFieldsForm.fields).filter(([key]) => !MAIN_FIELD_KEYS.includes(key))
   const isOpen = detailFields.some(([, { name }]) => name in formErrors.errors || options.conflicts?.includes(name))
+  const amounts = presentAmountEntries(fields, language)
   return {
     fields: itemFieldsForm.fields,
+    allFields: {
+      ...itemFieldsForm.fields,
+      ...Object.fromEntries(amounts.flatMap(({ quantity, unit }) => [quantity, unit]).map(spec => [spec.name, spec]))
+    },
     inputs: {
       isNew: options.isNew === true,
-      values,
+      values: { ...values, ...pickAmountEntryValues(fields) },
+      amounts,
       priceChoices,
       aisles,
       shopChoices: presentShops(fields, await itemService.findOfferedShops(request.db, request.list)),

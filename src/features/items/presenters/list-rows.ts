@@ -6,10 +6,9 @@ import { findProductIcon } from '../../../model/aisles/icons.ts'
 import { type AisleNames, getAisleId } from '../../../model/aisles/item-aisle.ts'
 import { formatAisle } from '../../../model/aisles/labels.ts'
 import { splitIcon } from '../../../model/aisles/product-pictures.ts'
-import { formatRowQuantityLabel } from '../../../model/amounts/quantity.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../model/prices/labels.ts'
-import { formatRecipeTitles } from '../../../model/recipes/marks.ts'
-import { readShares } from '../../../model/recipes/shares.ts'
+import { toDisplayedColumns } from '../../../model/row/columns.ts'
+import { formatDishTitles, formatRowQuantityLabel, parseStoredNeeds } from '../../../model/row/stored-needs.ts'
 import { splitShopNames } from '../../../model/shops/shop-names.ts'
 import { escapeHtmlToLatin1 } from '../../../shared/escape-html.ts'
 import { getFirstName } from '../../../shared/text.ts'
@@ -80,9 +79,8 @@ function listRowData(item: Item, context: RowContext): RowDetails['data'] {
     ...(item.price !== null && { price: item.price }),
     ...(item.pricePer !== null && { 'price-per': item.pricePer }),
     ...(item.shelfPrice !== null && { 'shelf-price': item.shelfPrice, 'shelf-unit': item.shelfUnit }),
-    ...(item.recipes !== '' && { recipes: item.recipes }),
+    ...(item.needs !== '' && { needs: item.needs }),
     ...(item.amountFact !== '' && { 'amount-fact': item.amountFact }),
-    ...(item.shares !== '' && { shares: JSON.stringify(readShares(item)) }),
     ...(item.priceFact !== '' && { 'price-fact': item.priceFact }),
     ...(item.doneAt !== null && { version: item.version, note: item.note })
   }
@@ -98,7 +96,7 @@ function formatDetails(
   const data = listRowData(item, context)
   const isOnlyHere = context.isOneShop && splitShopNames(item.shop).length === 1
   if (item.note === '' && !isOnlyHere && Object.keys(data).length === 0) return undefined
-  const titles = item.doneAt === null ? formatRecipeTitles(item.recipes) : ''
+  const titles = item.doneAt === null ? formatDishTitles(parseStoredNeeds(item.needs)?.needs) : ''
   return {
     data,
     recipes: titles && t('list.js.forRecipes', { titles }),
@@ -110,11 +108,12 @@ function formatDetails(
 }
 
 function formatRow(
-  { item, row, startsAisle }: ListPageItemRow,
+  { item: stored, row, startsAisle }: ListPageItemRow,
   context: RowContext,
   format: PriceFormat,
   { member, tickedBy, inputLanguage }: ListRowsOptions
 ): ItemView {
+  const item = toDisplayedColumns(stored, format.language)
   const { id, name } = item
   const aisle = getAisleId(item.aisle)
   const { language } = format

@@ -2,7 +2,6 @@
 
 import type { NewItem } from '../../../lists/items/service.ts'
 import { isRecipeId, parseIngredients, parseServings, recipeForm } from '../../../lists/recipes/schema.ts'
-import { hasEnteredAmount } from '../../../model/items/line-facts.ts'
 import { MAX_PREVIEWED_RECIPE_BYTES } from '../../../model/limits.ts'
 import { toIngredientFields } from '../../../model/recipes/adding.ts'
 import type { OpenedRecipe, Recipe, RecipeUse } from '../../../model/recipes/recipe.ts'
@@ -66,7 +65,7 @@ export function parseConfirmedRecipes(
     for (const index of requireArray(raw.items)) {
       const item = typeof index === 'number' && chosen[index]
       if (!item) throw badRequestError()
-      items[index] = { ...item, ...toIngredientFields(title, hasEnteredAmount(item), true) }
+      items[index] = { ...item, ...toIngredientFields(title, true) }
     }
     const recipe = raw.recipe === undefined ? undefined : parseRecipe(raw.recipe)
     if (recipe?.title === '') throw badRequestError()

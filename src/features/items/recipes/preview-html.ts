@@ -8,7 +8,7 @@ import { hasRole } from '../../../lists/access.ts'
 import { toContent } from '../../../lists/items/add/complete.ts'
 import { type ItemTarget, mergeAdditions } from '../../../lists/items/merge.ts'
 import { type ItemService, type NewItem, toNewItem } from '../../../lists/items/service.ts'
-import { findListedRecipeIds } from '../../../lists/recipes/keeping.ts'
+import { findListedDishes } from '../../../lists/recipes/keeping.ts'
 import { recipeForm } from '../../../lists/recipes/schema.ts'
 import type { KeptRecipeService } from '../../../lists/recipes/service.ts'
 import { formatItemQuantityLabel } from '../../../model/amounts/quantity.ts'
@@ -58,7 +58,7 @@ export function listIngredients(state: RecipePreviewState, language: Language): 
     index: entry.line,
     item: {
       ...toNewItem(scaleIngredient(entry, factor, language)),
-      ...toIngredientFields(title, entry.explicit.quantity, true)
+      ...toIngredientFields(title, true)
     },
     isChecked: !unchecked.has(entry.line),
     doubts: [...doubts.filter(({ line }) => line === entry.line), ...listScalingDoubts(entry, factor, language)].map(
@@ -82,7 +82,7 @@ export async function renderRecipePreview(
 
   const describe = (part: readonly Ingredient[]) => {
     const lines = part.map(({ item, isChecked }) => ({ ...item, content: toContent(item), addsUp: isChecked }))
-    const targets = mergeAdditions(view.items, lines, { language, keepsOneRow: true, findPriceBasis: guessPriceBasis })
+    const targets = mergeAdditions(view.items, lines, { language, mode: 'report', findPriceBasis: guessPriceBasis })
     return lines.map((line, index): [Ingredient | undefined, string] => {
       const target = targets[index] as ItemTarget
       const sum = describeSum(line, target, targets, language)
@@ -95,9 +95,9 @@ export async function renderRecipePreview(
   )
 
   const { id, title, url, servings, ingredients: lines } = state.recipe
-  const listedIds = id ? findListedRecipeIds(await keptRecipeService.findSummaries(db, list), view.items) : []
+  const listed = id ? findListedDishes(await keptRecipeService.findSummaries(db, list), view.items) : []
   return reply.page('recipes/preview', {
-    isOnList: id !== undefined && listedIds.includes(id),
+    isOnList: listed.some(dish => dish.id === id),
     version: view.list.version,
     ...state,
     ...formErrors,

@@ -117,7 +117,12 @@ export function collectJsonItem(collector: ImportCollector, list: ListData, valu
   const ownAisleId = list.layout?.aisles.find(({ id }) => id === object.aisleId && !isAisle(id))?.id
   if (list.layout && object.aisleId && !ownAisleId && object.aisleId !== aisle)
     reportDoubt({ key: 'file.unknownAisle' })
-  collector.addItem(list, { currency, ...item, ...price, ...(aisle && { aisle }), ownAisleId, shop, note, done }, text)
+  collector.addItem(
+    list,
+    { currency, ...item, ...price, ...(aisle && { aisle }), ownAisleId, shop, note, done },
+    text,
+    { json: object }
+  )
 }
 
 const NAME_KINDS = ['name', 'description', 'label', 'type', 'note'] as const

@@ -1,8 +1,9 @@
 // Completes requested items with defaults, known names and usual shops.
 
+import type { Language } from '../../../i18n/languages.ts'
 import { toProductKey } from '../../../model/aisles/product-key.ts'
 import { withItemFieldDefaults } from '../../../model/items/fields.ts'
-import { withLineFacts } from '../../../model/items/line-facts.ts'
+import { withRowFacts } from '../../../model/items/new-rows.ts'
 import { normalizePrice } from '../../../model/prices/conversion.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
@@ -15,16 +16,16 @@ import type { Addition, AdditionContext, ListState, NewItem } from './types.ts'
 type KnownItems = Pick<ListState, 'listed' | 'replaced'> & Pick<AdditionContext, 'language'>
 
 /** Completes an item with the defaults. `at` is the time of the tick, if the item is ticked. */
-export const toContent = (item: NewItem, at = 0): ItemContent =>
-  withLineFacts(
+export const toContent = (item: NewItem, at = 0, language?: Language): ItemContent =>
+  withRowFacts(
     normalizePrice({
       uid: item.uid ?? null,
       ...withItemFieldDefaults(item),
       doneAt: item.done ? at : null,
-      pictures: item.pictures ?? null,
-      recipes: item.recipes ?? ''
+      pictures: item.pictures ?? null
     }),
-    item
+    item,
+    language
   )
 
 /** Returns the names that an item has if a number belongs to the name: `19 Crimes` is a wine, not 19 of something. */

@@ -2,9 +2,8 @@
 
 import { toExistingAisle, withAisleId } from '../../../model/aisles/item-aisle.ts'
 import { isValidQuantity } from '../../../model/amounts/quantity.ts'
+import type { PriceBasisFinder } from '../../../model/merging/one-row.ts'
 import { type PriceBasis, toPricePer } from '../../../model/prices/basis.ts'
-import type { PriceBasisFinder } from '../../../model/prices/pack-price.ts'
-import { PRICE_FOR_EACH } from '../../../model/prices/row-price.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { Rollback } from '../../../store/errors.ts'
 import { isPriceForEachDoubtful } from '../../../text/prices/doubts.ts'
@@ -19,14 +18,7 @@ import { assertCapacity } from '../capacity.ts'
 import { type ItemTarget, type MergedRow, mergeAdditions } from '../merge.ts'
 import { completeItems, toContent } from './complete.ts'
 import { createRowPricer } from './row-prices.ts'
-import {
-  type Addition,
-  type AdditionContext,
-  isFromApiFields,
-  keepsOneRow,
-  type ListState,
-  type NewItem
-} from './types.ts'
+import { type Addition, type AdditionContext, isFromApiFields, type ListState, type NewItem } from './types.ts'
 
 export interface AdditionPlan {
   /** Each requested item as it was completed, with its row. */
@@ -64,19 +56,15 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   const items = completeItems(addition, { ...state, language: context.language }).map(item =>
     applyChoices(item, addition, state)
   )
-  const lines = items.map(item => ({ ...item, content: toContent(item, context.at) }))
+  const { at, language = 'en' } = context
+  const lines = items.map(item => ({ ...item, content: toContent(item, at, language) }))
   const findPriceBasis: PriceBasisFinder = isFromApiFields(addition)
-    ? PRICE_FOR_EACH
+    ? () => 'each'
     : item => state.priceBases.get(toPriceBasisKey(item)) ?? guessPriceBasis(item)
-  const oneRow = { language: context.language ?? 'en', addsUp: ifListed === 'addUp', findPriceBasis }
   const targets: ItemTarget[] =
     ifListed === 'separate'
       ? lines.map(({ content }) => ({ row: { content }, isDuplicate: false }))
-      : mergeAdditions(state.listed, lines, {
-          ...oneRow,
-          keepsOneRow: keepsOneRow(addition),
-          isTyped: items.some(({ written }) => written !== undefined)
-        })
+      : mergeAdditions(state.listed, lines, { language, mode: ifListed, findPriceBasis })
 
   const itemsByRow = groupBy(items, (_, index) => (targets[index] as ItemTarget).row)
   const rows = [...itemsByRow.keys()]
@@ -85,7 +73,7 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   if (!rows.every(({ content }) => isValidQuantity(content.thousandths))) throw new Rollback({ status: 'outOfBounds' })
   assertCapacity(state.itemCount - state.replaced.length, created.length)
 
-  const priceRow = createRowPricer(addition, state, findPriceBasis)
+  const priceRow = createRowPricer(addition, state, findPriceBasis, language)
   for (const [row, rowItems] of itemsByRow) {
     const { aisle } = (source && row.item) || withGuessedAisle(row.content, context.language)
     row.content = { ...priceRow(row, rowItems), aisle }

@@ -1,19 +1,21 @@
 // The first step of an addition: reads what its plan needs, under the list's lock.
 
-import { createLastPriceFinder, listItemPrices, listPriceSources } from '../../../model/prices/last-prices.ts'
+import { isPackPrice } from '../../../model/row/cost.ts'
 import type { Db } from '../../../store/db.ts'
 import { listNamesWithSize } from '../../../text/recipes/sizes.ts'
 import { readAisleCorrections } from '../../aisles/corrections.ts'
 import { type LockedList, listWriter } from '../../changes/list-writer.ts'
 import { readNamesToResolve } from '../../layout/queries.ts'
+import { getMergeKey } from '../../merge-key.ts'
 import { priceBasisQueries, toPriceBasisKey } from '../../prices/basis-choices.ts'
 import { readLastPrices } from '../../prices/last-price-queries.ts'
+import type { ProductAtShop } from '../../prices/last-prices.ts'
+import { listItemPrices, listPriceSources, toLastPriceKey } from '../../prices/last-prices.ts'
 import type { ListStore } from '../../store.ts'
 import { listFoldedForms } from '../../suggestions/products.ts'
 import { findRememberedNames } from '../../suggestions/remembered-names.ts'
 import { type Namesakes, readNamesakes } from '../namesakes.ts'
 import { completeItems, listNamesToLookUp, listNumberedNames } from './complete.ts'
-import { createSamePackCheck } from './row-prices.ts'
 import type { Addition, AdditionContext, ListState, NewItem } from './types.ts'
 
 /** A list without a currency has no prices. */
@@ -63,14 +65,14 @@ export async function readListState(
   // Prices depend on the name and shop that an item ends up with.
   const items = list.currency === '' ? [] : completeItems(addition, { listed, replaced, remembered, language })
   const listedPrices = listItemPrices(listed)
-  const findListedPrices = createLastPriceFinder(listedPrices)
-  const unpriced = items.filter(
-    item => mayGetLastPrice(list, addition, item) && findListedPrices(item)[0]?.unit !== item.unit
-  )
-  const allPrices = await readLastPrices(tx, list, unpriced.flatMap(listPriceSources))
+  const toKey = getMergeKey(language)
+  const toUnitKey = (item: ProductAtShop) => `${toLastPriceKey(item, language)}\n${item.unit}`
+  const pricedOnList = new Set(listedPrices.filter(({ price }) => !price.isGuessed).map(toUnitKey))
+  const unpriced = items.filter(item => mayGetLastPrice(list, addition, item) && !pricedOnList.has(toUnitKey(item)))
+  const allPrices = await readLastPrices(tx, list, unpriced.flatMap(listPriceSources), language)
   const storedPrices = allPrices.filter(({ version }) => version > list.historyStart)
-  const mayBeSamePack = createSamePackCheck([...listedPrices, ...storedPrices])
-  const basisKeys = items.filter(item => item.isBasisAssumed || mayBeSamePack(item)).map(toPriceBasisKey)
+  const inPacks = new Set([...listedPrices, ...storedPrices].filter(({ price }) => isPackPrice(price)).map(toKey))
+  const basisKeys = items.filter(item => item.isBasisAssumed || inPacks.has(toKey(item))).map(toPriceBasisKey)
   const priceBases = await priceBasisQueries.findByStems(tx, list.id, basisKeys)
   return {
     currency: list.currency,

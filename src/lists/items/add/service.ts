@@ -1,7 +1,5 @@
 import { isValidQuantity } from '../../../model/amounts/quantity.ts'
 import { isOnePiece } from '../../../model/amounts/units.ts'
-import { withRecipeTitles } from '../../../model/recipes/marks.ts'
-import type { Dish } from '../../../model/recipes/shares.ts'
 import type { Db, DbSession } from '../../../store/db-session.ts'
 import { Rollback } from '../../../store/errors.ts'
 import type { TextEntry } from '../../../text/reader.ts'
@@ -67,10 +65,6 @@ export async function addToLockedList(
   return writeAddition(tx, list, plan)
 }
 
-/** An ingredient gets the id of its kept recipe, and the title that this has by now. */
-const withDish = (item: NewItem, dish: Dish | undefined): NewItem =>
-  dish ? { ...item, recipeId: dish.id, recipes: withRecipeTitles(item.recipes ?? '', [dish.title]) } : item
-
 async function assertUidsAreFree(tx: Db, list: LockedList, items: readonly NewItem[]): Promise<void> {
   const uids = items.flatMap(({ uid }) => uid ?? [])
   if (new Set(uids).size < uids.length) throw new Rollback({ status: 'duplicateUid' })
@@ -93,7 +87,8 @@ export function createAddItemOperations(store: ListStore) {
       await assertUidsAreFree(tx, locked, addition.items)
       const { recipes = [] } = addition
       const { dishes, detail } = await storeRecipeUses(tx, locked, recipes)
-      const items = addition.items.map((item, index) => withDish(item, dishes.get(index)))
+      // An ingredient gets the id of its kept recipe, and the title that this has by now.
+      const items = addition.items.map((item, index) => ({ ...item, dish: dishes.get(index) ?? item.dish }))
       const context = { actorId, at, language, assumedCurrency }
       const change = await addToLockedList(store, tx, locked, { ...addition, items }, context)
       if (change.detail.items.length > 0 || recipes.length > 0 || request.recordsEmptyChange)

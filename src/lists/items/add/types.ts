@@ -1,19 +1,20 @@
 import type { Language } from '../../../i18n/index.ts'
 import type { AisleNames } from '../../../model/aisles/item-aisle.ts'
 import type { SubmittedItemFields } from '../../../model/items/fields.ts'
-import type { LineDetails } from '../../../model/items/line-facts.ts'
+import type { LineDetails } from '../../../model/items/new-rows.ts'
+import type { OneRowOptions } from '../../../model/merging/one-row.ts'
 import type { IncomingItem } from '../../../model/merging/targets.ts'
 import type { PriceBasis } from '../../../model/prices/basis.ts'
-import type { LastPrice } from '../../../model/prices/last-prices.ts'
 import type { RecipeUse } from '../../../model/recipes/recipe.ts'
 import type { AisleCorrections } from '../../aisles/corrections.ts'
 import type { ItemContent } from '../../changes/diff.ts'
 import type { Item } from '../../changes/list-writer.ts'
+import type { LastPrice } from '../../prices/last-prices.ts'
 import type { RememberedName } from '../../suggestions/remembered-names.ts'
 
 /** An item to add, as the client sent it. With a `price` of null, it does not get its last price. */
 export type NewItem = SubmittedItemFields &
-  Partial<Pick<ItemContent, 'uid' | 'pictures' | 'recipes'>> &
+  Partial<Pick<ItemContent, 'uid' | 'pictures'>> &
   LineDetails &
   Pick<IncomingItem, 'addsUp'> & {
     /** Adds the item already ticked. */
@@ -31,11 +32,8 @@ export type NewItem = SubmittedItemFields &
 /** What a request wants to add to a list. */
 export interface Addition {
   items: readonly NewItem[]
-  /**
-   * What happens to a product that is already to buy. A program's item gets a `separate` row, or the `sum` if the amounts
-   * add up. What a user enters goes into the product's row: with `report`, a sum is only offered, and `addUp` accepts it.
-   */
-  ifListed: 'separate' | 'sum' | 'report' | 'addUp'
+  /** What happens to a product that is already to buy: it gets a `separate` row, or is merged in this mode. */
+  ifListed: 'separate' | OneRowOptions['mode']
   /** Set if the items come from another list. Their aisles yield to this list's, and so do a template's prices. */
   source?: 'copy' | 'template' | undefined
   /** The shop of items that name none. If it is undefined, what a user enters gets its usual shop. */
@@ -48,11 +46,9 @@ export interface Addition {
   recipes?: readonly RecipeUse[] | undefined
 }
 
-export const keepsOneRow = ({ ifListed }: Addition): boolean => ifListed === 'report' || ifListed === 'addUp'
-
 /** Whether a program has sent the items as fields. Its quantity of 1 is then a count like any other. */
-export const isFromApiFields = (addition: Addition): boolean =>
-  !keepsOneRow(addition) && !addition.source && addition.items.every(({ written }) => written === undefined)
+export const isFromApiFields = ({ ifListed, source, items }: Addition): boolean =>
+  (ifListed === 'separate' || ifListed === 'sum') && !source && items.every(({ written }) => written === undefined)
 
 /** Who makes an addition, and when. */
 export interface AdditionContext {

@@ -1,9 +1,9 @@
 // The last step of an addition: writes its plan to the locked list.
 
-import { findPart } from '../../../model/amounts/row-amounts.ts'
+import { findRelated } from '../../../model/amounts/sums.ts'
 import { areUnitsRelated } from '../../../model/amounts/units.ts'
-import { getHouseholdAmounts, readNeeds, sumDishAmounts } from '../../../model/merging/needs.ts'
-import { readStatedPrice } from '../../../model/prices/stated-price.ts'
+import { decodeRow } from '../../../model/row/columns.ts'
+import { getOwnAmounts, listDishNeeds, sumNeeds } from '../../../model/row/row.ts'
 import type { Db } from '../../../store/db.ts'
 import type { ChangeDraft } from '../../changes/change-log.ts'
 import { type AlreadyListedItem, diffItemContent, type ItemChange } from '../../changes/diff.ts'
@@ -40,8 +40,8 @@ const listDuplicates = ({ lines }: AdditionPlan, changes: Map<MergedRow, ItemCha
     const { id } = row.item ?? (changes.get(row) as ItemChange)
     // The buttons that add up repeat this shop, and must not bring back one that the row has lost.
     const shop = row.content.shop && (row.item ?? row.content).shop
-    const needs = readNeeds(row.content)
-    const own = findPart(sumDishAmounts(needs.shares), unit) && findPart(getHouseholdAmounts(needs), unit)
+    const decoded = decodeRow(row.content)
+    const own = findRelated(sumNeeds(listDishNeeds(decoded)), unit) && findRelated(getOwnAmounts(decoded), unit)
     return { index, item: { id, name, thousandths, unit, shop, ...(own && { own }) } }
   })
 
@@ -49,7 +49,7 @@ async function writeSideEffects(tx: Db, list: LockedList, plan: AdditionPlan): P
   const priceBases = await priceBasisQueries.setAll(tx, list, plan.priceBases)
   // A row that gets another kind of unit, or a total that nobody stated, no longer holds its last price.
   const restated = plan.merged.flatMap(({ item, content }) =>
-    item.price !== null && (!areUnitsRelated(item.unit, content.unit) || readStatedPrice(content).kind === 'total')
+    item.price !== null && (!areUnitsRelated(item.unit, content.unit) || decodeRow(content).price?.kind === 'sum')
       ? item
       : []
   )

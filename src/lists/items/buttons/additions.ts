@@ -72,10 +72,10 @@ export function createAdditionButtonOperations(store: ListStore) {
       return addOnce<AddRejection | ButtonConflict>(db, access, addition, press, async (tx, list, at) => {
         const context = { actorId, at, language, assumedCurrency }
         if (insteadOf.length > 0) return replace(tx, list, { ...addition, viewedShop }, press, context)
-        const { lines, rests } = await followListedItems(tx, list, items, press)
+        const { lines, bought } = await followListedItems(tx, list, items, press)
         const change = await addToLockedList(store, tx, list, { ...addition, items: lines }, context)
-        const bought = await addBoughtRows(tx, list, rests, change.detail.items, language)
-        return { ...change, detail: { ...change.detail, items: [...change.detail.items, ...bought] } }
+        const inBasket = await addBoughtRows(tx, list, bought, change.detail.items, language)
+        return { ...change, detail: { ...change.detail, items: [...change.detail.items, ...inBasket] } }
       })
     }
   }

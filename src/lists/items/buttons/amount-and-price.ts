@@ -1,9 +1,12 @@
 // The buttons that set an item's amount, or what its price buys.
 
 import { toUnitComparisonKey } from '../../../model/amounts/quantity.ts'
+import { isSameAmount } from '../../../model/amounts/sums.ts'
 import type { Amount } from '../../../model/amounts/units.ts'
-import { completeEdit, setHouseholdAmount } from '../../../model/items/edits.ts'
+import { completeEdit } from '../../../model/items/edits.ts'
 import { type PriceBasis, toPricePer } from '../../../model/prices/basis.ts'
+import { decodeRow } from '../../../model/row/columns.ts'
+import { getOwnAmounts } from '../../../model/row/row.ts'
 import type { Db, DbSession } from '../../../store/db-session.ts'
 import type { ListAccess } from '../../access.ts'
 import { createChangeRequest } from '../../changes/change-log.ts'
@@ -12,11 +15,10 @@ import { createItemChangeRunner, type ItemNotFound } from '../../changes/item-ch
 import { type Item, type LockedList, listWriter, toItemContent } from '../../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeOutcome, type ChangeRejected, toChangeResult } from '../../changes/results.ts'
 import type { ListStore } from '../../store.ts'
-import { createSingleItemOperations, type ItemEdits, rememberPriceBasis, toEditSettings } from '../edit.ts'
+import { createSingleItemOperations, type ItemEdits, rememberPriceBasis } from '../edit.ts'
 import { type ButtonConflict, type ButtonPress, guardButton, outdatedError } from './guard.ts'
 
 const hasSameUnit = (a: Amount, b: Amount): boolean => toUnitComparisonKey(a.unit) === toUnitComparisonKey(b.unit)
-const isSameAmount = (a: Amount, b: Amount): boolean => a.thousandths === b.thousandths && hasSameUnit(a, b)
 
 export function createAmountAndPriceButtonOperations(store: ListStore) {
   const { edit } = createSingleItemOperations(store)
@@ -31,17 +33,17 @@ export function createAmountAndPriceButtonOperations(store: ListStore) {
       { thousandths, unit }: { thousandths: number; unit?: string | undefined },
       press: ButtonPress
     ) {
-      const { actorId, language = 'en' } = access
+      const { actorId } = access
       async function resolve(tx: Db, list: LockedList, item: Item): Promise<ItemEdits> {
         const guard = await guardButton(tx, list, press, {
           // The same confirmation offers to add up, and its user may try that first.
           isIgnored: ({ accountId, kind }) => accountId === actorId && (kind === 'add' || kind === 'adjust')
         })
         const offered = guard.toOffered(item)
-        const wanted = setHouseholdAmount(item, { thousandths, unit: unit ?? offered.unit }, language)
-        if (!isSameAmount(item, offered) && !isSameAmount(item, wanted)) throw outdatedError('amount', item.name)
-        const { note = item.note } = wanted
-        return { thousandths: { value: wanted.thousandths }, unit: { value: wanted.unit }, note: { value: note } }
+        const wanted = { thousandths, unit: unit ?? offered.unit }
+        const isSet = isSameAmount(wanted, getOwnAmounts(decodeRow(item))[0])
+        if (!isSameAmount(item, offered) && !isSet) throw outdatedError('amount', item.name)
+        return { ownAmount: { value: wanted } }
       }
       const edits = { thousandths: { value: thousandths }, ...(unit !== undefined && { unit: { value: unit } }) }
       return edit<ButtonConflict>(db, access, id, edits, press.key, { resolve })
@@ -63,7 +65,9 @@ export function createAmountAndPriceButtonOperations(store: ListStore) {
         const before = toItemContent(item)
         const switched = { ...before, pricePer: toPricePer(basis, item) }
         const priceEdit = { price: false, pricePer: true, isRate: basis === 'each' }
-        const after = item.price === null ? before : completeEdit(before, switched, toEditSettings(), priceEdit)
+        const after =
+          (item.price !== null && completeEdit(before, switched, { language: access.language ?? 'en' }, priceEdit)) ||
+          before
         const diff = diffItemContent(before, after)
         if (diff) {
           const guard = await guardButton(tx, list, press)

@@ -3,16 +3,13 @@
 
 import type { Language } from '../../../i18n/languages.ts'
 import { areUnitsRelated } from '../../../model/amounts/units.ts'
-import { subtractRest } from '../../../model/merging/rest.ts'
-import { toIngredientFields } from '../../../model/recipes/adding.ts'
-import { createRestMark } from '../../../model/recipes/marks.ts'
-import { readShares } from '../../../model/recipes/shares.ts'
+import { decodeRow, encodeRow, withRow } from '../../../model/row/columns.ts'
+import { splitOffRest } from '../../../model/row/rest.ts'
+import type { Row } from '../../../model/row/row.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import type { Db } from '../../../store/db.ts'
-import { guessPriceBasis } from '../../../text/prices/packs.ts'
-import type { ItemChange, ItemContent } from '../../changes/diff.ts'
+import type { ItemChange } from '../../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../../changes/list-writer.ts'
-import { findChosenBasis } from '../../prices/basis-choices.ts'
 import type { NewItem } from '../add/types.ts'
 import { assertCapacity } from '../capacity.ts'
 import { readNamesakes } from '../namesakes.ts'
@@ -43,15 +40,15 @@ async function readNamedItems(
 
 /** Returns what makes a line an ingredient again, if it is the amount that a recipe's line has left out. */
 function findOfferedDish(item: Item, line: NewItem): Partial<NewItem> | undefined {
-  const share = readShares(item).find(
+  const need = decodeRow(item).needs.find(
     ({ offered }) => offered?.thousandths === line.thousandths && areUnitsRelated(offered.unit, line.unit)
   )
-  return share && { ...toIngredientFields(share.title, true, false), recipeId: share.id }
+  return need && { dish: need.dish }
 }
 
 /**
- * Gives each of a button's lines the name and shop that its item has now. `rests` has the lines that are the rest of a
- * ticked item.
+ * Gives each of a button's lines the name and shop that its item has now. A line for a ticked item is its rest, and
+ * `bought` has what remains of each such item.
  * @throws `Rollback` if a line would replace an amount that has changed since
  */
 export async function followListedItems(
@@ -59,11 +56,11 @@ export async function followListedItems(
   list: LockedList,
   lines: readonly NewItem[],
   press: ButtonPress
-): Promise<{ lines: NewItem[]; rests: Map<Item, NewItem[]> }> {
+): Promise<{ lines: NewItem[]; bought: Map<Item, Row | undefined> }> {
   const toKey = ({ name, shop }: Pick<Item, 'name' | 'shop'>) => `${name}\n${shop}`
   const { named, guard } = await readNamedItems(tx, list, new Set(lines.map(({ name }) => name)), press)
   const itemsByKey = groupBy(named, ({ offered }) => toKey(offered))
-  const rests = new Map<Item, NewItem[]>()
+  const bought = new Map<Item, Row | undefined>()
   const followed = lines.map(line => {
     const items = itemsByKey.get(toKey(line)) ?? []
     // The rest of a further amount has another unit than its row.
@@ -74,18 +71,17 @@ export async function followListedItems(
     const isRest = offered.doneAt !== null
     if (isRest) guard.assertUnchanged(current, ['thousandths', 'unit'], 'amount')
     if (isRest && current.doneAt === null) throw outdatedError('item', current.name)
-    if (isRest) rests.set(current, [...(rests.get(current) ?? []), line])
-    // A rest repeats its item's note, which must not come back if it was edited.
-    const note = current.note === offered.note ? line.note : ''
-    return {
-      ...line,
-      name: current.name,
-      shop: current.shop,
-      note,
-      ...(isRest ? { recipes: createRestMark(current) } : findOfferedDish(current, line))
-    }
+    const named = { ...line, name: current.name, shop: current.shop }
+    if (!isRest) return { ...named, ...findOfferedDish(current, line) }
+    const split = splitOffRest(bought.get(current) ?? decodeRow(current), [
+      { thousandths: line.thousandths, unit: line.unit }
+    ])
+    bought.set(current, split.bought)
+    // The row that returns from the basket has the price already.
+    const { note, needs, amountFact } = encodeRow(split.rest, list.language ?? 'en')
+    return { ...named, note, needs, amountFact }
   })
-  return { lines: followed, rests }
+  return { lines: followed, bought }
 }
 
 /**
@@ -96,18 +92,14 @@ export async function followListedItems(
 export async function addBoughtRows(
   tx: Db,
   list: LockedList,
-  rests: ReadonlyMap<Item, NewItem[]>,
+  bought: ReadonlyMap<Item, Row | undefined>,
   changes: readonly ItemChange[],
   language: Language = 'en'
 ): Promise<ItemChange[]> {
   const returnedIds = new Set(changes.flatMap(({ id, after }) => (after?.doneAt === null ? id : [])))
-  const rows: ItemContent[] = []
-  for (const [item, rest] of rests) {
-    if (!returnedIds.has(item.id)) continue
-    const basis = await findChosenBasis(tx, list, item)
-    const bought = subtractRest(toItemContent(item), rest, language, row => basis ?? guessPriceBasis(row))
-    if (bought) rows.push({ ...bought, uid: null })
-  }
+  const rows = [...bought].flatMap(([item, row]) =>
+    row && returnedIds.has(item.id) ? { ...withRow(toItemContent(item), row, language), uid: null } : []
+  )
   if (rows.length === 0) return []
   assertCapacity(await listWriter.count(tx, list), rows.length)
   const entries: ItemChange[] = []

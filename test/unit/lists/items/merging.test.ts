@@ -3,9 +3,9 @@ import { describe, test } from 'node:test'
 import type { ItemContent } from '../../../../src/lists/changes/diff.ts'
 import { mergeAdditions } from '../../../../src/lists/items/merge.ts'
 import { formatQuantityWithUnit, inflectUnit, toUnitComparisonKey } from '../../../../src/model/amounts/quantity.ts'
-import { NO_FACTS } from '../../../../src/model/items/facts.ts'
 import { withItemFieldDefaults } from '../../../../src/model/items/fields.ts'
 import { computeRowTotal } from '../../../../src/model/prices/price.ts'
+import { NO_FACTS } from '../../../../src/model/row/columns.ts'
 import { parseQuickEntryText } from '../../../../src/text/entries.ts'
 import { guessPriceBasis } from '../../../../src/text/prices/packs.ts'
 
@@ -14,7 +14,6 @@ const item = (name: string, overrides: Partial<ItemContent> = {}): ItemContent =
   ...withItemFieldDefaults({ name }),
   doneAt: null,
   pictures: null,
-  recipes: '',
   ...NO_FACTS,
   ...overrides
 })
@@ -30,7 +29,7 @@ function merge(existing: ItemContent[], added: ItemContent[]): ItemContent[] {
       mergeAdditions(
         listed,
         added.map(content => ({ content })),
-        { language: 'en', keepsOneRow: false, findPriceBasis: guessPriceBasis }
+        { language: 'en', mode: 'sum', findPriceBasis: guessPriceBasis }
       ).map(({ row }) => row)
     )
   ]

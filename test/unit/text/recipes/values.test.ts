@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { formatItemQuantityLabel } from '../../../../src/model/amounts/quantity.ts'
-import { createRecipeMark, listRecipeTitles, mergeRecipeMarks } from '../../../../src/model/recipes/marks.ts'
 import { parseQuickEntryText } from '../../../../src/text/entries.ts'
 import { readIngredients, toRecipe } from '../../../../src/text/recipes/ingredients.ts'
 import { listScalingDoubts, scaleIngredient } from '../../../../src/text/recipes/scaling.ts'
@@ -141,12 +140,4 @@ test('a scaled amount is rounded to whole grams and pieces, unless the recipe us
     const { thousandths, unit } = scaleIngredient(entry, factor, 'en')
     assert.equal(formatItemQuantityLabel(thousandths, unit, 'en'), expected, line)
   }
-})
-
-test('a row for many recipes names the latest that fit into its column', () => {
-  const toItem = (recipes: string) => ({ thousandths: 1000, unit: '', doneAt: null, recipes })
-  const titles = Array.from({ length: 20 }, (_, n) => `${n} ${'"'.repeat(130)}`)
-  const mark = titles.reduce((all, title) => mergeRecipeMarks(toItem(all), toItem(createRecipeMark(title))), '')
-  assert.ok(mark.length <= 1000)
-  assert.deepEqual(listRecipeTitles(mark), titles.slice(-3))
 })

@@ -1,13 +1,16 @@
 // A price that is in another currency than its list's would make the total wrong, so it becomes a line of the note.
 
-import { isOnePiece } from '../amounts/units.ts'
-import { mergeNotes } from '../merging/field-rules.ts'
-import { NO_PRICE, NO_SHELF_PRICE, type PricedItem } from './conversion.ts'
-import { appendPriceBasis, type PriceFormat } from './labels.ts'
-import { computeRowTotal, formatPriceNumber, getPricePer, hasAnyPrice } from './price.ts'
-import { isPackPrice, type PricedRow, readStatedPrice } from './stated-price.ts'
+import { isOnePiece } from '../../model/amounts/units.ts'
+import type { PriceFormat } from '../../model/prices/labels.ts'
+import { appendPriceBasis } from '../../model/prices/labels.ts'
+import { computeRowTotal, formatPriceNumber, hasAnyPrice } from '../../model/prices/price.ts'
+import type { RowColumns } from '../../model/row/columns.ts'
+import { decodeRow, encodePrice, encodeRow } from '../../model/row/columns.ts'
+import { isPackPrice } from '../../model/row/cost.ts'
+import { mergeNotes } from '../../model/row/merge.ts'
+import { toLastPrice } from '../../model/row/pricing.ts'
 
-type NotedItem = PricedItem & PricedRow
+type NotedItem = RowColumns
 type PriceNoteFormat = Omit<PriceFormat, 'moneyLocale'>
 
 /** Writes the currency's code, because a sign such as `$` may also be that of the other list. */
@@ -16,12 +19,14 @@ const formatWithCode = (cents: number, { currency, language }: PriceNoteFormat):
 
 /** Describes the price as it was stated, which stays true when the row's amount changes. */
 function describePrice(item: NotedItem, format: PriceNoteFormat): string {
-  const stated = readStatedPrice(item)
-  if (stated.price === null) return ''
-  const price = formatWithCode(stated.price, format)
-  const isOnePack = isPackPrice(stated) && isOnePiece({ thousandths: getPricePer(stated), unit: stated.unit })
+  const { price: stated } = decodeRow(item)
+  if (!stated) return ''
+  const price = formatWithCode(stated.cents, format)
+  const isOnePack = isPackPrice(stated) && isOnePiece(toLastPrice(stated).buys)
   // A pack may hold any amount, so `each` would be wrong for `12 eggs`.
-  return isOnePack && computeRowTotal(item) === stated.price ? price : appendPriceBasis(price, stated, format)
+  return isOnePack && computeRowTotal(item) === stated.cents
+    ? price
+    : appendPriceBasis(price, encodePrice(stated), format)
 }
 
 const describeShelfPrice = ({ shelfPrice, shelfUnit }: NotedItem, format: PriceNoteFormat): string =>
@@ -31,6 +36,9 @@ const describeShelfPrice = ({ shelfPrice, shelfUnit }: NotedItem, format: PriceN
 export function movePriceToNote<I extends NotedItem>(item: I, format: PriceNoteFormat): I | undefined {
   if (!hasAnyPrice(item)) return item
   const line = [describePrice(item, format), describeShelfPrice(item, format)].filter(Boolean).join(' · ')
-  const note = mergeNotes(item.note, line)
-  return note === undefined ? undefined : { ...item, ...NO_PRICE, ...NO_SHELF_PRICE, priceFact: '', note }
+  const row = decodeRow(item)
+  const note = mergeNotes(row.note, line)
+  return note === undefined
+    ? undefined
+    : { ...item, ...encodeRow({ ...row, note, price: undefined, shelfPrice: undefined }, format.language) }
 }
