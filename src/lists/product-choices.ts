@@ -66,8 +66,19 @@ export function createChoiceQueries<V extends string>(
     findByStems,
     setAll,
 
-    set: async (tx: Db, list: VersionedList, key: string, after: V): Promise<ChoiceChange<V>> =>
-      (await setAll(tx, list, [[key, after]]))[0] as ChoiceChange<V>,
+    /** Stores a choice under the first key, and in place of any under the product's other keys. */
+    async set(tx: Db, list: VersionedList, [key, ...others]: readonly string[], after: V): Promise<ChoiceChange<V>[]> {
+      const stored = await findByStems(
+        tx,
+        list.id,
+        others.filter(other => other !== key)
+      )
+      return setAll(
+        tx,
+        list,
+        [key as string, ...stored.keys()].map(stem => [stem, after])
+      )
+    },
 
     /** Reverts changes, given latest first, and returns the resulting changes. A choice that was made since stays. */
     async revert(tx: Db, list: VersionedList, changes: readonly ChoiceChange<V>[]): Promise<ChoiceChange<V>[]> {

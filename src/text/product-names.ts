@@ -1,4 +1,4 @@
-// Compares the names of products beyond their stored keys, which must not change: by further plurals, and by synonyms.
+// Decides when two items are the same product. That goes beyond their stored name keys, by further plurals and synonyms.
 
 import type { Language } from '../i18n/languages.ts'
 import { QUANTITY_SCALE } from '../model/amounts/quantity.ts'
@@ -78,7 +78,44 @@ const getNameResolver = cacheByVocabulary(() =>
 )
 
 /** Returns a name that stands for all names of its product. */
-export const toMergeName = (name: string): string => getNameResolver()(name)
+export const toProductName = (name: string): string => getNameResolver()(name)
+
+const getSynonymGroups = cacheByVocabulary(() => {
+  const groups = Array.from(PRODUCT_WORDS.synonyms, group => group.split(' = '))
+  return new Map(groups.map(names => [toDistinctFormKey(toProductName(names[0] as string)), names]))
+})
+
+/** Returns a name in the numbers that `stemWord` does not know. */
+function listNumbers(name: string): string[] {
+  const singular = name.replace(/\p{L}+$/u, toBaseForm)
+  const endings = [...getPluralRules().singulars].filter(([, ending]) => ending && singular.endsWith(ending))
+  return [name, singular, ...endings.map(([plural, ending]) => singular.slice(0, -ending.length) + plural)]
+}
+
+const listSynonyms = (name: string): string[] =>
+  [name, ...(getSynonymGroups().get(toDistinctFormKey(toProductName(name))) ?? [])].flatMap(listNumbers)
+
+const getSpellingLister = cacheByVocabulary(() =>
+  memoize(name => {
+    const folded = foldCaseAndAccents(removeUsualTinSize(name))
+    const [, product, last] = /^([^,(]+)(?:, | \()([\p{L}-]+)\)?$/u.exec(folded) ?? []
+    const [, first = '', rest = ''] = /^(\S+) (.+)/.exec(product ? `${last} ${product}` : folded) ?? []
+    const stem = toBaseForm(first)
+    const varieties = [first, ...['', 'e', 'er', 'es', 'en'].map(ending => stem + ending)].filter(
+      word => ITEM_WORDS.varieties.has(word) || ITEM_WORDS.preparations.has(word)
+    )
+    const varied = varieties.flatMap(word =>
+      listSynonyms(rest).flatMap(noun => [`${word} ${noun}`, `${noun}, ${word}`])
+    )
+    const key = toDistinctFormKey(toProductName(folded))
+    const others = [...listSynonyms(folded), ...varied].filter(other => toDistinctFormKey(toProductName(other)) === key)
+    return [...new Set([name, ...others])]
+  }, MAX_CACHED_NAMES)
+)
+
+/** Returns a name and the other names of its product, to look it up in a table that is keyed by name. */
+export const listProductSpellings = (name: string, language: Language | undefined): string[] =>
+  withVocabulary(language, () => getSpellingLister()(name))
 
 export const isTin = (unit = ''): boolean => PRODUCT_WORDS.tins.has(toUnitKey(unit))
 
@@ -96,18 +133,18 @@ function removeUsualTinSize(name: string): string {
 }
 
 /**
- * Creates a function whose result is equal for the items that share a row when a user enters them. The usual tin shares
- * one with a tin of no size, but tinned tomatoes share none with fresh ones. Without a unit, the result is equal for all
- * names that may share a row. It is never stored.
+ * Creates the function whose result is equal for two items of one product. The usual tin is the same as a tin of no size,
+ * but tinned tomatoes are not fresh ones. Without a unit, the result is equal for all names that may be one product. It is
+ * never stored.
  * @param toNameKey the key of names that differ only in spelling
  */
-export const createMergeKey =
+export const createProductKey =
   (toNameKey: (name: string) => string, language: Language | undefined) =>
   ({ name, unit }: { name: string; unit?: string }): string =>
     withVocabulary(language, () => {
       const isTinned = Boolean(unit) && isTin(unit)
       const product = isTinned || unit === undefined ? removeUsualTinSize(name) : name
-      const key = toNameKey(toMergeName(product))
+      const key = toNameKey(toProductName(product))
       const isPreserved = isTinned
         ? isListed('freshOrTinned', product)
         : unit && isSpoonOrCup(unit) && isListed('freshOrGround', product)

@@ -92,11 +92,33 @@ describe('who needs how much, in a browser', BROWSER_SUITE_OPTIONS, () => {
       'eggs 8 for Soup',
       'flour 1.525 kg for Soup £1.20',
       'leek + 1 for Soup',
-      'lemons 2 + 2 for Soup £0.60 · £0.30 each',
+      'lemons 4 for Soup £0.60',
       'milk 1.3 l for Soup',
       'onions 3 ≈ 450 g for Soup',
       'potatoes + 300 g for Soup'
     ])
+  })
+
+  test('the editor keeps further amounts apart from the note, and every row has Price', async t => {
+    const { page } = await open(t, async list => {
+      await list.type('250 g butter')
+      await cookNew(list, 'Cake', '3 tbsp butter', '2 cups butter')
+    })
+    const panel = await openPanel(page, 'butter')
+    await panel.getByRole('button', { name: 'Price' }).waitFor()
+    await panel.getByRole('link', { name: 'Edit' }).click()
+    assert.equal(await panel.getByLabel('Note').inputValue(), '')
+    for (const find of [findAxeViolations, findSmallTapTargets, findOverflowingElements])
+      assert.deepEqual(await find(page), [])
+    await goOffline(page)
+    await panel.getByLabel('Note').fill('+ 1 kg')
+    await panel.getByLabel('Plus').first().fill('lots')
+    await clickButton(panel, 'Save')
+    await panel.locator('[name="amount_0"][aria-invalid]').fill('2')
+    await panel.getByLabel('Delete: 2 cups').check()
+    await page.screenshot({ path: '/tmp/editor.png' })
+    await clickButton(panel, 'Save')
+    await expectAgreement(page, ['butter 250 g + 1 kg + 2 tbsp for Cake'])
   })
 
   test('a dish is taken off in its preview without a connection, and that can be undone', async t => {

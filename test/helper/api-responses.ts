@@ -19,6 +19,7 @@ export interface ItemResponseBody {
   price: number | null
   pricePer: number
   shelfPrice?: number | null
+  needs: { recipe: { id: string | null; title: string } | null; amounts: { quantity: number; unit: string }[] }[]
   total: number | null
   done: boolean
   doneAt: string | null

@@ -1,6 +1,7 @@
 // Reads the sheet of tiles as a browser without scripts shows it.
 
-import { extractVisibleText, findHtmlTagAttributes } from '../helper.ts'
+import assert from 'node:assert/strict'
+import { eventually, extractVisibleText, findHtmlTagAttributes, type TestList } from '../helper.ts'
 
 interface TestTile {
   id: string
@@ -34,4 +35,13 @@ export function readTiles(html: string): TestTile[] {
       }
     })
   )
+}
+
+/** Waits until the account's suggestions, which are written in the background, have all changes so far. */
+export async function waitForSuggestions(list: TestList): Promise<void> {
+  const hasMarker = async () => /"marcador"/.test((await list.user.api.get('/suggestions?q=marcador')).text)
+  const version = await list.add('marcador')
+  await eventually(async () => assert.ok(await hasMarker()))
+  await list.undo(version)
+  await eventually(async () => assert.ok(!(await hasMarker())))
 }

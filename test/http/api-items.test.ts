@@ -41,6 +41,7 @@ forEachEngine('API: items', engine => {
       note: 'doces',
       aisle: 'produce',
       aisleId: 'produce',
+      needs: [{ recipe: null, amounts: [{ quantity: 1.5, unit: 'kg' }] }],
       price: null,
       pricePer: 1,
       total: null,

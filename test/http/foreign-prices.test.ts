@@ -118,13 +118,11 @@ forEachEngine('a price that goes to a list with another currency', engine => {
   })
 
   test('joins the note of a row that it merges with, once, and leaves that row’s price and amounts valid', async () => {
-    const { source, target } = await createLists('200 g butter £2')
-    await source.edit('butter', { note: 'salted\n≈ 1 cup\n+ 3 tbsp' })
-    await target.type('100 g butter 10 €/kg')
-    await target.edit('butter', { note: 'Irish\n+ 1 tbsp' })
+    const { source, target } = await createLists('200 g butter £2\n  > salted\n  > ≈ 1 cup\n  > + 3 tbsp')
+    await target.type('100 g butter 10 €/kg\n  > Irish\n  > + 1 tbsp')
     for (const _ of [1, 2]) await submitFill(source, target)
     const { quantity, price, note } = await target.getItem('butter')
-    assert.deepEqual([quantity, price, note], [500, 10, 'Irish\nsalted\n2,00 GBP/200 g\n≈ 2.5 cups\n+ 7 tbsp'])
+    assert.deepEqual([quantity, price, note], [500, 10, 'Irish\nsalted\n2,00 GBP/200 g\n≈ 2,5 cups\n+ 7 tbsp'])
   })
 
   test('gets a row of its own if the listed one has no room in its note', async () => {

@@ -49,7 +49,7 @@ describe('the list page’s offer to merge rows', () => {
     const offer = await list.load()
     assert.equal(offer.text, 'Listed more than once: milk · eggs Merge them')
     assert.doesNotMatch(await offer.press({ done: list.ids[2] }), /Merge them/)
-    assert.deepEqual(await list.readRows(), ['3.5 l milk', '2 eggs', '1 tea ✓'])
+    assert.deepEqual(await list.readRows(), ['3.5 l milk', '1 eggs', '1 tea ✓'])
     assert.deepEqual((await list.readItems()).map(({ id }) => id).sort(), list.ids.slice(0, 3).sort())
   })
 
@@ -93,7 +93,7 @@ describe('the list page’s offer to merge rows', () => {
       '1 l milk Aldi',
       '2 l milk Lidl',
       '1 l milk',
-      '2 tea Lidl'
+      '1 tea Lidl'
     ])
   })
 

@@ -85,14 +85,14 @@ describe('the amounts of a row', () => {
     assert.equal((await list.getItem('eggs')).quantity, 14)
   })
 
-  test('One more, + and Merge them count a row without an amount as one', async () => {
+  test('One more and + count a row without an amount as one, and Merge them does not', async () => {
     const list = await start('eggs', '(2 eggs)', 'eggs')
     await press(list, /One more/)
     await list.type('tea\nlimes')
     await list.user.postJson(`${list.base}/quantidade`, { step: `${(await list.getItem('tea')).id}:1000` })
     await list.add({ name: 'limes', quantity: 6 })
     await list.acceptMergeOffer()
-    assert.deepEqual(await describeRows(list), ['2 tea', '4 eggs', '7 limes'])
+    assert.deepEqual(await describeRows(list), ['2 tea', '4 eggs', '6 limes'])
   })
 
   test('add up with their further amounts by template, copy, import and the button', async () => {
@@ -177,17 +177,14 @@ forEachEngine('taking a dish off the list', engine => {
     assert.deepEqual(await describeRows(list), rest)
   })
 
-  test('leaves alone what was bought or lowered, and says which', async () => {
+  test('leaves alone what was bought, and of a lowered row what the others need', async () => {
     const list = await start('2 leeks')
     const soup = await cookNew(list, 'Soup', '4 onions', '3 leeks', '1 l stock', '2 carrots')
     await list.edit('onions', { quantity: 3 })
     await list.edit('leeks', { quantity: 3 })
     await list.edit('stock', { done: true })
-    assert.match(
-      String(await takeOff(list, soup)),
-      /Left alone, because the amount was lowered or changed: (onions · leeks|leeks · onions)\./
-    )
-    assert.deepEqual(await describeRows(list), ['1 l stock', '3 leeks', '3 onions'])
+    await takeOff(list, soup)
+    assert.deepEqual(await describeRows(list), ['1 l stock', '2 leeks'])
   })
 
   test('is refused if a partner has added the dish since the page was shown', async () => {
@@ -216,7 +213,7 @@ forEachEngine('taking a dish off the list', engine => {
       ingredients: '2 onions'
     })
     assert.deepEqual(readRowRecipes(await list.getPage('/', ENGLISH)), {
-      onions: 'for Soup · Leek soup',
+      onions: 'for Leek soup · Soup',
       leek: 'for Leek soup'
     })
     await takeOff(list, second)

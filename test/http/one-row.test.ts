@@ -145,10 +145,10 @@ forEachEngine('one product, one row', engine => {
     const list = await createListWith('2 l milk\n9000 cups milk\n1000 cups milk')
     assert.match(await readPageText(list), /no room for it: 1000 cups milk/)
     assert.deepEqual(await describeRows(list), ['2 l milk (+ 9000 cups)'])
-    await list.edit('milk', { note: 'x'.repeat(495) })
-    const before = await readContents(list)
-    assert.equal((await addByApi(list, '3 tbsp milk')).items[0]?.wasListed, true)
-    assert.deepEqual(await readContents(list), before)
+    const own = await createListWith('2 l milk', '9000 cups milk')
+    const before = await readContents(own)
+    assert.equal((await addByApi(own, '1000 cups milk')).items[0]?.wasListed, true)
+    assert.deepEqual(await readContents(own), before)
   })
 
   test('adding up keeps one row after a partner has given it another unit', async () => {

@@ -4,11 +4,12 @@ import { computeSha256Digest } from '../../src/shared/crypto.ts'
 import { cookNew, readListText, takeOff } from '../helper/recipes.ts'
 import { createTestList, forEachEngine, setUpSuiteSite, type TestList } from '../helper.ts'
 
-/** A step is typed text, a recipe's ingredient in brackets, `+`, `tick`, `buy`, or `= PRICE` for the item's page. */
+/** A step is typed text, a recipe's ingredient in brackets, `+`, `tick`, `buy`, `for all`, or `= PRICE` for the item's page. */
 async function run(list: TestList, step: string): Promise<unknown> {
   const [item] = await list.getItems()
   const [name, page] = [item?.name ?? '', `/artigo/${item?.id}`]
   if (step === 'buy') return list.buy(name)
+  if (step === 'for all') return list.pressMessageButton(/no total/)
   if (step === 'tick') return list.edit(name, { done: true })
   if (step === '+') return list.post(`/items/${item?.id}/adjust`, { by: 1 })
   if (step.startsWith('= ')) return list.submit(page, page, { price: step.slice(2) })
@@ -44,6 +45,27 @@ forEachEngine('what a price was stated for', engine => {
   })
 
   const cases: [steps: string[], total: number | null][] = [
+    // The table in docs/prices.md.
+    [['4 avocados', '= 3.60', 'buy', '1 avocado'], 0.9],
+    [['4 avocados £3.60', 'for all', 'buy', '1 avocado'], 0.9],
+    [['4 avocados £3.60', 'for all', 'buy', '1 avocado', '+', '+', '+'], 3.6],
+    [['6 apples for £1.50', 'buy', 'apples'], 1.5],
+    [['6 apples for £1.50', 'tick', 'apples'], 1.5],
+    [['6 apples for £1.50', 'buy', 'apples', 'buy', '12 apples'], 3],
+    [['2 l milk £1.45', 'buy', 'milk'], 1.45],
+    [['1 l milk £1.45', 'buy', 'milk'], 1.45],
+    [['2 l milk £1.45', 'buy', 'milk', '(300 ml milk)'], 1.45],
+    [['500 g ham £6', 'buy', '250 g ham'], 3],
+    [['500 g ham £6', 'buy', '3 slices ham'], null],
+    [['500 g ham £6', '3 slices ham'], 6],
+    [['(2 tins beans)', '= 1', '200 g beans'], 1],
+    [['flour £1.20', 'buy', '2 flour'], 2.4],
+    [['(25 g flour)', '= 1.20', 'buy', '1.5 kg flour'], 1.2],
+    [['chopped tomatoes 45p', '(3 tins chopped tomatoes)'], 1.35],
+    [['chopped tomatoes 45p', 'buy', '(2½ tins chopped tomatoes)'], 1.35],
+    [['chopped tomatoes 45p', 'buy', '3 tins chopped tomatoes'], 1.35],
+    [['eggs £2.80', '(6 eggs)'], 2.8],
+    [['eggs £2.80', '12 eggs', '(6 eggs)'], 2.8],
     [['flour £1.20', '(25 g flour)'], 1.2],
     [['flour £1.20', '(25 g flour)', 'buy', '1.5 kg flour'], 1.2],
     [['flour £1.20', 'buy', '(25 g flour)', '(500 g flour)'], 1.2],

@@ -53,13 +53,13 @@ forEachEngine('a shop’s view', engine => {
     assert.match(await readText(list), /2 were for \W*Aldi\W*, and are now for any shop/)
   })
 
-  test('gives no shop to what is repeated from the last trip', async () => {
+  test('keeps the shop of what is repeated from the last trip', async () => {
     const list = await createList()
     await list.add({ name: 'figs', shop: 'Market' })
     await list.buy('figs')
     const { headers } = await list.submit('/habituais?loja=Lidl', '/habituais/repetir')
     assert.equal(headers.location, list.base + LIDL)
-    await expectShops(list, ['figs@'])
+    await expectShops(list, ['figs@Market'])
   })
 
   for (const [title, rows, entry, expected] of [

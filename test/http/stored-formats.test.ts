@@ -41,6 +41,15 @@ const withoutFacts = (stored: StoredRows): StoredRows =>
     ])
   )
 
+/** Drops the details of requests whose effect differs from that in the release which recorded them. */
+const withoutDetails = (stored: StoredRows, names = Object.keys(stored)): StoredRows =>
+  Object.fromEntries(
+    Object.entries(stored).map(([name, rows]) => [
+      name,
+      names.includes(name) ? rows.map(row => row.split(' ', 3).join(' ')) : rows
+    ])
+  )
+
 const toSeenFields = (fields: Record<string, string>) =>
   Object.fromEntries(Object.entries(fields).map(([name, value]) => [`seen_${name}`, value]))
 
@@ -188,7 +197,12 @@ describe('the changes that forms store', () => {
     await submit('hand over', `${list}/partilhar/papel`, { id: String(member.id), role: 'owner' })
     await submit('leave', `${list}/partilhar/sair`)
 
-    assert.deepEqual(withoutLaterFields(stored), readExpected('forms'))
+    // The template's items join the list's rows.
+    const merging = ['fill', 'delete list', 'restore list']
+    assert.deepEqual(
+      withoutDetails(withoutLaterFields(stored), merging),
+      withoutDetails(readExpected('forms'), merging)
+    )
   })
 })
 
@@ -232,7 +246,7 @@ describe('the changes that store aisles', () => {
 describe('the changes that store recipes', () => {
   const { site, stored, record } = createRecorder()
 
-  test('have the recipe under `recipe`, and an item’s mark under `recipes`', async t => {
+  test('have the recipe under `recipe`', async t => {
     const client = await createTestUser(t, site)
     const submit = async (name: string, path: string, form: Record<string, string>) => {
       await client.get('/listas/')
@@ -248,7 +262,10 @@ describe('the changes that store recipes', () => {
     const { id } = kept.json() as { id: string }
 
     const masked = JSON.stringify(stored).replaceAll(id, 'ID')
-    assert.deepEqual(withoutFacts(JSON.parse(masked)), readExpected('recipes'))
+    assert.deepEqual(
+      withoutDetails(withoutFacts(JSON.parse(masked)), ['add a recipe']),
+      withoutDetails(readExpected('recipes'), ['add a recipe'])
+    )
   })
 })
 
@@ -264,7 +281,8 @@ describe('the changes that store an item’s facts', () => {
     await submit('add a pack', '', { entry: 'farinha 1,20 €' })
     await submit('add a recipe', '', { entry: 'Bolo\nDoses: 4\n25 g farinha\n  > peneirada' })
     await submit('add a count', '', { entry: '1 farinha' })
-    assert.deepEqual(stored, readExpected('facts'))
+    assert.deepEqual(withoutDetails(stored), withoutDetails(readExpected('facts')))
+    assert.deepEqual(stored, readExpected('needs'))
 
     await site.database.query(
       `update changes set detail = replace(detail, '"amountFact":', '"future":"x","amountFact":')`

@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
-import { readTiles } from '../helper/tiles.ts'
+import { readTiles, waitForSuggestions } from '../helper/tiles.ts'
 import {
   createSharedTestList,
   createTestList,
   createTestUser,
-  eventually,
   extractVisibleText,
   findHtmlTagAttributes,
   pluckNames,
@@ -28,15 +27,6 @@ const describeItems = async (list: TestList) =>
 
 const getTiles = async (list: TestList, language = 'pt') =>
   readTiles(await list.getPage('/habituais', { 'accept-language': language }))
-
-/** Waits until the account's suggestions, which are written in the background, have all changes so far. */
-async function waitForSuggestions(list: TestList): Promise<void> {
-  const hasMarker = async () => /"marcador"/.test((await list.user.api.get('/suggestions?q=marcador')).text)
-  const version = await list.add('marcador')
-  await eventually(async () => assert.ok(await hasMarker()))
-  await list.undo(version)
-  await eventually(async () => assert.ok(!(await hasMarker())))
-}
 
 async function buy(list: TestList, ...items: Parameters<TestList['add']>): Promise<void> {
   await list.add(...items)

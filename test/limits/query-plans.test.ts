@@ -28,7 +28,7 @@ import type { DatabaseDialect } from '../../src/store/dialect.ts'
 import { Rollback } from '../../src/store/errors.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import { migrate } from '../../src/store/migrations/migrate.ts'
-import { ACCOUNT_TABLES, LIST_TABLES, TABLES_WITH_ROWS_ON_OTHERS_LISTS } from '../../src/store/tables.ts'
+import { ACCOUNT_TABLES, LIST_TABLES, TABLES_WITH_ROWS_ON_OTHERS_LISTS } from '../../src/store/owned-tables.ts'
 import {
   addTestItemViaChangeLog,
   buildTestItemContent,
@@ -462,13 +462,13 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
     await rows.lockWithoutChange(tx, first, now)
     await rows.lockForWriter(tx, { ...other, actorId: id + 1 }).catch(error => assert.ok(error instanceof Rollback))
     await hiddenSuggestions.set(tx, { listId: id, stem: 'pao', boughtAt: now })
-    await aisleCorrections.revert(tx, list, [await aisleCorrections.set(tx, list, 'Pão', 'frozen')])
+    await aisleCorrections.revert(tx, list, await aisleCorrections.set(tx, list, ['Pão', 'pan'], 'frozen'))
     await aisleCorrections.setAll(tx, list, Object.entries({ pao: 'frozen', leite: 'other' }))
     const priced = { ...item, price: 100 }
     await storeLastPrices(tx, { ...list, currency: 'EUR' }, [priced])
     await readLastPrices(tx, list, Array(100).fill(priced))
     await hasLastPrices(tx, list)
-    await priceBasisQueries.set(tx, list, 'count: ovo', 'all')
+    await priceBasisQueries.set(tx, list, ['count: ovo'], 'all')
     for (const after of [priced, null])
       await revertSideEffects(tx, { ...otherList, currency: 'EUR' }, { first: 1, last: 2 }, [{ id, before: {}, after }])
     await readNamesakes(tx, list, ['Leite', 'Pão'])

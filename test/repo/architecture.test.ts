@@ -97,6 +97,18 @@ const getLayerIndex = (path: string): number => Object.values(LAYERS).findIndex(
 const isInLayer = (path: string, ...layers: (keyof typeof LAYERS)[]) => layers.some(layer => LAYERS[layer].test(path))
 const findFeature = (path: string) => /^src\/features\/([\w-]+)\//.exec(path)?.[1]
 
+function assertNoFolderCycle(pattern: RegExp, listImports: (file: SourceFile) => string[]): void {
+  const findFolder = (path: string) => pattern.exec(path)?.[0] ?? []
+  assertNoCycle(
+    serverFiles.flatMap(({ path }) => findFolder(path)),
+    folder =>
+      serverFiles
+        .filter(({ path }) => path.startsWith(folder))
+        .flatMap(file => listImports(file).flatMap(findFolder))
+        .filter(target => target !== folder)
+  )
+}
+
 describe('the server’s layers', () => {
   test('every file belongs to a layer', () => {
     assertNoViolations(serverFiles, ({ path }) => (getLayerIndex(path) < 0 ? ['no layer'] : []))
@@ -109,14 +121,21 @@ describe('the server’s layers', () => {
   })
 
   test('the folders of src/lists form no cycle at run time', () => {
-    const findFolder = (path: string) => /^src\/lists\/[\w-]+\//.exec(path)?.[0] ?? []
-    assertNoCycle(
-      serverFiles.flatMap(({ path }) => findFolder(path)),
-      folder =>
-        serverFiles
-          .filter(({ path }) => path.startsWith(folder))
-          .flatMap(({ runTimeImports }) => runTimeImports.flatMap(findFolder))
-          .filter(target => target !== folder)
+    assertNoFolderCycle(/^src\/lists\/[\w-]+\//, ({ runTimeImports }) => runTimeImports)
+  })
+
+  test('the folders of src/model form no cycle, including imports of types', () => {
+    assertNoFolderCycle(/^src\/model\/[\w-]+\//, ({ imports }) => imports)
+  })
+
+  test('only one file knows how a note shows amounts, and no rule of a row depends on it', () => {
+    const decoder = 'src/model/row/columns.ts'
+    assertNoViolations(
+      [...serverFiles, ...browserFiles].filter(({ path }) => path !== decoder && !isInLayer(path, 'text', 'formats')),
+      ({ path, text, imports }) => [
+        ...findMatches(text, /≈|\^\\\+ |startsWith\('\+ /),
+        ...imports.filter(target => target === decoder && path.startsWith('src/model/row/'))
+      ]
     )
   })
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createSearchService } from '../../src/lists/search/service.ts'
-import { ACCOUNT_TABLES } from '../../src/store/tables.ts'
+import { ACCOUNT_TABLES } from '../../src/store/owned-tables.ts'
 import { assertAppliedAndGetVersion, buildItem, createListHelpers } from '../helper/list-services.ts'
 import { forEachEngine, setUpSuiteSite } from '../helper.ts'
 

@@ -1,7 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createListHandOverOperations } from '../../lists/sharing/hand-over.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { ACCOUNT_TABLES, LIST_TABLES, type OwnedTable, TABLES_WITH_ROWS_ON_OTHERS_LISTS } from '../../store/tables.ts'
+import {
+  ACCOUNT_TABLES,
+  LIST_TABLES,
+  type OwnedTable,
+  TABLES_WITH_ROWS_ON_OTHERS_LISTS
+} from '../../store/owned-tables.ts'
 import type { DeviceToken } from '../login/device-token.ts'
 import { getAccountThrottleSubjects } from '../login/throttle.ts'
 import type { AccountStore } from '../store.ts'

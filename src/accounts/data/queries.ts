@@ -4,7 +4,8 @@ import { selectOwnerHistoryStart } from '../../lists/history-start.ts'
 import { getRowQuantityInThousandths } from '../../model/amounts/quantity.ts'
 import { byteLengthSql, type DbRowBatch, selectSizeLimitedBatch } from '../../store/batches.ts'
 import type { Db } from '../../store/db.ts'
-import { items, lists, members, type OwnedTable } from '../../store/tables.ts'
+import type { OwnedTable } from '../../store/owned-tables.ts'
+import { items, lists, members } from '../../store/tables.ts'
 
 export type OwnedRowKey = number | string
 export type AccountOrListRow = Record<string, OwnedRowKey | null>

@@ -1,6 +1,6 @@
 import Type from 'typebox'
 import { EXPORT_FORMATS } from '../../formats/writers/write.ts'
-import { aisleIdSchema, itemFieldSchemas, OPENAPI_EXAMPLE_ITEM } from '../../http/api/resources/item.ts'
+import { aisleIdSchema, itemFieldSchemas, needsSchema, OPENAPI_EXAMPLE_ITEM } from '../../http/api/resources/item.ts'
 import { remarkSchema } from '../../http/api/resources/remark.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { MAX_IMPORT_MB, MAX_IMPORTED_EXPORT_MB, MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH } from '../../model/limits.ts'
@@ -41,7 +41,8 @@ const previewSchema = Type.Object(
           Type.Object({
             ...itemFieldSchemas,
             aisleId: Type.Optional(Type.String({ description: 'An own aisle in `settings`, or of the list in `to`.' })),
-            done: Type.Boolean({ description: 'Whether it is ticked off.' })
+            done: Type.Boolean({ description: 'Whether it is ticked off.' }),
+            needs: needsSchema
           }),
           { description: 'In the order of the file.' }
         )
@@ -54,7 +55,15 @@ const previewSchema = Type.Object(
     description: 'The parsed contents of a file. Nothing was stored.',
     examples: [
       {
-        lists: [{ name: 'Festa', isTemplate: false, items: [{ ...exampleItem, done: false }] }],
+        lists: [
+          {
+            name: 'Festa',
+            isTemplate: false,
+            items: [
+              { ...exampleItem, done: false, needs: [{ recipe: null, amounts: [{ quantity: 1.5, unit: 'kg' }] }] }
+            ]
+          }
+        ],
         unread: [],
         doubts: []
       }

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify'
 import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
-import { getRequestLanguage } from '../../http/request/language.ts'
+import { getInputLanguage, getRequestLanguage } from '../../http/request/language.ts'
 import { getSearchText, searchForm } from '../../http/request/search-form.ts'
 import { sendPage } from '../../http/response/respond.ts'
 import { listBasePath } from '../../lists/ids.ts'
@@ -13,7 +13,12 @@ import type { RawFormValues } from '../../shared/form-schema.ts'
 export function registerSearchRoute(app: FastifyInstance, { searchService }: { searchService: SearchService }): void {
   app.get<{ Querystring: RawFormValues }>('/procurar', async (request, reply) => {
     const query = getSearchText(request.query)
-    const { found, more } = await searchService.find(request.db, getSignedInAccount(request).id, query)
+    const { found, more } = await searchService.find(
+      request.db,
+      getSignedInAccount(request).id,
+      query,
+      getInputLanguage(request)
+    )
     const results = found.map(item => ({
       ...item,
       amount: formatItemQuantityLabel(item.thousandths, item.unit, getRequestLanguage(request)),

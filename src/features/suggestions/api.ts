@@ -5,7 +5,7 @@ import { createOperationGroup } from '../../http/api/operations.ts'
 import { ApiProblem } from '../../http/api/problem.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { checkListAccess, parseListId } from '../../http/auth/list-access.ts'
-import { getRequestLanguage } from '../../http/request/language.ts'
+import { getInputLanguage, getRequestLanguage } from '../../http/request/language.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
 import { DEFAULT_SUGGESTION_COUNT, type SuggestionService } from '../../lists/suggestions/service.ts'
 import { completeProductName } from '../../model/aisles/completions.ts'
@@ -97,7 +97,13 @@ export function registerSuggestionApiRoute(
       const { q = '', list, limit = DEFAULT_SUGGESTION_COUNT } = request.query
       const found =
         list === undefined
-          ? await suggestionService.suggest(request.db, getApiCaller(request).account.id, q, limit)
+          ? await suggestionService.suggest(
+              request.db,
+              getApiCaller(request).account.id,
+              q,
+              limit,
+              getInputLanguage(request)
+            )
           : await suggestForList(request, list, q, limit)
       return {
         suggestions: found.map(({ name, thousandths, unit, shop, boughtAt }) => ({

@@ -6,19 +6,22 @@ import { toShopQuery } from '../../http/request/shop-query.ts'
 import type { FormErrors } from '../../http/response/respond.ts'
 import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
 import type { ItemService } from '../../lists/items/service.ts'
-import { getMergeKey } from '../../lists/merge-key.ts'
+import { getProductKey } from '../../lists/product-key.ts'
 import type { KeptRecipeService } from '../../lists/recipes/service.ts'
-import { type Purchase, toPurchaseId } from '../../lists/suggestions/purchases.ts'
+import { toOfferKey } from '../../lists/suggestions/offers.ts'
+import type { TripPurchase } from '../../lists/suggestions/purchases.ts'
 import { filterByNamePrefix, type PurchasedItem } from '../../lists/suggestions/service.ts'
 import type { TileService, TileSheet } from '../../lists/suggestions/tile-service.ts'
 import type { TileProduct, TileSection } from '../../lists/suggestions/tiles.ts'
 import { findProductIcon } from '../../model/aisles/icons.ts'
 import { type AisleNames, getBuiltInAisle } from '../../model/aisles/item-aisle.ts'
 import { formatAisle } from '../../model/aisles/labels.ts'
+import { toNameKey } from '../../model/aisles/name-key.ts'
 import { splitIcon } from '../../model/aisles/product-pictures.ts'
 import { formatItemQuantityLabel } from '../../model/amounts/quantity.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
+import { groupBy } from '../../shared/group-by.ts'
 import { formatItemAsQuickEntry } from '../../text/exports/format.ts'
 import { buildSheetUrl, type SheetState, toSheetFields, toTileId } from './sheet-state.ts'
 
@@ -45,14 +48,25 @@ const findGroceriesKey = (sections: readonly TileSection[]): string | undefined 
 const toEntry = ({ name, thousandths, unit, shop }: PurchasedItem, language: Language): string =>
   formatItemAsQuickEntry({ name, thousandths, unit, shop, note: '', done: false }, language)
 
-function presentTile(product: TileProduct, section: TileSection, sheet: TileSheet, language: Language) {
-  const { sections, listedKeys, undoableVersions } = sheet
+/** In a shop's view, a tile adds its product for any shop, so one tile is enough. */
+const withoutShops = (products: readonly TileProduct[], language: Language): TileProduct[] =>
+  Array.from(groupBy(products, getProductKey(language)).values(), ([first]) => ({
+    ...(first as TileProduct),
+    shop: '',
+    isForShop: false
+  }))
+
+function presentTile(product: TileProduct, repeat: number, sheet: TileSheet, language: Language) {
+  const { listedKeys, undoableVersions } = sheet
   const { name, shop, thousandths, unit } = product
-  const key = getMergeKey(language)(product)
-  const isSecond = sections.find(({ products }) => products.includes(product)) !== section
+  const key = toOfferKey(product, language)
   return {
-    id: toTileId(name, isSecond),
-    isSecond,
+    id: toTileId(name, repeat),
+    query: new URLSearchParams({
+      ...(repeat > 0 && { repeat: String(repeat) }),
+      ...(product.isForShop && { shop: '1' })
+    }).toString(),
+    isForShop: product.isForShop === true,
     name,
     shop,
     amount: formatItemQuantityLabel(thousandths, unit, language),
@@ -64,13 +78,13 @@ function presentTile(product: TileProduct, section: TileSection, sheet: TileShee
   }
 }
 
-const presentPurchase = (purchase: Purchase, { listedKeys }: TileSheet, language: Language) => ({
-  id: toPurchaseId(purchase),
+const presentPurchase = (purchase: TripPurchase, { listedKeys }: TileSheet, language: Language) => ({
+  id: purchase.id,
   name: purchase.name,
   amount: formatItemQuantityLabel(purchase.thousandths, purchase.unit, language),
   details: purchase.note.split('\n').filter(Boolean).join(' · '),
   shop: purchase.shop,
-  isListed: listedKeys.has(getMergeKey(language)(purchase))
+  isListed: listedKeys.has(toOfferKey(purchase, language))
 })
 
 /** Renders the sheet of tiles. It is a page of its own, which a list's script shows on top of the list. */
@@ -87,6 +101,12 @@ export async function renderTileSheet(
   const language = getInputLanguage(request)
   const sheet = await tileService.buildSheet(db, list, view, { ...state, language })
   const { regulars } = sheet
+  const tileCounts = new Map<string, number>()
+  const countEarlierTiles = ({ name }: TileProduct) => {
+    const count = tileCounts.get(toNameKey(name)) ?? 0
+    tileCounts.set(toNameKey(name), count + 1)
+    return count
+  }
   const recipes = (await keptRecipeService.findAll(db, list)).map(recipe => ({
     id: recipe.id,
     name: recipe.title,
@@ -103,18 +123,17 @@ export async function renderTileSheet(
       key: section.key,
       heading: formatHeading(section, view.layout.names, language),
       isNamedByUser: view.layout.names.has(section.key),
-      tiles: section.products.map(product => ({
-        ...presentTile(product, section, sheet, language),
-        // What is added in a shop's view gets no usual shop.
-        ...(state.shop !== undefined && { shop: '', entry: toEntry({ ...product, shop: '' }, language) })
-      }))
+      tiles: (state.shop === undefined ? section.products : withoutShops(section.products, language)).map(product =>
+        presentTile(product, countEarlierTiles(product), sheet, language)
+      )
     })),
     recentRecipes: matching.slice(0, RECENT_RECIPE_COUNT),
     otherRecipes: matching.slice(RECENT_RECIPE_COUNT).sort((a, b) => a.name.localeCompare(b.name, language)),
     groceriesKey: findGroceriesKey(sheet.sections),
-    regulars: regulars
-      .map(regular => ({ name: regular.name, entry: toEntry(regular, language) }))
-      .sort((a, b) => a.name.localeCompare(b.name, language)),
+    regulars: Array.from(
+      groupBy(regulars, ({ name }) => name),
+      ([name, [first]]) => ({ name, entry: toEntry(first as PurchasedItem, language) })
+    ).sort((a, b) => a.name.localeCompare(b.name, language)),
     seen: Math.max(0, ...regulars.map(({ boughtAt }) => boughtAt)),
     lastTrip: sheet.lastTrip.map(purchase => presentPurchase(purchase, sheet, language)),
     search: searchForm.fields,

@@ -2,7 +2,7 @@
 
 import { getSearchText } from '../../http/request/search-form.ts'
 import { parseListVersion } from '../../lists/ids.ts'
-import { toProductKey } from '../../model/aisles/product-key.ts'
+import { toNameKey } from '../../model/aisles/name-key.ts'
 import { badRequestError } from '../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
@@ -41,9 +41,9 @@ export const toSheetFields = ({ shop, query, addedVersions }: SheetState): Recor
   ...(addedVersions.length > 0 && { added: addedVersions.join('-') })
 })
 
-/** @param isSecond whether an earlier section has a tile for the same product */
-export const toTileId = (productName: string, isSecond: boolean): string =>
-  `t-${isSecond ? '-' : ''}${toProductKey(productName).replace(/\s/g, '-')}`
+/** @param repeat how many earlier tiles have the same name */
+export const toTileId = (productName: string, repeat: number): string =>
+  `t-${'-'.repeat(repeat)}${toNameKey(productName).replace(/\s/g, '-')}`
 
 /** @param tileId the tile that the page is scrolled to */
 export function buildSheetUrl({ base }: { base: string }, state: SheetState, tileId?: string): string {

@@ -18,12 +18,13 @@ import {
   type TypedRequest,
   toNewItem
 } from '../../lists/items/service.ts'
-import { getMergeKey } from '../../lists/merge-key.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
+import { listOfferKeys, toOfferKey } from '../../lists/suggestions/offers.ts'
 import { parseEpochMs } from '../../lists/suggestions/schema.ts'
 import { MAX_SHOWN_REGULARS } from '../../lists/suggestions/tiles.ts'
 import { decodeRow, toDisplayedColumns } from '../../model/row/columns.ts'
 import { getOwnAmounts, listDishNeeds } from '../../model/row/row.ts'
+import { isInShopView } from '../../model/shops/shop-view.ts'
 import { badRequestError, nothingToUndoError } from '../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { MAX_QUICK_ENTRY_LINES, parseQuickEntryText } from '../../text/entries.ts'
@@ -55,9 +56,9 @@ interface AdditionIdentity {
   typed: TypedRequest
 }
 
-/** Returns the id of the tile that was pressed. A product's second tile posts with `?second`. */
+/** Returns the id of the tile that was pressed. A name's further tiles post with `?repeat=1` and so on. */
 const getTileId = ({ query }: FastifyRequest, name: string): string =>
-  toTileId(name, 'second' in (query as RawFormValues))
+  toTileId(name, Number(/^\d{1,2}$/.exec(rawValue(query as RawFormValues, 'repeat')) ?? 0))
 
 /** On a recipe's row, a tile sets what the household needs itself. */
 function lacksOwnAmount(item: Item): boolean {
@@ -103,7 +104,7 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
       case 'replayed':
         return sendConfirmation(reply, {
           redirectTo,
-          message: describeAddedRegulars(result.items),
+          message: describeAddedRegulars(result.items, viewedShop),
           undoVersion: result.version,
           json: message => ({ status: result.status, version: result.version, message })
         })
@@ -119,13 +120,19 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     }
   }
 
-  /** Adds a tile's product, unless the household has listed it in any amount or for any shop, and returns to the tile. */
+  /**
+   * Adds a tile's product, unless the household has listed it in any amount or for any shop, and returns to the tile. One
+   * of a product's tiles for several shops posts with `?shop`, and looks only at its own.
+   */
   const addTile = async (request: FastifyRequest, reply: FastifyReply, item: NewItem, identity: AdditionIdentity) => {
     const { db, list } = request
     const state = parseSheetState(getFormBody(request))
     const listed = (await itemService.findListView(db, list))?.items ?? []
-    const toKey = getMergeKey(getInputLanguage(request))
-    const isListed = listed.some(row => row.doneAt === null && toKey(row) === toKey(item) && !lacksOwnAmount(row))
+    const language = getInputLanguage(request)
+    const key = toOfferKey({ ...item, isForShop: 'shop' in (request.query as RawFormValues) }, language)
+    const isListed = listed.some(
+      row => row.doneAt === null && listOfferKeys(row, language).includes(key) && !lacksOwnAmount(row)
+    )
     const { shop = '' } = state
     const shops = getFormBody(request).vista === undefined ? { shop } : { viewedShop: shop }
     // A request that was sent twice finds its own item.
@@ -202,7 +209,7 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const seenAt = parseEpochMs(fields.seen) ?? 0
     const forgotten =
       (await listSuggestionService.hide(db, list, names, seenAt)) ??
-      (await removeSuggestedNames(deps, db, list.actorId, names, seenAt))
+      (await removeSuggestedNames(deps, db, list.actorId, names, seenAt, list.language))
     return sendRedirect(reply, {
       redirectTo: buildSheetUrl(list, parseSheetState(fields)),
       flash:
@@ -214,9 +221,11 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
   })
 }
 
-function describeAddedRegulars(items: readonly AddedItem[]): MessageDescriptor {
+function describeAddedRegulars(items: readonly AddedItem[], viewedShop: string | undefined): MessageDescriptor {
   const kept = items.filter(({ status }) => status === 'duplicate').length
   const also: MessageDescriptor[] = kept > 0 ? [{ key: 'flash.manyKept', params: { count: kept } }] : []
+  const elsewhere = listRowChanges(items).filter(({ row }) => row && !isInShopView(row, viewedShop)).length
+  if (elsewhere > 0) also.push({ key: 'flash.forOtherShops', params: { count: elsewhere } })
   return { key: 'flash.filled', params: { count: listRowChanges(items).length }, also }
 }
 

@@ -5,6 +5,7 @@ import { itemFieldsForm } from '../../model/items/schema.ts'
 import { MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH, MAX_NOTE_LENGTH, MAX_OWNED_LISTS } from '../../model/limits.ts'
 import { FALLBACK_CURRENCY, resolveCurrency } from '../../model/prices/currency.ts'
 import { centsToDecimal, hasAnyPrice } from '../../model/prices/price.ts'
+import type { RowFacts } from '../../model/row/columns.ts'
 import { isNoteTooLong } from '../../model/row/columns.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import type { RawFormValues } from '../../shared/form-schema.ts'
@@ -15,9 +16,7 @@ import { findAislesByHeading, pickOnlyAisle } from '../../text/outline/aisle-nam
 import { type KnownPlaces, labelToNote } from '../../text/outline/headings.ts'
 import type { ClassifiedLine } from '../../text/outline/line-roles.ts'
 import { joinItemNotes } from '../../text/reader.ts'
-import { parseRowJson } from '../row-json.ts'
 import type { ImportExportItem, ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
-import type { JsonObject } from './json/members.ts'
 
 /** An item of a file, before it is validated. */
 export type FileItem = Omit<ParsedLine, 'explicit' | 'line'> & { ownAisleId?: string | undefined }
@@ -29,6 +28,8 @@ export interface FileLine extends ClassifiedLine {
   namedList?: { key: string; name: string; isTemplate: boolean } | undefined
   /** The cells of the fields that were added after release 1.0, by their form names. */
   laterFields?: RawFormValues | undefined
+  /** Returns what the file says about the row of the validated item. */
+  readFacts?(item: ImportExportItem): Partial<RowFacts> | undefined
 }
 
 /** @param max the limit that the file exceeds */
@@ -125,12 +126,7 @@ export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: 
      * Adds an item, or reports its text as skipped if it is invalid. The first price with a currency gives the list its
      * own; a price in another one goes into the note.
      */
-    addItem(
-      list: ListData,
-      item: FileItem,
-      text: string,
-      { line, laterFields, json }: Partial<FileLine> & { json?: JsonObject } = {}
-    ) {
+    addItem(list: ListData, item: FileItem, text: string, { line, laterFields, readFacts }: Partial<FileLine> = {}) {
       const price = item.price === undefined ? undefined : centsToDecimal(item.price)
       const shelfPrice = item.shelfPrice === undefined ? undefined : centsToDecimal(item.shelfPrice)
       const currency =
@@ -165,7 +161,7 @@ export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: 
       if (item.ownAisleId) checked.aisle = withAisleId(item.aisle ?? '', item.ownAisleId)
       count += 1
       const imported = { ...checked, done: item.done } as ImportExportItem
-      list.items.push({ ...imported, ...(json && parseRowJson(json, imported)) })
+      list.items.push({ ...imported, ...readFacts?.(imported) })
     },
 
     /** Returns whether the file exceeds a limit, which `result` then names. */

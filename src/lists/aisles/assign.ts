@@ -33,11 +33,12 @@ export function withGuessedAisle<I extends NamedItem>(item: I, language?: Langua
 export async function applyAisleCorrections<I extends NamedItem>(
   db: Db,
   listId: number,
-  items: readonly I[]
+  items: readonly I[],
+  language: Language
 ): Promise<I[]> {
   const names = items.map(({ name }) => name)
-  const corrections = await readAisleCorrections(db, listId, names)
-  return items.map(item => ({ ...item, aisle: findCorrectedAisle(corrections, item.name) ?? item.aisle }))
+  const corrections = await readAisleCorrections(db, listId, names, language)
+  return items.map(item => ({ ...item, aisle: findCorrectedAisle(corrections, item.name, language) ?? item.aisle }))
 }
 
 /** Returns the aisle of a renamed item. An aisle that was only guessed is guessed again; a chosen one stays. */
@@ -48,8 +49,8 @@ export async function findAisleAfterRename(
   name: string,
   language: Language = FALLBACK_LANGUAGE
 ): Promise<string> {
-  const corrections = await readAisleCorrections(db, listId, [name, item.name])
-  const oldCorrection = findCorrectedAisle(corrections, item.name)
+  const corrections = await readAisleCorrections(db, listId, [name, item.name], language)
+  const oldCorrection = findCorrectedAisle(corrections, item.name, language)
   // The user who added the item may have used another language.
   const wasGuessed =
     item.aisle !== oldCorrection &&
@@ -57,6 +58,7 @@ export async function findAisleAfterRename(
       other => item.aisle === guessAisle(item.name, other) || item.aisle === guessItemAisle(item, other)
     )
   return (
-    findCorrectedAisle(corrections, name) ?? (wasGuessed ? guessItemAisle({ ...item, name }, language) : item.aisle)
+    findCorrectedAisle(corrections, name, language) ??
+    (wasGuessed ? guessItemAisle({ ...item, name }, language) : item.aisle)
   )
 }

@@ -1,6 +1,7 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { ImportExportItem, ListData } from '../../formats/types.ts'
 import type { Language } from '../../i18n/index.ts'
+import { withItemFieldDefaults } from '../../model/items/fields.ts'
 import { FALLBACK_CURRENCY } from '../../model/prices/currency.ts'
 import { hasAnyPrice } from '../../model/prices/price.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
@@ -75,6 +76,12 @@ export async function withGuessedAisles(lists: readonly ListData[], language?: L
   return completed
 }
 
+/** The stored detail of an import has the item's fields first. */
+const toImportedContent = (item: ImportExportItem, at: number, language: Language | undefined): ItemContent => ({
+  ...withItemFieldDefaults(item),
+  ...toContent({ ...item, isPriceGuessed: true }, at, language)
+})
+
 /** Creates the service that imports lists atomically and undoes imports. */
 export function createImportService(store: ListStore, { remove }: Pick<ListService, 'remove'>) {
   const { lists, changes, history, members } = store
@@ -145,9 +152,7 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
           // Version 1 creates the list with its aisles. The following changes, which can be undone, add its items.
           let version = 1
           for (const [index, addition] of additions.entries()) {
-            const contents = addition.map(item =>
-              toContent({ ...item, isPriceGuessed: true }, changeRequest.at, language)
-            )
+            const contents = addition.map(item => toImportedContent(item, changeRequest.at, language))
             const listAtAddition = { ...list, version: version + 1 }
             const ids = await listWriter.add(tx, listAtAddition, contents)
             const added = contents.map((after, at) => ({ id: ids[at] as number, before: null, after })).reverse()

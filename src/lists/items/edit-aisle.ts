@@ -3,8 +3,9 @@
 import type { Language } from '../../i18n/index.ts'
 import { isAisle } from '../../model/aisles/aisle.ts'
 import { getAisleId, getBuiltInAisle, toExistingAisle, withAisleId } from '../../model/aisles/item-aisle.ts'
-import { toProductKey } from '../../model/aisles/product-key.ts'
+import { toNameKey } from '../../model/aisles/name-key.ts'
 import type { Db } from '../../store/db.ts'
+import { listProductSpellings } from '../../text/product-names.ts'
 import { findAisleAfterRename } from '../aisles/assign.ts'
 import { type AisleCorrectionChange, aisleCorrectionQueries } from '../aisles/corrections.ts'
 import type { ItemContent } from '../changes/diff.ts'
@@ -61,7 +62,7 @@ export async function updateAisle(
   language: Language | undefined
 ): Promise<AisleCorrectionChange[] | undefined> {
   if (after.aisle !== before.aisle)
-    return [await aisleCorrectionQueries.set(tx, list, toProductKey(after.name), after.aisle)]
+    return aisleCorrectionQueries.set(tx, list, listProductSpellings(after.name, language).map(toNameKey), after.aisle)
   if (after.name !== before.name && !hasAisleEdit)
     after.aisle = await findAisleAfterRename(tx, list.id, before, after.name, language)
   return undefined

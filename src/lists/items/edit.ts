@@ -28,7 +28,7 @@ import {
 } from '../changes/results.ts'
 import { toItemEditDigestInput } from '../frozen-formats.ts'
 import type { ItemRef } from '../ids.ts'
-import { findChosenBasis, priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
+import { findChosenBasis, listPriceBasisKeys, priceBasisQueries } from '../prices/basis-choices.ts'
 import { chooseListCurrency, type OtherCurrencyRejection, writeListCurrency } from '../prices/list-currency.ts'
 import type { ChoiceChange } from '../product-choices.ts'
 import type { ListStore } from '../store.ts'
@@ -234,7 +234,7 @@ export async function rememberPriceBasis(
 ): Promise<ChoiceChange<PriceBasis>[]> {
   const basis = after.price !== null && hasBasisChoice(after) && findPriceBasis(after)
   if (!basis || after.pricePer === before.pricePer || basis === findPriceBasis(before)) return []
-  return [await priceBasisQueries.set(tx, list, toPriceBasisKey(after), basis)]
+  return priceBasisQueries.set(tx, list, listPriceBasisKeys(after, list.language), basis)
 }
 
 /**

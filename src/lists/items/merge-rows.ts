@@ -14,7 +14,7 @@ import type { ItemContent } from '../changes/diff.ts'
 import { diffItemContent, type ItemChange } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
-import { getMergeKey } from '../merge-key.ts'
+import { getProductKey } from '../product-key.ts'
 import type { ListStore } from '../store.ts'
 import { type ButtonConflict, type ButtonGuard, type ButtonPress, guardButton } from './buttons/guard.ts'
 import { type MergedRow, mergeRows } from './merge.ts'
@@ -38,7 +38,7 @@ function planMerges(
   language?: Language
 ): RowMerges {
   // Of equally good rows, the first is chosen.
-  const candidates = createMergeCandidates(toRowsOldestFirst(others), lookupCount, getMergeKey(language))
+  const candidates = createMergeCandidates(toRowsOldestFirst(others), lookupCount, getProductKey(language))
   const targets: RowMerges = new Map()
   for (const source of toRowsOldestFirst(sources)) {
     for (const row of candidates.find(source.content)) {
@@ -67,7 +67,7 @@ async function planRowMerges(
 
 /** Plans the merges among these items, as many as one tap may apply. */
 export function planMergesAmong(items: readonly Item[], language?: Language): RowMerges {
-  const products = [...groupBy(items, getMergeKey(language)).values()]
+  const products = [...groupBy(items, getProductKey(language)).values()]
   const repeated = products.filter(rows => rows.length > 1).flat()
   // This runs for every page view, so it gets a tenth of the candidates that a write may try.
   return new Map([...planMerges(repeated, [], 10 * repeated.length, language)].slice(0, MAX_MERGED_ROWS))
@@ -102,7 +102,7 @@ export const createRestoredRowMerger =
     const names = restored.map(({ name }) => name)
     const { items } = await readNamesakes(tx, list, names, undefined, language)
     const later = items.filter(({ id, version }) => version > undoneVersion && !entries.some(entry => entry.id === id))
-    const toKey = getMergeKey(language)
+    const toKey = getProductKey(language)
     const sources = restored.filter(item => {
       const rows = later.filter(row => row.doneAt === null && toKey(row) === toKey(item))
       return rows.length > 0 && !rows.some(row => mayBeRepeated(row, item))

@@ -21,7 +21,7 @@ import { getQuantity } from '../../model/row/row.ts'
 import { guessPriceBasis } from '../../text/prices/packs.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { type Item, toItemContent } from '../changes/list-writer.ts'
-import { getMergeKey } from '../merge-key.ts'
+import { getProductKey } from '../product-key.ts'
 
 export type MergedRow = MergeRow<ItemContent, Item>
 export type ItemTarget = MergeTarget<ItemContent, Item>
@@ -87,7 +87,7 @@ export function mergeAdditions(
 ): ItemTarget[] {
   const rows = listed.map(item => ({ item, content: toItemContent(item) }))
   return findMergeTargets(rows, lines, {
-    toKey: getMergeKey(options.language),
+    toKey: getProductKey(options.language),
     merge: (row, line) => mergeItem(row, line, options),
     keepsOneRow: options.mode !== 'sum'
   })

@@ -3,13 +3,12 @@
 
 import { and, eq, inArray, sql } from 'drizzle-orm'
 import type { Language } from '../../i18n/languages.ts'
-import { listStoredProductKeys } from '../../model/aisles/product-key.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { createArrayPlaceholders, definePrebuiltSqlUnion, type UnionPart } from '../../store/prebuilt-statements.ts'
 import { aisleCorrections, items } from '../../store/tables.ts'
 import { type AisleCorrections, aisleCorrectionQueries, correctedAisleSql } from '../aisles/corrections.ts'
 import { type Item, isOnLockedListSql, type LockedList, listWriter } from '../changes/list-writer.ts'
-import { getMergeKey } from '../merge-key.ts'
+import { getProductKey, listStoredKeys } from '../product-key.ts'
 import { buildRememberedPart, type SuggestionRow } from '../suggestions/queries.ts'
 
 export interface Namesakes {
@@ -75,9 +74,11 @@ export async function readNamesakes(
   lookup?: RememberedLookup,
   language?: Language
 ): Promise<Namesakes> {
-  const toKey = getMergeKey(language)
+  const toKey = getProductKey(language)
   const wanted = new Set(names.map(name => toKey({ name })))
-  const [firstChunk = [], ...otherChunks] = chunkSqlParams([...new Set(names.flatMap(listStoredProductKeys))])
+  const [firstChunk = [], ...otherChunks] = chunkSqlParams([
+    ...new Set(names.flatMap(name => listStoredKeys(name, language)))
+  ])
   const stems = padSqlParamsToPowerOfTwo(firstChunk)
   const { listed, corrected, remembered } = await selectNames(tx, list, stems, lookup)
   const corrections = await aisleCorrectionQueries.findByStems(tx, list.id, otherChunks.flat())

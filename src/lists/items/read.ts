@@ -9,7 +9,7 @@ import type { ListAccess } from '../access.ts'
 import type { ListSettings } from '../changes/diff.ts'
 import type { Item, ListRow } from '../changes/list-writer.ts'
 import { readLayout } from '../layout/queries.ts'
-import { priceBasisQueries, toPriceBasisKey } from '../prices/basis-choices.ts'
+import { findPriceBasisChoice, readPriceBases } from '../prices/basis-choices.ts'
 import type { ListStore } from '../store.ts'
 import { findRememberedNames, type RememberedName } from '../suggestions/remembered-names.ts'
 import type { ItemWithSharedFlag, ViewerState } from './queries.ts'
@@ -180,17 +180,17 @@ export function createItemReadOperations(store: ListStore) {
 
     async findRememberedNames(db: DbSession, access: ListAccess, names: readonly string[]): Promise<RememberedName[]> {
       const list = await items.findList(db, access)
-      const { actorId, historyStart } = access
-      return list ? findRememberedNames(store, db, { actorId, list: { ...list, historyStart } }, names) : []
+      const { actorId, historyStart, language } = access
+      return list ? findRememberedNames(store, db, { actorId, list: { ...list, historyStart, language } }, names) : []
     },
 
     /** Returns those of these products for which the list remembers a price basis, each with that basis. */
     async findPriceBases(db: DbSession, access: ListAccess, products: readonly { name: string; unit: string }[]) {
       const list = products.length > 0 && (await items.findList(db, access))
       if (!list) return []
-      const bases = await priceBasisQueries.findByStems(db, list.id, products.map(toPriceBasisKey))
+      const bases = await readPriceBases(db, list.id, products, access.language)
       return products.flatMap(({ name, unit }) => {
-        const basis = bases.get(toPriceBasisKey({ name, unit }))
+        const basis = findPriceBasisChoice(bases, { name, unit }, access.language)
         return basis ? { name, unit, basis } : []
       })
     },

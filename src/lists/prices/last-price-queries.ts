@@ -2,7 +2,7 @@
 
 import { and, eq, getTableColumns, inArray, sql } from 'drizzle-orm'
 import type { Language } from '../../i18n/languages.ts'
-import { toProductKey } from '../../model/aisles/product-key.ts'
+import { toNameKey } from '../../model/aisles/name-key.ts'
 import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import { isCountUnit, toCanonicalUnit } from '../../model/amounts/units.ts'
 import { MAX_LAST_PRICES_PER_LIST } from '../../model/limits.ts'
@@ -16,8 +16,8 @@ import { createArrayPlaceholders, definePrebuiltSqlQuery } from '../../store/pre
 import { lastPrices } from '../../store/tables.ts'
 import type { Item, LockedList } from '../changes/list-writer.ts'
 import type { LastPriceChange, LastPriceRow } from '../changes/side-effects.ts'
-import { getMergeKey } from '../merge-key.ts'
 import { deleteOldestBeyondLimit } from '../product-choices.ts'
+import { getProductKey } from '../product-key.ts'
 import type { LastPrice, ProductAtShop } from './last-prices.ts'
 import { createLastPriceFinder, listItemPrices, toLastPriceKey } from './last-prices.ts'
 
@@ -27,7 +27,7 @@ const { listId, ...columns } = getTableColumns(lastPrices)
 
 /** The keys are stored, so a change here makes lists lose their last prices. */
 const toItemKey = ({ name, unit, shop }: ProductAtShop): string =>
-  computeSha256Digest(toProductKey(name), toCanonicalUnit(unit), toShopsComparisonKey(shop))
+  computeSha256Digest(toNameKey(name), toCanonicalUnit(unit), toShopsComparisonKey(shop))
 
 const selectByKeys = definePrebuiltSqlQuery((db, length: number) =>
   db
@@ -68,7 +68,7 @@ export async function readLastPrices(
   language?: Language
 ): Promise<StoredLastPrice[]> {
   if (items.length === 0) return []
-  const toKey = getMergeKey(language)
+  const toKey = getProductKey(language)
   const products = new Set(items.map(({ name }) => toKey({ name })))
   return (await selectAll(tx, { list }))
     .filter(({ name }) => products.has(toKey({ name })))

@@ -14,7 +14,7 @@ import type { Price, Row } from '../../model/row/row.ts'
 import { getQuantity } from '../../model/row/row.ts'
 import { toShopsComparisonKey } from '../../model/shops/shop-names.ts'
 import { groupBy } from '../../shared/group-by.ts'
-import { getMergeKey } from '../merge-key.ts'
+import { getProductKey } from '../product-key.ts'
 
 export interface ProductAtShop {
   name: string
@@ -52,7 +52,7 @@ export const listItemPrices = (items: readonly (ProductAtShop & RowColumns & { v
     })
 
 const toProductAtShopKey = (item: ProductAtShop, language: Language | undefined): string =>
-  `${getMergeKey(language)(item)}\n${toShopsComparisonKey(item.shop)}`
+  `${getProductKey(language)(item)}\n${toShopsComparisonKey(item.shop)}`
 
 /** Equal for the prices that replace each other. */
 export const toLastPriceKey = (item: ProductAtShop, language?: Language): string =>

@@ -1,7 +1,11 @@
+import type { Language } from '../../i18n/languages.ts'
 import { getRowQuantityInThousandths } from '../../model/amounts/quantity.ts'
+import { foldItemName } from '../../model/names/fold.ts'
+import { listNameForms } from '../../model/names/forms.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListStore } from '../store.ts'
+import { listFoldedForms } from '../suggestions/products.ts'
 import type { SearchItemRow, SearchListRow } from './queries.ts'
 
 const MAX_RESULTS = 100
@@ -28,12 +32,13 @@ export function createSearchService({ search }: ListStore) {
   return {
     /**
      * Finds the items on all of an account's lists that contain every word of the query in their name, shop or note,
-     * ignoring accents and case. Matching is done here rather than in SQL, because each database has its own collation
+     * ignoring accents and case, and those that are its product. Matching is done here rather than in SQL, because each database has its own collation
      * rules and wildcards.
      */
-    async find(db: DbSession, accountId: number, query: string): Promise<SearchResult> {
+    async find(db: DbSession, accountId: number, query: string, language?: Language): Promise<SearchResult> {
       const words = foldCaseAndAccents(query).split(' ').filter(Boolean)
       if (words.length === 0) return { found: [], more: false }
+      const namesProduct = createProductCheck(query, language)
       const rows = await search.findOwnLists(db, accountId)
       const first = rows.find(({ firstOf }) => firstOf !== null)
       const lists = new Map<number, ItemSearchHit['list']>([
@@ -59,7 +64,7 @@ export function createSearchService({ search }: ListStore) {
         for (let count = 0; count < MAX_SCANNED_ITEMS; count += BATCH_SIZE) {
           const batch = await readBatch(before)
           for (const row of batch) {
-            const item = matchesAllWords(words, row) && mapRow(row)
+            const item = (matchesAllWords(words, row) || namesProduct(row.name)) && mapRow(row)
             if (!item) continue
             if (found.length === MAX_RESULTS) return true
             found.push(item)
@@ -83,6 +88,15 @@ export function createSearchService({ search }: ListStore) {
       )
       return { found, more: hasMoreOwn || hasMoreShared }
     }
+  }
+}
+
+/** Creates a check whether a name is the query's product, or contains the query in another number. */
+function createProductCheck(query: string, language: Language | undefined): (name: string) => boolean {
+  const [products, forms] = [new Set(listFoldedForms([query], language)), listNameForms(foldItemName(query))]
+  return name => {
+    const folded = foldItemName(name)
+    return folded !== '' && (products.has(folded) || forms.some(form => ` ${folded} `.includes(` ${form} `)))
   }
 }
 

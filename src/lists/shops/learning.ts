@@ -1,4 +1,4 @@
-import { toProductKey } from '../../model/aisles/product-key.ts'
+import { toNameKey } from '../../model/aisles/name-key.ts'
 import { MAX_SHOPS_WITH_SORT_ORDER } from '../../model/limits.ts'
 import {
   groupTicksIntoTrips,
@@ -55,11 +55,11 @@ function truncateStops(stops: readonly (readonly string[])[]): string[][] {
 /** Replaces a trip's names with their product keys. A product that was ticked in two forms keeps its first stop. */
 function toProductTrip(trip: ShoppingTrip): ShoppingTrip {
   const firstForms = new Set(dedupeProductNames(trip.stops.flat()))
-  return { ...trip, stops: trip.stops.map(stop => stop.filter(name => firstForms.has(name)).map(toProductKey)) }
+  return { ...trip, stops: trip.stops.map(stop => stop.filter(name => firstForms.has(name)).map(toNameKey)) }
 }
 
 const indexSpellings = (names: readonly string[]): Map<string, string> =>
-  new Map(names.map(name => [toProductKey(name), name]))
+  new Map(names.map(name => [toNameKey(name), name]))
 
 /**
  * Creates a background learner that derives each shop's item order from the order in which items are ticked.
@@ -100,7 +100,7 @@ export function createShopOrderLearner(store: ListStore, onError: (error: unknow
         const names = dedupeProductNames(parseShopSortOrderNames(row.ordered))
         const spellings = indexSpellings(names)
         const tripSpellings = indexSpellings(latestTrips.flatMap(trip => trip.stops.flat()))
-        const keys = learnItemOrderFromTrips(names.map(toProductKey), latestTrips.map(toProductTrip), at)
+        const keys = learnItemOrderFromTrips(names.map(toNameKey), latestTrips.map(toProductTrip), at)
         const next = keys.map(key => spellings.get(key) ?? tickedSpellings.get(key) ?? tripSpellings.get(key) ?? key)
         return {
           ...row,

@@ -1,4 +1,4 @@
-import { toProductKey } from '../../model/aisles/product-key.ts'
+import { toNameKey } from '../../model/aisles/name-key.ts'
 import { MAX_SHOPS_WITH_AISLE_ORDER } from '../../model/limits.ts'
 import { findShopGroup, groupItemsByShop } from '../../model/shops/groups.ts'
 import { splitShopNames } from '../../model/shops/shop-names.ts'
@@ -98,9 +98,9 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
     const group = findShopGroup(groups, key === ANY_SHOP_ROW_KEY ? '' : key)
     if (key === '' || !group) return undefined
     const orderedNames = ordering.names.get(key) ?? []
-    const orderedKeys = new Set(orderedNames.map(toProductKey))
+    const orderedKeys = new Set(orderedNames.map(toNameKey))
     const unorderedNames = dedupeProductNames(group.items.map(({ name }) => name)).filter(
-      name => name !== '' && !orderedKeys.has(toProductKey(name))
+      name => name !== '' && !orderedKeys.has(toNameKey(name))
     )
     // Sorted by name, so that a row does not jump when others are added or removed.
     const names = [
@@ -205,7 +205,7 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
       await updateOrder(db, accountId, key, row => {
         const names = new Map([[key, parseShopSortOrderNames(row.ordered)]])
         const shown = toShopView({ ...shopData, ordering: { shops: [], names } }, shop)?.names ?? []
-        order = moveInOrder(shown, names.get(key) ?? [], name, target, toProductKey)
+        order = moveInOrder(shown, names.get(key) ?? [], name, target, toNameKey)
         if (!order) return undefined
         return { ...row, name: found.shop, ordered: serializeShopSortOrder(row.shop, order), byHand: 1, trips: '[]' }
       })
@@ -302,10 +302,10 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
         })
         return db.withRetry(async maybeDone => (await shopOrders.remove(db, accountId, key)) || maybeDone)
       }
-      const productKey = toProductKey(name)
+      const productKey = toNameKey(name)
       let wasFound = false
       await updateOrder(db, accountId, key, row => {
-        const updated = removeNamesFromShopOrder(row, other => toProductKey(other) === productKey)
+        const updated = removeNamesFromShopOrder(row, other => toNameKey(other) === productKey)
         wasFound ||= updated !== undefined
         return updated
       })

@@ -1,4 +1,4 @@
-import { toProductKey } from '../../model/aisles/product-key.ts'
+import { toNameKey } from '../../model/aisles/name-key.ts'
 import type { ShoppingTrip } from '../../model/shops/item-order-from-trips.ts'
 import {
   type AppliedReorderRequest,
@@ -32,7 +32,7 @@ export function parseStoredShoppingTrips(json: string): ShoppingTrip[] {
 /** Keeps the first name of each product. */
 export function dedupeProductNames(names: readonly string[]): string[] {
   const byProduct = new Map<string, string>()
-  for (const name of names) if (!byProduct.has(toProductKey(name))) byProduct.set(toProductKey(name), name)
+  for (const name of names) if (!byProduct.has(toNameKey(name))) byProduct.set(toNameKey(name), name)
   return [...byProduct.values()]
 }
 

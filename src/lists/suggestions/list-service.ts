@@ -1,10 +1,14 @@
-import { listStoredProductKeys, toProductKey } from '../../model/aisles/product-key.ts'
+import type { Language } from '../../i18n/languages.ts'
+import { toNameKey } from '../../model/aisles/name-key.ts'
+import { groupBy } from '../../shared/group-by.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import { type ListRow, listWriter } from '../changes/list-writer.ts'
 import { MAX_DATABASE_ID } from '../ids.ts'
+import { listStoredKeys } from '../product-key.ts'
 import type { ListStore } from '../store.ts'
+import { toRememberedKey } from './products.ts'
 import {
   findPastPurchases,
   isPurchase,
@@ -14,8 +18,7 @@ import {
   type ScoredPurchase,
   selectLastTrip,
   selectLegacyTrip,
-  toLegacyPurchaseId,
-  toPurchaseId
+  toLegacyPurchaseId
 } from './purchases.ts'
 import { filterByNamePrefix, type ItemSuggestion, type SuggestionService, toSuggestion } from './service.ts'
 
@@ -24,20 +27,18 @@ const MAX_CURRENT_ITEMS = 500
 
 export type ListSuggestionService = ReturnType<typeof createListSuggestionService>
 
-/** Returns the latest of a shared list's purchases of each product that is not hidden, by its key, most bought first. */
+/** Returns the latest of a shared list's purchases for each offer that is not hidden, most bought first. */
 export async function findSharedRegulars(
   { hiddenSuggestions }: Pick<ListStore, 'hiddenSuggestions'>,
   db: DbSession,
   listId: number,
-  purchases: readonly Purchase[]
-): Promise<Map<string, ScoredPurchase>> {
-  const regulars = rankPurchases(omitIngredients(purchases))
+  purchases: readonly Purchase[],
+  language: Language | undefined
+): Promise<ScoredPurchase[]> {
   const hiddenUntil = await hiddenSuggestions.findAll(db, listId)
-  for (const [key, { name, doneAt }] of regulars) {
-    const isHidden = listStoredProductKeys(name).some(stored => doneAt <= (hiddenUntil.get(stored) ?? 0))
-    if (isHidden) regulars.delete(key)
-  }
-  return regulars
+  const isHidden = ({ name, doneAt }: Purchase) =>
+    hiddenUntil.size > 0 && listStoredKeys(name, language).some(key => doneAt <= (hiddenUntil.get(key) ?? 0))
+  return rankPurchases(omitIngredients(purchases), language).filter(regular => !isHidden(regular))
 }
 
 /**
@@ -48,11 +49,11 @@ export async function findSharedRegulars(
 export function createListSuggestionService(store: ListStore, accountSuggestions: Pick<SuggestionService, 'suggest'>) {
   const { items, members, hiddenSuggestions } = store
 
-  const findRegulars = async (db: DbSession, list: ListAccess, row: ListRow): Promise<Map<string, Purchase>> => {
+  const findRegulars = async (db: DbSession, list: ListAccess, row: ListRow): Promise<ScoredPurchase[]> => {
     const past = await findPastPurchases(store, db, row, list.historyStart)
     const current = await items.findPage(db, list, { before: MAX_DATABASE_ID, limit: MAX_CURRENT_ITEMS })
     const inBasket = (current?.items ?? []).flatMap(item => (isPurchase(item) ? item : []))
-    return findSharedRegulars(store, db, row.id, [...inBasket, ...past])
+    return findSharedRegulars(store, db, row.id, [...inBasket, ...past], list.language)
   }
 
   return {
@@ -64,10 +65,10 @@ export function createListSuggestionService(store: ListStore, accountSuggestions
       const row = await items.findList(db, list)
       if (!row) return undefined
       if (!(await members.isVisibleToOthers(db, row, list.actorId)))
-        return accountSuggestions.suggest(db, list.actorId, text, limit)
-      return filterByNamePrefix([...(await findRegulars(db, list, row)).values()], text)
+        return accountSuggestions.suggest(db, list.actorId, text, limit, list.language)
+      return filterByNamePrefix(await findRegulars(db, list, row), text)
         .slice(0, limit)
-        .map(purchase => toSuggestion({ ...purchase, boughtAt: purchase.doneAt }))
+        .map(toSuggestion)
     },
 
     /**
@@ -89,7 +90,7 @@ export function createListSuggestionService(store: ListStore, accountSuggestions
         list.historyStart
       )
       return [
-        ...selectLastTrip(purchases, list.language).filter(purchase => picked?.has(toPurchaseId(purchase))),
+        ...selectLastTrip(purchases, list.language).filter(purchase => picked?.has(purchase.id)),
         ...selectLegacyTrip(purchases).filter(purchase => picked?.has(toLegacyPurchaseId(purchase)) ?? true)
       ]
     },
@@ -102,9 +103,11 @@ export function createListSuggestionService(store: ListStore, accountSuggestions
       const row = await items.findList(db, list)
       if (!row || !(await members.isVisibleToOthers(db, row, list.actorId))) return undefined
       const regulars = await findRegulars(db, list, row)
-      const rows = [...new Set(names.map(toProductKey))].flatMap(stem => {
-        const boughtAt = regulars.get(stem)?.doneAt
-        return boughtAt !== undefined && boughtAt <= seenAt ? { listId: row.id, stem, boughtAt } : []
+      const byProduct = groupBy(regulars, ({ name }) => toRememberedKey(name, list.language))
+      const named = new Map(names.map(name => [toRememberedKey(name, list.language), toNameKey(name)]))
+      const rows = [...named].flatMap(([key, stem]) => {
+        const boughtAt = Math.max(0, ...(byProduct.get(key) ?? []).map(({ doneAt }) => doneAt))
+        return boughtAt > 0 && boughtAt <= seenAt ? { listId: row.id, stem, boughtAt } : []
       })
       const write = () =>
         db.transaction(async tx => {

@@ -2,7 +2,7 @@
 
 import { hash } from 'node:crypto'
 import type { Language } from '../../i18n/index.ts'
-import { toProductKey } from '../../model/aisles/product-key.ts'
+import { toNameKey } from '../../model/aisles/name-key.ts'
 import { toUnitComparisonKey } from '../../model/amounts/quantity.ts'
 import { convertQuantity } from '../../model/amounts/units.ts'
 import { decodeRow, withRow } from '../../model/row/columns.ts'
@@ -13,21 +13,20 @@ import { DAY_MS } from '../../shared/time.ts'
 import type { Db } from '../../store/db-session.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import type { ListStore } from '../store.ts'
+import { groupOffers, toOfferKey, WEEK_MS } from './offers.ts'
 import { getPurchaseRecencyScore } from './queries.ts'
 
 /** How many changes are searched for purchases: about a year of a family's weekly trips. */
 const MAX_CHANGES = 10_000
 const SCAN_LIMITS = { maxRows: 300, maxSize: 400_000, maxChangeSize: 400_000 }
-/** A week's shopping, with its top-ups but without the same weekday of the week before. */
-const WEEK_MS = 6 * DAY_MS
 /** The trip that the sheets of release 1.3 showed. */
 const LEGACY_TRIP_MS = 12 * 60 * 60_000
 
 /** An item that was ticked. */
 export type Purchase = ItemContent & { doneAt: number }
 
-/** A product's latest purchase, with the score of all its purchases. */
-export type ScoredPurchase = Purchase & { score: number }
+/** An offer's latest purchase, with the score of all its purchases. */
+export type ScoredPurchase = Purchase & { score: number; boughtAt: number; isForShop: boolean }
 
 export const isPurchase = (item: Partial<ItemContent> | null): item is Purchase => Boolean(item?.doneAt)
 
@@ -62,20 +61,21 @@ export async function findPastPurchases(
   return purchases
 }
 
-/** Returns the latest purchase of each product by its key, ranked by how often and how recently it was bought. */
-export function rankPurchases(purchases: readonly Purchase[]): Map<string, ScoredPurchase> {
-  const byProduct = new Map<string, { latest: Purchase; score: number }>()
-  for (const purchase of purchases) {
-    const key = toProductKey(purchase.name)
-    const { latest = purchase, score = 0 } = byProduct.get(key) ?? {}
-    byProduct.set(key, {
-      latest: purchase.doneAt > latest.doneAt ? purchase : latest,
-      score: score + getPurchaseRecencyScore(purchase.doneAt - (purchase.doneAt % DAY_MS))
-    })
-  }
+const groupPurchases = (purchases: readonly Purchase[], language: Language | undefined) =>
+  groupOffers(
+    purchases.map(purchase => ({ ...purchase, boughtAt: purchase.doneAt })),
+    language
+  )
+
+/** Returns the latest purchase of each offer, ranked by how often and how recently it was bought. */
+export function rankPurchases(purchases: readonly Purchase[], language: Language | undefined): ScoredPurchase[] {
+  const offers = groupPurchases(purchases, language).map(({ uses, isForShop }) => ({
+    ...uses[0],
+    isForShop,
+    score: uses.reduce((sum, { doneAt }) => sum + getPurchaseRecencyScore(doneAt - (doneAt % DAY_MS)), 0)
+  }))
   // Purchases of one day score the same, and then follow the order of the trip.
-  const ranked = [...byProduct].sort(([, a], [, b]) => b.score - a.score || a.latest.doneAt - b.latest.doneAt)
-  return new Map(ranked.map(([key, { latest, score }]) => [key, { ...latest, score }]))
+  return offers.sort((a, b) => b.score - a.score || a.doneAt - b.doneAt)
 }
 
 /** Returns the purchases within this time before the last one, in the order of their ticks. */
@@ -91,27 +91,32 @@ function isLarger(a: Purchase, b: Purchase): boolean {
   return (convertQuantity(a.thousandths, a.unit, b.unit) ?? 0) > b.thousandths
 }
 
-/** Returns each product that the household needed in the six days up to its latest trip, with its largest share. */
-export function selectLastTrip(purchases: readonly Purchase[], language?: Language): Purchase[] {
-  const byProduct = new Map<string, Purchase>()
-  for (const purchase of omitIngredients(selectLatest(purchases, WEEK_MS), language)) {
-    const key = toProductKey(purchase.name)
-    const earlier = byProduct.get(key)
-    if (!earlier || !isLarger(earlier, purchase)) byProduct.set(key, purchase)
-  }
-  return [...byProduct.values()]
+/** `id` identifies it within its trip. Its position would not do: undoing a clear changes the trip. */
+export type TripPurchase = Purchase & { id: string; isForShop: boolean }
+
+/** Returns what the household needed in the six days up to its latest trip, each offer with its largest amount. */
+export function selectLastTrip(purchases: readonly Purchase[], language?: Language): TripPurchase[] {
+  const nameKeys = new Set<string>()
+  return groupPurchases(omitIngredients(selectLatest(purchases, WEEK_MS), language), language).map(
+    ({ uses, isForShop }) => {
+      const largest = uses.reduce((later, earlier) => (isLarger(earlier, later) ? earlier : later))
+      const offer = { ...largest, isForShop, ...(isForShop && { shop: uses[0].shop }) }
+      // A request from a sheet of release 1.4 knows only the name.
+      const nameKey = toNameKey(offer.name)
+      const id = toShortId(nameKeys.has(nameKey) ? [toOfferKey(offer, language)] : nameKey)
+      nameKeys.add(nameKey)
+      return { ...offer, id }
+    }
+  )
 }
 
 /** Returns what a sheet of release 1.3 or earlier offered, whose request may still wait in a browser. */
 export function selectLegacyTrip(purchases: readonly Purchase[]): Purchase[] {
   const toKey = ({ name, unit, shop }: Purchase) =>
-    [toProductKey(name), toUnitComparisonKey(unit), toShopsComparisonKey(shop)].join('\n')
+    [toNameKey(name), toUnitComparisonKey(unit), toShopsComparisonKey(shop)].join('\n')
   return [...new Map(selectLatest(purchases, LEGACY_TRIP_MS).map(item => [toKey(item), item])).values()]
 }
 
 const toShortId = (value: unknown): string => hash('sha256', JSON.stringify(value), 'base64url').slice(0, 8)
-
-/** Identifies a purchase within a trip. Its position would not do: undoing a clear changes the trip. */
-export const toPurchaseId = ({ name }: Purchase): string => toShortId(toProductKey(name))
 
 export const toLegacyPurchaseId = ({ name, unit, shop }: Purchase): string => toShortId([name, unit, shop])

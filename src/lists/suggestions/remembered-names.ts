@@ -1,10 +1,10 @@
-import { toProductKey } from '../../model/aisles/product-key.ts'
+import type { Language } from '../../i18n/languages.ts'
 import type { Db } from '../../store/db.ts'
 import type { ListAccess } from '../access.ts'
 import type { ListRow } from '../changes/list-writer.ts'
 import type { ListStore } from '../store.ts'
-import { filterProductForms, findProductForms, mergeProductForms } from './products.ts'
-import { findPastPurchases, rankPurchases } from './purchases.ts'
+import { filterProductForms, findProductForms, toRememberedKey } from './products.ts'
+import { findPastPurchases } from './purchases.ts'
 import type { SuggestionRow } from './queries.ts'
 import { listUses } from './uses.ts'
 
@@ -16,8 +16,14 @@ export interface RememberedName {
 
 interface ActorAndList {
   actorId: number
-  list: ListRow & Pick<ListAccess, 'historyStart'>
+  list: ListRow & Pick<ListAccess, 'historyStart' | 'language'>
 }
+
+/** Maps the key of each product to its latest use. */
+const indexLatest = <U extends { name: string; boughtAt: number }>(
+  uses: readonly U[],
+  language: Language | undefined
+) => new Map(uses.toSorted((a, b) => a.boughtAt - b.boughtAt).map(use => [toRememberedKey(use.name, language), use]))
 
 /** Returns the shop of a product's latest use if that was on this list, and otherwise the actor's usual one. */
 const getLatestShop = ({ listId, listShop, shop }: SuggestionRow, list: ListRow): string =>
@@ -38,7 +44,11 @@ async function findReplacementShops(
   if (foreign.length === 0 || !(await store.members.isVisibleToOthers(db, list, actorId))) return new Map()
   // Reading the history costs more than the rest of an addition, but is needed only for a product's first use here.
   const needsHistory = foreign.some(({ shopHere }) => shopHere === undefined)
-  const purchases = rankPurchases(needsHistory ? await findPastPurchases(store, db, list, list.historyStart) : [])
+  const past = needsHistory ? await findPastPurchases(store, db, list, list.historyStart) : []
+  const purchases = indexLatest(
+    past.map(purchase => ({ ...purchase, boughtAt: purchase.doneAt })),
+    list.language
+  )
   return new Map(foreign.map(({ key, shopHere }) => [key, shopHere ?? purchases.get(key)?.shop ?? '']))
 }
 
@@ -55,11 +65,14 @@ export async function findRememberedNames(
   rows?: readonly SuggestionRow[]
 ): Promise<RememberedName[]> {
   if (names.length === 0) return []
-  const forms = rows ? filterProductForms(rows, names) : await findProductForms(store, db, target.actorId, names)
-  const products = mergeProductForms(forms)
+  const { language } = target.list
+  const forms = rows
+    ? filterProductForms(rows, names, language)
+    : await findProductForms(store, db, target.actorId, names, language)
+  const products = indexLatest(forms, language)
   const replacements = await findReplacementShops(store, db, target, products)
   return forms.map(({ name }) => {
-    const key = toProductKey(name)
+    const key = toRememberedKey(name, language)
     return { name, shop: replacements.get(key) ?? getLatestShop(products.get(key) as SuggestionRow, target.list) }
   })
 }

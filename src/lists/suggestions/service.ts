@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { toProductKey } from '../../model/aisles/product-key.ts'
+import type { Language } from '../../i18n/languages.ts'
+import { toNameKey } from '../../model/aisles/name-key.ts'
 import { inflectUnit } from '../../model/amounts/quantity.ts'
 import { foldItemName } from '../../model/names/fold.ts'
 import { listNameForms } from '../../model/names/forms.ts'
@@ -10,10 +11,11 @@ import type { ListChangeKind } from '../../store/tables.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import type { ListStore } from '../store.ts'
-import { findProductForms, mergeProductForms } from './products.ts'
+import { findProductForms, toAccountOffers } from './products.ts'
 import { isPurchase, omitIngredients } from './purchases.ts'
 import { getPurchaseRecencyScore, type SuggestionRecord, type SuggestionRow } from './queries.ts'
 import { findUndoneUses, toUseRemoval, type UseRemoval } from './undone-uses.ts'
+import { listUses } from './uses.ts'
 
 /** The limit of suggested names per account. Beyond it, those with the lowest scores are deleted. */
 const MAX_NAMES_PER_ACCOUNT = 10_000
@@ -43,6 +45,8 @@ export interface PurchasedItem {
   shop: string
   unit: string
   thousandths: number
+  /** See `Offer`. */
+  isForShop?: boolean
 }
 
 export interface ItemSuggestion extends PurchasedItem {
@@ -101,7 +105,15 @@ export function filterByNamePrefix<T extends { name: string }>(items: readonly T
   return [...first, ...later]
 }
 
-export const toSuggestion = ({ name, shop, unit, thousandths, boughtAt }: ItemSuggestion): ItemSuggestion => ({
+export const toSuggestion = ({
+  name,
+  shop,
+  unit,
+  thousandths,
+  boughtAt,
+  isForShop
+}: ItemSuggestion): ItemSuggestion => ({
+  ...(isForShop && { isForShop }),
   name,
   shop,
   // The quantity may have been changed since, with the − and + buttons.
@@ -228,19 +240,29 @@ export function createSuggestionService(store: ListStore, onError: (error: unkno
       db: DbSession,
       accountId: number,
       text: string,
-      limit = DEFAULT_SUGGESTION_COUNT
+      limit = DEFAULT_SUGGESTION_COUNT,
+      language?: Language
     ): Promise<ItemSuggestion[]> {
       const prefix = foldItemName(text)
       const rowLimit = ROWS_PER_SUGGESTION * limit
       const matches = await findMatches(db, accountId, prefix, rowLimit)
       const names = matches.map(({ name }) => name)
       const isComplete = matches.length < rowLimit && matches.every(({ folded }) => matchesInAllForms(folded, prefix))
-      const products = mergeProductForms(isComplete ? matches : await findProductForms(store, db, accountId, names))
-      const rank = (rows: readonly SuggestionRow[]) =>
-        rows.map(row => products.get(toProductKey(row.name)) ?? row).sort((a, b) => b.score - a.score)
-      const firstWordMatches = matches.filter(({ folded }) => folded.startsWith(prefix))
-      const ranked = new Set([...rank(firstWordMatches), ...rank(matches)])
-      return [...ranked].slice(0, limit).map(toSuggestion)
+      const forms = isComplete ? matches : await findProductForms(store, db, accountId, names, language)
+      // A synonym that does not match the text would look like another product.
+      const nameKeys = new Set(names.map(toNameKey))
+      const rows = forms
+        .filter(({ name }) => nameKeys.has(toNameKey(name)))
+        .map(row => ({ ...row, uses: listUses(row) }))
+      const leadingKeys = new Set(
+        matches.flatMap(({ folded, name }) => (folded.startsWith(prefix) ? toNameKey(name) : []))
+      )
+      const leads = ({ name }: PurchasedItem) => Number(leadingKeys.has(toNameKey(name)))
+      const position = ({ name }: PurchasedItem) => names.findIndex(other => toNameKey(other) === toNameKey(name))
+      return toAccountOffers(rows, language)
+        .sort((a, b) => leads(b) - leads(a) || b.score - a.score || position(a) - position(b))
+        .slice(0, limit)
+        .map(toSuggestion)
     },
 
     /** Queues score updates for the items that a list change added or removed. Returns at once. */
@@ -279,8 +301,14 @@ export function createSuggestionService(store: ListStore, onError: (error: unkno
      * Deletes all forms of a product, unless one was bought again after `seenAt`, the time that the page showed. Returns
      * whether any was deleted.
      */
-    async remove(db: DbSession, accountId: number, name: string, seenAt: number): Promise<boolean> {
-      const forms = await findProductForms(store, db, accountId, [name])
+    async remove(
+      db: DbSession,
+      accountId: number,
+      name: string,
+      seenAt: number,
+      language?: Language
+    ): Promise<boolean> {
+      const forms = await findProductForms(store, db, accountId, [name], language)
       if (forms.some(({ boughtAt }) => boughtAt > seenAt)) return false
       let wasRemoved = false
       for (const { folded } of forms) {

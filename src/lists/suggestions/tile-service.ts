@@ -1,6 +1,5 @@
 import type { Language } from '../../i18n/index.ts'
 import { type AisleNames, withExistingAisle } from '../../model/aisles/item-aisle.ts'
-import { toProductKey } from '../../model/aisles/product-key.ts'
 import { decodeRow } from '../../model/row/columns.ts'
 import { listOwnNeeds } from '../../model/row/row.ts'
 import type { DbSession } from '../../store/db-session.ts'
@@ -9,10 +8,12 @@ import { applyAisleCorrections, withGuessedAisle } from '../aisles/assign.ts'
 import { type ItemContent, revertChanges } from '../changes/diff.ts'
 import { type Item, indexItemContentsById } from '../changes/list-writer.ts'
 import type { HistoryChange } from '../history/queries.ts'
-import { getMergeKey } from '../merge-key.ts'
+import { getProductKey } from '../product-key.ts'
 import type { ListStore } from '../store.ts'
 import { findSharedRegulars } from './list-service.ts'
-import { mergeProductForms } from './products.ts'
+import { listOfferKeys } from './offers.ts'
+import { toAccountOffers } from './products.ts'
+import type { TripPurchase } from './purchases.ts'
 import { findPastPurchases, isPurchase, type Purchase, selectLastTrip } from './purchases.ts'
 import { getPurchaseRecencyScore } from './queries.ts'
 import { filterByNamePrefix, type ItemSuggestion, type SuggestionService, toSuggestion } from './service.ts'
@@ -24,11 +25,11 @@ import {
   rankRegulars,
   type TileSection
 } from './tiles.ts'
+import type { NameUse } from './uses.ts'
 import { listUses } from './uses.ts'
 
 /** How many of an account's names are ranked. A common product may lead although its score is not among the best. */
 const MAX_CANDIDATE_NAMES = 300
-const SCORE_DIGITS = 8
 const SCAN_LIMITS = { maxRows: 300, maxSize: 400_000 }
 
 /** A list as `findListView` returns it. */
@@ -51,17 +52,17 @@ export interface TileSheet {
   isVisibleToOthers: boolean
   sections: TileSection[]
   regulars: ItemSuggestion[]
-  lastTrip: Purchase[]
-  /** The merge keys of the products that the household has listed, and that are still to buy. */
+  lastTrip: TripPurchase[]
+  /** The keys of the offers that the household has listed, and that are still to buy. */
   listedKeys: Set<string>
-  /** By merge key, the versions of the tiles' additions whose items are unchanged, and can be undone. */
+  /** By the same key, the versions of the tiles' additions whose items are unchanged, and can be undone. */
   undoableVersions: Map<string, number>
 }
 
 export type TileService = ReturnType<typeof createTileService>
 
-const toOpenKeys = (items: readonly ItemContent[]): Set<string> =>
-  new Set(items.flatMap(({ name, doneAt }) => (doneAt === null ? toProductKey(name) : [])))
+const toOpenKeys = (items: readonly ItemContent[], language: Language): Set<string> =>
+  new Set(items.filter(({ doneAt }) => doneAt === null).map(getProductKey(language)))
 
 /** Creates the service that builds a list's sheet of tiles. Its regulars have the same sources as the list's suggestions. */
 export function createTileService(store: ListStore, accountSuggestions: Pick<SuggestionService, 'suggest'>) {
@@ -75,9 +76,14 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
     return additions
   }
 
-  const findListRegulars = async (db: DbSession, listId: number, purchases: readonly Purchase[]): Promise<Regular[]> =>
-    Array.from((await findSharedRegulars(store, db, listId, purchases)).values(), purchase => ({
-      ...toSuggestion({ ...purchase, boughtAt: purchase.doneAt }),
+  const findListRegulars = async (
+    db: DbSession,
+    listId: number,
+    purchases: readonly Purchase[],
+    language: Language
+  ): Promise<Regular[]> =>
+    (await findSharedRegulars(store, db, listId, purchases, language)).map(purchase => ({
+      ...toSuggestion(purchase),
       score: purchase.score,
       isFromThisList: true,
       isNew: false
@@ -86,32 +92,26 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
   /** Returns what an account uses on any list, without the uses at the `ignoredTimes`. */
   const findAccountRegulars = async (
     db: DbSession,
-    { accountId, listId }: Record<'accountId' | 'listId', number>,
+    { accountId, listId, language }: Record<'accountId' | 'listId', number> & { language: Language },
     openKeys: ReadonlySet<string>,
     ignoredTimes: ReadonlySet<number>
   ): Promise<Regular[]> => {
-    const keysOnList = new Set<string>()
-    const useCounts = new Map<string, number>()
-    const rows = (await store.suggestions.findTop(db, accountId, MAX_CANDIDATE_NAMES)).flatMap(row => {
+    const isOpen = (use: NameUse) => openKeys.has(getProductKey(language)(use))
+    const rows = (await store.suggestions.findTop(db, accountId, MAX_CANDIDATE_NAMES)).map(row => {
       const allUses = listUses(row)
       const uses = allUses.filter(({ boughtAt }) => !ignoredTimes.has(boughtAt))
-      if (uses.length === 0) return []
-      const key = toProductKey(row.name)
-      if (uses.some(use => use.listId === listId)) keysOnList.add(key)
-      useCounts.set(key, (useCounts.get(key) ?? 0) + uses.length)
       // An item that is still to buy does not count yet, so that the sheet looks the same when it is opened again.
-      const isToBuy = openKeys.has(key) && uses[0]?.listId === listId
+      const isToBuy = uses[0]?.listId === listId && isOpen(uses[0])
       const counted = uses.slice(isToBuy && uses.length > 1 ? 1 : 0)
       const ignored = allUses.filter(use => !counted.includes(use))
       const ignoredScore = ignored.reduce((sum, { boughtAt }) => sum + getPurchaseRecencyScore(boughtAt), 0)
-      // Products of one addition have equal scores, and the subtraction's rounding error must not reorder them.
-      return { ...row, ...uses[0], score: Number((row.score - ignoredScore).toPrecision(SCORE_DIGITS)) }
+      return { uses, score: row.score - ignoredScore }
     })
-    return Array.from(mergeProductForms(rows), ([key, row]) => ({
-      ...toSuggestion(row),
-      score: row.score,
-      isFromThisList: keysOnList.has(key),
-      isNew: useCounts.get(key) === 1 && openKeys.has(key)
+    return toAccountOffers(rows, language).map(offer => ({
+      ...toSuggestion(offer),
+      score: offer.score,
+      isFromThisList: offer.uses.some(use => use.listId === listId),
+      isNew: offer.uses.length === 1 && isOpen(offer)
     }))
   }
 
@@ -122,7 +122,7 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
     language: Language
   ) => {
     const withoutAisles = products.map(product => ({ ...product, aisle: '' }))
-    const corrected = await applyAisleCorrections(db, list.id, withoutAisles)
+    const corrected = await applyAisleCorrections(db, list.id, withoutAisles, language)
     return corrected.map(product => withGuessedAisle(withExistingAisle(product, layout.names), language))
   }
 
@@ -145,29 +145,32 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
       const past = await findPastPurchases(store, db, list, access.historyStart)
       const findRegulars = () =>
         isVisibleToOthers
-          ? findListRegulars(db, list.id, [...itemsBefore.filter(isPurchase), ...past])
+          ? findListRegulars(db, list.id, [...itemsBefore.filter(isPurchase), ...past], language)
           : findAccountRegulars(
               db,
-              { accountId: actorId, listId: list.id },
-              toOpenKeys(itemsBefore),
+              { accountId: actorId, listId: list.id, language },
+              toOpenKeys(itemsBefore, language),
               new Set(additions.map(({ at }) => at))
             )
 
       const browse = async () => {
         const regulars = await withAisles(db, view, rankRegulars(await findRegulars(), language), language)
         const usedHere = [...regulars.filter(({ isFromThisList }) => isFromThisList), ...itemsBefore]
-        return { regulars, sections: arrangeTiles(regulars, list.isFirst || isMostlyFood(usedHere), language) }
+        return {
+          regulars,
+          sections: arrangeTiles(regulars, list.isFirst || isMostlyFood(usedHere, language), language)
+        }
       }
       const search = async () => {
         const found: ItemSuggestion[] = isVisibleToOthers
           ? filterByNamePrefix(await findRegulars(), query).slice(0, MAX_SHOWN_REGULARS)
-          : await accountSuggestions.suggest(db, actorId, query, MAX_SHOWN_REGULARS)
+          : await accountSuggestions.suggest(db, actorId, query, MAX_SHOWN_REGULARS, language)
         const byName = found.toSorted((a, b) => a.name.localeCompare(b.name, language))
         const regulars = await withAisles(db, view, byName, language)
         return { regulars, sections: regulars.length > 0 ? [{ key: 'found' as const, products: regulars }] : [] }
       }
 
-      const toKey = getMergeKey(language)
+      const listKeys = (item: Item) => listOfferKeys(item, language)
       const versions = new Set(inEffect.map(({ version }) => version))
       const added = items.filter(({ version, doneAt }) => doneAt === null && versions.has(version))
       return {
@@ -175,9 +178,9 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
         isVisibleToOthers,
         lastTrip: selectLastTrip(past, language),
         listedKeys: new Set(
-          items.filter(item => item.doneAt === null && listOwnNeeds(decodeRow(item)).length > 0).map(toKey)
+          items.filter(item => item.doneAt === null && listOwnNeeds(decodeRow(item)).length > 0).flatMap(listKeys)
         ),
-        undoableVersions: new Map(added.map(item => [toKey(item), item.version]))
+        undoableVersions: new Map(added.flatMap(item => listKeys(item).map(key => [key, item.version] as const)))
       }
     }
   }

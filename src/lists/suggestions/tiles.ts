@@ -3,8 +3,9 @@
 import type { Language } from '../../i18n/index.ts'
 import { AISLES, type Aisle, isAisle } from '../../model/aisles/aisle.ts'
 import { getAisleId, getBuiltInAisle, isOwnAisleId } from '../../model/aisles/item-aisle.ts'
-import { toProductKey } from '../../model/aisles/product-key.ts'
 import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { groupBy } from '../../shared/group-by.ts'
+import { getProductKey } from '../product-key.ts'
 import { estimateCommonness, listCommonProducts } from './common-products.ts'
 import type { ItemSuggestion, PurchasedItem } from './service.ts'
 
@@ -49,17 +50,26 @@ export function rankRegulars(regulars: readonly Regular[], language: Language): 
 }
 
 /** Whether most of the products are food or drink. */
-export function isMostlyFood(products: readonly { name: string; aisle: string }[]): boolean {
-  const aisles = [...new Map(products.map(({ name, aisle }) => [toProductKey(name), aisle])).values()]
+export function isMostlyFood(products: readonly { name: string; aisle: string }[], language: Language): boolean {
+  const aisles = [...new Map(products.map(({ name, aisle }) => [getProductKey(language)({ name }), aisle])).values()]
   return 2 * aisles.filter(aisle => FOOD_AISLES.includes(getBuiltInAisle(aisle))).length > aisles.length
 }
 
 /** Returns an aisle's common products and then its other regulars. A regular takes the place of the same common product. */
-function fillAisle(aisle: string, language: Language, regulars: ReadonlyMap<string, TileProduct>): TileProduct[] {
-  const common = (isAisle(aisle) ? listCommonProducts(language, aisle) : []).map(
-    name => regulars.get(toProductKey(name)) ?? { name, aisle, thousandths: QUANTITY_SCALE, unit: '', shop: '' }
+function fillAisle(aisle: string, language: Language, regulars: ReadonlyMap<string, TileProduct[]>): TileProduct[] {
+  const common = (isAisle(aisle) ? listCommonProducts(language, aisle) : []).flatMap(
+    name =>
+      regulars.get(getProductKey(language)({ name })) ?? {
+        name,
+        aisle,
+        thousandths: QUANTITY_SCALE,
+        unit: '',
+        shop: ''
+      }
   )
-  return [...new Set([...common, ...regulars.values()])].filter(product => getAisleId(product.aisle) === aisle)
+  return [...new Set([...common, ...[...regulars.values()].flat()])].filter(
+    product => getAisleId(product.aisle) === aisle
+  )
 }
 
 /**
@@ -77,7 +87,7 @@ export function arrangeTiles(
   const leading = selectLeading(({ isFromThisList }) => isForGroceries || isFromThisList)
   const fromOtherLists = selectLeading(({ isFromThisList }) => !isForGroceries && !isFromThisList)
 
-  const regularsByKey = new Map(regulars.map(regular => [toProductKey(regular.name), regular]))
+  const regularsByKey = groupBy(regulars, ({ name }) => getProductKey(language)({ name }))
   const toSection = (aisle: string): TileSection => ({
     key: aisle,
     products: fillAisle(aisle, language, regularsByKey)

@@ -3,7 +3,7 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import { AISLES } from './aisle.ts'
 import { listProductNames } from './lexicon.ts'
 import { listLexiconLanguages } from './lexicon-files.ts'
-import { toProductKey } from './product-key.ts'
+import { toNameKey } from './name-key.ts'
 
 /** A single letter begins too many names to be of use. */
 const MIN_PREFIX_LENGTH = 2
@@ -30,12 +30,12 @@ export function completeProductName(
 ): string[] {
   const prefix = foldCaseAndAccents(text)
   if (prefix.length < MIN_PREFIX_LENGTH) return []
-  const excluded = new Set(except.map(({ name }) => toProductKey(name)))
+  const excluded = new Set(except.map(({ name }) => toNameKey(name)))
   const names: string[] = []
   for (const { name, folded } of getCompletions(listLexiconLanguages(language)[0])) {
     if (names.length === limit) break
-    if (!folded.startsWith(prefix) || excluded.has(toProductKey(name))) continue
-    excluded.add(toProductKey(name))
+    if (!folded.startsWith(prefix) || excluded.has(toNameKey(name))) continue
+    excluded.add(toNameKey(name))
     names.push(name)
   }
   return names

@@ -5,6 +5,7 @@ import {
   areSameAmounts,
   findRelated,
   isSameAmount,
+  leadWith,
   restateAmount,
   subtractAmounts,
   sumAmounts
@@ -32,16 +33,19 @@ export function withTotal(row: Row, total: Amounts): Row {
 const findOwnNeed = ({ needs }: Row): Need | undefined => needs.find(need => !need.dish && !isOpenNeed(need))
 
 /**
- * Gives a row another total. Where no dish needs an amount in a related unit, the household's is replaced. Elsewhere, a
- * raise is the household's, and a lower total leaves every need as it was asked for.
+ * Returns what the household needs once a row has another total. In a unit that no dish needs, that is the total. In any
+ * other, a raise is the household's, and a lower total leaves its need as it was asked for.
  */
-export function setTotal(row: Row, total: Amounts, isOpen = hasOpenNeed(row)): Row {
-  const dishes = listDishNeeds(row)
-  const isShared = ({ unit }: Amount) => findRelated(sumNeeds(dishes), unit) !== undefined
+function findOwnAmountsFor(row: Row, total: Amounts): Amounts {
+  const isNeededByDish = ({ unit }: Amount) => findRelated(sumNeeds(listDishNeeds(row)), unit) !== undefined
   const raise = subtractAmounts(total, getTotal(row))
-  const shared = sumAmounts([...getOwnAmounts(row), ...raise].filter(isShared))
-  const inTotal = total.flatMap(part => (isShared(part) ? (findRelated(shared, part.unit) ?? []) : part))
-  const amounts = [...inTotal, ...shared.filter(({ unit }) => !findRelated(total, unit))]
+  const besideDishes = sumAmounts([...getOwnAmounts(row), ...raise].filter(isNeededByDish))
+  return leadWith([...total.filter(part => !isNeededByDish(part)), ...besideDishes], total[0])
+}
+
+/** Gives a row another total. The dishes keep what they have asked for. */
+export function setTotal(row: Row, total: Amounts, isOpen = hasOpenNeed(row)): Row {
+  const [amounts, dishes] = [findOwnAmountsFor(row, total), listDishNeeds(row)]
   const own = amounts.length > 0 ? [withAmounts(findOwnNeed(row) ?? { amounts }, amounts)] : []
   const open = isOpen || own.length + dishes.length === 0 ? [{ amounts: [] }] : []
   return withTotal({ ...row, needs: [...open, ...own, ...dishes] }, total)
@@ -58,17 +62,16 @@ export function replaceAmount(row: Row, seen: Amount, wanted: Amount | undefined
 }
 
 /**
- * Sets the amount beside the row's name. Forms and programs write no amount as 1, so a 1 is stated only if it counts down
- * from pieces that were stated.
+ * Sets the amount beside the row's name. Forms and programs write no amount as 1, so a new 1 removes the amount in two
+ * cases: when it replaces another unit, such as `2 l`, and when it takes back the steps up from no amount.
  */
 export function setQuantity(row: Row, seen: Amount, wanted: Amount): Row {
   if (isSameAmount(wanted, seen)) return row
-  const isStated = getQuantity(row) !== undefined
-  const others = isStated ? subtractAmounts(getTotal(row), [seen]) : getTotal(row)
-  const isCountedOn = areUnitsRelated(seen.unit, wanted.unit)
-  const wasOpen = isCountedOn && (hasOpenNeed(row) || findOwnNeed(row)?.wasOpen)
-  const isForDish = findRelated(sumNeeds(listDishNeeds(row)), '') !== undefined
-  if (isOnePiece(wanted) && (!isCountedOn || (wasOpen && !isForDish))) return setTotal(row, others, true)
+  const others = getQuantity(row) ? subtractAmounts(getTotal(row), [seen]) : getTotal(row)
+  const keepsUnit = areUnitsRelated(seen.unit, wanted.unit)
+  const wasOpen = keepsUnit && (hasOpenNeed(row) || findOwnNeed(row)?.wasOpen)
+  const takesStepsBack = wasOpen && !findRelated(sumNeeds(listDishNeeds(row)), '')
+  if (isOnePiece(wanted) && (!keepsUnit || takesStepsBack)) return setTotal(row, others, true)
   const edited = setTotal(row, sumAmounts([wanted, ...others]), false)
   const needs = edited.needs.map(need => (need.dish ? need : { ...need, wasOpen: wasOpen || undefined }))
   return { ...edited, needs }

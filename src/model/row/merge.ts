@@ -22,7 +22,7 @@ export function mergeNotes(existing: string, added: string): string | undefined 
 }
 
 /** A dish's `optional` stays only if the other row says so too. */
-function getNoteBeside({ note, needs }: Row, other: Row): string {
+function dropUnsharedOptional({ note, needs }: Row, other: Row): string {
   if (other.note.split('\n').some(line => OPTIONAL_NOTES.includes(line))) return note
   const optional = needs.flatMap(({ words = [] }) => words.filter(line => OPTIONAL_NOTES.includes(line)))
   return note
@@ -31,7 +31,7 @@ function getNoteBeside({ note, needs }: Row, other: Row): string {
     .join('\n')
 }
 
-/** Returns one need for each party. */
+/** Returns one need for each party. A sum is a new wish, which has neither `wasOpen` nor `whole`. */
 function joinNeeds(needs: readonly Need[]): Need[] {
   const byParty = new Map<string, Need>()
   for (const need of needs) {
@@ -39,14 +39,22 @@ function joinNeeds(needs: readonly Need[]): Need[] {
     const earlier = byParty.get(party) ?? { amounts: [] }
     const amounts = sumNeeds([earlier, need])
     const words = [...new Set([...(earlier.words ?? []), ...(need.words ?? [])])]
-    const joined = { dish: need.dish, amounts, words, offered: need.offered }
+    const joined = {
+      dish: need.dish,
+      amounts,
+      words,
+      offered: need.amounts[0] ? undefined : (need.offered ?? earlier.offered)
+    }
     byParty.set(party, byParty.has(party) ? { ...joined, restated: restateAmount(amounts[0], [earlier, need]) } : need)
   }
   return [...byParty.values()]
 }
 
-/** Returns the needs that a row keeps beside another. The household's amount settles its open need, and its words are its own. */
-function listNeedsBeside(row: Row, other: Row): Need[] {
+/**
+ * Returns a row's needs for a merge with another. An amount of the household there replaces its open need here, and a line
+ * that it wrote there is no longer a dish's here.
+ */
+function listRemainingNeeds(row: Row, other: Row): Need[] {
   const isSettled = getOwnAmounts(other).length > 0 && !hasOpenNeed(other)
   const householdLines = keepHouseholdWords(other).split('\n')
   return row.needs
@@ -56,9 +64,9 @@ function listNeedsBeside(row: Row, other: Row): Need[] {
 
 /** Puts the needs and notes of two rows together, and leaves the price to the caller. Undefined if the notes are too long. */
 export function mergeNeeds(row: Row, added: Row): Row | undefined {
-  const note = mergeNotes(getNoteBeside(row, added), getNoteBeside(added, row))
+  const note = mergeNotes(dropUnsharedOptional(row, added), dropUnsharedOptional(added, row))
   if (note === undefined) return undefined
-  const needs = joinNeeds([...listNeedsBeside(row, added), ...listNeedsBeside(added, row)])
+  const needs = joinNeeds([...listRemainingNeeds(row, added), ...listRemainingNeeds(added, row)])
   if (!row.editedTotal && !added.editedTotal) return { needs, note }
   // An addition comes on top of a total that was lowered.
   const total = sumAmounts([...getTotal(row), ...getTotal(added)])
@@ -69,7 +77,9 @@ export function mergeNeeds(row: Row, added: Row): Row | undefined {
 export function renewNeeds(bought: Row, added: Row): Row | undefined {
   const kept = { needs: [], note: keepHouseholdWords(bought) }
   const note = mergeNotes(kept.note, added.note)
-  return note === undefined ? undefined : { needs: listNeedsBeside(added, kept), editedTotal: added.editedTotal, note }
+  return note === undefined
+    ? undefined
+    : { needs: listRemainingNeeds(added, kept), editedTotal: added.editedTotal, note }
 }
 
 /** Returns a row without its amounts, which the user is asked about. A dish's is remembered for the answer. */
@@ -92,8 +102,11 @@ export const countOpenNeed = (row: Row): Row =>
 export function preferRestated(row: Row, other: Row): Row {
   const [[first], otherTotal] = [getTotal(row), getTotal(other)]
   const restated = restateAmount(first, row.needs)
-  if (!first || !restated || findRelated(otherTotal, first.unit) || !findRelated(otherTotal, restated.unit)) return row
-  if (row.editedTotal || row.price || row.shelfPrice || findRelated(getOwnAmounts(row), first.unit)) return row
+  const helpsToAddUp =
+    first && restated && findRelated(otherTotal, restated.unit) && !findRelated(otherTotal, first.unit)
+  // An edited total and a price refer to the unit as it was written.
+  if (!helpsToAddUp || row.editedTotal || row.price || row.shelfPrice || findRelated(getOwnAmounts(row), first.unit))
+    return row
   const restate = (need: Need): Need => {
     const part = findRelated(need.amounts, first.unit)
     const converted = restateAmount(part, [need]) ?? restateAmount(part, row.needs)

@@ -18,7 +18,7 @@ export const PRICE_FOR_EACH: BasisFinder = () => 'each'
 /** Two are more likely two packs. */
 const MIN_FAMILY_PACK = 3 * QUANTITY_SCALE
 
-/** Returns a price that buys all of a row as one pack, which holds the row's count. */
+/** Returns a price that buys all of a row as one pack, which holds the row's count. Tins are packs themselves, so theirs scales. */
 export function priceWholeRow(row: Row, cents: number, kind: 'pack' | 'sum'): Price {
   const total = getTotal(row)
   const containers = total.find(({ unit }) => isPackageUnit(unit))
@@ -30,11 +30,11 @@ export function priceWholeRow(row: Row, cents: number, kind: 'pack' | 'sum'): Pr
 /**
  * Decides what an entered price buys. One for the whole row buys the amount that the household has stated, and otherwise a
  * pack: nobody pays for a recipe's 25 g.
- * @param isRate whether the user has said that the price scales
+ * @param scales whether the user has said so, as with *each*
  */
-export function toEnteredRowPrice(row: Row, cents: number, buys: Amount, isRate: boolean): Price {
+export function toEnteredRowPrice(row: Row, cents: number, buys: Amount, scales: boolean): Price {
   const quantity = getQuantity(row)
-  if (isRate || !isSameAmount(buys, quantity ?? ONE_PIECE))
+  if (scales || !isSameAmount(buys, quantity ?? ONE_PIECE))
     return { cents, buys, kind: quantity && isCountUnit(buys.unit) && !isOnePiece(buys) ? 'amount' : 'rate' }
   const own = quantity && findRelated(getOwnAmounts(row), quantity.unit)
   const isStated = own && (isCountUnit(own.unit) || isSameAmount(own, quantity))
@@ -53,9 +53,10 @@ export function fitPack(price: Price, row: Row, findBasis: BasisFinder): Price {
 export function followPrice(before: Row, after: Row, findBasis: BasisFinder): Price | undefined {
   const { price } = before
   if (!price) return undefined
-  const counted = findRelated(getOwnAmounts(before), '')
-  if (computeCost(after, price) !== null)
-    return counted && !isOnePiece(counted) ? price : fitPack(price, after, findBasis)
+  // A household that has counted its packs goes on doing so.
+  const count = findRelated(getOwnAmounts(before), '')
+  const hasCountedPacks = count !== undefined && !isOnePiece(count)
+  if (computeCost(after, price) !== null) return hasCountedPacks ? price : fitPack(price, after, findBasis)
   // `lemons 30p each` and then `500 g lemons` were one pack after all.
   return !getQuantity(before) && isOnePiece(price.buys) ? { ...price, kind: 'pack' } : undefined
 }
@@ -69,9 +70,9 @@ export function reusePrice(price: Price, row: Row, findBasis: BasisFinder): Pric
 export const toLastPrice = (price: Price): Price =>
   price.kind === 'familyPack' ? { cents: price.cents, kind: 'pack', buys: ONE_PIECE } : price
 
-/** Returns a price at which a merged row costs what its two parts did. */
+/** Returns a price at which a merged row costs what its two priced parts did. */
 export function addPrices(a: Row, b: Row, merged: Row): Price {
-  const cents = Number(computeCost(a)) + Number(computeCost(b))
+  const cents = (computeCost(a) ?? 0) + (computeCost(b) ?? 0)
   if (merged.price && computeCost(merged) === cents) return merged.price
   const [quantity, further] = [getQuantity(merged), getTotal(merged)[1]]
   const isOwnCount = quantity && isCountUnit(quantity.unit) && listDishNeeds(merged).length === 0

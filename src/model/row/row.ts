@@ -36,15 +36,21 @@ export interface Need {
   offered?: Amount | undefined
   /** Set if the household has counted up from an open need. Counting down to 1 opens it again. */
   wasOpen?: true | undefined
-  /** For the rest of a partly bought row, what the household wanted in all. Its regulars suggest that. */
+  /** If 3 of 4 were bought and this is the last one, the 4. A tile offers that next time. */
   whole?: Amount | undefined
 }
 
-/** Money, and what it buys. cost.ts has the rule for each kind. */
+/** Money, and what it buys. */
 export interface Price {
   cents: number
+  /**
+   * - `rate`: for each piece, or per kg.
+   * - `amount`: for an amount that the household stated, as in `500 g ham £6`.
+   * - `pack`: for one pack, as in `flour £1.20`. It `buys` one piece, unless it was entered on a recipe's count.
+   * - `familyPack`: for a pack that holds the household's whole count, as in `eggs £2.80` and then `12 eggs`.
+   * - `sum`: the costs of two merged rows. It counts like a pack, and does not become a last price.
+   */
   kind: 'rate' | 'amount' | 'pack' | 'familyPack' | 'sum'
-  /** For a pack, what it is known to hold, or else one piece. */
   buys: Amount
   /** Set if nobody has said what the price buys, as in a spreadsheet. */
   isGuessed?: true | undefined
@@ -57,7 +63,7 @@ export interface Row {
   /** Users' words. No rule for amounts reads or rewrites them. */
   note: string
   price?: Price | undefined
-  /** A price by weight or volume that waits for the row to get one. */
+  /** A price per kg or litre on a row without such a quantity. It becomes the price when the row is stored with one. */
   shelfPrice?: Price | undefined
 }
 

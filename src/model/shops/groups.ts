@@ -1,5 +1,5 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { toProductKey } from '../aisles/product-key.ts'
+import { toNameKey } from '../aisles/name-key.ts'
 import { pickShopSpelling, splitShopNames } from './shop-names.ts'
 import { ANY_SHOP_ROW_KEY, type ShopAndItemOrdering } from './sort-order-format.ts'
 
@@ -60,8 +60,8 @@ export function groupItemsByShop<I extends { name: string; shop: string }>(
   const keys = sortByPosition(Array.from(groups.keys()).sort(), shopPositions, key => key).sorted
   return keys.map(key => {
     const { shop, items: groupItems } = groups.get(key) as ShopItemGroup<I>
-    const positions = indexPositions(names.get(key || ANY_SHOP_ROW_KEY)?.map(toProductKey) ?? [])
-    const { sorted, placedCount } = sortByPosition(groupItems, positions, ({ name }) => toProductKey(name))
+    const positions = indexPositions(names.get(key || ANY_SHOP_ROW_KEY)?.map(toNameKey) ?? [])
+    const { sorted, placedCount } = sortByPosition(groupItems, positions, ({ name }) => toNameKey(name))
     return { shop, items: sorted, placedCount }
   })
 }

@@ -4,7 +4,7 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { getNumbersByWord } from '../amounts/number-words.ts'
 import { isAdverb, isDescriptor } from '../items/descriptions.ts'
-import { isListed, toMergeName } from '../product-names.ts'
+import { isListed, toProductName } from '../product-names.ts'
 import { ITEM_WORDS, PRODUCT_WORDS } from '../words/index.ts'
 import { isKitchenRemark, isPreparationWord } from './clauses.ts'
 
@@ -85,7 +85,7 @@ export function isQuality(word: string, product: string): boolean {
   const folded = foldCaseAndAccents(word)
   return (
     PRODUCT_WORDS.qualities.has(folded) ||
-    (PRODUCT_WORDS.fresh.has(folded) && isListed('soldFresh', toMergeName(product)))
+    (PRODUCT_WORDS.fresh.has(folded) && isListed('soldFresh', toProductName(product)))
   )
 }
 

@@ -12,7 +12,7 @@ import { parseNameAndAmount } from '../amounts/amount.ts'
 import { isDivisible, isKitchenMeasure, isSpoonOrCup } from '../amounts/units.ts'
 import { isDescription, isDescriptor, isEveryWordDescriptor } from '../items/descriptions.ts'
 import type { ParsedLine } from '../items/line.ts'
-import { isListed, isTin, toMergeName, toProductStem } from '../product-names.ts'
+import { isListed, isTin, toProductName, toProductStem } from '../product-names.ts'
 import { getFirstWord, ITEM_WORDS, PRODUCT_WORDS, toPattern } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { splitOffAlternative } from './alternatives.ts'
@@ -88,7 +88,9 @@ function readHead({ head, amount, clauses }: Parts): Parts {
   const isRemark = (clause: Clause) =>
     clause.kind !== 'kitchen' && (isQuality(clause.text, product) || isSecondCount(clause, amount))
   // `spring onions (scallions)`
-  const others = clauses.filter(({ text }) => toProductStem(toMergeName(text)) !== toProductStem(toMergeName(product)))
+  const others = clauses.filter(
+    ({ text }) => toProductStem(toProductName(text)) !== toProductStem(toProductName(product))
+  )
   return {
     // Without an amount, `pepper` is the spice.
     head: whole ?? (amount?.unit === '' ? product.replace(/^pepper$/i, '$&s') : product),

@@ -6,7 +6,7 @@ import { toDistinctFormKey } from '../../model/names/distinct-forms.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { isKitchenMeasure, isSpoonOrCup, toUnitKey } from '../amounts/units.ts'
 import type { ParsedLine } from '../items/line.ts'
-import { toMergeName } from '../product-names.ts'
+import { toProductName } from '../product-names.ts'
 import { ITEM_WORDS, PRODUCT_WORDS } from '../words/index.ts'
 import { withVocabulary } from '../words/vocabulary.ts'
 
@@ -18,7 +18,7 @@ export const isStaple = (text: string): boolean =>
     .split(/[ ,&]+/)
     .every(word => ITEM_WORDS.staples.has(word))
 
-const toKey = (name: string): string => toDistinctFormKey(toMergeName(name))
+const toKey = (name: string): string => toDistinctFormKey(toProductName(name))
 const isAmong = (name: string, list: Iterable<string>): boolean => Array.from(list, toKey).includes(toKey(name))
 
 /** Returns whether an ingredient is plain salt or ground pepper, in spoons, in pinches or without an amount. */

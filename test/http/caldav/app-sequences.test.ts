@@ -23,7 +23,7 @@ const ALL = [...CACHING, TasksOrg]
 const HOUR_MS = 3_600_000
 const DUE = { DUE: '20270105T100000Z' }
 
-const raise = (rui: TestList) => rui.edit('butter', { quantity: 500, note: '+ 3 tbsp' })
+const raise = (rui: TestList) => rui.post('/add', { text: '300 g butter\n  > + 3 tbsp', merge: true })
 const RAISED = '500 g butter (+ 3 tbsp)'
 const SPLIT = ['300 g butter (+ 3 tbsp)', '✓ 200 g butter']
 
@@ -62,7 +62,8 @@ const SEQUENCES: Sequence[] = [
     'a new amount applies, and keeps a partner’s name and further amounts',
     ALL,
     async ({ app, rui }) => {
-      await rui.edit('butter', { name: 'ghee', note: '+ 3 tbsp' })
+      await rui.edit('butter', { name: 'ghee' })
+      await rui.type('3 tbsp ghee')
       await app.save({ SUMMARY: '250 g butter' })
     },
     ['250 g ghee (+ 3 tbsp)']
@@ -124,13 +125,14 @@ const SEQUENCES: Sequence[] = [
       await app.poll()
       await app.save({ DESCRIPTION: `${'x'.repeat(600)}\n+ 3 tbsp` })
     },
-    [`500 g butter (+ 3 tbsp, ${'x'.repeat(490)}…)`]
+    [`500 g butter (${'x'.repeat(490)}…, + 3 tbsp)`]
   ],
   [
     'a restated amount follows a new one',
     ALL,
     async ({ app, rui }) => {
-      await rui.edit('butter', { note: '≈ 1 cup' })
+      await rui.edit('butter', { done: true })
+      await rui.type('200 g butter\n  > ≈ 1 cup')
       await app.poll()
       await app.save({ SUMMARY: '400 g butter' })
     },
@@ -231,7 +233,7 @@ const SEQUENCES: Sequence[] = [
     'a tick leaves a further amount that it did not see',
     CACHING,
     async ({ app, rui }) => {
-      await rui.edit('butter', { note: '+ 3 tbsp' })
+      await rui.type('3 tbsp butter')
       await app.tick()
     },
     ['3 tbsp butter', '✓ 200 g butter']
@@ -355,7 +357,8 @@ const SEQUENCES: Sequence[] = [
       await app.poll()
       await app.save({ SUMMARY: '200 g butter', DESCRIPTION: null })
     },
-    ['200 g butter']
+    // An amount whose line is left out stays.
+    ['200 g butter (+ 3 tbsp)']
   ],
   [
     'a partner’s edit can be taken back at the second attempt',
@@ -379,7 +382,8 @@ const SEQUENCES: Sequence[] = [
       await app.poll()
       await app.save({ SUMMARY: '200 g butter', DESCRIPTION: null })
     },
-    ['200 g butter']
+    // An amount whose line is left out stays.
+    ['200 g butter (+ 3 tbsp)']
   ],
   [
     'a copy of a week ago keeps a partner’s amounts',

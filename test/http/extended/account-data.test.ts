@@ -5,12 +5,11 @@ import mysql from 'mysql2/promise'
 import pg from 'pg'
 import {
   ACCOUNT_TABLES,
-  items,
   LIST_TABLES,
-  NON_LEGACY_TABLES,
   type OwnedTable,
   TABLES_WITH_ROWS_ON_OTHERS_LISTS
-} from '../../../src/store/tables.ts'
+} from '../../../src/store/owned-tables.ts'
+import { items, NON_LEGACY_TABLES } from '../../../src/store/tables.ts'
 import {
   createSignedInClient,
   createTestDatabase,

@@ -143,7 +143,9 @@ const EXPECTATIONS: Record<ConfirmationButtonKey, Expectation> = {
     change({ id, name, quantity }, { isItem, item, edit }) {
       if (isItem) return null
       if (edit === 'unit') return { note: '+ 1 jar' }
-      return name === 'coffee' && { ...item, id, quantity: quantity + Number(item?.quantity) }
+      // The item has no amount until it is given one.
+      const added = item?.quantity === 1 ? 0 : Number(item?.quantity)
+      return name === 'coffee' && { ...item, id, quantity: quantity + added }
     }
   },
   'offer.basis.all': switchesBasis('all'),

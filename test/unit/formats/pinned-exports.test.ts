@@ -63,6 +63,8 @@ describe('the stored exports', () => {
       testExport(`list.${language}.${format}`, PINNED_LIST, format, language)
   }
   for (const format of ['md', 'txt'] as const) testExport(`plain.en.${format}`, PLAIN_LIST, format, 'en')
+  // Release 1.4 wrote no needs.
+  testReading('1.4/list.en.json', PINNED_LIST)
   // Release 1.3 did not quote a name before a unit such as `g bag`.
   for (const format of ['md', 'txt']) {
     testReading(`1.3/list.en.${format}`, PINNED_LIST)

@@ -7,7 +7,7 @@ import {
 } from '../../../src/lists/suggestions/common-products.ts'
 import { AISLES } from '../../../src/model/aisles/aisle.ts'
 import { guessAisle } from '../../../src/model/aisles/guess.ts'
-import { toProductKey } from '../../../src/model/aisles/product-key.ts'
+import { toNameKey } from '../../../src/model/aisles/name-key.ts'
 
 for (const language of COMMON_PRODUCT_LANGUAGES) {
   test(`each aisle has 6 to 12 common products in ${language}, which are guessed to be in it`, () => {
@@ -20,7 +20,7 @@ for (const language of COMMON_PRODUCT_LANGUAGES) {
 
   test(`no common product in ${language} is listed twice, and each staple is among them`, () => {
     const names = AISLES.flatMap(aisle => listCommonProducts(language, aisle))
-    assert.equal(new Set(names.map(toProductKey)).size, names.length)
+    assert.equal(new Set(names.map(toNameKey)).size, names.length)
     for (const staple of listCommonProducts(language, 'staples')) assert.ok(names.includes(staple), staple)
   })
 }

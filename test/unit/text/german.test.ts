@@ -4,10 +4,10 @@ import { describe, test } from 'node:test'
 import { parsePastedText } from '../../../src/formats/parsers/pasted-text.ts'
 import { FURTHER_INPUT_LANGUAGES, negotiateInputLanguage } from '../../../src/i18n/input-negotiation.ts'
 import { getTranslatorForLanguage } from '../../../src/i18n/translator.ts'
-import { getMergeKey } from '../../../src/lists/merge-key.ts'
+import { getProductKey } from '../../../src/lists/product-key.ts'
 import { AISLES } from '../../../src/model/aisles/aisle.ts'
 import { listProductNames } from '../../../src/model/aisles/lexicon.ts'
-import { toProductKey } from '../../../src/model/aisles/product-key.ts'
+import { toNameKey } from '../../../src/model/aisles/name-key.ts'
 import { formatQuantityWithUnit, inflectUnit } from '../../../src/model/amounts/quantity.ts'
 import { groupBy } from '../../../src/shared/group-by.ts'
 import { formatListAsText } from '../../../src/text/exports/format.ts'
@@ -214,7 +214,7 @@ describe('German text', () => {
 })
 
 describe('German names', () => {
-  const toKey = (name: string, language = 'de') => getMergeKey(language)({ name })
+  const toKey = (name: string, language = 'de') => getProductKey(language)({ name })
 
   test('share a row with their plurals, but not a stored key', () => {
     for (const pair of [
@@ -227,7 +227,7 @@ describe('German names', () => {
       const [a = '', b = ''] = pair.split('/')
       assert.equal(toKey(a), toKey(b), pair)
       assert.notEqual(toKey(a, 'en'), toKey(b, 'en'), pair)
-      assert.notEqual(toProductKey(a), toProductKey(b), pair)
+      assert.notEqual(toNameKey(a), toNameKey(b), pair)
     }
   })
 
@@ -235,7 +235,7 @@ describe('German names', () => {
     const products = AISLES.flatMap(aisle => listProductNames('de', aisle).map(name => ({ name, aisle })))
     const count = (values: string[]) => new Set(values).size
     const mixed = [...groupBy(products, ({ name }) => toKey(name)).values()].filter(
-      group => count(group.map(({ aisle }) => aisle)) > 1 && count(group.map(({ name }) => toProductKey(name))) > 1
+      group => count(group.map(({ aisle }) => aisle)) > 1 && count(group.map(({ name }) => toNameKey(name))) > 1
     )
     assert.deepEqual(mixed, [])
     for (const [a, b] of [

@@ -15,7 +15,7 @@ import { listOwnNeeds } from '../../../src/model/row/row.ts'
 import type { ParsedLine } from '../../../src/text/items/line.ts'
 import type { PreviewResponse } from '../../../src/text/preview-format.ts'
 import { guessPriceBasis } from '../../../src/text/prices/packs.ts'
-import { createMergeKey } from '../../../src/text/product-names.ts'
+import { createProductKey } from '../../../src/text/product-names.ts'
 import type { ExpectedResult } from '../../outbox/entry.ts'
 import { getInputLanguage, getPageLanguage, t } from '../../shared/texts.ts'
 import { readDisplayedItem } from '../list/item-rows.ts'
@@ -79,7 +79,7 @@ export function planItems(items: readonly EnteredItem[], listed: readonly Listed
   }))
   const rows = listed.map(item => ({ item, content: item }))
   const targets = findMergeTargets<MergeableItem, ListedRow>(rows, lines, {
-    toKey: createMergeKey(toDistinctFormKey, getInputLanguage()),
+    toKey: createProductKey(toDistinctFormKey, getInputLanguage()),
     merge: (row, line) => mergeIntoOneRow(row, line, { language: getPageLanguage(), mode: 'report', findPriceBasis }),
     keepsOneRow: true
   })

@@ -2,8 +2,9 @@
 
 import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
 import { parseStoredNeeds } from '../../../src/model/row/stored-needs.ts'
+import { toShopsComparisonKey } from '../../../src/model/shops/shop-names.ts'
 import { formatItemAsQuickEntry } from '../../../src/text/exports/format.ts'
-import { createMergeKey } from '../../../src/text/product-names.ts'
+import { createProductKey } from '../../../src/text/product-names.ts'
 import {
   type AddedItemResult,
   createOutboxEntry,
@@ -35,10 +36,15 @@ interface Addition {
 }
 
 /** Tiles and typed text have one rule for what is the same product: tinned tomatoes are not fresh ones. */
-const toItemKey = createMergeKey(toDistinctFormKey, getInputLanguage())
+const toItemKey = createProductKey(toDistinctFormKey, getInputLanguage())
 
-const toTileKey = ({ type, amount }: EnteredNameAndAmount): string =>
-  toItemKey({ name: type, unit: parseQuantityLabel(amount).unit })
+/** What a tile shows. `isForShop` is set if its product has tiles for other shops too. */
+export type TileProduct = EnteredNameAndAmount & { isForShop?: boolean }
+
+const toShopSuffix = (shop = ''): string => `\n@${toShopsComparisonKey(shop)}`
+
+const toTileKey = ({ type, amount, shop, isForShop }: TileProduct): string =>
+  toItemKey({ name: type, unit: parseQuantityLabel(amount).unit }) + (isForShop ? toShopSuffix(shop) : '')
 
 /** The server rejects an undo after an edit of any other field of a new item. */
 const EDITABLE_FIELDS = ['unit', 'note', 'price'] as const
@@ -59,7 +65,7 @@ function isChanged({ entry, firstRow }: Addition, row: DisplayedItem): boolean {
 
 export class TileAdditions {
   private readonly list: ItemListElement
-  /** By merge key, as are the other collections. */
+  /** By a tile's key, as are the other collections. */
   private readonly additions = new Map<string, Addition>()
   private openRows = new Map<string, DisplayedItem[]>()
   /** What is to buy, but has no row in this shop's view or on this page of a long list. */
@@ -78,7 +84,7 @@ export class TileAdditions {
   }
 
   /** Takes the products that a server reports as listed, for those that the page has no rows for. */
-  setListedProducts(products: readonly EnteredNameAndAmount[], version: number): void {
+  setListedProducts(products: readonly TileProduct[], version: number): void {
     // Changes that wait in the outbox may have corrected this version's products.
     if (version === this.elsewhereVersion) return
     this.elsewhere = new Set(products.map(toTileKey))
@@ -90,9 +96,10 @@ export class TileAdditions {
     this.openRows = new Map()
     for (const row of this.list.querySelectorAll('li[data-item]')) {
       const item = readDisplayedItem(row)
-      const key = toItemKey(item)
-      this.elsewhere.delete(key)
-      if (!item.isTicked && !row.matches('.going')) this.openRows.set(key, [...(this.openRows.get(key) ?? []), item])
+      for (const key of [toItemKey(item), toItemKey(item) + toShopSuffix(item.shop)]) {
+        this.elsewhere.delete(key)
+        if (!item.isTicked && !row.matches('.going')) this.openRows.set(key, [...(this.openRows.get(key) ?? []), item])
+      }
     }
     const knownVersion = this.isListPartial ? this.elsewhereVersion : readListVersion(this.list)
     for (const [key, addition] of this.additions) {
@@ -105,7 +112,7 @@ export class TileAdditions {
     }
   }
 
-  getState(product: EnteredNameAndAmount): TileState {
+  getState(product: TileProduct): TileState {
     const key = toTileKey(product)
     const addition = this.additions.get(key)
     const isListed = this.openRows.get(key)?.some(isNeededByHousehold) || this.elsewhere.has(key)
@@ -117,7 +124,7 @@ export class TileAdditions {
     return isListed ? 'listed' : 'absent'
   }
 
-  isForRecipe(product: EnteredNameAndAmount): boolean {
+  isForRecipe(product: TileProduct): boolean {
     return (
       this.openRows
         .get(toTileKey(product))
@@ -129,7 +136,7 @@ export class TileAdditions {
    * Adds a product through the outbox. Resolves like `ListUserActionHandler.submit`.
    * In a shop's view, it leaves out the usual shop that `text` names.
    */
-  async add(text: string, row: EnteredNameAndAmount): Promise<OutboxEntry | undefined> {
+  async add(text: string, row: TileProduct): Promise<OutboxEntry | undefined> {
     const key = toTileKey(row)
     const vista = readViewedShop()
     const item = { name: row.type, shop: row.shop ?? '', note: '', done: false, ...parseQuantityLabel(row.amount) }
@@ -152,7 +159,7 @@ export class TileAdditions {
   }
 
   /** Undoes a tile's addition, whether or not it was sent. */
-  async undo(product: EnteredNameAndAmount): Promise<void> {
+  async undo(product: TileProduct): Promise<void> {
     const key = toTileKey(product)
     const addition = this.additions.get(key)
     this.additions.delete(key)

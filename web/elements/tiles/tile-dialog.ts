@@ -1,13 +1,13 @@
 // The sheet of tiles (views/items/suggestions.njk) on top of a list. Its tiles are those of one copy, so none moves.
 
 import { isolateBidi } from '../../../src/shared/text.ts'
-import { createOutboxEntry, type EnteredNameAndAmount, getOutboxEntryListVersion } from '../../outbox/entry.ts'
+import { createOutboxEntry, getOutboxEntryListVersion } from '../../outbox/entry.ts'
 import { createElement, querySelectorOrThrow, setElementTextIfChanged, updateAttribute } from '../../shared/dom.ts'
 import { showModal } from '../../shared/modal.ts'
 import type { MessageKey } from '../../shared/texts.ts'
 import type { ItemListElement } from '../list/item-list.ts'
 import type { TileSheetCopy } from './sheet-copy.ts'
-import type { TileAdditions } from './tile-additions.ts'
+import type { TileAdditions, TileProduct } from './tile-additions.ts'
 import type { TileSheetSource } from './tile-sheet-source.ts'
 import { enhanceTripPreview, readTripFields } from './trip-preview.ts'
 
@@ -24,10 +24,11 @@ interface TileDialogDeps {
 }
 
 const readText = (tile: Element, selector: string): string => tile.querySelector(selector)?.textContent ?? ''
-const readProduct = (tile: Element): EnteredNameAndAmount => ({
+const readProduct = (tile: Element): TileProduct => ({
   type: readText(tile, '.tile-name'),
   amount: readText(tile, '.tile-amount'),
-  shop: readText(tile, '.tile-shop')
+  shop: readText(tile, '.tile-shop'),
+  ...(tile.hasAttribute('data-for-shop') && { isForShop: true })
 })
 
 export class TileDialog {

@@ -10,7 +10,7 @@ import {
   presentColumnChooser
 } from '../../../http/request/column-choices.ts'
 import { getRequestTranslator } from '../../../http/request/language.ts'
-import { getMergeKey } from '../../../lists/merge-key.ts'
+import { getProductKey } from '../../../lists/product-key.ts'
 import { quickEntryForm } from '../../../model/items/schema.ts'
 import { MAX_INGREDIENTS } from '../../../model/limits.ts'
 import { hasBasisChoice } from '../../../model/prices/basis.ts'
@@ -75,7 +75,7 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
       ...getPossibleNames(parsed),
       ...others.filter(name => name && !hasMoreCodePointsThan(name, MAX_TEXT_FIELD_LENGTH))
     ]
-    const toKey = (name: string) => getMergeKey(parseOptions.language)({ name })
+    const toKey = (name: string) => getProductKey(parseOptions.language)({ name })
     const productKeys = new Set(names.map(toKey))
     const priceBases = await itemService.findPriceBases(
       db,

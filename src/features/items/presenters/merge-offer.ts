@@ -3,7 +3,7 @@ import { buildMergeButton } from '../../../http/response/merge-button.ts'
 import type { Language } from '../../../i18n/languages.ts'
 import { planMergesAmong } from '../../../lists/items/merge-rows.ts'
 import type { Item } from '../../../lists/items/service.ts'
-import { getMergeKey } from '../../../lists/merge-key.ts'
+import { getProductKey } from '../../../lists/product-key.ts'
 import { joinFirstFew } from './add-message.ts'
 import type { ListPageView } from './list-view.ts'
 
@@ -19,7 +19,7 @@ export function presentMergeOffer(
   if (isOneShop && merges.length > 0) {
     // A row for any shop might otherwise be merged into a row that this shop's view hides.
     const hidden = items.filter(item => item.doneAt === null && !shown.has(item))
-    const toKey = getMergeKey(inputLanguage)
+    const toKey = getProductKey(inputLanguage)
     const hiddenProducts = new Set(hidden.map(toKey))
     merges = merges.filter(([source, { item }]) => source.shop === item.shop || !hiddenProducts.has(toKey(source)))
   }

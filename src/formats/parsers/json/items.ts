@@ -9,6 +9,7 @@ import { isTotalLine } from '../../../text/outline/totals.ts'
 import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from '../../../text/prices/doubts.ts'
 import { applyPriceBasis, type PriceFields } from '../../../text/prices/fields.ts'
 import { joinItemNotes } from '../../../text/reader.ts'
+import { parseRowJson } from '../../row-json.ts'
 import type { ListData } from '../../types.ts'
 import { parseItemCells, splitQuantityCell } from '../cells/amounts.ts'
 import { parseBoughtCell } from '../cells/bought.ts'
@@ -121,7 +122,7 @@ export function collectJsonItem(collector: ImportCollector, list: ListData, valu
     list,
     { currency, ...item, ...price, ...(aisle && { aisle }), ownAisleId, shop, note, done },
     text,
-    { json: object }
+    { readFacts: imported => parseRowJson(object, imported) }
   )
 }
 

@@ -70,7 +70,7 @@ export const OPENAPI_EXAMPLE_ITEM = {
   ...(buildRecordFromItemFields((_key, { apiName, apiExample }) => [apiName, apiExample]) as ItemFieldsJson)
 }
 
-const needsSchema = Type.Array(
+export const needsSchema = Type.Array(
   Type.Object({
     recipe: Type.Unsafe<NeedJson['recipe']>({
       type: ['object', 'null'],

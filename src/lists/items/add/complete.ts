@@ -1,7 +1,7 @@
 // Completes requested items with defaults, known names and usual shops.
 
 import type { Language } from '../../../i18n/languages.ts'
-import { toProductKey } from '../../../model/aisles/product-key.ts'
+import { toNameKey } from '../../../model/aisles/name-key.ts'
 import { withItemFieldDefaults } from '../../../model/items/fields.ts'
 import { withRowFacts } from '../../../model/items/new-rows.ts'
 import { normalizePrice } from '../../../model/prices/conversion.ts'
@@ -10,7 +10,7 @@ import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { findKnownNameWithNumber, findParsesWithNumberInName } from '../../../text/amounts/numbered-names.ts'
 import { listNamesWithSize } from '../../../text/recipes/sizes.ts'
 import type { ItemContent } from '../../changes/diff.ts'
-import { getMergeKey } from '../../merge-key.ts'
+import { getProductKey } from '../../product-key.ts'
 import type { Addition, AdditionContext, ListState, NewItem } from './types.ts'
 
 type KnownItems = Pick<ListState, 'listed' | 'replaced'> & Pick<AdditionContext, 'language'>
@@ -55,7 +55,7 @@ function createShopCheck(
 ): (item: NewItem) => boolean {
   if (ifListed !== 'report' || shop !== undefined || viewedShop !== undefined) return () => false
   const placed = [...listed, ...replaced, ...items.filter(item => item.shop !== '')]
-  const toKey = getMergeKey(language)
+  const toKey = getProductKey(language)
   const products = new Set(placed.map(toKey))
   return item => item.shop === '' && !products.has(toKey(item))
 }
@@ -72,10 +72,10 @@ export function listNamesToLookUp(addition: Addition, known: KnownItems): string
 }
 
 function applyListedSizes(addition: Addition, listed: KnownItems['listed']): NewItem[] {
-  const products = new Set(listed.flatMap(({ name, doneAt }) => (doneAt === null ? toProductKey(name) : [])))
+  const products = new Set(listed.flatMap(({ name, doneAt }) => (doneAt === null ? toNameKey(name) : [])))
   return addition.items.map(item => {
     const isFromText = addition.ifListed === 'report' || item.written
-    const name = isFromText && listNamesWithSize(item).find(sized => products.has(toProductKey(sized)))
+    const name = isFromText && listNamesWithSize(item).find(sized => products.has(toNameKey(sized)))
     return name ? { ...item, name } : item
   })
 }
@@ -83,9 +83,10 @@ function applyListedSizes(addition: Addition, listed: KnownItems['listed']): New
 export function completeItems(addition: Addition, known: KnownItems & Pick<ListState, 'remembered'>): NewItem[] {
   const { listed, replaced, remembered } = known
   const needsShop = createShopCheck(addition, known)
-  const usual = groupBy(remembered, ({ name }) => toProductKey(name))
+  const toKey = ({ name }: { name: string }) => getProductKey(known.language)({ name })
+  const usual = groupBy(remembered, toKey)
   return applyKnownNames(applyListedSizes(addition, listed), [...listed, ...replaced, ...remembered]).map(item => {
-    const shop = needsShop(item) ? usual.get(toProductKey(item.name))?.[0]?.shop : item.shop || addition.shop
+    const shop = needsShop(item) ? usual.get(toKey(item))?.[0]?.shop : item.shop || addition.shop
     return shop ? { ...item, shop } : { ...item, shop: '', viewedShop: addition.viewedShop }
   })
 }

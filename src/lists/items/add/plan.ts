@@ -1,5 +1,6 @@
 // The second step of an addition: decides what to create, merge and report. It is a pure function.
 
+import type { Language } from '../../../i18n/languages.ts'
 import { toExistingAisle, withAisleId } from '../../../model/aisles/item-aisle.ts'
 import { isValidQuantity } from '../../../model/amounts/quantity.ts'
 import type { PriceBasisFinder } from '../../../model/merging/one-row.ts'
@@ -12,7 +13,7 @@ import { withGuessedAisle } from '../../aisles/assign.ts'
 import { findCorrectedAisle } from '../../aisles/corrections.ts'
 import type { ItemContent } from '../../changes/diff.ts'
 import type { Item } from '../../changes/list-writer.ts'
-import { toPriceBasisKey } from '../../prices/basis-choices.ts'
+import { findPriceBasisChoice, toPriceBasisKey } from '../../prices/basis-choices.ts'
 import { chooseListCurrency } from '../../prices/list-currency.ts'
 import { assertCapacity } from '../capacity.ts'
 import { type ItemTarget, type MergedRow, mergeAdditions } from '../merge.ts'
@@ -40,12 +41,13 @@ export interface AdditionPlan {
 function applyChoices(
   item: NewItem,
   { source }: Addition,
-  { corrections, aisleNames, priceBases }: ListState
+  { corrections, aisleNames, priceBases }: ListState,
+  language: Language | undefined
 ): NewItem {
   const given = toExistingAisle(item.aisle ?? '', aisleNames)
-  const corrected = toExistingAisle(findCorrectedAisle(corrections, item.name) ?? '', aisleNames)
+  const corrected = toExistingAisle(findCorrectedAisle(corrections, item.name, language) ?? '', aisleNames)
   const aisle = withAisleId(corrected, source ? corrected || given : given || corrected)
-  const basis = item.isBasisAssumed && priceBases.get(toPriceBasisKey(item))
+  const basis = item.isBasisAssumed && findPriceBasisChoice(priceBases, item, language)
   return { ...item, aisle, ...(basis && { pricePer: toPricePer(basis, item) }) }
 }
 
@@ -54,13 +56,13 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   const { ifListed, source } = addition
   const currency = chooseListCurrency(state.currency, addition.items, context.assumedCurrency)
   const items = completeItems(addition, { ...state, language: context.language }).map(item =>
-    applyChoices(item, addition, state)
+    applyChoices(item, addition, state, context.language)
   )
   const { at, language = 'en' } = context
   const lines = items.map(item => ({ ...item, content: toContent(item, at, language) }))
   const findPriceBasis: PriceBasisFinder = isFromApiFields(addition)
     ? () => 'each'
-    : item => state.priceBases.get(toPriceBasisKey(item)) ?? guessPriceBasis(item)
+    : item => findPriceBasisChoice(state.priceBases, item, language) ?? guessPriceBasis(item)
   const targets: ItemTarget[] =
     ifListed === 'separate'
       ? lines.map(({ content }) => ({ row: { content }, isDuplicate: false }))
@@ -81,7 +83,7 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   const multiplied = items.flatMap((item, index) => {
     const { content } = (targets[index] as ItemTarget).row
     const isAssumed =
-      item.isBasisAssumed && item.price === content.price && !state.priceBases.has(toPriceBasisKey(item))
+      item.isBasisAssumed && item.price === content.price && !findPriceBasisChoice(state.priceBases, item, language)
     return isAssumed && !isPriceForEachDoubtful(item) && isPriceForEachDoubtful({ ...item, ...content }) ? index : []
   })
   return {

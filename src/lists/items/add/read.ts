@@ -6,11 +6,11 @@ import { listNamesWithSize } from '../../../text/recipes/sizes.ts'
 import { readAisleCorrections } from '../../aisles/corrections.ts'
 import { type LockedList, listWriter } from '../../changes/list-writer.ts'
 import { readNamesToResolve } from '../../layout/queries.ts'
-import { getMergeKey } from '../../merge-key.ts'
-import { priceBasisQueries, toPriceBasisKey } from '../../prices/basis-choices.ts'
+import { readPriceBases } from '../../prices/basis-choices.ts'
 import { readLastPrices } from '../../prices/last-price-queries.ts'
 import type { ProductAtShop } from '../../prices/last-prices.ts'
 import { listItemPrices, listPriceSources, toLastPriceKey } from '../../prices/last-prices.ts'
+import { getProductKey } from '../../product-key.ts'
 import type { ListStore } from '../../store.ts'
 import { listFoldedForms } from '../../suggestions/products.ts'
 import { findRememberedNames } from '../../suggestions/remembered-names.ts'
@@ -33,10 +33,10 @@ async function readListedProducts(
   const names = items.flatMap(item => [item.name, ...listNumberedNames(item), ...listNamesWithSize(item)])
   if (ifListed !== 'separate' || items.some(item => mayGetLastPrice(list, addition, item))) {
     // A listed item only ever makes a name unnecessary, so these are all that the addition can need.
-    const forms = listFoldedForms(listNamesToLookUp(addition, { listed: [], replaced: [] }))
+    const forms = listFoldedForms(listNamesToLookUp(addition, { listed: [], replaced: [], language }), language)
     return readNamesakes(tx, list, names, { accountId: actorId, names: forms }, language)
   }
-  const corrections = await readAisleCorrections(tx, list.id, names)
+  const corrections = await readAisleCorrections(tx, list.id, names, language)
   return { items: [], corrections, itemCount: await listWriter.count(tx, list) }
 }
 
@@ -65,15 +65,15 @@ export async function readListState(
   // Prices depend on the name and shop that an item ends up with.
   const items = list.currency === '' ? [] : completeItems(addition, { listed, replaced, remembered, language })
   const listedPrices = listItemPrices(listed)
-  const toKey = getMergeKey(language)
+  const toKey = getProductKey(language)
   const toUnitKey = (item: ProductAtShop) => `${toLastPriceKey(item, language)}\n${item.unit}`
   const pricedOnList = new Set(listedPrices.filter(({ price }) => !price.isGuessed).map(toUnitKey))
   const unpriced = items.filter(item => mayGetLastPrice(list, addition, item) && !pricedOnList.has(toUnitKey(item)))
   const allPrices = await readLastPrices(tx, list, unpriced.flatMap(listPriceSources), language)
   const storedPrices = allPrices.filter(({ version }) => version > list.historyStart)
   const inPacks = new Set([...listedPrices, ...storedPrices].filter(({ price }) => isPackPrice(price)).map(toKey))
-  const basisKeys = items.filter(item => item.isBasisAssumed || inPacks.has(toKey(item))).map(toPriceBasisKey)
-  const priceBases = await priceBasisQueries.findByStems(tx, list.id, basisKeys)
+  const withBasis = items.filter(item => item.isBasisAssumed || inPacks.has(toKey(item)))
+  const priceBases = await readPriceBases(tx, list.id, withBasis, language)
   return {
     currency: list.currency,
     itemCount,

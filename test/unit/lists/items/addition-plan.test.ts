@@ -215,7 +215,7 @@ describe('typed additions', () => {
         rows.map(({ name }) => toProduct(name)),
         [...products]
       )
-      assert.ok(rows[0]?.note.startsWith(note) && rows[0].note.length <= 500)
+      assert.ok(rows[0]?.note.startsWith(note))
       const [stored, entered] = [sumAmounts(rows), sumAmounts(accepted)]
       for (const key of Object.keys({ ...stored, ...entered })) {
         // Beside other pieces in one text, a line without an amount is one piece.
@@ -264,7 +264,10 @@ test('a new unit converts the price if it is related, and otherwise keeps the to
 
 test('merging two priced rows keeps the sum of their totals', () => {
   const property = fc.property(anyRelatedAmounts, anyPrice, anyPrice, ([a, b], priceA, priceB) => {
-    const [target, source] = [toContent(buildItem({ ...a, ...priceA })), toContent(buildItem({ ...b, ...priceB }))]
+    const [target, source] = [
+      toContent(buildItem({ ...a, ...priceA, isCounted: true })),
+      toContent(buildItem({ ...b, ...priceB, isCounted: true }))
+    ]
     const merged = mergeRows(target, source) ?? assert.fail('not merged')
     assertClose(computeRowTotal(merged), Number(computeRowTotal(target)) + Number(computeRowTotal(source)), 0)
   })

@@ -1,4 +1,4 @@
-// Decides when two names are the same product. Merging, suggestions and all that a list remembers use this key.
+// The key under which a list stores what it remembers about a name. ../../text/product-names.ts builds on it.
 
 import { memoize } from '../../shared/memoize.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'
@@ -21,14 +21,14 @@ function hasDistinctForms(name: string): boolean {
  * Returns a key that is equal for names that differ only in case, accents, hyphens or number, unless the lexicon tells
  * them apart. The keys are stored, so a change here needs a migration.
  */
-export const toProductKey = memoize(
+export const toNameKey = memoize(
   name => (hasDistinctForms(name) ? toStoredKey(toDistinctFormKey(name)) : toStoredNameStem(name)),
   // Every addition needs the key of every name on its list.
   2 * MAX_ITEMS_PER_LIST
 )
 
 /** Returns the keys to look up for a name, best first. Release 1.1 stored `pepper` and `peppers` under their one stem. */
-export function listStoredProductKeys(name: string): string[] {
-  const key = toProductKey(name)
+export function listStoredNameKeys(name: string): string[] {
+  const key = toNameKey(name)
   return /[A-Z]/.test(key) ? [key, toStoredNameStem(name)] : [key]
 }
