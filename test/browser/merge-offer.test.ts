@@ -16,7 +16,7 @@ describe('the offer to merge rows', BROWSER_SUITE_OPTIONS, () => {
     const options = { javaScriptEnabled, viewport: { width: 360, height: 700 } }
     const family = await openFamilyList(t, site, ['leite', 'arroz', 'sal', 'chá', 'mel'], options)
     const { page, rui } = family
-    for (const name of ['sal', 'chá', 'mel']) await rui.edit(name, { product_type: 'leite' })
+    for (const name of ['leite', 'sal', 'chá', 'mel']) await rui.edit(name, { product_type: 'leite', quantity: '2' })
     if (!javaScriptEnabled) await page.reload()
     const expectMilks = (count: number) =>
       eventually(async () => assert.equal(await locateRow(page, 'leite').count(), count))
@@ -34,7 +34,7 @@ describe('the offer to merge rows', BROWSER_SUITE_OPTIONS, () => {
       await page.locator('.basket').waitFor()
       assert.equal((await ana.items()).length, 5)
       await clickButton(offer, 'Unir')
-      await page.getByText('«leite» ficou numa só linha: 4.').waitFor()
+      await page.getByText('«leite» ficou numa só linha: 8.').waitFor()
       await offer.waitFor({ state: 'detached' })
       await page.locator('.note .undo').click()
       await expectMilks(4)
@@ -49,7 +49,7 @@ describe('the offer to merge rows', BROWSER_SUITE_OPTIONS, () => {
     await clickButton(offer, 'Unir')
     await rui.tick('leite')
     await page.context().setOffline(false)
-    await page.getByText('«leite» ficou numa só linha: 3.').waitFor()
+    await page.getByText('«leite» ficou numa só linha: 6.').waitFor()
     await expectMilks(2)
     assert.equal(await page.locator('#questions p').count(), 0)
   })

@@ -110,7 +110,7 @@ describe('who needs how much, in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.equal(await panel.getByLabel('Note').inputValue(), '')
     for (const find of [findAxeViolations, findSmallTapTargets, findOverflowingElements])
       assert.deepEqual(await find(page), [])
-    await goOffline(page)
+    await page.context().setOffline(true)
     await panel.getByLabel('Note').fill('+ 1 kg')
     await panel.getByLabel('Plus').first().fill('lots')
     await clickButton(panel, 'Save')

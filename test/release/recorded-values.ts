@@ -2,6 +2,10 @@
 // guesses and random values are masked when they are compared.
 
 import assert from 'node:assert/strict'
+import { toNeedsJson } from '../../src/model/items/needs-json.ts'
+import type { RowColumns } from '../../src/model/row/columns.ts'
+import { decodeRow } from '../../src/model/row/columns.ts'
+import { formatDishTitles } from '../../src/model/row/stored-needs.ts'
 import { parseMultistatus, readTodoProperty } from '../helper/caldav.ts'
 import type { TestDatabase, TestResponse } from '../helper.ts'
 import { RELEASE_DUMP_CLOCK_EPOCH_MS } from './dump-files.ts'
@@ -87,7 +91,17 @@ const CHOSEN_AISLES = ['baby', 'pets']
 const TYPE_ONLY_KEYS = ['title', 'detail', 'message', 'why', 'completions', 'requestId', 'server', 'getetag']
 const DAY_MS = 86_400_000
 
+/** Replaces the columns in which releases store an item's needs differently by what they mean. */
+function withDecodedNeeds(stored: Record<string, unknown>): object {
+  const { recipes, shares, needs, amount_fact: amountFact, price_fact: _priceFact, ...columns } = stored
+  const row = decodeRow({ ...columns, recipes, shares, needs, amountFact, price: null } as unknown as RowColumns)
+  const parties = toNeedsJson(row).toSorted((a, b) => String(a.recipe?.title).localeCompare(String(b.recipe?.title)))
+  // Release 1.3 stored only the titles.
+  return { ...columns, dishes: formatDishTitles(row.needs), ...(shares !== undefined && { parties }) }
+}
+
 function maskValue(key: string, value: unknown): unknown {
+  if (key === 'compras' && Array.isArray(value)) return value.map(withDecodedNeeds)
   if (key === 'aisle') return CHOSEN_AISLES.includes(String(value)) ? value : 'GUESS'
   if (TYPE_ONLY_KEYS.includes(key)) return typeof value
   if (typeof value === 'number' && key.endsWith('_at'))

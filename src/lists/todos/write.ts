@@ -139,8 +139,8 @@ async function keepRest(
 ): Promise<ItemChange[] | undefined> {
   const [row, seenRow] = [decodeRow(ticked), decodeRow(seen)]
   const increases = listIncreases(seenRow, row)
-  const split = increases.length > 0 ? splitOffRest(row, increases, seenRow) : undefined
-  if (!split?.bought) return undefined
+  if (increases.length === 0) return undefined
+  const split = splitOffRest(row, increases, seenRow)
   assertCapacity(await listWriter.count(tx, list), 1)
   const bought = withRow(ticked, split.bought, language)
   const rest = { ...withRow(ticked, split.rest, language), uid: null, doneAt: null }

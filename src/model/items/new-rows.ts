@@ -1,12 +1,14 @@
 // Turns the fields of an item to add into its row.
 
 import type { Language } from '../../i18n/languages.ts'
+import { isValidQuantity } from '../amounts/quantity.ts'
 import { type Amount, isOnePiece } from '../amounts/units.ts'
 import type { PricedItem } from '../prices/conversion.ts'
 import { getPricePer } from '../prices/price.ts'
 import { decodeRow, encodeRow, NO_FACTS, type RowFacts, splitNote, toWrittenRow } from '../row/columns.ts'
 import { toEnteredRowPrice } from '../row/pricing.ts'
 import type { Dish } from '../row/row.ts'
+import { getTotal } from '../row/row.ts'
 
 /** What a request says about an item besides its fields. An item from another list brings all its facts. */
 export interface LineDetails extends Partial<RowFacts> {
@@ -37,8 +39,13 @@ export function withRowFacts<C extends PricedItem & { note: string }>(
 
   const { thousandths, unit, price } = item
   const quantity = hasEnteredAmount({ ...line, thousandths, unit }) ? { thousandths, unit } : undefined
-  const note = line.isNoteLiteral ? { words: item.note, further: [] } : splitNote(item.note, [], quantity !== undefined)
-  const row = { ...decodeRow({ ...item, ...NO_FACTS, note: '' }), ...toWrittenRow(quantity, note, line.dish) }
+  const literal = toWrittenRow(quantity, { words: item.note, further: [] }, line.dish)
+  const read = line.isNoteLiteral
+    ? literal
+    : toWrittenRow(quantity, splitNote(item.note, [], quantity !== undefined), line.dish)
+  // Amounts that add up to more than a row can hold stay words.
+  const written = getTotal(read).every(amount => isValidQuantity(amount.thousandths)) ? read : literal
+  const row = { ...decodeRow({ ...item, ...NO_FACTS, note: '' }), ...written }
   if (price !== null && !line.isPriceGuessed) {
     const isRate = !line.isBasisAssumed && !line.isBasisOmitted
     row.price = toEnteredRowPrice(row, price, { thousandths: getPricePer(item), unit }, isRate)

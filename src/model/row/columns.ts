@@ -248,10 +248,11 @@ function listOldNeeds({ titles, own }: OldMark, shares: string | undefined, tota
     return [...(amounts.length > 0 ? [{ amounts }] : []), ...dishes]
   }
   // Release 1.3 did not store what a dish added. Unless only one can have, the amounts belong to none in particular.
-  const amounts = subtractAmounts(rest, asked)
+  const ownAmounts = own && !isOpen ? (asked[0] ? asked : rest) : []
+  const amounts = subtractAmounts(rest, ownAmounts)
   const isOneDish = unknown.length === 1 && !own
   return [
-    ...(own && !isOpen ? [{ amounts: asked }] : []),
+    ...(ownAmounts.length > 0 ? [{ amounts: ownAmounts }] : []),
     ...dishes,
     ...unknown.map(title => ({ dish: { title }, amounts: isOneDish ? amounts : [] })),
     ...(!isOneDish && (amounts.length > 0 || unknown.length === 0) ? [{ dish: { title: '' }, amounts }] : [])

@@ -66,7 +66,7 @@ export function replaceAmount(row: Row, seen: Amount, wanted: Amount | undefined
  * cases: when it replaces another unit, such as `2 l`, and when it takes back the steps up from no amount.
  */
 export function setQuantity(row: Row, seen: Amount, wanted: Amount): Row {
-  if (isSameAmount(wanted, seen)) return row
+  if (wanted.thousandths === seen.thousandths && wanted.unit === seen.unit) return row
   const others = getQuantity(row) ? subtractAmounts(getTotal(row), [seen]) : getTotal(row)
   const keepsUnit = areUnitsRelated(seen.unit, wanted.unit)
   const wasOpen = keepsUnit && (hasOpenNeed(row) || findOwnNeed(row)?.wasOpen)

@@ -17,11 +17,8 @@ export function listIncreases(seen: Row, row: Row): Amounts {
   return subtractAmounts(subtractAmounts(total.slice(hasOtherUnit ? 1 : 0), getTotal(seen)), known)
 }
 
-/**
- * The rest is that of the latest dishes whose amounts it covers, then the household's, and then that of other dishes.
- * `bought` is undefined if the rest is everything.
- */
-export function splitOffRest(row: Row, amounts: Amounts, seen?: Row): { bought: Row | undefined; rest: Row } {
+/** The rest is that of the latest dishes whose amounts it covers, then the household's, and then that of other dishes. */
+export function splitOffRest(row: Row, amounts: Amounts, seen?: Row): Record<'bought' | 'rest', Row> {
   let remaining = amounts
   const taken = new Map<Need, Amounts>()
   function take(need: Need): void {
@@ -47,6 +44,7 @@ export function splitOffRest(row: Row, amounts: Amounts, seen?: Row): { bought: 
   })
   const toPart = (needs: Need[], total: Amounts) => withTotal({ ...row, needs, note: keepWords(row, needs) }, total)
   const rest = toPart(restNeeds, amounts)
-  if (boughtNeeds.length === 0) return { bought: undefined, rest }
-  return dividePrice(row, { bought: toPart(boughtNeeds, subtractAmounts(getTotal(row), amounts)), rest }, seen)
+  // If the rest is everything, the shopper saw the product without an amount.
+  const bought = toPart(boughtNeeds[0] ? boughtNeeds : [{ amounts: [] }], subtractAmounts(getTotal(row), amounts))
+  return dividePrice(row, { bought, rest }, seen)
 }

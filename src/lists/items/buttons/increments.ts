@@ -56,11 +56,11 @@ export async function followListedItems(
   list: LockedList,
   lines: readonly NewItem[],
   press: ButtonPress
-): Promise<{ lines: NewItem[]; bought: Map<Item, Row | undefined> }> {
+): Promise<{ lines: NewItem[]; bought: Map<Item, Row> }> {
   const toKey = ({ name, shop }: Pick<Item, 'name' | 'shop'>) => `${name}\n${shop}`
   const { named, guard } = await readNamedItems(tx, list, new Set(lines.map(({ name }) => name)), press)
   const itemsByKey = groupBy(named, ({ offered }) => toKey(offered))
-  const bought = new Map<Item, Row | undefined>()
+  const bought = new Map<Item, Row>()
   const followed = lines.map(line => {
     const items = itemsByKey.get(toKey(line)) ?? []
     // The rest of a further amount has another unit than its row.
@@ -92,13 +92,13 @@ export async function followListedItems(
 export async function addBoughtRows(
   tx: Db,
   list: LockedList,
-  bought: ReadonlyMap<Item, Row | undefined>,
+  bought: ReadonlyMap<Item, Row>,
   changes: readonly ItemChange[],
   language: Language = 'en'
 ): Promise<ItemChange[]> {
   const returnedIds = new Set(changes.flatMap(({ id, after }) => (after?.doneAt === null ? id : [])))
   const rows = [...bought].flatMap(([item, row]) =>
-    row && returnedIds.has(item.id) ? { ...withRow(toItemContent(item), row, language), uid: null } : []
+    returnedIds.has(item.id) ? { ...withRow(toItemContent(item), row, language), uid: null } : []
   )
   if (rows.length === 0) return []
   assertCapacity(await listWriter.count(tx, list), rows.length)
