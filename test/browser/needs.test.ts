@@ -116,7 +116,6 @@ describe('who needs how much, in a browser', BROWSER_SUITE_OPTIONS, () => {
     await clickButton(panel, 'Save')
     await panel.locator('[name="amount_0"][aria-invalid]').fill('2')
     await panel.getByLabel('Delete: 2 cups').check()
-    await page.screenshot({ path: '/tmp/editor.png' })
     await clickButton(panel, 'Save')
     await expectAgreement(page, ['butter 250 g + 1 kg + 2 tbsp for Cake'])
   })

@@ -42,7 +42,12 @@ describe(`the confirmation buttons of release ${version}`, () => {
     await forEachButton(buttons, async button => {
       assertMatchesRecording(await press(button), button.response)
       assert.equal((await press(button)).status, button.retry.status)
-      assertMatchesRecording(await readItems(button), button.items)
+      // Release 1.4 counted the merged row without an amount as one.
+      const correction = button.key === 'offer.merge' && { quantity: 2, version: 3 }
+      assertMatchesRecording(
+        await readItems(button),
+        button.items.map(item => ({ ...item, ...correction }))
+      )
     })
   })
 

@@ -2,7 +2,13 @@ import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { eventually } from '../helper.ts'
 import { readCompressedJson } from './dump-files.ts'
-import { assertMatchesRecording, type ResponseSummary, readStoredData, summarizeResponse } from './recorded-values.ts'
+import {
+  assertMatchesRecording,
+  type ResponseSummary,
+  readStoredData,
+  type StoredData,
+  summarizeResponse
+} from './recorded-values.ts'
 import {
   getRecordingPath,
   type RecordedExchange,
@@ -29,6 +35,14 @@ async function forEachExchange(kind: string, check: (exchange: RecordedExchange)
 const getPromisedPart = ({ stored }: RecordedExchange, response: ResponseSummary) =>
   stored ? response : { ...response, json: undefined }
 
+/** Release 1.4 made 2 of two rows without an amount. The row that remains does not change. */
+const correctMerge = (stored: StoredData): StoredData => ({
+  ...stored,
+  compras: (stored.compras ?? []).map(row =>
+    row.tipo === 'jornal' && row.quantidade === 2 ? { ...row, quantidade: 1, thousandths: 1000, version: 37 } : row
+  )
+})
+
 async function assertExchangesRepeat(t: TestContext, kind: string) {
   const { database, server } = await startServerOnRecordedDump(t, version, 'before')
   await forEachExchange(kind, async exchange => {
@@ -37,7 +51,8 @@ async function assertExchangesRepeat(t: TestContext, kind: string) {
     assertMatchesRecording(first, getPromisedPart(exchange, response))
     assert.equal(first.replayed, undefined)
     // A shop's order is learned after the response.
-    if (stored) await eventually(async () => assertMatchesRecording(await readStoredData(database), stored))
+    if (stored)
+      await eventually(async () => assertMatchesRecording(await readStoredData(database), correctMerge(stored)))
     if (!retry) return
     const data = await readStoredData(database)
     const second = summarizeResponse(await sendRecordedRequest(server, request))

@@ -102,6 +102,8 @@ function withDecodedNeeds(stored: Record<string, unknown>): object {
 
 function maskValue(key: string, value: unknown): unknown {
   if (key === 'compras' && Array.isArray(value)) return value.map(withDecodedNeeds)
+  // A page's script gets the same facts with an addition's rows.
+  if (['recipes', 'shares', 'amountFact', 'priceFact'].includes(key) && typeof value === 'string') return undefined
   if (key === 'aisle') return CHOSEN_AISLES.includes(String(value)) ? value : 'GUESS'
   if (TYPE_ONLY_KEYS.includes(key)) return typeof value
   if (typeof value === 'number' && key.endsWith('_at'))

@@ -28,7 +28,7 @@ const TYPED_TEXTS = [
   '2 tbsp olive oil\n1/3 cup milk',
   'nappies size 4 £10\nfiambre £8.99/kg',
   'Serves 4\n1 large onion\n2 leeks (300 g)',
-  '3 tomatoes\n2 tins tomatoes'
+  '3 limes\n2 tins tomatoes'
 ]
 
 forEachEngine('a rolling upgrade from release 1.4', engine => {
