@@ -34,6 +34,7 @@ export function groupOffers<U extends Use>(
 ): Offer<U>[] {
   const toShop = ({ shop }: U) => toShopsComparisonKey(shop)
   return Array.from(groupBy(uses, getProductKey(language)).values()).flatMap(group => {
+    if (group.length === 1) return { uses: group as [U], isForShop: false }
     const all = group.toSorted((a, b) => b.boughtAt - a.boughtAt)
     const latest = all[0] as U
     const recent = all.filter(use => use.boughtAt > latest.boughtAt - WEEK_MS && toShop(use) !== toShop(latest))

@@ -1,6 +1,6 @@
 import type { Language } from '../../i18n/index.ts'
 import { type AisleNames, withExistingAisle } from '../../model/aisles/item-aisle.ts'
-import { decodeRow } from '../../model/row/columns.ts'
+import { decodeNeeds } from '../../model/row/columns.ts'
 import { listOwnNeeds } from '../../model/row/row.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
@@ -178,7 +178,7 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
         isVisibleToOthers,
         lastTrip: selectLastTrip(past, language),
         listedKeys: new Set(
-          items.filter(item => item.doneAt === null && listOwnNeeds(decodeRow(item)).length > 0).flatMap(listKeys)
+          items.filter(item => item.doneAt === null && listOwnNeeds(decodeNeeds(item)).length > 0).flatMap(listKeys)
         ),
         undoableVersions: new Map(added.flatMap(item => listKeys(item).map(key => [key, item.version] as const)))
       }

@@ -34,7 +34,14 @@ import {
   type PriceInUnit,
   shelfPriceToPriceInUnit
 } from '../prices/conversion.ts'
-import { CENTS_PER_UNIT, computeRowTotal, getDefaultPricePer, getPricePer, MAX_PRICE } from '../prices/price.ts'
+import {
+  CENTS_PER_UNIT,
+  computeRowTotal,
+  getDefaultPricePer,
+  getPricePer,
+  hasAnyPrice,
+  MAX_PRICE
+} from '../prices/price.ts'
 import { computeCost, isPackPrice } from './cost.ts'
 import { withTotal } from './edit.ts'
 import { priceWholeRow } from './pricing.ts'
@@ -109,6 +116,7 @@ export interface NoteAmount extends Amount {
   isRestated?: boolean | undefined
 }
 
+const HAS_LINE = /^[+≈] /m
 const LINE = /^([+≈]) ((?:0|[1-9]\d*)(?:[.,]\d*[1-9])?)(?: (× )?(.{1,12}))?$/u
 
 /** Any other unit follows a `×`, so that a user's `+ 1 spare` is not taken for an amount. */
@@ -141,7 +149,7 @@ export interface SplitNote {
 
 /** @param literal lines that are known to be words */
 export function splitNote(note: string, literal: readonly string[] = [], mayRestate = true): SplitNote {
-  if (!/^[+≈] /m.test(note)) return { words: note, further: [] }
+  if (!HAS_LINE.test(note)) return { words: note, further: [] }
   const known = [...literal]
   const lines = note.split('\n').map(text => ({ text, amount: take(known, text) ? undefined : parseLine(text) }))
   const further = lines.filter(({ amount }) => amount && !amount.isRestated).slice(-MAX_FURTHER_AMOUNTS)
@@ -267,7 +275,11 @@ export function toWrittenRow(quantity: Amount | undefined, { words, restated, fu
   return { needs: quantity || amounts.length === 0 ? [need] : [{ amounts: [] }, need], note: words }
 }
 
-function decodeNeeds(item: AmountColumns): Row {
+/** Returns a row without its price. */
+export function decodeNeeds(item: AmountColumns): Row {
+  // Most items have nothing to decode, and a list may have thousands.
+  if (!item.needs && !item.recipes && !item.amountFact && !HAS_LINE.test(item.note))
+    return { needs: [{ amounts: isOnePiece(item) ? [] : [toAmount(item)] }], note: item.note }
   const mark: OldMark | undefined = item.recipes ? JSON.parse(item.recipes) : undefined
   const stored = parseStoredNeeds(item.needs)
   const isCounted = !isOnePiece(item) || item.amountFact === 'stated'
@@ -411,6 +423,7 @@ export function listShownAmounts(item: AmountColumns): Amounts {
 
 export function decodeRow(item: AmountColumns & Partial<PricedItem>): Row {
   const row = decodeNeeds(item)
+  if (!hasAnyPrice(item)) return row
   const priced = { ...NO_PRICE, ...NO_SHELF_PRICE, ...item }
   const shelf = { ...shelfPriceToPriceInUnit(priced), kind: STORED_KINDS.rate }
   return {

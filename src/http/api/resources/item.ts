@@ -23,7 +23,7 @@ import type { NeedJson } from '../../../model/items/needs-json.ts'
 import { toNeedsJson } from '../../../model/items/needs-json.ts'
 import { itemFieldsForm } from '../../../model/items/schema.ts'
 import { centsToJson, computeRowTotal } from '../../../model/prices/price.ts'
-import { decodeRow } from '../../../model/row/columns.ts'
+import { decodeNeeds } from '../../../model/row/columns.ts'
 import { logSecurityEvent } from '../../logging/security-log.ts'
 import { ApiProblem, createInvalidFieldsProblem } from '../problem.ts'
 import { picturesFieldSchema, toPictureJsonArray } from './picture.ts'
@@ -199,7 +199,7 @@ export const toItemJson = (item: Omit<Item, 'quantity'>, list: ListId): ItemJson
   id: getPublicItemId(item),
   ...itemFieldsToApiJson(withGuessedAisle(item)),
   aisleId: getAisleId(withGuessedAisle(item).aisle),
-  needs: toNeedsJson(decodeRow(item)),
+  needs: toNeedsJson(decodeNeeds(item)),
   total: centsToJson(computeRowTotal(item)),
   done: item.doneAt !== null,
   doneAt: item.doneAt === null ? null : new Date(item.doneAt).toISOString(),
