@@ -177,7 +177,7 @@ export const lastPrices = table('last_prices', {
   shop: text('shop').notNull(),
   price: number('price').notNull(),
   pricePer: number('price_per'),
-  /** A `StoredPrice`: what the price was stated for. Empty if an older release stored it. */
+  /** What the price buys: see `decodePrice`. Empty if nobody has said so. */
   kind: text('kind').notNull(),
   /** The list version that stored the price. */
   version: number('version').notNull()

@@ -245,17 +245,20 @@ forEachEngine('the needs of a row', engine => {
     }
   })
 
-  test('return to the product’s new row when the page undoes taking a dish off', async () => {
-    const list = await start()
-    const soup = await cookNew(list, 'Soup', '2 leeks')
-    await takeOff(list, soup)
-    const { version } = (await list.user.api.get(list.apiPath)).json() as { version: number }
-    await list.type('3 leeks')
-    await list.user.postJson(`${list.base}/anular`, { version: String(version) })
-    assert.deepEqual(await describeRows(list), ['5 leeks'])
-    await takeOff(list, soup)
-    assert.deepEqual(await describeRows(list), ['3 leeks'])
-  })
+  for (const page of ['the list', 'the history']) {
+    test(`return to the product’s new row when ${page} undoes taking a dish off`, async () => {
+      const list = await start()
+      const soup = await cookNew(list, 'Soup', '2 leeks')
+      await takeOff(list, soup)
+      const { version } = (await list.user.api.get(list.apiPath)).json() as { version: number }
+      await list.type('3 leeks')
+      if (page === 'the list') await list.user.postJson(`${list.base}/anular`, { version: String(version) })
+      else await list.submit('/historico', `/historico/${version}/anular`)
+      assert.deepEqual(await describeRows(list), ['5 leeks'])
+      await takeOff(list, soup)
+      assert.deepEqual(await describeRows(list), ['3 leeks'])
+    })
+  }
 
   test('are not lost by undoing an earlier change of the amount', async () => {
     const list = await start('2 lemons')

@@ -3,8 +3,7 @@
 
 import assert from 'node:assert/strict'
 import { toNeedsJson } from '../../src/model/items/needs-json.ts'
-import type { RowColumns } from '../../src/model/row/columns.ts'
-import { decodeRow } from '../../src/model/row/columns.ts'
+import { decodeRow, type RowColumns } from '../../src/model/row/columns.ts'
 import { formatDishTitles } from '../../src/model/row/stored-needs.ts'
 import { parseMultistatus, readTodoProperty } from '../helper/caldav.ts'
 import type { TestDatabase, TestResponse } from '../helper.ts'

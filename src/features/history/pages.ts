@@ -12,6 +12,7 @@ import { isSuccess } from '../../lists/changes/results.ts'
 import { renameItemNameToType } from '../../lists/frozen-formats.ts'
 import type { ChangeWithUndoFlag, HistoryService } from '../../lists/history/service.ts'
 import { findListById, parseListVersion } from '../../lists/ids.ts'
+import { createRestoredRowMerger } from '../../lists/items/merge-rows.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import type { PictureService } from '../../lists/pictures/service.ts'
 import { getPictureStorageMessageKey } from '../../lists/pictures/storage-errors.ts'
@@ -224,9 +225,13 @@ export function registerHistoryRoutes(
       const fields = getFormBody(request)
       const operation = formIdempotencyKey(fields, kind, version)
       const first = kind === 'undo' ? parseListVersion(fields.from) : undefined
+      const revert = () =>
+        kind === 'undo'
+          ? historyService.undo(db, list, version, operation, createRestoredRowMerger(list.language))
+          : historyService[kind](db, list, version, operation)
       const result =
         first === undefined || first === version
-          ? await historyService[kind](db, list, version, operation)
+          ? await revert()
           : await historyService.undoTicks(db, list, { first, last: version }, operation)
       const redirectTo = `${list.base}/historico`
       if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo })

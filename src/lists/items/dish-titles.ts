@@ -1,8 +1,7 @@
 // Titles of dishes may be private, so a list that others can see gets none from elsewhere.
 
 import type { Language } from '../../i18n/languages.ts'
-import type { RowColumns, RowFacts } from '../../model/row/columns.ts'
-import { decodeRow, listStoredDishes, withRow } from '../../model/row/columns.ts'
+import { decodeRow, listStoredDishes, type RowColumns, type RowFacts, withRow } from '../../model/row/columns.ts'
 import { hideDishes } from '../../model/row/dishes.ts'
 import { formatDishTitles } from '../../model/row/stored-needs.ts'
 

@@ -1,7 +1,6 @@
 // Reads an edit of an item's note. A page sends its words, and any other client the whole text with the amounts.
 
-import type { NoteAmountEdit } from '../../model/row/columns.ts'
-import { decodeRow, readEditedNote, splitSeenNote } from '../../model/row/columns.ts'
+import { decodeRow, type NoteAmountEdit, readEditedNote, splitSeenNote } from '../../model/row/columns.ts'
 import { mergeNotes } from '../../model/row/merge.ts'
 import type { FieldEditConflict, ItemContent } from '../changes/diff.ts'
 

@@ -1,6 +1,5 @@
 import { isValidQuantity, toUnitComparisonKey } from '../../model/amounts/quantity.ts'
-import type { Amount } from '../../model/amounts/units.ts'
-import { areUnitsRelated } from '../../model/amounts/units.ts'
+import { type Amount, areUnitsRelated } from '../../model/amounts/units.ts'
 import { applyStep, completeEdit } from '../../model/items/edits.ts'
 import type { EditableItem, ItemFieldKey, ItemFieldValue } from '../../model/items/fields.ts'
 import { findPriceBasis, hasBasisChoice, type PriceBasis } from '../../model/prices/basis.ts'

@@ -18,8 +18,13 @@ import type { Item, LockedList } from '../changes/list-writer.ts'
 import type { LastPriceChange, LastPriceRow } from '../changes/side-effects.ts'
 import { deleteOldestBeyondLimit } from '../product-choices.ts'
 import { getProductKey } from '../product-key.ts'
-import type { LastPrice, ProductAtShop } from './last-prices.ts'
-import { createLastPriceFinder, listItemPrices, toLastPriceKey } from './last-prices.ts'
+import {
+  createLastPriceFinder,
+  type LastPrice,
+  listItemPrices,
+  type ProductAtShop,
+  toLastPriceKey
+} from './last-prices.ts'
 
 const INSERT_BATCH_SIZE = 500
 

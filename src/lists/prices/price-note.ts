@@ -1,11 +1,9 @@
 // A price that is in another currency than its list's would make the total wrong, so it becomes a line of the note.
 
 import { isOnePiece } from '../../model/amounts/units.ts'
-import type { PriceFormat } from '../../model/prices/labels.ts'
-import { appendPriceBasis } from '../../model/prices/labels.ts'
+import { appendPriceBasis, type PriceFormat } from '../../model/prices/labels.ts'
 import { computeRowTotal, formatPriceNumber, hasAnyPrice } from '../../model/prices/price.ts'
-import type { RowColumns } from '../../model/row/columns.ts'
-import { decodeRow, encodePrice, encodeRow } from '../../model/row/columns.ts'
+import { decodeRow, encodePrice, encodeRow, type RowColumns } from '../../model/row/columns.ts'
 import { isPackPrice } from '../../model/row/cost.ts'
 import { mergeNotes } from '../../model/row/merge.ts'
 import { toLastPrice } from '../../model/row/pricing.ts'

@@ -10,8 +10,7 @@ import {
   toLinkKey
 } from '../../model/recipes/recipe.ts'
 import { decodeRow, withRow } from '../../model/row/columns.ts'
-import type { ListedDish } from '../../model/row/dishes.ts'
-import { isForDish, renameDish } from '../../model/row/dishes.ts'
+import { isForDish, type ListedDish, renameDish } from '../../model/row/dishes.ts'
 import type { Dish } from '../../model/row/row.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'

@@ -13,8 +13,7 @@ import type { ListStore } from '../store.ts'
 import { findSharedRegulars } from './list-service.ts'
 import { listOfferKeys } from './offers.ts'
 import { toAccountOffers } from './products.ts'
-import type { TripPurchase } from './purchases.ts'
-import { findPastPurchases, isPurchase, type Purchase, selectLastTrip } from './purchases.ts'
+import { findPastPurchases, isPurchase, type Purchase, selectLastTrip, type TripPurchase } from './purchases.ts'
 import { getPurchaseRecencyScore } from './queries.ts'
 import { filterByNamePrefix, type ItemSuggestion, type SuggestionService, toSuggestion } from './service.ts'
 import {
@@ -25,8 +24,7 @@ import {
   rankRegulars,
   type TileSection
 } from './tiles.ts'
-import type { NameUse } from './uses.ts'
-import { listUses } from './uses.ts'
+import { listUses, type NameUse } from './uses.ts'
 
 /** How many of an account's names are ranked. A common product may lead although its score is not among the best. */
 const MAX_CANDIDATE_NAMES = 300

@@ -7,8 +7,7 @@ import type { PricedItem } from '../prices/conversion.ts'
 import { getPricePer } from '../prices/price.ts'
 import { decodeRow, encodeRow, NO_FACTS, type RowFacts, splitNote, toWrittenRow } from '../row/columns.ts'
 import { toEnteredRowPrice } from '../row/pricing.ts'
-import type { Dish } from '../row/row.ts'
-import { getTotal } from '../row/row.ts'
+import { type Dish, getTotal } from '../row/row.ts'
 
 /** What a request says about an item besides its fields. An item from another list brings all its facts. */
 export interface LineDetails extends Partial<RowFacts> {

@@ -78,36 +78,12 @@ type AmountColumns = Amount & { note: string } & Partial<RowFacts>
 
 export const NO_FACTS: RowFacts = { needs: '', amountFact: '', priceFact: '', recipes: '', shares: '' }
 
-export function pickRowColumns(item: RowColumns): RowColumns {
-  const {
-    thousandths,
-    unit,
-    note,
-    price,
-    pricePer,
-    shelfPrice,
-    shelfUnit,
-    needs,
-    amountFact,
-    priceFact,
-    recipes,
-    shares
-  } = item
-  return {
-    thousandths,
-    unit,
-    note,
-    price,
-    pricePer,
-    shelfPrice,
-    shelfUnit,
-    needs,
-    amountFact,
-    priceFact,
-    recipes,
-    shares
-  }
-}
+const EMPTY_COLUMNS: RowColumns = { ...ONE_PIECE, note: '', ...NO_PRICE, ...NO_SHELF_PRICE, ...NO_FACTS }
+
+export const pickRowColumns = (item: RowColumns): RowColumns =>
+  Object.fromEntries(
+    Object.keys(EMPTY_COLUMNS).map(key => [key, item[key as keyof RowColumns]])
+  ) as unknown as RowColumns
 
 // The lines of a note
 

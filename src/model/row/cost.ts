@@ -1,10 +1,8 @@
 // What a row costs. docs/prices.md shows this rule as a table.
 
 import { QUANTITY_SCALE } from '../amounts/quantity.ts'
-import type { Amounts } from '../amounts/sums.ts'
-import { divideAmounts, findRelated, limitAmounts } from '../amounts/sums.ts'
-import type { Amount } from '../amounts/units.ts'
-import { areUnitsRelated, isOnePiece, isPackageUnit, ONE_PIECE } from '../amounts/units.ts'
+import { type Amounts, divideAmounts, findRelated, limitAmounts } from '../amounts/sums.ts'
+import { type Amount, areUnitsRelated, isOnePiece, isPackageUnit, ONE_PIECE } from '../amounts/units.ts'
 import { getOwnAmounts, getQuantity, getTotal, type Price, type Row } from './row.ts'
 
 export const isPackPrice = ({ kind }: Pick<Price, 'kind'>): boolean => kind !== 'rate' && kind !== 'amount'

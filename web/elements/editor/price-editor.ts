@@ -17,8 +17,7 @@ import { computeRowTotal, hasAnyPrice, MAX_PRICE } from '../../../src/model/pric
 import { parsePriceInput } from '../../../src/text/prices/input.ts'
 import { createElement, querySelectorOrThrow, setElementTextIfChanged } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
-import type { DisplayedItem } from '../list/item-rows.ts'
-import { hasListPrices } from '../list/item-rows.ts'
+import { type DisplayedItem, hasListPrices } from '../list/item-rows.ts'
 import { createPriceFormat } from '../list/price-rows.ts'
 import { predictEdit } from './row-edits.ts'
 

@@ -1,7 +1,6 @@
 // Predicts what the server makes of an edit, by the rules that it uses itself (src/model/items/edits.ts).
 
-import type { RowEdit } from '../../../src/model/items/edits.ts'
-import { applyStep, completeEdit, type EditSettings } from '../../../src/model/items/edits.ts'
+import { applyStep, completeEdit, type EditSettings, type RowEdit } from '../../../src/model/items/edits.ts'
 import { applyEnteredPrice, type EnteredPrice } from '../../../src/model/prices/entered-price.ts'
 import { NO_FACTS } from '../../../src/model/row/columns.ts'
 import { guessPriceBasis } from '../../../src/text/prices/packs.ts'

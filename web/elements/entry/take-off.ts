@@ -2,8 +2,7 @@
 
 import type { OpenedRecipe } from '../../../src/model/recipes/recipe.ts'
 import { decodeRow, withRow } from '../../../src/model/row/columns.ts'
-import type { ListedDish } from '../../../src/model/row/dishes.ts'
-import { isForDish, takeOffDish } from '../../../src/model/row/dishes.ts'
+import { isForDish, type ListedDish, takeOffDish } from '../../../src/model/row/dishes.ts'
 import { createOutboxEntry, getOutboxEntryListVersion } from '../../outbox/entry.ts'
 import { getPageLanguage, t } from '../../shared/texts.ts'
 import { readListVersion } from '../list/item-rows.ts'

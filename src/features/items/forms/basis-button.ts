@@ -5,8 +5,7 @@ import { parseNumericId } from '../../../lists/ids.ts'
 import { findPriceBasis, hasBasisChoice, isPriceBasis, type PriceBasis } from '../../../model/prices/basis.ts'
 import { formatMoney } from '../../../model/prices/currency.ts'
 import { formatPriceWithBasis, type PriceFormat } from '../../../model/prices/labels.ts'
-import type { RowColumns } from '../../../model/row/columns.ts'
-import { decodeRow } from '../../../model/row/columns.ts'
+import { decodeRow, type RowColumns } from '../../../model/row/columns.ts'
 
 export const BASIS_BUTTON_TARGET = { path: 'preco', field: 'base' }
 

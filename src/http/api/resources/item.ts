@@ -19,8 +19,7 @@ import {
   type SubmittedItemFields,
   V1_ITEM_FIELD_KEYS
 } from '../../../model/items/fields.ts'
-import type { NeedJson } from '../../../model/items/needs-json.ts'
-import { toNeedsJson } from '../../../model/items/needs-json.ts'
+import { type NeedJson, toNeedsJson } from '../../../model/items/needs-json.ts'
 import { itemFieldsForm } from '../../../model/items/schema.ts'
 import { centsToJson, computeRowTotal } from '../../../model/prices/price.ts'
 import { decodeNeeds } from '../../../model/row/columns.ts'
