@@ -92,6 +92,17 @@ describe('one product', () => {
     })
   }
 
+  test('that had rows for two shops is offered as two, although each shop was cleared by itself', async () => {
+    const { ana: list } = await createSharedTestList(site.users)
+    await list.type('lemons @Lidl')
+    await list.type('lemons @Market')
+    for (const _ of ['Market', 'Lidl']) await list.buy('lemons')
+    await list.type('limes @Lidl\nlimes @Market')
+    for (const _ of ['Lidl', 'Market']) await list.buy('limes')
+    await repeatTrip(list)
+    assert.deepEqual((await list.getItems()).map(({ shop }) => shop).sort(), ['Lidl', 'Lidl', 'Market', 'Market'])
+  })
+
   test('keeps its shop when a shop’s view repeats the last trip, which says how many went elsewhere', async () => {
     const list = await createTestList(site.users.ana)
     await list.type('milk @Lidl\nsalmon @Market\naspirin @Boots\ntea')

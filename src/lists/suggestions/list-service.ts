@@ -50,7 +50,7 @@ export function createListSuggestionService(store: ListStore, accountSuggestions
   const { items, members, hiddenSuggestions } = store
 
   const findRegulars = async (db: DbSession, list: ListAccess, row: ListRow): Promise<ScoredPurchase[]> => {
-    const past = await findPastPurchases(store, db, row, list.historyStart)
+    const past = await findPastPurchases(store, db, row, list)
     const current = await items.findPage(db, list, { before: MAX_DATABASE_ID, limit: MAX_CURRENT_ITEMS })
     const inBasket = (current?.items ?? []).flatMap(item => (isPurchase(item) ? item : []))
     return findSharedRegulars(store, db, row.id, [...inBasket, ...past], list.language)
@@ -87,7 +87,7 @@ export function createListSuggestionService(store: ListStore, accountSuggestions
         store,
         db,
         { id: row.id, version: Math.min(version, row.version) },
-        list.historyStart
+        list
       )
       return [
         ...selectLastTrip(purchases, list.language).filter(purchase => picked?.has(purchase.id)),

@@ -24,7 +24,7 @@ export interface Offer<U> {
 }
 
 /**
- * Groups uses by product. A product is offered for a further shop if it was wanted there in the week of its latest use.
+ * Groups uses by product. A product is offered for a further shop if it had a row for that in the week of its latest use.
  * @param isAlongside whether a use belongs to a row that the list had beside that of the latest
  */
 export function groupOffers<U extends Use>(

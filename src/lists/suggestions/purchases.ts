@@ -11,6 +11,7 @@ import { getQuantity } from '../../model/row/row.ts'
 import { toShopsComparisonKey } from '../../model/shops/shop-names.ts'
 import { DAY_MS } from '../../shared/time.ts'
 import type { Db } from '../../store/db-session.ts'
+import type { ListAccess } from '../access.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import type { ListStore } from '../store.ts'
 import { groupOffers, toOfferKey, WEEK_MS } from './offers.ts'
@@ -23,7 +24,13 @@ const SCAN_LIMITS = { maxRows: 300, maxSize: 400_000, maxChangeSize: 400_000 }
 const LEGACY_TRIP_MS = 12 * 60 * 60_000
 
 /** An item that was ticked. */
-export type Purchase = ItemContent & { doneAt: number }
+export type Purchase = ItemContent & {
+  doneAt: number
+  /** The version in which it left the list; undefined while it is in the basket. */
+  removedIn?: number
+  /** The version in which it was added, if that may be after its product's row for another shop has left. */
+  addedIn?: number
+}
 
 /** An offer's latest purchase, with the score of all its purchases. */
 export type ScoredPurchase = Purchase & { score: number; boughtAt: number; isForShop: boolean }
@@ -43,28 +50,46 @@ export async function findPastPurchases(
   { history }: Pick<ListStore, 'history'>,
   db: Db,
   { id, version }: { id: number; version: number },
-  historyStart: number
+  { historyStart, language }: Pick<ListAccess, 'historyStart' | 'language'>
 ): Promise<Purchase[]> {
   // Changes are counted, because versions have a large gap after a backup was restored.
   const after = version > MAX_CHANGES ? await history.findEarlierVersion(db, id, version, MAX_CHANGES) : 0
   const range = { after: Math.max(after, historyStart), before: version + 1 }
-  const purchases: Purchase[] = []
+  const purchases: (Purchase & { itemId: number })[] = []
   for await (const change of history.iterateBackwards(db, id, {
     ...range,
     ...SCAN_LIMITS,
     kinds: ['clear', 'remove']
   })) {
     if (change.undoneBy !== null) continue
-    for (const { before, after } of change.detail.items)
-      if (after === null && isPurchase(before)) purchases.push(before)
+    for (const { id: itemId, before, after } of change.detail.items)
+      if (after === null && isPurchase(before)) purchases.push({ ...before, itemId, removedIn: change.version })
   }
-  return purchases
+
+  // Only a product's rows for several shops need the time of their addition, which tells whether they met on the list.
+  const withShop = purchases.flatMap(purchase => (purchase.shop ? { ...purchase, boughtAt: purchase.doneAt } : []))
+  const versions = groupOffers(withShop, language).flatMap(
+    ({ uses, isForShop }) => (isForShop && uses[0].removedIn) || []
+  )
+  if (new Set(versions).size < 2) return purchases
+  const additions = { after: Math.min(...versions), before: Math.max(...versions), ...SCAN_LIMITS }
+  const addedIn = new Map<number, number>()
+  for await (const change of history.iterateBackwards(db, id, { ...additions, kinds: ['add', 'copy', 'move'] }))
+    for (const entry of change.detail.items) if (entry.before === null) addedIn.set(entry.id, change.version)
+  return purchases.map(purchase => ({ ...purchase, addedIn: addedIn.get(purchase.itemId) ?? 0 }))
+}
+
+/** Whether a purchase was on the list together with its product's latest one. */
+function isAlongside({ removedIn = Infinity }: Purchase, [latest]: readonly Purchase[]): boolean {
+  const { removedIn: latestRemovedIn, addedIn = 0 } = latest as Purchase
+  return latestRemovedIn === undefined ? removedIn === Infinity : addedIn < removedIn
 }
 
 const groupPurchases = (purchases: readonly Purchase[], language: Language | undefined) =>
   groupOffers(
     purchases.map(purchase => ({ ...purchase, boughtAt: purchase.doneAt })),
-    language
+    language,
+    isAlongside
   )
 
 /** Returns the latest purchase of each offer, ranked by how often and how recently it was bought. */

@@ -44,7 +44,7 @@ async function findReplacementShops(
   if (foreign.length === 0 || !(await store.members.isVisibleToOthers(db, list, actorId))) return new Map()
   // Reading the history costs more than the rest of an addition, but is needed only for a product's first use here.
   const needsHistory = foreign.some(({ shopHere }) => shopHere === undefined)
-  const past = needsHistory ? await findPastPurchases(store, db, list, list.historyStart) : []
+  const past = needsHistory ? await findPastPurchases(store, db, list, list) : []
   const purchases = indexLatest(
     past.map(purchase => ({ ...purchase, boughtAt: purchase.doneAt })),
     list.language

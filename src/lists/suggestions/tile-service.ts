@@ -140,7 +140,7 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
       const snapshot = indexItemContentsById(items)
       for (const { detail } of inEffect) revertChanges(snapshot, detail.items)
       const itemsBefore = [...snapshot.values()]
-      const past = await findPastPurchases(store, db, list, access.historyStart)
+      const past = await findPastPurchases(store, db, list, { ...access, language })
       const findRegulars = () =>
         isVisibleToOthers
           ? findListRegulars(db, list.id, [...itemsBefore.filter(isPurchase), ...past], language)
