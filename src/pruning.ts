@@ -38,6 +38,7 @@ export const getPruneCutoffs = (now: number): Record<PrunableTableName, number> 
   changes: now - CHANGE_RETENTION_MS,
   historyUsage: now - HISTORY_QUOTA_WINDOW_MS,
   hiddenSuggestions: now - CHANGE_RETENTION_MS,
+  purchases: now - CHANGE_RETENTION_MS,
   lists: now - CHANGE_RETENTION_MS,
   invitations: now - CHANGE_RETENTION_MS,
   directInvitations: now,

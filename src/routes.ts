@@ -14,6 +14,7 @@ import { registerPeerAddress } from './features/cluster/peer-address.ts'
 import { registerServerInfoPage, registerWhoamiRoute } from './features/cluster/server-page.ts'
 import { registerHistoryApiRoutes } from './features/history/api.ts'
 import { registerHistoryRoutes } from './features/history/pages.ts'
+import { registerPurchaseRoutes } from './features/history/purchases.ts'
 import { registerHomeRoutes } from './features/home/pages.ts'
 import { registerImportExportApiRoutes } from './features/import-export/api.ts'
 import { registerAllListsExportRoute, registerListExportRoute } from './features/import-export/export-pages.ts'
@@ -152,6 +153,7 @@ async function registerListRoutes(scope: FastifyInstance, services: Services): P
   registerPrintRoutes(scope, services)
   registerListExportRoute(scope, services)
   registerHistoryRoutes(scope, services)
+  registerPurchaseRoutes(scope, services)
   registerUsualItemsRoutes(scope, services)
   registerListSuggestionRoute(scope, services)
 }

@@ -25,12 +25,14 @@ import { createLayoutService } from './lists/layout/service.ts'
 import { getChangeTopics } from './lists/live/topics.ts'
 import { createListVersionWatcher } from './lists/live/watcher.ts'
 import { createPictureService } from './lists/pictures/service.ts'
+import { createPurchaseService } from './lists/purchases/service.ts'
 import { createKeptRecipeService } from './lists/recipes/service.ts'
 import { createSearchService } from './lists/search/service.ts'
 import { createListService } from './lists/service.ts'
 import { createSharingService } from './lists/sharing/service.ts'
 import { createShopService } from './lists/shops/service.ts'
 import { createListSuggestionService } from './lists/suggestions/list-service.ts'
+import { createPurchaseSummarizer } from './lists/suggestions/purchase-summaries.ts'
 import { createSuggestionService } from './lists/suggestions/service.ts'
 import { createTileService } from './lists/suggestions/tile-service.ts'
 import { createTodoService } from './lists/todos/service.ts'
@@ -100,6 +102,7 @@ export async function createServices(
 
   const itemService = createItemService(store)
   const listService = createListService(store)
+  const summarizePurchases = createPurchaseSummarizer(store)
 
   return {
     config,
@@ -117,8 +120,9 @@ export async function createServices(
     lastListService: createLastListService(store, createBackgroundFailureLogger(app, 'failed to record the last list')),
     shopService,
     suggestionService,
-    listSuggestionService: createListSuggestionService(store, suggestionService),
-    tileService: createTileService(store, suggestionService),
+    listSuggestionService: createListSuggestionService(store, suggestionService, summarizePurchases),
+    tileService: createTileService(store, suggestionService, summarizePurchases),
+    purchaseService: createPurchaseService(store),
     historyService: createHistoryService(store),
     importService: createImportService(store, listService),
     pictureService: createPictureService(store, files),

@@ -6,6 +6,7 @@ import { historyQueries } from './history/queries.ts'
 import { createItemQueries } from './items/queries.ts'
 import { lastListQueries } from './last-used/queries.ts'
 import { pictureQueries } from './pictures/queries.ts'
+import { purchaseQueries } from './purchases/queries.ts'
 import { listQueries } from './queries.ts'
 import { searchQueries } from './search/queries.ts'
 import { directInvitationQueries } from './sharing/direct-queries.ts'
@@ -27,6 +28,7 @@ export const createListDomainQueries = (historyLimitBytes: number) => ({
   directInvitations: directInvitationQueries,
   history: historyQueries,
   pictures: pictureQueries,
+  purchases: purchaseQueries,
   changes: createChangeLogQueries(historyLimitBytes),
   suggestions: suggestionQueries,
   hiddenSuggestions: hiddenSuggestionQueries,

@@ -20,6 +20,8 @@ import {
   mutedLists,
   passwordResets,
   priceBases,
+  purchaseCursors,
+  purchases,
   pushCursors,
   pushMessages,
   recipes,
@@ -37,6 +39,7 @@ const PRUNABLE_TABLES = {
   changes: { table: changes, column: changes.at },
   historyUsage: { table: historyUsage, column: historyUsage.at },
   hiddenSuggestions: { table: hiddenSuggestions, column: hiddenSuggestions.boughtAt },
+  purchases: { table: purchases, column: purchases.boughtAt },
   lists: { table: lists, column: lists.removedAt },
   invitations: { table: invitations, column: invitations.expiresAt },
   directInvitations: { table: directInvitations, column: directInvitations.expiresAt },
@@ -106,6 +109,8 @@ async function deleteLists(db: Db, isExpired: SQL, limit: number): Promise<numbe
     lastPrices,
     priceBases,
     hiddenSuggestions,
+    purchases,
+    purchaseCursors,
     mutedLists,
     pushCursors
   ])

@@ -21,6 +21,8 @@ import {
   passwordResets,
   pictures,
   priceBases,
+  purchaseCursors,
+  purchases,
   pushCursors,
   pushMessages,
   pushSubscriptions,
@@ -234,6 +236,21 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     ownerColumn: hiddenSuggestions.listId,
     keyColumn: hiddenSuggestions.stem,
     isAfterJoining: ({ at }) => gte(hiddenSuggestions.boughtAt, at),
+    excludedFromExport: []
+  },
+  {
+    name: 'purchases',
+    table: purchases,
+    ownerColumn: purchases.listId,
+    keyColumn: purchases.id,
+    isAfterJoining: ({ version }) => gt(purchases.version, version),
+    excludedFromExport: []
+  },
+  {
+    name: 'purchaseCursors',
+    table: purchaseCursors,
+    ownerColumn: purchaseCursors.listId,
+    keyColumn: purchaseCursors.listId,
     excludedFromExport: []
   },
   {

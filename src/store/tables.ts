@@ -183,6 +183,33 @@ export const lastPrices = table('last_prices', {
   version: number('version').notNull()
 })
 
+/** The ticked items that have left a list's basket. See src/lists/purchases/. */
+export const purchases = table('purchases', {
+  listId: number('list_id').notNull(),
+  /** Sorts by the time of the tick. */
+  id: text('id').notNull(),
+  itemId: number('item_id').notNull(),
+  boughtAt: number('bought_at').notNull(),
+  /** The list version in which the item left the basket. */
+  version: number('version').notNull(),
+  name: text('name').notNull(),
+  thousandths: number('thousandths').notNull(),
+  unit: text('unit').notNull(),
+  shop: text('shop').notNull(),
+  /** In cents; null without a price. */
+  cost: number('cost'),
+  /** The item's note and needs, as JSON. */
+  details: text('details').notNull()
+})
+
+/** How far `purchases` has followed each list's changes. */
+export const purchaseCursors = table('purchase_cursors', {
+  listId: number('list_id').notNull(),
+  version: number('version').notNull(),
+  /** The cursor's version when the list's purchases last changed. */
+  changedIn: number('changed_in').notNull()
+})
+
 /** The names that a shared list does not suggest until they are bought again. */
 export const hiddenSuggestions = table('hidden_suggestions', {
   listId: number('list_id').notNull(),

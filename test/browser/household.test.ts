@@ -26,7 +26,7 @@ import {
   waitUntilTappable
 } from './outbox.ts'
 
-const KEEP_TWO = translateToPortuguese('offer.keepRest', { amount: '2' })
+const BOUGHT_ALL = translateToPortuguese('offer.boughtAll', { amount: '3' })
 
 const locateNewsButton = (page: Page) => page.locator('unseen-changes .show')
 const expectArrow = (page: Page, arrow: string) => page.locator(`unseen-changes .show[data-arrow="${arrow}"]`).waitFor()
@@ -89,7 +89,7 @@ describe('shopping while a partner changes the list', BROWSER_SUITE_OPTIONS, () 
     assert.equal(await page.locator('.unread, unseen-changes button').count(), 0)
   })
 
-  test('an offline tick of an item whose quantity went up offers to keep the rest', async t => {
+  test('an offline tick of an item whose quantity went up leaves the rest to buy', async t => {
     const { page, ana, rui } = await openFamilyList(t, site, ['arroz'])
     await goOffline(page)
     await locateItemCheckbox(page, 'arroz').tap()
@@ -99,9 +99,10 @@ describe('shopping while a partner changes the list', BROWSER_SUITE_OPTIONS, () 
     await expectNeedLookMessage(page, 1)
     await page.reload()
     const card = page.locator('#questions p')
-    await card.getByText(translateToPortuguese('flash.raised', { type: 'arroz', seen: '1', amount: '3' })).waitFor()
-    await clickButton(card, KEEP_TWO)
+    await card.getByText(translateToPortuguese('seen.raised', { type: 'arroz' })).waitFor()
     await expectItemsOnServer(ana, ['2 arroz', '✓ 1 arroz'])
+    await clickButton(card, BOUGHT_ALL)
+    await expectItemsOnServer(ana, ['✓ 3 arroz'])
   })
 
   test('a tick just after the quantity went up offers the rest, once however often it is pressed', async t => {
@@ -112,11 +113,11 @@ describe('shopping while a partner changes the list', BROWSER_SUITE_OPTIONS, () 
     await rui.raise('arroz', 2)
     await page
       .locator('toast-region')
-      .getByRole('button', { name: KEEP_TWO })
+      .getByRole('button', { name: BOUGHT_ALL })
       .evaluate(button => [button.click(), button.click()])
-    await expectItemsOnServer(ana, ['2 arroz', '✓ 1 arroz'])
+    await expectItemsOnServer(ana, ['✓ 3 arroz'])
     await expectOutboxDrained(page)
-    await expectItemsOnServer(ana, ['2 arroz', '✓ 1 arroz'])
+    await expectItemsOnServer(ana, ['✓ 3 arroz'])
     assert.equal(await page.locator('#questions p').count(), 0)
   })
 

@@ -125,7 +125,7 @@ describe('one product, one row, in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.match(String(await readRows(page)), /^✓[^,]*bananas[^,]*$/i)
   })
 
-  test('a further amount that a partner adds is marked, and a tick that missed it offers to keep it', async t => {
+  test('a further amount that a partner adds is marked, and a tick that missed it leaves it to buy', async t => {
     const { page, ana, rui } = await openFamilyList(t, site, ['200 g manteiga', '2 l leite'])
     await rui.type('2 pacotes de manteiga')
     await locateRow(page, 'manteiga').and(page.locator('.unread')).waitFor()
@@ -135,7 +135,10 @@ describe('one product, one row, in a browser', BROWSER_SUITE_OPTIONS, () => {
     await expectUnsentChangeCount(page, 1)
     await rui.type('3 pacotes de leite')
     await reconnect(page)
-    await clickButton(page.locator('#questions'), translateToPortuguese('offer.keepRest', { amount: '3 pacotes' }))
+    await page
+      .locator('#questions')
+      .getByText(translateToPortuguese('seen.toBuy', { amount: '3 pacotes' }))
+      .waitFor()
     await expectItemsOnServer(ana, ['200 manteiga', '3 leite', '✓ 2 leite'])
   })
 

@@ -88,9 +88,10 @@ export async function createButtonList({ ana, rui }: TestHousehold, client: Butt
       assert.equal(response.status, 201, response.text)
       return (response.json() as { id: string }).id
     },
-    async edit(itemId: string, fields: object, { api } = rui): Promise<void> {
+    async edit(itemId: string, fields: object, { api } = rui) {
       const response = await api.patch(`${path}/items/${itemId}`, fields, { headers: { 'if-match': '*' } })
       assert.equal(response.status, 200, response.text)
+      return response.json() as { version: number }
     }
   }
 }
@@ -122,6 +123,15 @@ const tickRaised =
     return post('marcar', { done: ids, saw: '2000 ' })
   }
 
+const changeRenamed =
+  (action: string, field: string) =>
+  async ({ add, edit, post }: ButtonList) => {
+    const id = await add({ name: 'tea', shop: 'Lidl' })
+    const shown = String((await edit(id, { quantity: 2 })).version)
+    await edit(id, { name: 'coffee' })
+    return post(action, { [field]: id, shown })
+  }
+
 async function renameToTwin({ add, post }: ButtonList) {
   await add({ name: 'coffee', quantity: 2, shop: 'Lidl' })
   const id = await add({ name: 'cofee', shop: 'Lidl' })
@@ -147,8 +157,10 @@ const OFFERS = {
   'offer.sum': ['Add up: 7', typeAgain('5 coffee')],
   'offer.sums': ['Add up the amounts', typeAgain('5 coffee\ntea')],
   'offer.quantity': ['Make it 5', typeAgain('5 coffee')],
-  'offer.keepRest': ['Keep 1 on the list', tickRaised('coffee')],
-  'offer.keepRests': ['Keep the rest on the list', tickRaised('coffee', 'tea')],
+  'offer.boughtAll': ['I bought all 3', tickRaised('coffee')],
+  'offer.boughtRest': ['I bought that too', tickRaised('coffee', 'tea')],
+  'offer.tickAnyway': ['Tick it anyway', changeRenamed('marcar', 'done')],
+  'offer.removeAnyway': ['Delete it anyway', changeRenamed('apagar', 'id')],
   'offer.merge': ['Merge them', renameToTwin],
   'offer.basis.all': ['It’s £3.00 for all', typeOnce('4 coffee £3 @Lidl')],
   'offer.basis.each': ['It’s £3.00 each', typeOnce('4 coffee £3 for all @Lidl')],

@@ -15,6 +15,7 @@ import { updateLayout } from '../../src/lists/layout/queries.ts'
 import { findReadableVersions } from '../../src/lists/live/queries.ts'
 import { priceBasisQueries } from '../../src/lists/prices/basis-choices.ts'
 import { hasLastPrices, readLastPrices, storeLastPrices } from '../../src/lists/prices/last-price-queries.ts'
+import { toPastPurchase } from '../../src/lists/purchases/queries.ts'
 import { recipeQueries } from '../../src/lists/recipes/queries.ts'
 import { todoQueries } from '../../src/lists/todos/queries.ts'
 import { sweepRemovedTodos } from '../../src/lists/todos/sweep.ts'
@@ -184,6 +185,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   const sessions = trackCalls('sessions', store.sessions)
   const remembered = trackCalls('remembered', store.suggestions)
   const hiddenSuggestions = trackCalls('hiddenSuggestions', store.hiddenSuggestions)
+  const purchases = trackCalls('purchases', store.purchases)
   const aisleCorrections = trackCalls('aisleCorrections', aisleCorrectionQueries)
   const recipes = trackCalls('recipes', recipeQueries)
   const todos = trackCalls('todos', todoQueries)
@@ -260,6 +262,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await history.findWhole(db, id, 1)
   await history.fillMemberNames(db, [buildMemberChangeDetail(id, null, 'writer')])
   await history.exists(db, id, 1)
+  await history.findTime(db, id, 10)
 
   await pictures.touch(db, id, hash)
   await pictures.findBatchAfter(db, hash, 10)
@@ -341,6 +344,12 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await members.isVisibleToOthers(db, { id, ownerId: id }, id)
   await members.findVisibleToOthers(db, [id, id + 1, id + 2])
   await hiddenSuggestions.findAll(db, id)
+  const purchase = toPastPurchase(item.id, { ...item, doneAt: now }, 1)
+  const cursor = await purchases.findCursor(db, id)
+  const update = { after: 0, purchases: [purchase], deletedIds: new Set<string>() }
+  await db.transaction(tx => purchases.advance(tx, id, cursor, { version: cursor.version + 1, changedIn: 1 }, update))
+  await purchases.findLatest(db, id, { after: 0, upTo: 10, beforeId: purchase.id, limit: 10 })
+  await purchases.findVersion(db, id, purchase.id)
   await aisleCorrections.findByStems(db, id, ['leite'])
 
   const order = { name: '', ordered: '[]', byHand: 0, trips: '[]', learns: 1, version: 1 }

@@ -84,21 +84,17 @@ export function resolveOutboxEntryReferences(entry: OutboxEntry, parent: OutboxE
     ...entry,
     ...JSON.parse(text.replace(new RegExp(`${key}(?:_(\\d+))?`, 'g'), replace))
   }
-  if (!refersToOutboxEntry(resolved, key)) return withKnownSeenAmount(resolved, parent, fields.done)
+  if (!refersToOutboxEntry(resolved, key)) return withKnownSeenRow(resolved, parent, getOutboxEntryItemIds(entry))
   if (entry.action !== 'limpar') return { ...entry, refusal: '' }
   const resolvedItems = resolved.fields.was?.split(',').filter(item => !item.includes(key))
   return { ...resolved, fields: { ...resolved.fields, was: String(resolvedItems) } }
 }
 
-/**
- * Drops the amount that a tick saw on an unsent row if it means nothing: the page could not read the line, or the line's
- * own notice already says that the item was listed.
- */
-function withKnownSeenAmount(entry: OutboxEntry, parent: OutboxEntry, tickedId = ''): OutboxEntry {
-  const wasPredicted = parent.rows?.[Number(tickedId.split('_')[1])]?.expected
-  if (!tickedId.startsWith(parent.key) || (wasPredicted && findLineOutcome(parent, tickedId) !== 'present'))
-    return entry
-  const { saw: _, saw_note: __, ...fields } = entry.fields
+/** Drops what an entry saw of an unsent row if that means nothing, because the page could not read the row's line. */
+function withKnownSeenRow(entry: OutboxEntry, parent: OutboxEntry, ids: readonly string[]): OutboxEntry {
+  const id = ids.find(other => other.startsWith(`${parent.key}_`))
+  if (!id || parent.rows?.[Number(id.split('_')[1])]?.expected) return entry
+  const { shown: _shown, seen: _seen, saw: _saw, ...fields } = entry.fields
   return { ...entry, fields }
 }
 

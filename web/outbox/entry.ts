@@ -138,6 +138,10 @@ export const isCompletedOutboxEntry = ({ outcome, refusal }: OutboxEntry): boole
 export const getOutboxEntryListVersion = ({ outcome }: OutboxEntry): number | undefined =>
   (outcome?.json.version ?? outcome?.json.change) as number | undefined
 
+/** Whether the entry's item was no longer as its user saw it, so that the server did something else, and says what. */
+export const isOvertaken = ({ outcome }: OutboxEntry): boolean =>
+  Boolean(outcome?.json.isOvertaken ?? outcome?.json.quantityRaised)
+
 /** Returns the validation error for an addition's text, which is shown at the field; undefined if there is none. */
 export const findQuickEntryFieldError = ({ json }: OutboxEntryOutcome): string | undefined =>
   (json.fields as { entry?: string } | undefined)?.entry
@@ -155,7 +159,7 @@ export const isTemporaryItemId = (id: string): boolean => id.includes('_')
 
 /** Returns the ids of the items that an outbox entry changes. */
 export function getOutboxEntryItemIds({ action, fields, after = [], rows = [] }: OutboxEntry): string[] {
-  const { done, open, id, step, base, was = '', artigos = '' } = fields
+  const { done, open, id, step, base, was = '', artigos = '', confirm = '' } = fields
   const references = [
     done,
     open,
@@ -165,6 +169,7 @@ export function getOutboxEntryItemIds({ action, fields, after = [], rows = [] }:
     ...rows.map(({ expected }) => expected?.before?.id),
     ...was.split(','),
     ...artigos.split(','),
+    ...confirm.split(','),
     /^artigo\/([^/]+)/.exec(action)?.[1]
   ]
   return [...references.flatMap(text => text?.replace(/[:=].*/, '') || []), ...after.map(row => row.id)]

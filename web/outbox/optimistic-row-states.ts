@@ -73,10 +73,11 @@ export function getOptimisticRowUpdates(entry: OutboxEntry): OptimisticRowUpdate
   const json = outcome?.json ?? {}
   const ids = getOutboxEntryItemIds(entry)
   const [id = ''] = ids
+  if (json.isOvertaken) return []
   if (typeof json.thousandths === 'number') return [{ ...after?.[0], id, thousandths: json.thousandths }]
   if (after) return after
   if (action === '' || action === 'mais') return getAddedRows(entry).map(row => ({ ...row, isRemoved: false }))
-  if (action === 'marcar') return ids.map(itemId => ({ id: itemId, isTicked: itemId === fields.done }))
+  if (action === 'marcar') return ids.map(itemId => ({ id: itemId, isTicked: itemId !== fields.open }))
   if (action === 'apagar') return [{ id, isRemoved: true }]
   if (action === 'limpar')
     return ((json.removed as number[] | undefined) ?? ids).map(itemId => ({ id: String(itemId), isRemoved: true }))

@@ -2,7 +2,13 @@
 
 import type { JsonObject } from '../shared/request.ts'
 import { refersToOutboxEntry, resolveOutboxEntryReferences } from './dependencies.ts'
-import { type AddedItemResult, isPendingOutboxEntry, type OutboxEntry, type OutboxEntryOutcome } from './entry.ts'
+import {
+  type AddedItemResult,
+  isOvertaken,
+  isPendingOutboxEntry,
+  type OutboxEntry,
+  type OutboxEntryOutcome
+} from './entry.ts'
 
 /** Whether an addition named an item that was on the list already. */
 function hasPresentItem(json: JsonObject): boolean {
@@ -11,10 +17,11 @@ function hasPresentItem(json: JsonObject): boolean {
 }
 
 /** Whether the user has to read the outcome or decide something, for which a toast is not enough. */
-function needsAttention({ action, hasWaited }: OutboxEntry, { isAccepted, json }: OutboxEntryOutcome): boolean {
-  const { status, deleted, quantityDropped, quantityRaised, alreadyTicked } = json
+function needsAttention(entry: OutboxEntry, { isAccepted, json }: OutboxEntryOutcome): boolean {
+  const { action, hasWaited } = entry
+  const { status, deleted, quantityDropped, alreadyTicked } = json
   const { removed, kept } = json as Record<string, unknown[] | undefined>
-  if (!isAccepted || quantityDropped === true || quantityRaised === true || alreadyTicked || kept?.length) return true
+  if (!isAccepted || quantityDropped === true || isOvertaken(entry) || alreadyTicked || kept?.length) return true
   if (json.hasUnkeptRecipes === true) return true
   // The list was already as the user wanted it. Like a doubt, that needs a notice only if the user is no longer watching.
   const wasUnnecessary = status === 'again' || deleted === false || removed?.length === 0 || hasPresentItem(json)

@@ -30,6 +30,11 @@ rest_command:
         text: "{{ trigger.slots.item }}"
         key: "{{ context.id }}"
       response_variable: result
-    - set_conversation_response: "{{ 'Added.' if result.status == 200 else 'That was not added.' }}"`
+    - set_conversation_response: >-
+        {% if result.status == 200 %}The list has
+        {% for item in result.content['items'] %}
+        {{ item.quantity if item.quantity != 1 or item.unit }} {{ item.unit }} {{ item.name }}{{ '.' if loop.last else ',' }}
+        {% endfor %}
+        {% else %}That was not added.{% endif %}`
   return { addUrl, homeAssistant }
 }

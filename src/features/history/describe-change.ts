@@ -65,6 +65,8 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
   const translateWithItems = (key: MessageKey, params: I18nMessageParams = {}) =>
     t(key, { ...params, count: touched.length, names: formatItems(touched, context) })
 
+  if (entry.detail.deletedPurchase)
+    return t(entry.kind === 'undo' && !isRedo ? 'history.purchaseRestored' : 'history.purchaseDeleted')
   switch (entry.kind) {
     case 'make':
       return t(list?.after.isTemplate ? 'history.madeTemplate' : 'history.made', { name: list?.after.name ?? '' })

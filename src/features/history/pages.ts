@@ -12,7 +12,7 @@ import { isSuccess } from '../../lists/changes/results.ts'
 import { renameItemNameToType } from '../../lists/frozen-formats.ts'
 import type { ChangeWithUndoFlag, HistoryService } from '../../lists/history/service.ts'
 import { findListById, parseListVersion } from '../../lists/ids.ts'
-import { createRestoredRowMerger } from '../../lists/items/merge-rows.ts'
+import { mergeReturnedRows } from '../../lists/items/merge-rows.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import type { PictureService } from '../../lists/pictures/service.ts'
 import { getPictureStorageMessageKey } from '../../lists/pictures/storage-errors.ts'
@@ -194,6 +194,7 @@ export function registerHistoryRoutes(
           base: request.list.base,
           name: loaded.name,
           version: snapshot.version,
+          shown: loaded.list.version,
           priceLabels,
           at: entries[0]?.at ?? null,
           groups: groupItemsByShop(
@@ -227,8 +228,8 @@ export function registerHistoryRoutes(
       const first = kind === 'undo' ? parseListVersion(fields.from) : undefined
       const revert = () =>
         kind === 'undo'
-          ? historyService.undo(db, list, version, operation, createRestoredRowMerger(list.language))
-          : historyService[kind](db, list, version, operation)
+          ? historyService.undo(db, list, version, operation, mergeReturnedRows)
+          : historyService.undoSince(db, list, version, operation, parseListVersion(fields.shown))
       const result =
         first === undefined || first === version
           ? await revert()

@@ -15,6 +15,7 @@ import { createSchemaRef } from '../../http/api/response-schemas.ts'
 const MERGE_DESCRIPTION =
   'Whether to increase the quantity of an existing item instead, and untick it. It must have the same name in the ' +
   'singular or plural, a unit that converts, and the same shop (or none). The sum may have either unit.'
+const COPY_MERGE_DESCRIPTION = `${MERGE_DESCRIPTION} An item that was ticked in the last 12 hours stays as it is.`
 
 const MAX_IDS_PER_REQUEST = 500
 const MAX_NEW_ITEMS_PER_REQUEST = 200
@@ -54,7 +55,7 @@ const itemsToAddSchema = Type.Object(
     ),
     merge: Type.Optional(
       Type.Boolean({
-        description: `${MERGE_DESCRIPTION} With \`text\` and without this member, a product keeps one row, as on the page: an amount in a unit that does not convert becomes a line of its note, such as \`+ 3 tbsp\`.`
+        description: `${MERGE_DESCRIPTION} With \`text\` and without this member, a product keeps one row to buy, and a purchase of the last 12 hours stays ticked. The household then needs the larger of the listed and the stated amount. An amount in a unit that does not convert becomes a line of its note, such as \`+ 3 tbsp\`.`
       })
     )
   },
@@ -76,7 +77,7 @@ const addedItemSchema = Type.Object(
     ),
     wasListed: Type.Optional(
       Type.Boolean({
-        description: 'Only with `text`: set if the item was still to buy, and this amount was not added to it.'
+        description: 'Only with `text`: set if the item was still to buy in at least this amount, which it keeps.'
       })
     ),
     otherShop: Type.Optional(
@@ -135,7 +136,7 @@ const copySchema = Type.Object(
   {
     items: itemIds,
     to: listId('The id of the list that gets the same, or `first`.'),
-    merge: Type.Optional(Type.Boolean({ description: MERGE_DESCRIPTION }))
+    merge: Type.Optional(Type.Boolean({ description: COPY_MERGE_DESCRIPTION }))
   },
   {
     $id: 'Copy',
@@ -148,7 +149,7 @@ const copySchema = Type.Object(
 const fillSchema = Type.Object(
   {
     from: listId('The id of the list whose items are put on this one, such as a template; or `first`.'),
-    merge: Type.Optional(Type.Boolean({ description: `${MERGE_DESCRIPTION} True by default.` }))
+    merge: Type.Optional(Type.Boolean({ description: `${COPY_MERGE_DESCRIPTION} True by default.` }))
   },
   { $id: 'Filling', ...strict, description: 'What to fill a list with.', examples: [{ from: '9' }] }
 )

@@ -24,7 +24,7 @@ export interface TextRemarksJson {
 
 /**
  * Adds the items of a text, and returns the change with what was left out or is uncertain.
- * @param merge as for `items`; if undefined, an item that is already on the list keeps its quantity, as on the page
+ * @param merge as for `items`; if undefined, an item that is already on the list gets the larger of the two amounts
  * @throws ApiProblem if the text or the change is rejected
  */
 export async function addItemsFromText(
@@ -37,7 +37,7 @@ export async function addItemsFromText(
   const key = getIdempotencyKey(request)
   const typed = { text, variant: `api ${merge}` }
   const parsed = await parseEntryText(request, { itemService, shopService }, text)
-  const ifListed = merge === undefined ? 'report' : merge ? 'sum' : 'separate'
+  const ifListed = merge === undefined ? 'larger' : merge ? 'sum' : 'separate'
   const result = parsed.ok
     ? await itemService.add(
         db,

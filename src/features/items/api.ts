@@ -77,7 +77,8 @@ export function registerItemApiRoutes(
     if (outcome.status === 'listNotFound' || outcome.status === 'notFound') {
       return createItemNotFoundProblem(request, itemService, [parseItemPathParam(request)])
     }
-    if (outcome.status !== 'stale') return problemForReason(outcome.status)
+    if (outcome.status !== 'stale')
+      return problemForReason(outcome.status === 'outdated' ? 'overtaken' : outcome.status)
     reply.header('etag', formatVersionEtag(outcome.item.version))
     const item = withExistingAisle(outcome.item, await itemService.getAisleNames(request.db, request.list))
     return problemForReason('stale', toItemJson(item, request.list.id))

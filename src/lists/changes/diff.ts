@@ -1,3 +1,4 @@
+import type { Amounts } from '../../model/amounts/sums.ts'
 import type { Amount } from '../../model/amounts/units.ts'
 import type { LayoutChange } from '../../model/layout/layout.ts'
 import type { KeptRecipe } from '../../model/recipes/recipe.ts'
@@ -13,7 +14,7 @@ export type ItemContent = Omit<
 
 /**
  * The effect of a change on one item. `before` and `after` hold only the fields that changed, so that another user's
- * tick does not prevent undoing a quantity.
+ * note does not prevent undoing a quantity.
  */
 export interface ItemChange {
   id: number
@@ -83,9 +84,27 @@ export interface ChangeDetail {
   twin?: RecipeTwin
   /** The title of the dish that was taken off. Release 1.4 reads `untouched`, the names of rows that it left alone. */
   takenOff?: { title: string; untouched: string[] }
+  /** The ids of the rows from which and to which a need has gone, when rows were divided or joined. */
+  needMoves?: [from: number, to: number][]
+  /** The items that were no longer as the author saw them, so that the change did something else than it was asked to. */
+  overtaken?: OvertakenItem[]
+  /** A purchase that was deleted from the record. It has no name, because a member may have joined after it. */
+  deletedPurchase?: { id: string; version: number }
   app?: AppWrite
   /** The name of a to-do that an app deleted, and whose item has stayed under another. */
   retiredTodo?: string
+}
+
+export interface OvertakenItem {
+  id: number
+  name: string
+  /** What had happened to it. `needed`: it had returned from the basket. */
+  reason: 'raised' | 'bought' | 'needed' | 'renamed'
+  seenName?: string
+  /** The row that is still to buy, and its total. */
+  rest?: { id: number; amounts: Amounts }
+  /** For a row that a tick has divided: the id of the bought part, and the total of both. */
+  whole?: { id: number; amounts: Amounts }
 }
 
 /** The task app that made a change, as `TodoApp` describes it. */
@@ -94,6 +113,10 @@ export interface AppWrite {
   copy: string
   /** What it sent that was not applied. */
   ignored?: string[]
+  /** Set if an app that sends its tick separately has made an edit. */
+  hasNews?: true
+  /** Its amounts, if the edit went to another row, and the version at which it had seen the item. */
+  asked?: Pick<ItemContent, 'thousandths' | 'unit' | 'note'> & { version: number }
 }
 
 export interface RecipeTwin {
@@ -136,9 +159,9 @@ export const isEffectiveChange = ({ before, after }: ItemChange): boolean =>
   after === null ||
   Object.keys(after).some(field => after[field as keyof ItemContent] !== before[field as keyof ItemContent])
 
-/** Returns whether a change affected the list's settings, aisles, recipes or items. */
-export const changesList = ({ list, layout, recipe, recipes, items }: ChangeDetail): boolean =>
-  (list ?? layout ?? recipe ?? recipes) !== undefined || items.some(isEffectiveChange)
+/** Returns whether a change affected the list's settings, aisles, recipes, purchases or items. */
+export const changesList = ({ list, layout, recipe, recipes, deletedPurchase, items }: ChangeDetail): boolean =>
+  (list ?? layout ?? recipe ?? recipes ?? deletedPurchase) !== undefined || items.some(isEffectiveChange)
 
 const DROPPED_FACTS = ['amountFact', 'shares', 'priceFact']
 
@@ -161,6 +184,25 @@ export const isUnchangedSince = (item: ItemContent, after: Partial<ItemContent>)
  */
 export const invertItemChanges = (items: readonly ItemChange[]): ItemChange[] =>
   items.filter(isEffectiveChange).map(({ id, before, after }) => ({ id, before: after, after: before }))
+
+/** Turns successive entries into one for each item. */
+export function combineItemChanges(entries: readonly ItemChange[]): ItemChange[] {
+  const byId = new Map<number, ItemChange>()
+  for (const { id, before, after } of entries) {
+    const earlier = byId.get(id)
+    byId.set(
+      id,
+      earlier
+        ? {
+            id,
+            before: earlier.before && { ...before, ...earlier.before },
+            after: after && { ...earlier.after, ...after }
+          }
+        : { id, before, after }
+    )
+  }
+  return [...byId.values()].filter(({ before, after }) => before || after)
+}
 
 /** Reverts `items` in place to their state before a change. */
 export function revertChanges(items: Map<number, ItemContent>, changed: readonly ItemChange[]): void {

@@ -360,6 +360,13 @@ export const listWriter = {
     await updateItem(tx, { list, id, row: toStoredColumns(list, content) })
   },
 
+  /** Gives an item new content, and returns the detail entry that records this. */
+  async replace(tx: Db, list: LockedList, item: Item, content: ItemContent): Promise<ItemChange> {
+    const diff = diffItemContent(item, toItemContent(content))
+    if (diff) await listWriter.update(tx, list, item.id, content)
+    return { id: item.id, before: {}, after: {}, ...diff }
+  },
+
   /** Gives each item the aisle in its entry's `after`. */
   async setAisles(tx: Db, list: LockedList, moved: readonly ItemChange[]): Promise<void> {
     for (const [aisle, entries] of groupBy(moved, ({ after }) => after?.aisle ?? '')) {

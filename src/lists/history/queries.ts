@@ -150,6 +150,18 @@ export const historyQueries = {
     return { ...change, version: parts.first, undoneBy: marks?.undoneBy ?? null, detail }
   },
 
+  /** Returns the time of the latest change up to a version. */
+  async findTime(db: Db, listId: number, version: number): Promise<number | undefined> {
+    const isUpTo = isBetween(listId, { after: 0, before: version + 1 })
+    const [found] = await db
+      .select({ at: changes.at })
+      .from(changes)
+      .where(isUpTo)
+      .orderBy(desc(changes.version))
+      .limit(1)
+    return found?.at
+  },
+
   /** Returns whether a change is still stored. The oldest are pruned first, so all later ones are then stored too. */
   async exists(db: Db, listId: number, version: number): Promise<boolean> {
     const matchesVersion = and(eq(changes.listId, listId), eq(changes.version, version))

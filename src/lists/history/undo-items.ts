@@ -1,13 +1,22 @@
 import { MAX_ITEMS_AFTER_UNDO } from '../../model/limits.ts'
 import { decodeRow } from '../../model/row/columns.ts'
+import { divideRow, hasSameAmounts } from '../../model/row/rest.ts'
 import { listDishNeeds } from '../../model/row/row.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
-import { diffItemContent, type ItemChange, type ItemContent, isUnchangedSince } from '../changes/diff.ts'
+import {
+  diffItemContent,
+  type ItemChange,
+  type ItemContent,
+  isEffectiveChange,
+  isUnchangedSince
+} from '../changes/diff.ts'
+import type { Item } from '../changes/list-writer.ts'
 import { type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { dropConflictingUids } from '../changes/uids.ts'
 import { resolveItemAisles } from '../layout/queries.ts'
 import { collectPictureHashes, copyPicturesToAccount } from '../pictures/quota.ts'
+import { traceItems } from './item-trace.ts'
 
 /** Applies an undo to the items of locked lists. Each function returns the detail entries that record it. */
 
@@ -25,6 +34,35 @@ const dropsLaterDishes = (item: ItemContent, after: Partial<ItemContent> | null)
   after.needs === undefined &&
   item.needs !== '' &&
   listDishNeeds(decodeRow({ ...item, ...after })).length < listDishNeeds(decodeRow(item)).length
+
+/**
+ * An undo acts on the items as its change left them. Their tick and their amounts belong together, although a change
+ * records only one of them.
+ * @throws `Rollback` if undoing these entries would put into the basket what nobody has bought, or alter a later purchase
+ */
+export async function assertUndoKeepsNeeds(
+  tx: Db,
+  list: LockedList,
+  entries: readonly ItemChange[],
+  version: number
+): Promise<void> {
+  if (version === list.version - 1) return
+  const earlier = new Map(
+    entries.filter(isEffectiveChange).flatMap(({ id, before, after }) => (before && after ? [[id, before]] : []))
+  )
+  const found = await listWriter.findByIds(tx, list, [...earlier.keys()])
+  for (const { id, seen, hasLeftBasket } of (
+    await traceItems(tx, list, [...found.keys()], found, { version })
+  ).values()) {
+    const item = found.get(id) as Item
+    const reverted = { ...item, ...earlier.get(id) }
+    const changesAmounts = !hasSameAmounts(decodeRow(item), decodeRow(reverted))
+    const [wasTicked, isTicked, willBeTicked] = [seen, item, reverted].map(({ doneAt }) => doneAt !== null)
+    if (changesAmounts && isTicked !== wasTicked) throw overtakenError()
+    if (hasLeftBasket && (changesAmounts || willBeTicked !== isTicked)) throw overtakenError()
+    if (willBeTicked && !isTicked && divideRow(decodeRow(item), decodeRow(seen), 'needs').rest) throw overtakenError()
+  }
+}
 
 /**
  * Applies item changes to a locked list.

@@ -30,7 +30,7 @@ import {
 } from '../recipes/keeping.ts'
 import type { ListStore } from '../store.ts'
 import type { ChangeWithAuthor, HistoryChange } from './queries.ts'
-import { applyItemChanges, revertItemMove } from './undo-items.ts'
+import { applyItemChanges, assertUndoKeepsNeeds, revertItemMove } from './undo-items.ts'
 import { isLayoutOnly, revertItemAisles, revertLayout } from './undo-layout.ts'
 import { revertSideEffects } from './undo-side-effects.ts'
 
@@ -63,8 +63,8 @@ export const getAuthorNameUnlessSelf = (
 /** The maximum number of tick changes that can be undone together. No history page shows more. */
 export const MAX_TICK_CHANGES_PER_UNDO = 100
 
-/** Merges the rows that the undo of a version has restored, and returns the entries to record instead. */
-type RestoredRowMerger = (tx: Db, list: LockedList, items: ItemChange[], version: number) => Promise<ItemChange[]>
+/** Merges the rows that the undo of a version has returned to the list, and returns the detail to record instead. */
+type RestoredRowMerger = (tx: Db, list: LockedList, items: ItemChange[], version: number) => Promise<ChangeDetail>
 
 type MovePair = NonNullable<ChangeDetail['pair']>
 
@@ -82,7 +82,8 @@ const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop',
 const isUndoable = ({ detail, kind }: HistoryChange, role: ListRole): boolean =>
   detail.list || kind === 'drop' || kind === 'restore'
     ? role === 'owner' && (LIST_SETTING_KINDS.includes(kind) || detail.items.some(isEffectiveChange))
-    : (detail.layout ?? detail.recipe ?? detail.recipes) !== undefined || detail.items.some(isEffectiveChange)
+    : (detail.layout ?? detail.recipe ?? detail.recipes ?? detail.deletedPurchase) !== undefined ||
+      detail.items.some(isEffectiveChange)
 
 /** Returns whether an undo may be attempted. It still fails if the same items were changed since. */
 export const canUndoChange = (change: HistoryChange, role: ListRole): boolean =>
@@ -236,17 +237,20 @@ export function createUndoOperations({ accounts, changes, history, items, member
           const { items, recipe } = await revertRecipeChange(tx, list, change.detail.recipe)
           return recordChange(list, await finishUndo(tx, list, change, items, { recipe }))
         }
+        await assertUndoKeepsNeeds(tx, list, change.detail.items, toVersionRange(change).before - 1)
         const reverted = isLayoutOnly(change.detail)
           ? await revertItemAisles(tx, list, change.detail.items)
           : await applyItemChanges(tx, list, invertItemChanges(change.detail.items), () => pair !== undefined)
-        const merged = (await mergeRestored?.(tx, list, reverted, version)) ?? reverted
+        const { items: merged, ...moves } = (await mergeRestored?.(tx, list, reverted, version)) ?? { items: reverted }
         const layout = change.detail.layout && (await revertLayout(tx, list, change.detail.layout))
         const listChange = change.detail.list && { before: change.detail.list.after, after: change.detail.list.before }
         if (change.detail.list) await revertListSettings(tx, list, change.detail.list)
         const aisles = await revertAisleCorrections(tx, list, change.detail.aisles ?? [])
         const recipes = await revertRecipeChanges(tx, list, change.detail.recipes ?? [])
         const settings = { ...(listChange && { list: listChange }), ...aisles, ...layout, ...recipes }
-        return recordChange(list, await finishUndo(tx, list, change, merged, settings))
+        const { deletedPurchase } = change.detail
+        const otherDetail = { ...settings, ...moves, ...(deletedPurchase && { deletedPurchase }) }
+        return recordChange(list, await finishUndo(tx, list, change, merged, otherDetail))
       })
       return toChangeResult(outcome, ({ detail }) => ({
         kind: summary?.kind ?? 'undo',
@@ -282,6 +286,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
             byItem.set(inverse.id, { ...inverse, before: (byItem.get(inverse.id) ?? inverse).before })
         }
         if (byItem.size === 0) throw undoError('notFound')
+        await assertUndoKeepsNeeds(tx, list, invertItemChanges([...byItem.values()]), last)
         const reverted = await applyItemChanges(tx, list, [...byItem.values()])
         await history.markUndone(tx, list, range, NON_ITEM_KINDS)
         return { kind: 'undo', detail: { items: reverted, undoes: last, since: first - 1 }, isExempt: true }
@@ -297,8 +302,15 @@ export function createUndoOperations({ accounts, changes, history, items, member
     /**
      * Undoes all changes after version `since` as one change. Rejected if an item has since been moved to or from another
      * list that the actor may write to: it would end up on both lists or on neither, and that move can be undone first.
+     * @param shownVersion what the user has seen. A later change, which they would undo unawares, rejects this too.
      */
-    async undoSince(db: DbSession, listAccess: ListAccess, since: number, key?: string): Promise<UndoOutcome> {
+    async undoSince(
+      db: DbSession,
+      listAccess: ListAccess,
+      since: number,
+      key?: string,
+      shownVersion = Infinity
+    ): Promise<UndoOutcome> {
       const changeRequest = createChangeRequest(listAccess.actorId, key, 'undo since', listAccess.id, since)
       const outcome = await changes.applyToList<UndoRejection>(db, changeRequest, listAccess, async (tx, list) => {
         if (since >= list.version - 1) throw undoError('notFound')
@@ -320,6 +332,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
           before: list.version
         })) {
           await tx.expectRows(detail.items.length)
+          if (change.version > shownVersion && detail.items.some(isEffectiveChange)) throw undoError('overtaken')
           oldest = change
           isExempt &&= kind !== 'undo'
           revertChanges(snapshot, detail.items)

@@ -1,7 +1,7 @@
 import { ALL_SHOPS } from '../../model/layout/layout.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
-import { GUEST_ACTOR_ID, type ListAccess } from '../access.ts'
+import type { ListAccess } from '../access.ts'
 import { storeOwnAisles } from '../aisles/corrections.ts'
 import {
   type ChangeDraft,
@@ -15,23 +15,20 @@ import {
   type ChangeDetail,
   filterItemRefsInChange,
   filterItemRefsNotInChange,
-  type ItemChange,
-  isEffectiveChange
+  type ItemChange
 } from '../changes/diff.ts'
 import type { StaleItemRejection } from '../changes/item-change.ts'
 import { type Item, type LockedList, listWriter } from '../changes/list-writer.ts'
-import {
-  type ChangeApplied,
-  type ChangeRejected,
-  isSuccess,
-  type NothingToDoResult,
-  toChangeResult
-} from '../changes/results.ts'
-import { type EarlierTick, findEarlierTicks } from '../history/earlier-ticks.ts'
+import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
+import type { ItemTrace, Seen } from '../history/item-trace.ts'
+import { traceItem } from '../history/item-trace.ts'
 import type { ItemRef } from '../ids.ts'
 import { learnAisleOrder } from '../layout/learning.ts'
 import { storeLastPrices } from '../prices/last-price-queries.ts'
 import type { ListStore } from '../store.ts'
+import { RowWriter } from './seen/row-writer.ts'
+import type { RuleReport } from './seen/rule.ts'
+import { removeSeenItem, toRuleReport } from './seen/rule.ts'
 
 /** The rejection when requested items are not on the list; `missing` names them. Nothing was changed. */
 export interface ItemsNotFound {
@@ -42,16 +39,6 @@ export interface StrictBulkChangeOption {
   strict?: boolean
 }
 
-export interface TickReport {
-  missing: number[]
-  /** The items that this change ticked, as they were before. A retry leaves out those that have changed since. */
-  ticked: Item[]
-  /** The ticks that others had made first. Guests cannot be told apart, so for a guest every tick is another's. */
-  doubleTicks: EarlierTick[]
-  namesById: Map<number, string>
-  hasChanged: boolean
-}
-
 /** Removes items, and keeps their prices and own aisles. Returns the change to record. */
 export async function removeFromLockedList(tx: Db, list: LockedList, found: readonly Item[]): Promise<ChangeDraft> {
   const sideEffects = { lastPrices: await storeLastPrices(tx, list, found) }
@@ -59,54 +46,32 @@ export async function removeFromLockedList(tx: Db, list: LockedList, found: read
   return { kind: 'remove', detail: { items: await listWriter.removeAll(tx, list, found), ...aisles }, sideEffects }
 }
 
-/** Creates the operations that tick, remove or clear any number of items as one change. */
-export function createBulkItemOperations({ changes, history }: ListStore) {
-  return {
-    /**
-     * Ticks the items in `done` and unticks those in `open`. An item already in that state is left alone, as two users
-     * may tick the same item.
-     */
-    async tick(
-      db: DbSession,
-      list: ListAccess,
-      { done = [], open = [] }: { done?: readonly number[]; open?: readonly number[] },
-      key?: string
-    ): Promise<ChangeApplied<TickReport> | ChangeRejected> {
-      const changeRequest = createChangeRequest(list.actorId, key, 'tick', list.id, done.join(), open.join())
-      const ids = [...new Set([...done, ...open])]
-      let found: Item[] = []
-      const outcome = await changes.applyToList(db, changeRequest, list, async (tx, list) => {
-        found = [...(await listWriter.findByIds(tx, list, ids)).values()]
-        return {
-          kind: 'tick',
-          detail: { items: await listWriter.tickAll(tx, list, found, { done, at: changeRequest.at }) }
-        }
-      })
-      const earlierTicks = isSuccess(outcome) ? await findEarlierTicks({ history }, db, list, outcome, done) : []
-      return toChangeResult(outcome, ({ detail, version }) => {
-        const tickedIds = new Set(
-          detail.items.flatMap(({ id, before, after }) => (after?.doneAt && !before?.doneAt ? id : []))
-        )
-        return {
-          missing: filterItemRefsNotInChange(ids, detail),
-          ticked: found.filter(item => tickedIds.has(item.id) && item.version <= version),
-          doubleTicks: earlierTicks.filter(
-            ({ accountId }) => accountId !== list.actorId || accountId === GUEST_ACTOR_ID
-          ),
-          namesById: new Map(found.map(({ id, name }) => [id, name])),
-          hasChanged: detail.items.some(isEffectiveChange)
-        }
-      })
-    },
+/**
+ * Removes what a user saw of an item. Returns the change to record.
+ * @throws `Rollback` with status `notFound` if it has been deleted
+ */
+export async function removeTracedItem(writer: RowWriter, trace: ItemTrace): Promise<ChangeDraft> {
+  const whole = await removeSeenItem(writer, trace)
+  if (!whole && writer.overtaken.length === 0)
+    throw new Rollback<ItemsNotFound>({ status: 'notFound', missing: [trace.id] })
+  if (whole?.id !== trace.id) writer.mention(trace.id)
+  if (!whole) return { kind: 'edit', detail: writer.detail }
+  const removal = await removeFromLockedList(writer.tx, writer.list, [whole])
+  writer.entries.push(...removal.detail.items)
+  return { ...removal, detail: { ...removal.detail, ...writer.detail } }
+}
 
-    /** Removes items from a list. The change stores their content, so that an undo can restore them. */
+/** Creates the operations that remove or clear any number of items as one change. */
+export function createBulkItemOperations({ changes }: ListStore) {
+  return {
+    /** Removes items from a list. The change stores their content, so that an undo can restore them. `seen` is for a single item. */
     async removeItems<R extends ItemRef>(
       db: DbSession,
       list: ListAccess,
       refs: readonly R[],
       key?: string,
-      { verb = 'remove', ...precondition }: Precondition & IdempotencyVerbOption = {}
-    ): Promise<ChangeApplied<{ missing: R[] }> | ChangeRejected | ItemsNotFound | StaleItemRejection> {
+      { verb = 'remove', seen, ...precondition }: Precondition & IdempotencyVerbOption & { seen?: Seen } = {}
+    ): Promise<ChangeApplied<{ missing: R[] } & RuleReport> | ChangeRejected | ItemsNotFound | StaleItemRejection> {
       const changeRequest = createChangeRequest(
         list.actorId,
         key,
@@ -121,13 +86,19 @@ export function createBulkItemOperations({ changes, history }: ListStore) {
         list,
         async (tx, list) => {
           const found = dedupeItemsById((await listWriter.find(tx, list, refs)).values())
+          const [id] = refs
+          const trace = seen && typeof id === 'number' && (await traceItem(tx, list, id, found[0], seen))
+          if (trace) return removeTracedItem(new RowWriter(tx, list, changeRequest.at), trace)
           if (found.length === 0) throw new Rollback<ItemsNotFound>({ status: 'notFound', missing: refs })
           const staleItem = found.find(({ version }) => failsVersionPrecondition(precondition, version))
           if (staleItem) throw new Rollback<StaleItemRejection>({ status: 'stale', item: staleItem })
           return removeFromLockedList(tx, list, found)
         }
       )
-      return toChangeResult(outcome, ({ detail }) => ({ missing: filterItemRefsNotInChange(refs, detail) }))
+      return toChangeResult(outcome, ({ detail }) => ({
+        missing: filterItemRefsNotInChange(refs, detail),
+        ...toRuleReport(detail)
+      }))
     },
 
     /**

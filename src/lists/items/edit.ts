@@ -4,6 +4,7 @@ import { applyStep, completeEdit } from '../../model/items/edits.ts'
 import type { EditableItem, ItemFieldKey, ItemFieldValue } from '../../model/items/fields.ts'
 import { findPriceBasis, hasBasisChoice, type PriceBasis } from '../../model/prices/basis.ts'
 import type { NoteAmountEdit } from '../../model/row/columns.ts'
+import { readEditedNote, splitSeenNote } from '../../model/row/columns.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import { guessPriceBasis } from '../../text/prices/packs.ts'
@@ -26,7 +27,9 @@ import {
   toChangeResult
 } from '../changes/results.ts'
 import { toItemEditDigestInput } from '../frozen-formats.ts'
+import type { Seen } from '../history/item-trace.ts'
 import type { ItemRef } from '../ids.ts'
+import { isItemId } from '../ids.ts'
 import { findChosenBasis, listPriceBasisKeys, priceBasisQueries } from '../prices/basis-choices.ts'
 import { chooseListCurrency, type OtherCurrencyRejection, writeListCurrency } from '../prices/list-currency.ts'
 import type { ChoiceChange } from '../product-choices.ts'
@@ -36,6 +39,10 @@ import { toStoredAisleEdit, updateAisle } from './edit-aisle.ts'
 import { resolveNoteEdit } from './edit-note.ts'
 import { findMergeableIds } from './merge-rows.ts'
 import type { ItemWithSharedFlag } from './queries.ts'
+import { changeSeenItem } from './seen/change-item.ts'
+import { RowWriter } from './seen/row-writer.ts'
+import type { RuleReport } from './seen/rule.ts'
+import { toRuleReport } from './seen/rule.ts'
 
 /**
  * A field's new value, and in `seen` the value that the user saw when editing. The property names are part of the
@@ -64,7 +71,11 @@ interface EditOptions extends Precondition {
   isRate?: boolean
   /** Set if a user has entered the quantity, which may then be what one pack holds. */
   isEntered?: boolean
-  /** Runs first under the list's lock, and returns the edits to apply. It may reject them by throwing `Rollback`. */
+  /** Without it, the edit applies to the item as it is. */
+  seen?: Seen | undefined
+  /** @see SeenItemChange.restores */
+  restores?: boolean
+  /** With `seen`, runs under the list's lock, and returns the edits to apply. It may reject them by throwing `Rollback`. */
   resolve?(tx: Db, list: LockedList, item: Item): Promise<ItemEdits>
 }
 
@@ -78,11 +89,16 @@ export interface EditReport {
 }
 
 type OutOfBounds = { status: 'outOfBounds' }
-type StepRejection = OutOfBounds | ButtonConflict
-type ConflictRejection = { status: 'conflict'; conflicts: FieldEditConflict[] }
+type NoRoom = { status: 'full' | 'undoFull' | 'overtaken' }
+type StepRejection = OutOfBounds | ButtonConflict | NoRoom
+type ConflictRejection = { status: 'conflict'; id: number; conflicts: FieldEditConflict[] }
 
 type EditContext = Pick<ListAccess, 'language' | 'localeCurrency'> &
-  Pick<EditOptions, 'currency' | 'seenAisleId' | 'isRate' | 'isEntered'> & { at: number }
+  Pick<EditOptions, 'currency' | 'seenAisleId' | 'isRate' | 'isEntered'> & {
+    at: number
+    /** Set if the change has already saved something else. */
+    hasOtherEffect?: boolean
+  }
 
 /**
  * Sets fields of an item of a locked list. Returns the change to record.
@@ -93,7 +109,7 @@ export async function editLockedItem(
   list: LockedList,
   item: Item,
   fields: ItemEdits,
-  { at, language, localeCurrency, currency: typedCurrency, seenAisleId, isRate, isEntered }: EditContext
+  { at, language, localeCurrency, currency: typedCurrency, seenAisleId, isRate, isEntered, hasOtherEffect }: EditContext
 ): Promise<ChangeDraft<EditReport>> {
   const before = toItemContent(item)
   const aisle = await toStoredAisleEdit(tx, list, item.aisle, { ...fields, seenAisleId })
@@ -108,24 +124,76 @@ export async function editLockedItem(
   if (!after) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
   const aisles = await updateAisle(tx, list, { before, after }, aisle !== undefined, language)
   const diff = diffItemContent(before, after)
-  if (conflicts.length > 0 && !diff) throw new Rollback<ConflictRejection>({ status: 'conflict', conflicts })
+  if (conflicts.length > 0 && !diff && !hasOtherEffect)
+    throw new Rollback<ConflictRejection>({ status: 'conflict', id: item.id, conflicts })
   if (!isValidQuantity(after.thousandths)) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
   const currency = chooseListCurrency(list.currency, [{ ...after, currency: typedCurrency }], localeCurrency)
   const priceBases = fields.pricePer ? await rememberPriceBasis(tx, list, before, after) : []
   if (diff) await listWriter.update(tx, list, item.id, after)
+  const writer = new RowWriter(tx, list, at)
+  writer.entries.push({ id: item.id, before: {}, after: {}, ...diff })
+  if (after.doneAt === null) await writer.joinCancelled([{ ...after, id: item.id, doneAt: before.doneAt }])
   const mayHaveTwin = after.name !== before.name || after.unit !== before.unit || after.shop !== before.shop
   const canMerge = mayHaveTwin && (await findMergeableIds(tx, list, [item.id], language)).length > 0
   return {
     kind: 'edit',
     detail: {
-      items: [{ id: item.id, ...(diff ?? { before: {}, after: {} }) }],
+      ...writer.detail,
       ...(conflicts.length > 0 && { conflicts }),
       ...(aisles && { aisles })
     },
     sideEffects: { priceBases, ...(await writeListCurrency(tx, list, currency)) },
+    otherBytes: writer.otherBytes,
     added: after.name === before.name ? [] : [after],
     report: { before, after, currency, canMerge }
   }
+}
+
+/** Like `editLockedItem`, for an item as its author saw it. */
+export function editSeenItem(
+  tx: Db,
+  list: LockedList,
+  id: number,
+  fields: ItemEdits,
+  context: EditContext & Pick<EditOptions, 'restores' | 'resolve'> & { seen: Seen }
+): Promise<ChangeDraft<EditReport>> {
+  const { thousandths, unit, amounts, ownAmount, ...details } = fields
+  return changeSeenItem(tx, list, id, context.seen, {
+    ...context,
+    predict(seen) {
+      const note = fields.note && resolveNoteEdit(seen, fields.note)
+      if (fields.note)
+        details.note = {
+          ...fields.note,
+          value: readEditedNote(fields.note.value, splitSeenNote(seen, fields.note.seen)).words
+        }
+      const edited = {
+        ...seen,
+        name: fields.name?.value ?? seen.name,
+        thousandths: thousandths?.value ?? seen.thousandths,
+        unit: unit?.value ?? seen.unit
+      }
+      const edit = { amounts: [...(note?.amounts ?? []), ...(amounts?.value ?? [])], ownAmount: ownAmount?.value }
+      return completeEdit(seen, edited, { language: list.language ?? 'en' }, edit)
+    },
+    apply: async item => editLockedItem(tx, list, item, (await context.resolve?.(tx, list, item)) ?? fields, context),
+    applyDetails: item => editLockedItem(tx, list, item, details, { ...context, hasOtherEffect: true })
+  })
+}
+
+async function stepLockedItem(tx: Db, list: LockedList, item: Item, step: Amount): Promise<ChangeDraft> {
+  const before = toItemContent(item)
+  const after = applyStep(before, step, list.language ?? 'en')
+  if (!after && !areUnitsRelated(step.unit, item.unit)) throw outdatedError('amount', item.name)
+  if (!after) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
+  const diff = await listWriter.replace(tx, list, item, after)
+  // A retry reads the quantity here, also if only a further amount has changed.
+  const entry = {
+    id: item.id,
+    before: { thousandths: before.thousandths, ...diff.before },
+    after: { thousandths: after.thousandths, ...diff.after }
+  }
+  return { kind: 'adjust', detail: { items: [entry] } }
 }
 
 /** Creates the operations that change a single item, identified by its id or uid. */
@@ -143,26 +211,26 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
       ref: ItemRef,
       delta: number,
       key?: string,
-      { verb = 'adjust', unit }: IdempotencyVerbOption & { unit?: string | undefined } = {}
-    ): Promise<ChangeApplied<{ id: number; thousandths: number }> | ChangeRejected | ItemNotFound | StepRejection> {
+      { verb = 'adjust', unit, seen }: IdempotencyVerbOption & { unit?: string | undefined; seen?: Seen } = {}
+    ): Promise<
+      ChangeApplied<{ id: number; thousandths: number } & RuleReport> | ChangeRejected | ItemNotFound | StepRejection
+    > {
       const changeRequest = createChangeRequest(list.actorId, key, verb, list.id, ref, delta)
-      const { language = 'en' } = list
-      const outcome = await changeItem<StepRejection>(db, changeRequest, list, ref, {}, async (tx, list, item) => {
-        const [before, step] = [toItemContent(item), { thousandths: delta, unit: unit ?? item.unit }]
-        const after = applyStep(before, step, language)
-        if (!after && !areUnitsRelated(step.unit, item.unit)) throw outdatedError('amount', item.name)
-        if (!after) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
-        await listWriter.update(tx, list, item.id, after)
-        const diff = diffItemContent(before, after)
-        // A retry reads the quantity here, also if only a further amount has changed.
-        const entry = {
-          id: item.id,
-          before: { thousandths: before.thousandths, ...diff?.before },
-          after: { thousandths: after.thousandths, ...diff?.after }
-        }
-        return { kind: 'adjust', detail: { items: [entry] } }
-      })
+      const toStep = (item: Amount) => ({ thousandths: delta, unit: unit ?? item.unit })
+      const outcome = await (seen && isItemId(ref)
+        ? changes.applyToList(db, changeRequest, list, (tx, list) =>
+            changeSeenItem(tx, list, ref, seen, {
+              at: changeRequest.at,
+              isStep: true,
+              predict: item => applyStep(item, toStep(item), list.language ?? 'en'),
+              apply: item => stepLockedItem(tx, list, item, toStep(item))
+            })
+          )
+        : changeItem(db, changeRequest, list, ref, {}, (tx, list, item) =>
+            stepLockedItem(tx, list, item, toStep(item))
+          ))
       return toChangeResult(outcome as ChangeOutcome<ItemNotFound | StepRejection>, change => ({
+        ...toRuleReport(change.detail),
         id: getChangedItemId(change),
         thousandths: change.detail.items[0]?.after?.thousandths as number
       }))
@@ -178,9 +246,9 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
       ref: ItemRef,
       fields: ItemEdits,
       key?: string,
-      { currency, seenAisleId, isRate, isEntered, resolve, ...precondition }: EditOptions = {}
+      { currency, seenAisleId, isRate, isEntered, seen, restores, resolve, ...precondition }: EditOptions = {}
     ): Promise<
-      | ChangeApplied<{ id: number; item: ItemWithSharedFlag | undefined; report?: EditReport }>
+      | ChangeApplied<{ id: number; item: ItemWithSharedFlag | undefined; report?: EditReport } & RuleReport>
       | {
           status: 'conflict'
           version: number | undefined
@@ -201,28 +269,34 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
         toItemEditDigestInput(fields)
       )
       const context = { ...list, at: changeRequest.at, currency, seenAisleId, isRate, isEntered }
-      const outcome = await changeItem<OutOfBounds | ConflictRejection | OtherCurrencyRejection, EditReport>(
-        db,
-        changeRequest,
-        list,
-        ref,
-        precondition,
-        async (tx, list, item) => editLockedItem(tx, list, item, (await resolve?.(tx, list, item)) ?? fields, context)
-      )
+      type Rejection = ItemEditRejection | ConflictRejection
+      const outcome = await (seen && isItemId(ref)
+        ? changes.applyToList<Rejection, EditReport>(db, changeRequest, list, (tx, list) =>
+            editSeenItem(tx, list, ref, fields, {
+              ...context,
+              seen,
+              ...(restores && { restores }),
+              ...(resolve && { resolve })
+            })
+          )
+        : changeItem<Rejection, EditReport>(db, changeRequest, list, ref, precondition, (tx, list, item) =>
+            editLockedItem(tx, list, item, fields, context)
+          ))
       if (outcome.status === 'conflict')
-        return { ...outcome, version: undefined, item: await items.find(db, list, ref) }
+        return { ...outcome, version: undefined, item: await items.find(db, list, outcome.id) }
       if (!isSuccess(outcome)) return outcome
       const { status, listId, version, detail, report } = outcome
-      const item = await items.find(db, list, ref)
+      const id = getChangedItemId(outcome)
+      const item = await items.find(db, list, id)
       // The fields without a conflict were saved.
       if (detail.conflicts?.length) return { status: 'conflict', version, item, conflicts: detail.conflicts }
-      return { status, listId, version, item, id: getChangedItemId(outcome), ...(report && { report }) }
+      return { status, listId, version, item, id, ...toRuleReport(detail), ...(report && { report }) }
     }
   }
 }
 
 /** The reasons why an edit of an item is rejected. */
-export type ItemEditRejection = ItemNotFound | OutOfBounds | StaleItemRejection | OtherCurrencyRejection
+export type ItemEditRejection = ItemNotFound | StepRejection | StaleItemRejection | OtherCurrencyRejection
 
 /** Stores an edit's switch between each and for all as the list's choice for the product, and returns that change. */
 export async function rememberPriceBasis(

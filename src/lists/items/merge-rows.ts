@@ -10,7 +10,7 @@ import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import { createChangeRequest } from '../changes/change-log.ts'
-import { diffItemContent, type ItemChange, type ItemContent } from '../changes/diff.ts'
+import type { ChangeDetail, ItemChange, ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
 import { getProductKey } from '../product-key.ts'
@@ -18,6 +18,7 @@ import type { ListStore } from '../store.ts'
 import { type ButtonConflict, type ButtonGuard, type ButtonPress, guardButton } from './buttons/guard.ts'
 import { type MergedRow, mergeRows } from './merge.ts'
 import { readNamesakes } from './namesakes.ts'
+import { RowWriter } from './seen/row-writer.ts'
 import { copyExtrasOnMerge } from './todo-extras.ts'
 
 /** The most rows that one tap merges. Their ids must fit into the flash message's cookie. */
@@ -91,35 +92,53 @@ function mayBeRepeated(a: ItemContent, b: ItemContent): boolean {
   return getOwnAmounts(decodeRow(b)).some(({ unit }) => findRelated(own, unit))
 }
 
-/** Creates the last step of a page's undo. It merges each restored item into a row that its product has got meanwhile. */
-export const createRestoredRowMerger =
-  (language: Language | undefined) =>
-  async (tx: Db, list: LockedList, entries: ItemChange[], undoneVersion: number): Promise<ItemChange[]> => {
-    const ids = entries.flatMap(({ id, before, after }) => (before === null && after?.doneAt === null ? id : []))
-    if (ids.length === 0 || ids.length > MAX_MERGED_ROWS) return entries
-    const restored = [...(await listWriter.findByIds(tx, list, ids)).values()]
-    const names = restored.map(({ name }) => name)
-    const { items } = await readNamesakes(tx, list, names, undefined, language)
-    const later = items.filter(({ id, version }) => version > undoneVersion && !entries.some(entry => entry.id === id))
-    const toKey = getProductKey(language)
-    const sources = restored.filter(item => {
-      const rows = later.filter(row => row.doneAt === null && toKey(row) === toKey(item))
-      return rows.length > 0 && !rows.some(row => mayBeRepeated(row, item))
-    })
-    const planned = [...planMerges(sources, later, sources.length, language)]
-    const targets = new Map(planned.filter(([, { item }]) => later.includes(item)))
-    const mergedIds = [...targets.keys()].map(({ id }) => id)
-    await listWriter.remove(tx, list, mergedIds)
-    return [...entries.filter(({ id }) => !mergedIds.includes(id)), ...(await writeTargets(tx, list, targets))]
-  }
+/** Merges each item that an undo has restored into a row that its product has got meanwhile. */
+async function mergeRestoredRows(
+  tx: Db,
+  list: LockedList,
+  entries: ItemChange[],
+  undoneVersion: number
+): Promise<ItemChange[]> {
+  const { language } = list
+  const ids = entries.flatMap(({ id, before, after }) => (before === null && after?.doneAt === null ? id : []))
+  if (ids.length === 0 || ids.length > MAX_MERGED_ROWS) return entries
+  const restored = [...(await listWriter.findByIds(tx, list, ids)).values()]
+  const names = restored.map(({ name }) => name)
+  const { items } = await readNamesakes(tx, list, names, undefined, language)
+  const later = items.filter(({ id, version }) => version > undoneVersion && !entries.some(entry => entry.id === id))
+  const toKey = getProductKey(language)
+  const sources = restored.filter(item => {
+    const rows = later.filter(row => row.doneAt === null && toKey(row) === toKey(item))
+    return rows.length > 0 && !rows.some(row => mayBeRepeated(row, item))
+  })
+  const planned = [...planMerges(sources, later, sources.length, language)]
+  const targets = new Map(planned.filter(([, { item }]) => later.includes(item)))
+  const mergedIds = [...targets.keys()].map(({ id }) => id)
+  await listWriter.remove(tx, list, mergedIds)
+  return [...entries.filter(({ id }) => !mergedIds.includes(id)), ...(await writeTargets(tx, list, targets))]
+}
+
+/** The last step of a page's undo, which leaves each product that it has returned to the list with one row. */
+export async function mergeReturnedRows(
+  tx: Db,
+  list: LockedList,
+  entries: ItemChange[],
+  undoneVersion: number
+): Promise<ChangeDetail> {
+  const writer = new RowWriter(tx, list, Date.now())
+  for (const entry of await mergeRestoredRows(tx, list, entries, undoneVersion)) writer.entries.push(entry)
+  const ticks = new Map(
+    entries.flatMap(({ id, before, after }) => (before?.doneAt && after?.doneAt === null ? [[id, before.doneAt]] : []))
+  )
+  const unticked = await listWriter.findByIds(tx, list, [...ticks.keys()])
+  await writer.joinCancelled(Array.from(unticked.values(), item => ({ ...item, doneAt: ticks.get(item.id) ?? null })))
+  return writer.detail
+}
 
 async function writeTargets(tx: Db, list: LockedList, targets: RowMerges): Promise<ItemChange[]> {
   const entries: ItemChange[] = []
-  for (const { item, content } of new Set(targets.values())) {
-    const diff = diffItemContent(item, content)
-    if (diff) await listWriter.update(tx, list, item.id, content)
-    entries.push({ id: item.id, before: {}, after: {}, ...diff })
-  }
+  for (const { item, content } of new Set(targets.values()))
+    entries.push(await listWriter.replace(tx, list, item, content))
   return entries
 }
 
@@ -158,7 +177,11 @@ export function createRowMergeOperations({ changes }: ListStore) {
           const removed = await listWriter.removeAll(tx, list, [...targets.keys()])
           const items = [...removed, ...(await writeTargets(tx, list, targets))]
           const targetIds = new Map([...targets].map(([source, { item }]) => [source.id, item.id]))
-          return { kind: 'edit', detail: { items }, otherBytes: await copyExtrasOnMerge(tx, list.id, targetIds) }
+          return {
+            kind: 'edit',
+            detail: { items, needMoves: [...targetIds] },
+            otherBytes: await copyExtrasOnMerge(tx, list.id, targetIds)
+          }
         }
       )
       return toChangeResult(outcome, ({ detail }) => ({

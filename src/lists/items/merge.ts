@@ -83,12 +83,15 @@ export function mergeRows(
 export function mergeAdditions(
   listed: readonly Item[],
   lines: readonly ItemLine[],
-  options: OneRowOptions
+  options: OneRowOptions,
+  now = Date.now()
 ): ItemTarget[] {
   const rows = listed.map(item => ({ item, content: toItemContent(item) }))
   return findMergeTargets(rows, lines, {
     toKey: getProductKey(options.language),
     merge: (row, line) => mergeItem(row, line, options),
+    toNewRow: (content, line) => ({ ...content, uid: line.content.uid }),
+    now,
     keepsOneRow: options.mode !== 'sum'
   })
 }

@@ -10,6 +10,7 @@ import { createSingleItemOperations } from './edit.ts'
 import { createRowMergeOperations } from './merge-rows.ts'
 import { createItemMoveCopyOperations } from './move-copy.ts'
 import { createItemReadOperations } from './read.ts'
+import { createTickOperations } from './tick.ts'
 
 export type { Item } from '../changes/list-writer.ts'
 export type { ChangeApplied, ChangeRejected } from '../changes/results.ts'
@@ -36,6 +37,7 @@ export const createItemService = (store: ListStore) => ({
   ...createItemReadOperations(store),
   ...createSingleItemOperations(store),
   ...createAddItemOperations(store),
+  ...createTickOperations(store),
   ...createBulkItemOperations(store),
   ...createAdditionButtonOperations(store),
   ...createAmountAndPriceButtonOperations(store),

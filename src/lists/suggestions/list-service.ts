@@ -7,18 +7,22 @@ import type { ListAccess } from '../access.ts'
 import { type ListRow, listWriter } from '../changes/list-writer.ts'
 import { MAX_DATABASE_ID } from '../ids.ts'
 import { listStoredKeys } from '../product-key.ts'
+import { catchUpPurchases } from '../purchases/catch-up.ts'
 import type { ListStore } from '../store.ts'
 import { toRememberedKey } from './products.ts'
+import type { PurchaseSummarizer } from './purchase-summaries.ts'
+import { MAX_RANKED_PURCHASES } from './purchase-summaries.ts'
 import {
-  findPastPurchases,
   isPurchase,
+  listOldBasket,
   omitIngredients,
   type Purchase,
   rankPurchases,
   type ScoredPurchase,
   selectLastTrip,
   selectLegacyTrip,
-  toLegacyPurchaseId
+  toLegacyPurchaseId,
+  withAdditionVersions
 } from './purchases.ts'
 import { filterByNamePrefix, type ItemSuggestion, type SuggestionService, toSuggestion } from './service.ts'
 
@@ -43,17 +47,23 @@ export async function findSharedRegulars(
 
 /**
  * Creates the service that suggests items for one list. A list that other users can see suggests what was bought on it,
- * and nothing from other lists. Any other list suggests what its owner buys. A shared list's purchases are read from
- * its history, so they need no second copy, follow undo, and reveal only what the actor can already see.
+ * and nothing from other lists. Any other list suggests what its owner buys.
  */
-export function createListSuggestionService(store: ListStore, accountSuggestions: Pick<SuggestionService, 'suggest'>) {
+export function createListSuggestionService(
+  store: ListStore,
+  accountSuggestions: Pick<SuggestionService, 'suggest'>,
+  summarize: PurchaseSummarizer
+) {
   const { items, members, hiddenSuggestions } = store
 
-  const findRegulars = async (db: DbSession, list: ListAccess, row: ListRow): Promise<ScoredPurchase[]> => {
-    const past = await findPastPurchases(store, db, row, list)
+  const findBasket = async (db: DbSession, list: ListAccess): Promise<Purchase[]> => {
     const current = await items.findPage(db, list, { before: MAX_DATABASE_ID, limit: MAX_CURRENT_ITEMS })
-    const inBasket = (current?.items ?? []).flatMap(item => (isPurchase(item) ? item : []))
-    return findSharedRegulars(store, db, row.id, [...inBasket, ...past], list.language)
+    return (current?.items ?? []).flatMap(item => (isPurchase(item) ? item : []))
+  }
+
+  const findRegulars = async (db: DbSession, list: ListAccess, row: ListRow): Promise<ScoredPurchase[]> => {
+    const { condensed } = await summarize(db, list, row)
+    return findSharedRegulars(store, db, row.id, [...(await findBasket(db, list)), ...condensed], list.language)
   }
 
   return {
@@ -83,14 +93,22 @@ export function createListSuggestionService(store: ListStore, accountSuggestions
     ): Promise<Purchase[]> {
       const row = await items.findList(db, list)
       if (!row) return []
-      const purchases = await findPastPurchases(
+      const record = await catchUpPurchases(store, db, list, row)
+      const all = await withAdditionVersions(
         store,
         db,
-        { id: row.id, version: Math.min(version, row.version) },
-        list
+        row.id,
+        await record.read({ limit: MAX_RANKED_PURCHASES }),
+        list.language
       )
+      const purchases = all.filter(({ removedIn }) => Number(removedIn) <= version)
+      const shownAt = (await store.history.findTime(db, row.id, version)) ?? 0
+      const later = [...all.filter(({ removedIn }) => Number(removedIn) > version), ...(await findBasket(db, list))]
+      const oldBasket = listOldBasket(later).filter(({ doneAt }) => doneAt <= shownAt)
+      // The basket may have become old only since the sheet was shown.
+      const trips = [purchases, [...oldBasket, ...purchases]].flatMap(bought => selectLastTrip(bought, list.language))
       return [
-        ...selectLastTrip(purchases, list.language).filter(purchase => picked?.has(purchase.id)),
+        ...new Map(trips.flatMap(purchase => (picked?.has(purchase.id) ? [[purchase.id, purchase]] : []))).values(),
         ...selectLegacyTrip(purchases).filter(purchase => picked?.has(toLegacyPurchaseId(purchase)) ?? true)
       ]
     },

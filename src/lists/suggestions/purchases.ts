@@ -1,24 +1,24 @@
-// Reads what was bought on a list from the part of its history that the actor can see anyway.
+// Ranks what was bought on a list, and selects its last trip.
 
 import { hash } from 'node:crypto'
 import type { Language } from '../../i18n/index.ts'
 import { toNameKey } from '../../model/aisles/name-key.ts'
 import { toUnitComparisonKey } from '../../model/amounts/quantity.ts'
 import { convertQuantity } from '../../model/amounts/units.ts'
+import { isRecentPurchase } from '../../model/items/recent-purchase.ts'
 import { decodeRow, withRow } from '../../model/row/columns.ts'
 import { toHouseholdRow } from '../../model/row/dishes.ts'
 import { getQuantity } from '../../model/row/row.ts'
 import { toShopsComparisonKey } from '../../model/shops/shop-names.ts'
+import { groupBy } from '../../shared/group-by.ts'
 import { DAY_MS } from '../../shared/time.ts'
 import type { Db } from '../../store/db-session.ts'
-import type { ListAccess } from '../access.ts'
 import type { ItemContent } from '../changes/diff.ts'
+import type { PastPurchase } from '../purchases/queries.ts'
 import type { ListStore } from '../store.ts'
 import { groupOffers, toOfferKey, WEEK_MS } from './offers.ts'
 import { getPurchaseRecencyScore } from './queries.ts'
 
-/** How many changes are searched for purchases: about a year of a family's weekly trips. */
-const MAX_CHANGES = 10_000
 const SCAN_LIMITS = { maxRows: 300, maxSize: 400_000, maxChangeSize: 400_000 }
 /** The trip that the sheets of release 1.3 showed. */
 const LEGACY_TRIP_MS = 12 * 60 * 60_000
@@ -30,6 +30,8 @@ export type Purchase = ItemContent & {
   removedIn?: number
   /** The version in which it was added, if that may be after its product's row for another shop has left. */
   addedIn?: number
+  /** Set if it stands for several purchases. */
+  score?: number
 }
 
 /** An offer's latest purchase, with the score of all its purchases. */
@@ -45,28 +47,14 @@ export const omitIngredients = <I extends ItemContent>(items: readonly I[], lang
     return row ? withRow(item, row, language) : []
   })
 
-/** Returns the ticked items that left a list up to a version, latest change first. Undone changes do not count. */
-export async function findPastPurchases(
+/** Tells the purchases of a product that has had rows for several shops when they were added. See `isAlongside`. */
+export async function withAdditionVersions(
   { history }: Pick<ListStore, 'history'>,
   db: Db,
-  { id, version }: { id: number; version: number },
-  { historyStart, language }: Pick<ListAccess, 'historyStart' | 'language'>
-): Promise<Purchase[]> {
-  // Changes are counted, because versions have a large gap after a backup was restored.
-  const after = version > MAX_CHANGES ? await history.findEarlierVersion(db, id, version, MAX_CHANGES) : 0
-  const range = { after: Math.max(after, historyStart), before: version + 1 }
-  const purchases: (Purchase & { itemId: number })[] = []
-  for await (const change of history.iterateBackwards(db, id, {
-    ...range,
-    ...SCAN_LIMITS,
-    kinds: ['clear', 'remove']
-  })) {
-    if (change.undoneBy !== null) continue
-    for (const { id: itemId, before, after } of change.detail.items)
-      if (after === null && isPurchase(before)) purchases.push({ ...before, itemId, removedIn: change.version })
-  }
-
-  // Only a product's rows for several shops need the time of their addition, which tells whether they met on the list.
+  listId: number,
+  purchases: readonly PastPurchase[],
+  language: Language | undefined
+): Promise<readonly Purchase[]> {
   const withShop = purchases.flatMap(purchase => (purchase.shop ? { ...purchase, boughtAt: purchase.doneAt } : []))
   const versions = groupOffers(withShop, language).flatMap(
     ({ uses, isForShop }) => (isForShop && uses[0].removedIn) || []
@@ -74,10 +62,22 @@ export async function findPastPurchases(
   if (new Set(versions).size < 2) return purchases
   const additions = { after: Math.min(...versions), before: Math.max(...versions), ...SCAN_LIMITS }
   const addedIn = new Map<number, number>()
-  for await (const change of history.iterateBackwards(db, id, { ...additions, kinds: ['add', 'copy', 'move'] }))
+  for await (const change of history.iterateBackwards(db, listId, { ...additions, kinds: ['add', 'copy', 'move'] }))
     for (const entry of change.detail.items) if (entry.before === null) addedIn.set(entry.id, change.version)
   return purchases.map(purchase => ({ ...purchase, addedIn: addedIn.get(purchase.itemId) ?? 0 }))
 }
+
+const getScore = ({ doneAt, score }: Purchase): number => score ?? getPurchaseRecencyScore(doneAt - (doneAt % DAY_MS))
+
+/** Returns one purchase for each name, unit and shop: the latest, with the score of all. They rank as all of them do. */
+export const condensePurchases = (latestFirst: readonly Purchase[]): Purchase[] =>
+  Array.from(
+    groupBy(omitIngredients(latestFirst), ({ name, unit, shop }) => `${name}\n${unit}\n${shop}`).values(),
+    uses => ({
+      ...(uses[0] as Purchase),
+      score: uses.reduce((sum, use) => sum + getScore(use), 0)
+    })
+  )
 
 /** Whether a purchase was on the list together with its product's latest one. */
 function isAlongside({ removedIn = Infinity }: Purchase, [latest]: readonly Purchase[]): boolean {
@@ -97,14 +97,14 @@ export function rankPurchases(purchases: readonly Purchase[], language: Language
   const offers = groupPurchases(purchases, language).map(({ uses, isForShop }) => ({
     ...uses[0],
     isForShop,
-    score: uses.reduce((sum, { doneAt }) => sum + getPurchaseRecencyScore(doneAt - (doneAt % DAY_MS)), 0)
+    score: Number(uses.reduce((sum, use) => sum + getScore(use), 0).toPrecision(12))
   }))
   // Purchases of one day score the same, and then follow the order of the trip.
   return offers.sort((a, b) => b.score - a.score || a.doneAt - b.doneAt)
 }
 
 /** Returns the purchases within this time before the last one, in the order of their ticks. */
-function selectLatest(purchases: readonly Purchase[], spanMs: number): Purchase[] {
+export function selectLatest(purchases: readonly Purchase[], spanMs = WEEK_MS): Purchase[] {
   const end = purchases.reduce((latest, { doneAt }) => Math.max(latest, doneAt), 0)
   return purchases.filter(({ doneAt }) => doneAt > end - spanMs).sort((a, b) => a.doneAt - b.doneAt)
 }
@@ -116,23 +116,25 @@ function isLarger(a: Purchase, b: Purchase): boolean {
   return (convertQuantity(a.thousandths, a.unit, b.unit) ?? 0) > b.thousandths
 }
 
+/** Returns the ticked items that nobody has cleared, although their trip is over. */
+export const listOldBasket = (items: readonly ItemContent[]): Purchase[] =>
+  items.filter(isPurchase).filter(item => !isRecentPurchase(item, Date.now()))
+
 /** `id` identifies it within its trip. Its position would not do: undoing a clear changes the trip. */
 export type TripPurchase = Purchase & { id: string; isForShop: boolean }
 
 /** Returns what the household needed in the six days up to its latest trip, each offer with its largest amount. */
 export function selectLastTrip(purchases: readonly Purchase[], language?: Language): TripPurchase[] {
   const nameKeys = new Set<string>()
-  return groupPurchases(omitIngredients(selectLatest(purchases, WEEK_MS), language), language).map(
-    ({ uses, isForShop }) => {
-      const largest = uses.reduce((later, earlier) => (isLarger(earlier, later) ? earlier : later))
-      const offer = { ...largest, isForShop, ...(isForShop && { shop: uses[0].shop }) }
-      // A request from a sheet of release 1.4 knows only the name.
-      const nameKey = toNameKey(offer.name)
-      const id = toShortId(nameKeys.has(nameKey) ? [toOfferKey(offer, language)] : nameKey)
-      nameKeys.add(nameKey)
-      return { ...offer, id }
-    }
-  )
+  return groupPurchases(omitIngredients(selectLatest(purchases), language), language).map(({ uses, isForShop }) => {
+    const largest = uses.reduce((later, earlier) => (isLarger(earlier, later) ? earlier : later))
+    const offer = { ...largest, isForShop, ...(isForShop && { shop: uses[0].shop }) }
+    // A request from a sheet of release 1.4 knows only the name.
+    const nameKey = toNameKey(offer.name)
+    const id = toShortId(nameKeys.has(nameKey) ? [toOfferKey(offer, language)] : nameKey)
+    nameKeys.add(nameKey)
+    return { ...offer, id }
+  })
 }
 
 /** Returns what a sheet of release 1.3 or earlier offered, whose request may still wait in a browser. */

@@ -2,9 +2,10 @@ import type { Language } from '../../i18n/languages.ts'
 import type { Db } from '../../store/db.ts'
 import type { ListAccess } from '../access.ts'
 import type { ListRow } from '../changes/list-writer.ts'
+import { openPurchaseRecord } from '../purchases/catch-up.ts'
 import type { ListStore } from '../store.ts'
 import { filterProductForms, findProductForms, toRememberedKey } from './products.ts'
-import { findPastPurchases } from './purchases.ts'
+import { MAX_RANKED_PURCHASES } from './purchase-summaries.ts'
 import type { SuggestionRow } from './queries.ts'
 import { listUses } from './uses.ts'
 
@@ -42,9 +43,10 @@ async function findReplacementShops(
     return shop === '' || shop === shopHere ? [] : { key, shopHere }
   })
   if (foreign.length === 0 || !(await store.members.isVisibleToOthers(db, list, actorId))) return new Map()
-  // Reading the history costs more than the rest of an addition, but is needed only for a product's first use here.
-  const needsHistory = foreign.some(({ shopHere }) => shopHere === undefined)
-  const past = needsHistory ? await findPastPurchases(store, db, list, list) : []
+  // Reading the purchases costs more than the rest of an addition, but is needed only for a product's first use here.
+  const needsPurchases = foreign.some(({ shopHere }) => shopHere === undefined)
+  const record = needsPurchases ? await openPurchaseRecord(store, db, list, list) : undefined
+  const past = (await record?.read({ limit: MAX_RANKED_PURCHASES })) ?? []
   const purchases = indexLatest(
     past.map(purchase => ({ ...purchase, boughtAt: purchase.doneAt })),
     list.language

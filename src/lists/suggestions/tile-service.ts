@@ -13,7 +13,8 @@ import type { ListStore } from '../store.ts'
 import { findSharedRegulars } from './list-service.ts'
 import { listOfferKeys } from './offers.ts'
 import { toAccountOffers } from './products.ts'
-import { findPastPurchases, isPurchase, type Purchase, selectLastTrip, type TripPurchase } from './purchases.ts'
+import type { PurchaseSummarizer } from './purchase-summaries.ts'
+import { listOldBasket, type Purchase, selectLastTrip, type TripPurchase } from './purchases.ts'
 import { getPurchaseRecencyScore } from './queries.ts'
 import { filterByNamePrefix, type ItemSuggestion, type SuggestionService, toSuggestion } from './service.ts'
 import {
@@ -63,7 +64,11 @@ const toOpenKeys = (items: readonly ItemContent[], language: Language): Set<stri
   new Set(items.filter(({ doneAt }) => doneAt === null).map(getProductKey(language)))
 
 /** Creates the service that builds a list's sheet of tiles. Its regulars have the same sources as the list's suggestions. */
-export function createTileService(store: ListStore, accountSuggestions: Pick<SuggestionService, 'suggest'>) {
+export function createTileService(
+  store: ListStore,
+  accountSuggestions: Pick<SuggestionService, 'suggest'>,
+  summarize: PurchaseSummarizer
+) {
   /** Returns the caller's additions with these versions, latest first. */
   const findAdditions = async (db: DbSession, list: ListAccess, listId: number, versions: readonly number[]) => {
     const additions: HistoryChange[] = []
@@ -140,10 +145,12 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
       const snapshot = indexItemContentsById(items)
       for (const { detail } of inEffect) revertChanges(snapshot, detail.items)
       const itemsBefore = [...snapshot.values()]
-      const past = await findPastPurchases(store, db, list, { ...access, language })
+      const { condensed, lastWeek } = await summarize(db, { ...access, language }, list)
+      // A purchase whose item a tile has returned to the list is already among the past ones.
+      const inBasket = items.filter(item => item.doneAt !== null) as Purchase[]
       const findRegulars = () =>
         isVisibleToOthers
-          ? findListRegulars(db, list.id, [...itemsBefore.filter(isPurchase), ...past], language)
+          ? findListRegulars(db, list.id, [...inBasket, ...condensed], language)
           : findAccountRegulars(
               db,
               { accountId: actorId, listId: list.id, language },
@@ -174,7 +181,7 @@ export function createTileService(store: ListStore, accountSuggestions: Pick<Sug
       return {
         ...(await (query === '' ? browse() : search())),
         isVisibleToOthers,
-        lastTrip: selectLastTrip(past, language),
+        lastTrip: selectLastTrip([...listOldBasket(inBasket), ...lastWeek], language),
         listedKeys: new Set(
           items.filter(item => item.doneAt === null && listOwnNeeds(decodeNeeds(item)).length > 0).flatMap(listKeys)
         ),

@@ -8,6 +8,8 @@ import { ITEM_SEARCH_LIMITS } from '../history/scans.ts'
 
 export interface EarlierState {
   content: ItemContent
+  /** The list's last version with this state. */
+  version: number
   replacedAt: number
   /** Set if an app's write replaced the state. */
   app: AppWrite | undefined
@@ -22,14 +24,25 @@ export interface TodoHistory {
 
 export async function readTodoHistory(tx: Db, list: LockedList, item: Item): Promise<TodoHistory> {
   const states: EarlierState[] = []
+  let content: ItemContent = item
   const search = { after: list.historyStart, before: list.version, itemId: item.id, ...ITEM_SEARCH_LIMITS }
-  for await (const { kind, at, detail } of historyQueries.iterateBackwards(tx, list.id, search)) {
+  for await (const { version, kind, at, detail } of historyQueries.iterateBackwards(tx, list.id, search)) {
     await tx.expectRows(detail.items.length)
     const entry = detail.items.find(({ id }) => id === item.id)
     if (!entry) continue
     if (detail.retiredTodo || (!entry.before && kind === 'add')) return { states, createdAt: at }
-    const content = { ...(states.at(-1)?.content ?? item), ...entry.before }
-    if (entry.before) states.push({ content, replacedAt: at, app: detail.app })
+    if (!entry.before) continue
+    content = { ...content, ...entry.before }
+    states.push({ content, version: version - 1, replacedAt: at, app: detail.app })
+    // The app's own copy has the amounts that it has asked for, although the item never had them.
+    const { version: seenVersion, ...asked } = detail.app?.asked ?? {}
+    if (seenVersion !== undefined)
+      states.push({
+        content: { ...content, ...asked, doneAt: null },
+        version: seenVersion,
+        replacedAt: at,
+        app: undefined
+      })
   }
   return { states }
 }
@@ -38,4 +51,18 @@ export async function readTodoHistory(tx: Db, list: LockedList, item: Item): Pro
 export function listStatesSince<S extends EarlierState>(states: S[], matches: (write: AppWrite) => boolean): S[] {
   const index = states.findIndex(({ app }) => app && matches(app))
   return index < 0 ? states : states.slice(0, index)
+}
+
+/** Returns an item as it was cleared or deleted from the basket, unless it has left the list in another way. */
+export async function findClearedItem(tx: Db, list: LockedList, id: number): Promise<ItemContent | undefined> {
+  const search = { after: list.historyStart, before: list.version, itemId: id, ...ITEM_SEARCH_LIMITS }
+  for await (const { kind, detail } of historyQueries.iterateBackwards(tx, list.id, search)) {
+    await tx.expectRows(detail.items.length)
+    const removal = detail.items.find(entry => entry.id === id && entry.after === null)
+    if (removal)
+      return removal.before?.doneAt && (kind === 'clear' || kind === 'remove')
+        ? (removal.before as ItemContent)
+        : undefined
+  }
+  return undefined
 }

@@ -1,8 +1,9 @@
 // Tells an app's edits from the outdated parts of its copy. Without `If-Match`, both arrive as differences from the item.
 // A value that the item had earlier may be either, so the item keeps its own, unless the app must have seen that.
 
-import type { AppWrite, ItemContent } from '../changes/diff.ts'
+import type { AppWrite } from '../changes/diff.ts'
 import type { Item } from '../changes/list-writer.ts'
+import type { Seen } from '../history/item-trace.ts'
 import type { NewItem } from '../items/add/types.ts'
 import { completeExtras, serializeExtras, type TodoExtras } from '../items/todo-extras.ts'
 import {
@@ -30,6 +31,9 @@ import { findRevision, type SubmittedTodo, type Todo, type TodoApp, withRevision
 /** How far a phone's clock may lag behind. */
 const CLOCK_TOLERANCE_MS = 5000
 
+/** The longest time between the requests into which Errands divides one edit. */
+const SAME_EDIT_MS = 10_000
+
 const AMOUNT_PARTS: Part[] = ['amount', 'lines']
 
 type State = EarlierState & { parts: PartValues }
@@ -50,8 +54,12 @@ export interface TodoUpdate {
   extras: TodoExtras
   /** What was not applied as it was sent. Stored in the change. */
   ignored: string[]
-  /** The item as the app's user saw it, if that may be an earlier state. */
-  seen: ItemContent | undefined
+  /** Set if the app's user saw the item to buy, in a state that it may no longer have. */
+  seen: Seen | undefined
+  /** Set if they have changed its amounts. */
+  editsAmounts: boolean
+  /** Set if it has a value that the item never had. */
+  hasNews: boolean
 }
 
 const isSameExtras = (a: TodoExtras, b: TodoExtras): boolean => serializeExtras(a) === serializeExtras(b)
@@ -72,9 +80,9 @@ const survivesMerge = (part: Part, differing: Part[], sent: PartValues, { parts 
   differing.some(other => isInNote(other) === isInNote(part) && sent[other] !== parts[other])
 
 /** Returns the state at the time of a tick, if the item has changed since. A time before its creation is not trusted. */
-function findStateAtTick({ states, createdAt = 0 }: TodoHistory, completedAt = -Infinity): ItemContent | undefined {
+function findStateAtTick({ states, createdAt = 0 }: TodoHistory, completedAt = -Infinity): EarlierState | undefined {
   const latest = completedAt + CLOCK_TOLERANCE_MS
-  return latest < createdAt ? undefined : states.findLast(({ replacedAt }) => replacedAt > latest)?.content
+  return latest < createdAt ? undefined : states.findLast(({ replacedAt }) => replacedAt > latest)
 }
 
 function toNewSummary(parsed: NewItem, item: Item, stale: Part[]): NewItem {
@@ -141,16 +149,57 @@ export async function reconcileTodo(
   const stale = differing.filter(findSource)
   const edited = differing.filter(part => !stale.includes(part))
   const wasTickIgnored = isRetry && states.find(state => state.app && isOwn(state.app))?.app?.ignored?.includes('tick')
-  const hasStaleTick = isCached && changesTick && (hasNews || wasTickIgnored) && includesDone(unseen, isDone)
+  const sentOpen = (part: Part) =>
+    unseen.find(state => state.content.doneAt === null && state.parts[part] === sent[part])
+  const tickWrite = states.find(({ content }) => content.doneAt === null)?.app
+  // A copy whose amount the item had only while it was to buy has not seen the tick.
+  const predatesTick =
+    !isDone &&
+    stale.includes('amount') &&
+    !(tickWrite && isOwn(tickWrite)) &&
+    !unseen.some(state => state.content.doneAt !== null && state.parts.amount === sent.amount)
+  const [latest] = states
+  // Errands sends an edit with the tick that it has just fetched, and then its cached tick in requests of their own.
+  const beforeEdit =
+    !app.rereads &&
+    latest?.app &&
+    isOwn(latest.app) &&
+    options.at - latest.replacedAt < SAME_EDIT_MS &&
+    latest.app.hasNews
+      ? listStatesSince(states.slice(1), write => isOwn(write) && !write.ignored && !write.hasNews)
+      : []
+  const hasStaleTick =
+    isCached &&
+    changesTick &&
+    (((hasNews || wasTickIgnored || predatesTick) && includesDone(unseen, isDone)) || includesDone(beforeEdit, isDone))
+  const editsAmounts = AMOUNT_PARTS.some(part => edited.includes(part))
 
-  function findSeen(): ItemContent | undefined {
+  function findSeenState(): EarlierState | undefined {
+    if (editsAmounts) {
+      // Errands and Tasks.org send the tick that they have just fetched.
+      const mayHaveSeenOpen = item.doneAt !== null && (hasStaleTick || (isDone && (isMerged || !app.rereads)))
+      return mayHaveSeenOpen ? unseen.find(({ content }) => content.doneAt === null) : undefined
+    }
+    const [part] = omitsNote
+      ? (['amount'] as const)
+      : [...AMOUNT_PARTS, 'name' as const].filter(part => stale.includes(part))
+    if (!part) return isMerged ? findStateAtTick(history, submitted.completedAt) : undefined
     const source = omitsNote
-      ? unseen.findLast(({ parts }) => edited.includes('amount') || parts.amount === sent.amount)
-      : AMOUNT_PARTS.flatMap(part => (stale.includes(part) && findSource(part)) || [])[0]
-    const { thousandths, unit, note } = copy
-    if (source) return { ...source.content, thousandths, unit, ...(!omitsNote && { note }) }
-    const hasOwnAmounts = AMOUNT_PARTS.some(part => edited.includes(part))
-    return isMerged && !hasOwnAmounts ? findStateAtTick(history, submitted.completedAt) : undefined
+      ? unseen.findLast(({ parts }) => parts.amount === sent.amount)
+      : (sentOpen(part) ?? findSource(part))
+    return source && states.slice(states.indexOf(source)).find(({ content }) => content.doneAt === null)
+  }
+
+  function findSeen(): Seen | undefined {
+    const state = findSeenState()
+    if (!state) return undefined
+    const { thousandths, unit, note } = editsAmounts || (isMerged && stale.length === 0) ? state.content : copy
+    // An app's rename applies to its own to-do, whether or not that was bought.
+    const name = edited.includes('name') || stale.includes('name') ? copy.name : item.name
+    return {
+      version: state.version,
+      fields: { name, thousandths, unit, note: omitsNote ? state.content.note : note, isTicked: false }
+    }
   }
 
   const isSummaryStale = !stale.every(isInNote) && edited.every(isInNote)
@@ -164,6 +213,8 @@ export async function reconcileTodo(
     isDone: hasStaleTick ? !isDone : isDone,
     extras,
     ignored,
-    seen: findSeen()
+    seen: findSeen(),
+    editsAmounts,
+    hasNews
   }
 }

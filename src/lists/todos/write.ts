@@ -1,25 +1,32 @@
 // Writes a to-do to a locked list, as an ordinary addition, edit, tick or removal.
 
-import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
+import { getTranslatorForLanguage } from '../../i18n/index.ts'
 import { MAX_TODO_EXTRAS_BYTES } from '../../model/limits.ts'
 import { type PriceBasis, toPricePer } from '../../model/prices/basis.ts'
-import { decodeRow, withRow } from '../../model/row/columns.ts'
-import { listIncreases, splitOffRest } from '../../model/row/rest.ts'
+import { decodeRow } from '../../model/row/columns.ts'
+import { divideRow, subtractPurchases } from '../../model/row/rest.ts'
+import { getQuantity } from '../../model/row/row.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ChangeDraft } from '../changes/change-log.ts'
-import { changesList, diffItemContent, getChangedItemId, type ItemChange, type ItemContent } from '../changes/diff.ts'
+import type { AppWrite } from '../changes/diff.ts'
+import { changesList, getChangedItemId } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import type { NothingToDoResult } from '../changes/results.ts'
+import { traceItem } from '../history/item-trace.ts'
+import { toContent } from '../items/add/complete.ts'
 import { addToLockedList } from '../items/add/service.ts'
 import type { NewItem } from '../items/add/types.ts'
-import { removeFromLockedList } from '../items/bulk.ts'
-import { assertCapacity } from '../items/capacity.ts'
-import { type EditReport, editLockedItem, type ItemEdits } from '../items/edit.ts'
+import { removeFromLockedList, removeTracedItem } from '../items/bulk.ts'
+import { type EditReport, editLockedItem, editSeenItem, type ItemEdits } from '../items/edit.ts'
+import { RowWriter } from '../items/seen/row-writer.ts'
+import { isOtherProduct } from '../items/seen/rule.ts'
+import { tickLockedItems, toTickChange } from '../items/tick.ts'
 import { NO_EXTRAS, serializeExtras, type TodoExtras, todoExtrasQueries } from '../items/todo-extras.ts'
 import { findChosenBasis } from '../prices/basis-choices.ts'
 import type { ListStore } from '../store.ts'
-import { listStatesSince, readTodoHistory } from './earlier-states.ts'
+import type { EarlierState } from './earlier-states.ts'
+import { findClearedItem, listStatesSince, readTodoHistory } from './earlier-states.ts'
 import { generateIdentity, type TodoIdentity } from './identity.ts'
 import { todoQueries } from './queries.ts'
 import { reconcileTodo, type TodoUpdate } from './stale-copies.ts'
@@ -74,18 +81,46 @@ async function releaseIdentity(tx: Db, list: LockedList, identity: TodoIdentity,
   }
 }
 
-/** Adds a to-do in a row of its own, because the app reads it back. */
+/**
+ * Returns what is still to buy of a to-do whose item was bought and cleared before the app could see that.
+ * @throws `Rollback` with status `nothingToDo` if that is nothing
+ */
+async function subtractClearedPurchase(
+  tx: Db,
+  list: LockedList,
+  { name, summary, description, isDone }: SubmittedTodo,
+  parsed: NewItem,
+  { language }: TodoWriteContext
+): Promise<NewItem> {
+  const [holder] = await todoQueries.findHolders(tx, list, 'name', [name])
+  const bought = holder && (await findClearedItem(tx, list, holder.itemId))
+  if (!bought || isOtherProduct(list, bought, parsed)) return parsed
+  // Without any other change, the user has unticked it.
+  if (!isDone && isSameText(summary, formatSummary(bought, language)) && isSameText(description, bought.note))
+    return parsed
+  const rest = isDone ? undefined : subtractPurchases(decodeRow(toContent(parsed)), [decodeRow(bought)])
+  if (!rest) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
+  return { ...parsed, ...getQuantity(rest), isCounted: true }
+}
+
+/**
+ * Adds a to-do in a row of its own, because the app reads it back.
+ * @param isOldCopy set if the app may take it for one that exists
+ */
 export async function addTodo(
   store: ListStore,
   tx: Db,
   list: LockedList,
-  { name, uid, summary, description, isDone, extras }: SubmittedTodo,
+  submitted: SubmittedTodo,
+  isOldCopy: boolean,
   context: TodoWriteContext
 ): Promise<ChangeDraft<unknown>> {
+  const { name, uid, summary, description, isDone, extras } = submitted
   const { at, language, localeCurrency } = context
+  const whole = parseSummary(summary || getTranslatorForLanguage(language)('caldav.untitled'), context)
+  const note = joinNotes(whole.note, description)
+  const parsed = isOldCopy ? await subtractClearedPurchase(tx, list, submitted, whole, context) : whole
   await releaseIdentity(tx, list, { name, uid }, at)
-  const parsed = parseSummary(summary || getTranslatorForLanguage(language)('caldav.untitled'), context)
-  const note = joinNotes(parsed.note, description)
   const addition = {
     items: [{ ...parsed, note: toItemNote(note), done: isDone, isNoteLiteral: true }],
     ifListed: 'separate'
@@ -109,47 +144,28 @@ function toSummaryEdits(parsed: NewItem, chosenBasis: PriceBasis | undefined): I
   return { ...edits, price: { value: price }, pricePer: { value: basis ? toPricePer(basis, parsed) : pricePer } }
 }
 
+/** Applies the edits, and then the tick. An edit of amounts that were bought meanwhile goes to the row to buy. */
 async function applyUpdate(
   tx: Db,
   list: LockedList,
   { item, current, update }: { item: Item; current: Todo; update: TodoUpdate },
   context: TodoWriteContext
 ): Promise<ChangeDraft<EditReport>> {
-  const { summary, note, isDone } = update
+  const { summary, note, isDone, seen, editsAmounts, ignored } = update
   const basis = summary && (await findChosenBasis(tx, list, summary))
   const edits = summary ? toSummaryEdits(summary, basis) : {}
   if (!isSameText(note, cleanDescription(current.description))) edits.note = { value: toItemNote(note) }
-  if (Object.keys(edits).length === 0) {
-    const items = await listWriter.tickAll(tx, list, [item], { done: isDone ? [item.id] : [], at: context.at })
-    return { kind: 'tick', detail: { items } }
-  }
   const editContext = { ...context, currency: summary?.currency, isEntered: true }
-  return editLockedItem(tx, list, item, { ...edits, done: { value: isDone } }, editContext)
-}
+  if (seen && editsAmounts) return editSeenItem(tx, list, item.id, edits, { ...editContext, seen })
 
-/**
- * Moves what a just ticked item has beyond `seen` to a new row. Returns the entries of both, or undefined if that is nothing.
- * @throws `Rollback` with status `full`
- */
-async function keepRest(
-  tx: Db,
-  list: LockedList,
-  { item, ticked, seen }: { item: Item; ticked: ItemContent; seen: ItemContent },
-  language: Language
-): Promise<ItemChange[] | undefined> {
-  const [row, seenRow] = [decodeRow(ticked), decodeRow(seen)]
-  const increases = listIncreases(seenRow, row)
-  if (increases.length === 0) return undefined
-  const split = splitOffRest(row, increases, seenRow)
-  assertCapacity(await listWriter.count(tx, list), 1)
-  const bought = withRow(ticked, split.bought, language)
-  const rest = { ...withRow(ticked, split.rest, language), uid: null, doneAt: null }
-  const [restId] = (await listWriter.add(tx, list, [rest])) as [number]
-  await listWriter.update(tx, list, item.id, bought)
-  return [
-    { id: item.id, before: {}, after: {}, ...diffItemContent(item, bought) },
-    { id: restId, before: null, after: rest }
-  ]
+  const edit = Object.keys(edits).length > 0 ? await editLockedItem(tx, list, item, edits, editContext) : undefined
+  const writer = new RowWriter(tx, list, context.at)
+  writer.entries.push(...(edit?.detail.items ?? []))
+  const isTick = isDone && !ignored.includes('tick')
+  await tickLockedItems(writer, context.actorId, { [isDone ? 'done' : 'open']: [item.id] }, (isTick && seen) || {})
+  return edit
+    ? { ...edit, detail: { ...edit.detail, ...writer.detail }, otherBytes: writer.otherBytes }
+    : toTickChange(writer)
 }
 
 /**
@@ -168,31 +184,49 @@ export async function updateTodo(
   const current = toTodo(stored, context.language)
   const readHistory = () => readTodoHistory(tx, list, item)
   const update = await reconcileTodo({ item, current, submitted, app, readHistory }, context)
-  let change = await applyUpdate(tx, list, { item, current, update }, context)
+  const change = await applyUpdate(tx, list, { item, current, update }, context)
 
   const { note, seen, ignored } = update
-  const edited = { ...toItemContent(item), ...change.detail.items[0]?.after }
+  const { items, needMoves, overtaken } = change.detail
+  const edited = { ...toItemContent(item), ...items.find(({ id }) => id === item.id)?.after }
   // A restated amount follows the quantity, and an amount that the app has left out stays.
   if (edited.note !== item.note && edited.note !== toItemNote(note)) ignored.push('lines')
-  const isNewTick = update.isDone && item.doneAt === null
-  const items = isNewTick && seen && (await keepRest(tx, list, { item, ticked: edited, seen }, context.language))
-  if (items) {
-    change = { ...change, kind: 'edit', detail: { ...change.detail, items } }
-    ignored.push('rest')
-  }
+  if (needMoves || overtaken) ignored.push('rest')
+  const { thousandths, unit } = update.summary ?? item
+  const asked = overtaken &&
+    update.editsAmounts && { thousandths, unit, note: toItemNote(note), version: Number(seen?.version) }
   // A summary that sets only a price or a shop must also be replaced in the app.
   const isSummaryRestored =
     update.summary && changesList(change.detail) && formatSummary(edited, context.language) === current.summary
   const after = ignored.length > 0 || isSummaryRestored ? withRevision(update.extras, list.version) : update.extras
   const otherBytes = await writeExtras(tx, list, { itemId: item.id, before: current.extras, after, note }, context)
   if (otherBytes === 0 && !changesList(change.detail)) throw new Rollback<NothingToDoResult>({ status: 'nothingToDo' })
-  const detail = { ...change.detail, app: { id: app.id, copy: app.copy, ...(ignored.length > 0 && { ignored }) } }
-  return { ...change, detail, otherBytes }
+  const write: AppWrite = {
+    id: app.id,
+    copy: app.copy,
+    ...(ignored.length > 0 && { ignored }),
+    ...(update.hasNews && !app.rereads && { hasNews: true }),
+    ...(asked && { asked })
+  }
+  return { ...change, detail: { ...change.detail, app: write }, otherBytes: otherBytes + (change.otherBytes ?? 0) }
+}
+
+/** Returns what an app may have seen of an item that it deletes: of all unseen states, the one that covers least. */
+function findSeenBeforeRemoval(
+  list: LockedList,
+  item: Item,
+  unseen: readonly EarlierState[]
+): EarlierState | undefined {
+  const row = decodeRow(item)
+  const lower = unseen.filter(({ content }) => divideRow(row, decodeRow(content), 'needs').rest)
+  return (
+    unseen.find(({ content }) => content.doneAt !== null || isOtherProduct(list, content, item)) ??
+    lower.toReversed().sort((a, b) => a.content.thousandths - b.content.thousandths)[0]
+  )
 }
 
 /**
- * Removes an item, unless the app may still take it for completed, and be removing all of those. The item then stays as
- * another to-do, which a retry does not find.
+ * Removes what the app has certainly seen of an item. Anything else stays as another to-do, which a retry does not find.
  * @param appId undefined if the app has sent the current ETag
  */
 export async function removeTodo(
@@ -203,7 +237,11 @@ export async function removeTodo(
 ): Promise<ChangeDraft> {
   const states = appId && item.doneAt === null ? (await readTodoHistory(tx, list, item)).states : []
   const unseen = listStatesSince(states, ({ id, ignored }) => id === appId && !ignored)
-  if (unseen.every(({ content }) => content.doneAt === null)) return removeFromLockedList(tx, list, [item])
+  const state = findSeenBeforeRemoval(list, item, unseen)
+  const trace = state && (await traceItem(tx, list, item.id, item, { version: state.version }))
+  if (!trace) return removeFromLockedList(tx, list, [item])
+  const change = await removeTracedItem(new RowWriter(tx, list, at), trace)
+  if (change.kind === 'remove') return change
   await todoQueries.saveIdentity(tx, { ...generateIdentity(), listId: list.id, itemId: item.id, checkedAt: at })
-  return { kind: 'edit', detail: { items: [{ id: item.id, before: {}, after: {} }], retiredTodo: name } }
+  return { ...change, detail: { ...change.detail, retiredTodo: name } }
 }

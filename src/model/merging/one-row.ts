@@ -2,10 +2,11 @@
 
 import type { Language } from '../../i18n/languages.ts'
 import { inflectUnit } from '../amounts/quantity.ts'
-import { findRelated } from '../amounts/sums.ts'
+import { type Amounts, findRelated, subtractAmounts } from '../amounts/sums.ts'
 import { type Amount, areUnitsRelated, isOnePiece, type NamedAmount, toCanonicalUnit } from '../amounts/units.ts'
 import type { PriceBasis } from '../prices/basis.ts'
 import { decodeRow, fitsColumns, withRow } from '../row/columns.ts'
+import { setTotal } from '../row/edit.ts'
 import { countOpenNeed, mergeNeeds, preferRestated, renewNeeds, withoutAmounts } from '../row/merge.ts'
 import { addPrices, type BasisFinder, followPrice, PRICE_FOR_EACH, reusePrice } from '../row/pricing.ts'
 import { getOwnAmounts, getQuantity, getTotal, hasOpenNeed, listOwnNeeds, type Row } from '../row/row.ts'
@@ -21,11 +22,12 @@ export interface OneRowOptions {
   /**
    * What becomes of an amount that the row already has in a related unit.
    * - `report`: it is left out and reported, because the user may have forgotten the row.
+   * - `larger`: the household's amount becomes the larger of the two, because nobody can be asked.
    * - `join`: it adds up, because it comes from another row.
    * - `addUp`: it adds up on request, and an open need counts as one piece.
    * - `sum`: the same for a program, whose prices never add up.
    */
-  mode: 'report' | 'join' | 'addUp' | 'sum'
+  mode: 'report' | 'larger' | 'join' | 'addUp' | 'sum'
   findPriceBasis: PriceBasisFinder
 }
 
@@ -46,14 +48,25 @@ function mayRepeat(row: MergeRow, added: Row, isIngredient: boolean): boolean {
   return isIngredient || findRelated(getOwnAmounts(listed), quantity.unit) !== undefined
 }
 
-function mergeAmounts(row: PlannedRow, line: IncomingItem, listed: Row, added: Row, mode: OneRowOptions['mode']) {
+/** Adds what a text states beyond the amounts that the household had listed before it. */
+function mergeLargerAmounts({ statedAmounts = [] }: PlannedRow, own: Amounts, listed: Row, added: Row) {
+  const amounts = subtractAmounts(getTotal(added), subtractAmounts(own, statedAmounts))
+  const beyond = amounts.length > 0 ? setTotal(added, amounts) : withoutAmounts(added)
+  return { merged: mergeNeeds(listed, beyond), isDuplicate: amounts.length === 0 }
+}
+
+function mergeAmounts(row: PlannedRow, line: IncomingItem, listed: Row, added: Row, requested: OneRowOptions['mode']) {
   const isIngredient = line.dish !== undefined
+  const own =
+    requested === 'larger' && !isIngredient && row.item?.doneAt === null ? getOwnAmounts(decodeRow(row.item)) : []
+  if (getTotal(added).some(({ unit }) => findRelated(own, unit))) return mergeLargerAmounts(row, own, listed, added)
+  const mode = requested === 'larger' ? 'report' : requested
   const report = () => ({ merged: mergeNeeds(listed, withoutAmounts(added)), isDuplicate: true })
   if (mode === 'report' && !line.addsUp && mayRepeat(row, added, isIngredient)) return report()
 
   const isOwnOnBoth = listOwnNeeds(listed).length > 0 && listOwnNeeds(added).length > 0
   // `milk` twice in one text is two, as it is after *One more*.
-  const isRepeated = mode === 'report' && hasOpenNeed(added) && !row.hasNewAmount
+  const isRepeated = mode === 'report' && hasOpenNeed(added) && !row.statedAmounts
   const countsPieces = isOwnOnBoth && (mode === 'addUp' || mode === 'sum' || isRepeated)
   let [a, b] = [listed, added]
   if (countsPieces && areUnitsRelated(row.content.unit, line.content.unit))
@@ -100,7 +113,8 @@ export function mergeIntoOneRow<C extends MergeableItem>(
   const priced = { ...merged, price: newer ?? older ?? listed.price, shelfPrice: added.shelfPrice ?? listed.shelfPrice }
   // Two prices are for two parts of the row, unless the added one corrects that of a listed row.
   const isOnePart = isListedAmount(row) && !(getQuantity(listed) && getTotal(added)[0])
-  const isCorrection = isDuplicate || isOnePart || isRenewed || mode === 'sum'
+  const isCorrection =
+    isDuplicate || isOnePart || isRenewed || mode === 'sum' || (mode === 'larger' && isListedAmount(row))
   if (listed.price && added.price && !isCorrection) priced.price = addPrices(listed, added, priced)
 
   const content = { ...withRow(existing, priced, language), shop, doneAt: isRenewed ? null : existing.doneAt }

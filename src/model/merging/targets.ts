@@ -1,5 +1,7 @@
 // Decides which row each item of an addition goes into.
 
+import { type Amounts, sumAmounts } from '../amounts/sums.ts'
+import { isRecentPurchase } from '../items/recent-purchase.ts'
 import { decodeRow } from '../row/columns.ts'
 import { type Dish, getTotal } from '../row/row.ts'
 import { isInShopView } from '../shops/shop-view.ts'
@@ -26,8 +28,8 @@ export interface MergeRow<C = MergeableItem, I = C> {
 }
 
 export interface PlannedRow<C = MergeableItem> extends MergeRow<C> {
-  /** Set once a line of the same addition has stated the household's amount. */
-  hasNewAmount?: boolean
+  /** What earlier lines of the same addition have stated for the household. */
+  statedAmounts?: Amounts | undefined
 }
 
 export interface MergeResult<C> {
@@ -47,6 +49,9 @@ interface MergeRule<C> {
   toKey(item: MergeableItem): string
   /** Returns undefined if the two must stay separate. */
   merge(row: PlannedRow<C>, line: IncomingItem<C>): MergeResult<C> | undefined
+  /** Completes the row that a line gets beside a recent purchase, whose details it has. */
+  toNewRow?(content: C, line: IncomingItem<C>): C
+  now: number
   /** If set, a row that is to buy comes before any in the basket, and a second one is reported. */
   keepsOneRow: boolean
 }
@@ -72,13 +77,13 @@ function clearsShop({ item, content }: MergeRow, line: IncomingItem): boolean {
 export function findMergeTargets<C extends MergeableItem, I extends C>(
   listed: readonly MergeRow<C, I>[],
   lines: readonly IncomingItem<C>[],
-  { toKey, merge, keepsOneRow }: MergeRule<C>
+  { toKey, merge, toNewRow, now, keepsOneRow }: MergeRule<C>
 ): MergeTarget<C, I>[] {
   const candidates = createMergeCandidates(listed, lines.length, toKey)
   const listedShops = new Map(listed.filter(isOpen).map(({ content }) => [toKey(content), content.shop]))
   // Pasted text may contain an item twice, ticked and unticked. The second line must not untick the first.
   const tickedRows = new Set<MergeRow>()
-  const rowsWithNewAmount = new Set<MergeRow>()
+  const statedAmounts = new Map<MergeRow, Amounts>()
 
   function place(line: IncomingItem<C>): MergeTarget<C, I> {
     const rows = candidates.find(line.content)
@@ -87,9 +92,12 @@ export function findMergeTargets<C extends MergeableItem, I extends C>(
     if (keepsOneRow) rows.sort((a, b) => Number(isOpen(b)) - Number(isOpen(a)))
     for (const row of rows) {
       if (isOpen(line) ? tickedRows.has(row) : isOpen(row)) continue
-      const merged = merge({ ...row, hasNewAmount: rowsWithNewAmount.has(row) }, line)
+      const merged = merge({ ...row, statedAmounts: statedAmounts.get(row) }, line)
       if (!merged) continue
-      row.content = clearsShop(row, line) ? { ...merged.content, shop: '' } : merged.content
+      const content = clearsShop(row, line) ? { ...merged.content, shop: '' } : merged.content
+      if (isOpen(line) && isRecentPurchase(row.content, now))
+        return { row: { content: toNewRow?.(content, line) ?? content }, isDuplicate: false }
+      row.content = content
       return { row, isDuplicate: merged.isDuplicate }
     }
     return { row: { content: line.content }, isDuplicate: false }
@@ -100,7 +108,8 @@ export function findMergeTargets<C extends MergeableItem, I extends C>(
     const { row } = target
     candidates.put(row)
     if (!isOpen(line)) tickedRows.add(row)
-    if (!line.dish && hasAmount(line)) rowsWithNewAmount.add(row)
+    if (!line.dish && hasAmount(line))
+      statedAmounts.set(row, sumAmounts([...(statedAmounts.get(row) ?? []), ...getTotal(decodeRow(line.content))]))
     const isNewToBuy = isOpen(row) && row.item?.doneAt !== null
     const otherShop = keepsOneRow && isNewToBuy && listedShops.get(toKey(row.content))
     return otherShop && mergeShops(otherShop, row.content.shop) === undefined ? { ...target, otherShop } : target

@@ -83,9 +83,9 @@ export function addPrices(a: Row, b: Row, merged: Row): Price {
 }
 
 /** A price that was added up from those of a row's two parts is divided as it was formed. */
-export function dividePrice(row: Row, parts: Record<'bought' | 'rest', Row>, seen: Row | undefined): typeof parts {
+export function dividePrice(row: Row, parts: Record<'covered' | 'rest', Row>, seen: Row | undefined): typeof parts {
   const [cents, seenCents] = [computeCost(row) ?? 0, (seen && computeCost(seen)) ?? Infinity]
   if (row.price?.kind !== 'sum' || seenCents >= cents) return parts
   const withCost = (part: Row, cost: number) => ({ ...part, price: priceWholeRow(part, cost, 'sum') })
-  return { bought: withCost(parts.bought, seenCents), rest: withCost(parts.rest, cents - seenCents) }
+  return { covered: withCost(parts.covered, seenCents), rest: withCost(parts.rest, cents - seenCents) }
 }

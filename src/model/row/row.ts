@@ -4,7 +4,7 @@
 //   merge.ts    two rows become one
 //   edit.ts     a user changes an amount
 //   dishes.ts   a dish is renamed, hidden or taken off
-//   rest.ts     only a part was bought
+//   rest.ts     only a part was bought or deleted
 //   cost.ts     what a row costs
 //   pricing.ts  which price a row has
 //

@@ -59,6 +59,7 @@ const ROUTES_BY_ACCESS = {
     GET POST /p/:token
     GET /p/:token/eventos
     POST /p/:token/anular
+    POST /p/:token/mais
     POST /p/:token/marcar
     GET POST /recuperar/:token`,
   'signed in': `
@@ -125,6 +126,7 @@ const ROUTES_BY_ACCESS = {
     GET /listas/:list/ficheiro.:type
     GET /listas/:list/fotografia/:hash
     GET /listas/:list/fotografia/:hash/pequena
+    GET /listas/:list/compras
     GET /listas/:list/historico
     GET /listas/:list/historico/:version
     GET /listas/:list/imprimir
@@ -174,6 +176,7 @@ const ROUTES_BY_ACCESS = {
     POST /listas/:list/habituais/anular
     POST /listas/:list/habituais/esquecer
     POST /listas/:list/habituais/repetir
+    POST /listas/:list/compras/apagar
     POST /listas/:list/historico/:version/anular
     POST /listas/:list/historico/:version/repor
     POST /listas/:list/juntar

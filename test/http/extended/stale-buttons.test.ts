@@ -81,6 +81,8 @@ const SHOP: Edit[] = ['shop', 'ownShop']
 const REMOVAL: Edit[] = ['deletion', 'move']
 
 interface Expectation {
+  /** Set for an ordinary tick or deletion, whose other cases are in action-pairs.test.ts. */
+  edits?: Edit[]
   /** After these edits, the button changes nothing and says why. */
   refusedAfter: Edit[]
   /** Returns the fields that it otherwise changes in a row, or null if it removes the row. */
@@ -95,21 +97,27 @@ const replaces = (...names: string[]): Expectation => ({
   creates: () => names
 })
 
-/** An amount in the basket was bought, and a row in another unit gets a further amount. */
+/** A purchase stays beside a new row, and a row in another unit gets a further amount. */
 const adds = (coffee: number, tea = 0, refusedAfter: Edit[] = []): Expectation => ({
   refusedAfter,
   change({ name, quantity, done }, { isItem, edit }) {
     if (isItem && edit === 'unit') return { note: `+ ${coffee}` }
     const added = isItem ? coffee : name === 'tea' && tea
-    return added ? { quantity: done ? added : quantity + added, done: false } : false
+    return added && !done ? { quantity: quantity + added } : false
   },
-  creates: edit => (REMOVAL.includes(edit) ? ['coffee'] : [])
+  creates: edit => (REMOVAL.includes(edit) || edit === 'tick' ? ['coffee'] : [])
 })
 
-/** What was bought stays in the basket, as a new row. */
-const keepsRest = (...names: string[]): Expectation => ({
-  ...adds(1, names.length - 1, [...AMOUNT, 'tick']),
-  creates: edit => names.map(name => (edit === 'name' && name === 'coffee' ? 'espresso' : name))
+const buysRest = (edits: Edit[]): Expectation => ({
+  edits,
+  refusedAfter: ['name', ...REMOVAL],
+  change: ({ name, done }) => (done ? { quantity: 3 } : name !== 'rice' && null)
+})
+
+const confirms = (change: object | null): Expectation => ({
+  edits: [...HARMLESS, ...SHOP, 'name'],
+  refusedAfter: ['name'],
+  change: (_, { isItem }) => isItem && change
 })
 
 const switchesBasis = (basis: 'all' | 'each'): Expectation => ({
@@ -136,8 +144,10 @@ const EXPECTATIONS: Record<ConfirmationButtonKey, Expectation> = {
   'offer.sum': adds(5),
   'offer.sums': adds(5, 1),
   'offer.quantity': { refusedAfter: [...AMOUNT, ...REMOVAL], change: (_, { isItem }) => isItem && { quantity: 5 } },
-  'offer.keepRest': keepsRest('coffee'),
-  'offer.keepRests': keepsRest('coffee', 'tea'),
+  'offer.boughtAll': buysRest([...HARMLESS, ...REMOVAL, 'name']),
+  'offer.boughtRest': buysRest(HARMLESS),
+  'offer.tickAnyway': confirms({ done: true }),
+  'offer.removeAnyway': confirms(null),
   'offer.merge': {
     refusedAfter: ['name', 'aisle', 'tick', ...SHOP, ...REMOVAL],
     change({ id, name, quantity }, { isItem, item, edit }) {
@@ -231,7 +241,7 @@ forEachEngine('a button that is pressed after an edit', engine => {
       const household = await createTestHousehold(t, site)
       const failures: string[] = []
       for (const [client, edits] of Object.entries(editsByClient)) {
-        for (const edit of edits) {
+        for (const edit of edits.filter(edit => EXPECTATIONS[key].edits?.includes(edit) ?? true)) {
           const list = await createButtonList(household, client as ButtonClient)
           await checkButton(list, key, edit).catch(error => failures.push(`${client}, after ${edit}: ${error.message}`))
         }

@@ -30,6 +30,8 @@ import { ShopEditor } from './shop-editor.ts'
 
 export interface ItemEditorHost {
   item: DisplayedItem
+  /** What an edit says about the state of the item that it saw. A page of release 1.4 has none. */
+  seen?: Record<string, string>
   /** The URL of the item's own page; undefined if it cannot be opened at present. */
   pageUrl: string | undefined
   hasAisles: boolean
@@ -278,11 +280,12 @@ class ItemEditor {
 
   /** Lets the item's page take over what was entered. */
   private passInputToPageLink(): void {
-    const { item, pageUrl } = this.host
+    const { item, seen, pageUrl } = this.host
     if (!pageUrl) return
     const { price: _, ...controls } = this.controls
     const query = new URLSearchParams({
       ...buildEditFields(item, withWords(item)),
+      ...seen,
       ...this.amounts.fields,
       ...Object.fromEntries(Object.values(controls).map(({ name, value }) => [name, value])),
       local: this.shops.value,

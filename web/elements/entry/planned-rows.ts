@@ -3,6 +3,7 @@
 import { QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
 import { areUnitsRelated } from '../../../src/model/amounts/units.ts'
 import { withRowFacts } from '../../../src/model/items/new-rows.ts'
+import { isRecentPurchase } from '../../../src/model/items/recent-purchase.ts'
 import type { MergeableItem } from '../../../src/model/merging/field-rules.ts'
 import { mergeIntoOneRow, type PriceBasisFinder } from '../../../src/model/merging/one-row.ts'
 import { findMergeTargets, hasAmount, type IncomingItem, type MergeTarget } from '../../../src/model/merging/targets.ts'
@@ -15,7 +16,7 @@ import type { ParsedLine } from '../../../src/text/items/line.ts'
 import type { PreviewResponse } from '../../../src/text/preview-format.ts'
 import { guessPriceBasis } from '../../../src/text/prices/packs.ts'
 import { createProductKey } from '../../../src/text/product-names.ts'
-import type { ExpectedResult } from '../../outbox/entry.ts'
+import type { ExpectedResult, OutboxEntry } from '../../outbox/entry.ts'
 import { getInputLanguage, getPageLanguage, t } from '../../shared/texts.ts'
 import { readDisplayedItem } from '../list/item-rows.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'
@@ -40,10 +41,18 @@ export function readListedRows(offPage: PreviewResponse['listed'] = []): ListedR
   const list = document.querySelector('item-list')
   // A page of release 1.4 may load this script, and its list lacks the method.
   const current = list?.getCurrentRows?.() ?? list
-  const displayed = Array.from(current?.querySelectorAll('[data-item]:not(.going)') ?? [], readDisplayedItem)
+  const displayed = Array.from(current?.querySelectorAll('[data-item]:not(.going)') ?? [])
   const rows = [
     ...offPage.map(item => ({ ...DEFAULTS, ...item, id: String(item.id) })),
-    ...displayed.map(item => ({ ...NO_FACTS, ...item, doneAt: item.isTicked ? 1 : null }))
+    ...displayed.map(row => {
+      const item = readDisplayedItem(row)
+      // A row that was ticked on this page has no time yet.
+      return {
+        ...NO_FACTS,
+        ...item,
+        doneAt: item.isTicked ? Number(row.getAttribute('data-ticked-at') ?? Date.now()) : null
+      }
+    })
   ]
   const getPosition = ({ id }: ListedRow) => Number(id) || Number.MAX_SAFE_INTEGER
   return Array.from(new Map(rows.map(row => [row.id, row])).values()).sort((a, b) => getPosition(b) - getPosition(a))
@@ -80,6 +89,7 @@ export function planItems(items: readonly EnteredItem[], listed: readonly Listed
   const targets = findMergeTargets<MergeableItem, ListedRow>(rows, lines, {
     toKey: createProductKey(toDistinctFormKey, getInputLanguage()),
     merge: (row, line) => mergeIntoOneRow(row, line, { language: getPageLanguage(), mode: 'report', findPriceBasis }),
+    now: Date.now(),
     keepsOneRow: true
   })
   return targets.map((target, index) => {
@@ -105,3 +115,33 @@ export function predictResults(items: readonly EnteredItem[]): ExpectedResult[] 
     remark
   }))
 }
+
+/** Returns the effect of an untick that joins a recent purchase with its product's row to buy. */
+function predictUntick(id: string): Pick<OutboxEntry, 'before' | 'after'> | undefined {
+  const rows = readListedRows()
+  const item = rows.find(row => row.id === id)
+  const tickedAt = document.querySelector(`[data-item="${id}"]`)?.getAttribute('data-ticked-at')
+  if (!item || !isRecentPurchase({ doneAt: Number(tickedAt ?? Date.now()) }, Date.now())) return undefined
+  const toKey = createProductKey(toDistinctFormKey, getInputLanguage())
+  const options = { language: getPageLanguage(), mode: 'join', findPriceBasis: guessPriceBasis } as const
+  for (const other of rows
+    .slice(0, rows.indexOf(item))
+    .filter(row => row.doneAt === null && toKey(row) === toKey(item))) {
+    const merged = mergeIntoOneRow({ item, content: item }, { content: other }, options)
+    if (!merged) continue
+    return {
+      before: [
+        { ...toRowState(item), id, isTicked: true },
+        { ...toRowState(other), id: other.id, isRemoved: false }
+      ],
+      after: [
+        { ...toRowState(merged.content), id },
+        { id: other.id, isRemoved: true }
+      ]
+    }
+  }
+  return undefined
+}
+
+const changes = document.querySelector('item-list')?.changes
+if (changes) changes.predictUntick = predictUntick

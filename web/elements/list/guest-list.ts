@@ -11,8 +11,10 @@ import { t } from '../../shared/texts.ts'
 import { dispatchListEvent, showFreshRows } from './fresh-rows.ts'
 import { findEnclosingRowElement, readItemNameFromRow, readListVersion } from './item-rows.ts'
 import { attachKeyboardNavigation } from './keyboard-navigation.ts'
+import type { ToastFollowUpButton } from './list-actions.ts'
 import { applyOutboxEntriesToListDom, markRowsWithUnsentChanges } from './optimistic-updates.ts'
 import { PollingListElement, type RefreshResult } from './refreshing-list.ts'
+import { describeTick } from './seen-fields.ts'
 import { TAP_PAUSE_MS } from './tap-guard.ts'
 
 const TIMEOUT_MS = 10_000
@@ -47,7 +49,7 @@ class GuestList extends PollingListElement {
     attachKeyboardNavigation(this)
     for (const box of this.checkboxes) if (box.checked !== box.defaultChecked) this.tick(box)
     this.handleSubmit(this.closest('form'), form => this.add(form))
-    this.handleSubmit(document.querySelector('toast-region'), form => this.undoAddition(form))
+    this.handleSubmit(document.querySelector('toast-region'), form => this.pressButton(form))
     onOutboxChange(() => this.showOutbox())
     void pruneCompletedOutboxEntries(this.copy)
     this.startPolling()
@@ -75,21 +77,32 @@ class GuestList extends PollingListElement {
 
   private tick(box: HTMLInputElement): void {
     this.taps.pause()
-    const fields = { [box.checked ? 'done' : 'open']: box.value }
-    const entry = createOutboxEntry({
-      account: pageOutbox.account,
-      list: this.basePath,
-      action: 'marcar',
-      fields,
-      name: readItemNameFromRow(findEnclosingRowElement(box) ?? undefined)
-    })
     if (!pageOutbox.hasCapacity()) {
       box.checked = !box.checked
       showFieldError(t('list.js.tooMany'))
       return
     }
-    void pageOutbox.enqueue(entry, () => {}).then(() => this.refreshWhenQuiet(TAP_PAUSE_MS))
+    const row = findEnclosingRowElement(box) as Element
+    void this.sendTick(describeTick(this, box, row), readItemNameFromRow(row))
+  }
+
+  /** Presses a button that the server has offered in its response to a tick. */
+  runFollowUp(_entry: OutboxEntry, { name, value, shown }: ToastFollowUpButton, itemName: string): Promise<void> {
+    return this.sendTick({ [name]: value, shown: String(shown) }, itemName)
+  }
+
+  private async sendTick(fields: Record<string, string>, name: string): Promise<void> {
+    const entry = createOutboxEntry({
+      account: pageOutbox.account,
+      list: this.basePath,
+      action: 'marcar',
+      fields,
+      name
+    })
+    const sending = pageOutbox.enqueue(entry, () => {})
     this.showOutbox()
+    await sending
+    this.refreshWhenQuiet(TAP_PAUSE_MS)
   }
 
   /** Posts the field's text, unless it would overtake a tick of the same item. Without a response the text stays. */
@@ -102,12 +115,17 @@ class GuestList extends PollingListElement {
     await this.post(form, fields, t('list.js.needsConnection'))
   }
 
-  private async undoAddition(form: HTMLFormElement): Promise<void> {
+  /** Posts the form of a message's button, such as Undo. */
+  private async pressButton(form: HTMLFormElement): Promise<void> {
     const { name, value } = querySelectorOrThrow<HTMLButtonElement>(form, 'button')
     // `submitForErrorPage` submits the form without its button.
     if (!form.querySelector(`input[name="${name}"]`))
       form.append(Object.assign(document.createElement('input'), { type: 'hidden', name, value }))
-    await this.post(form, readFormElementValues(form), t('guest.js.undoOffline'))
+    await this.post(
+      form,
+      readFormElementValues(form),
+      t(name === 'version' ? 'guest.js.undoOffline' : 'guest.js.buttonOffline')
+    )
     if (document.activeElement === document.body) document.getElementById('f-entry')?.focus()
   }
 
@@ -146,6 +164,12 @@ class GuestList extends PollingListElement {
   }
 
   private showOutbox(): void {
+    // A tick that was not saved must not look as if it were, also if the list can no longer be fetched.
+    for (const { fields, refusal, outcome } of this.ownEntries) {
+      if (refusal === undefined || (outcome?.isAccepted && !outcome.json.isOvertaken)) continue
+      const box = this.checkboxes.find(({ value }) => value === (fields.done ?? fields.open))
+      if (box) box.checked = box.defaultChecked = box.closest('.done') !== null
+    }
     this.applyOutbox(this)
     dispatchListEvent(this, 'rows-updated')
   }
@@ -202,4 +226,9 @@ class GuestList extends PollingListElement {
   }
 }
 
+declare global {
+  interface HTMLElementTagNameMap {
+    'guest-list': GuestList
+  }
+}
 customElements.define('guest-list', GuestList)

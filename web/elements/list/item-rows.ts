@@ -28,8 +28,12 @@ export const findItemRowCheckbox = (row: Element | null | undefined): HTMLInputE
 export const findRowQuantityButton = (row: Element | null | undefined): HTMLButtonElement | null =>
   row?.querySelector<HTMLButtonElement>('button[name="artigo"]') ?? null
 
-export const readDisplayedQuantity = (row: Element | undefined): { thousandths: number; unit: string } =>
-  parseQuantityLabel(row?.querySelector(`:scope > .${ITEM_ROW_CSS_CLASSES.amount}`)?.textContent ?? '')
+export function readDisplayedQuantity(row: Element | undefined): { thousandths: number; unit: string } {
+  const amount = row?.querySelector(`:scope > .${ITEM_ROW_CSS_CLASSES.amount}`)
+  const [, thousandths, unit = ''] = /^(\d+) (.*)/.exec(amount?.getAttribute('data-quantity') ?? '') ?? []
+  // The rows of release 1.4 have only the label.
+  return thousandths ? { thousandths: Number(thousandths), unit } : parseQuantityLabel(amount?.textContent ?? '')
+}
 
 /** An item as its row shows it. The aisle is empty until a server has assigned one. */
 export type DisplayedItem = Required<Omit<ItemRowTargetState, 'isRemoved'>>
@@ -100,6 +104,7 @@ export function setDisplayedQuantity(row: Element, thousandths: number, unit = r
   const button = findRowQuantityButton(row)
   if (!button) return
   button.textContent = amount
+  button.dataset.quantity = `${thousandths} ${unit}`
   button.classList.toggle(ITEM_ROW_CSS_CLASSES.amount, amount !== '')
   button.setAttribute('aria-label', t('list.editItem', { name: label }))
   findItemRowCheckbox(row)?.setAttribute('aria-label', label)

@@ -2,6 +2,7 @@ import { MAX_QUANTITY, QUANTITY_SCALE } from '../../../src/model/amounts/quantit
 import {
   createOutboxEntry,
   getOutboxEntryListVersion,
+  isOvertaken,
   isTemporaryItemId,
   listExpectedRemarks,
   type OutboxEntry,
@@ -24,10 +25,11 @@ import {
   readListVersion
 } from './item-rows.ts'
 import { countItemsLeft } from './items-left.ts'
+import { describeSeenRow, describeTick } from './seen-fields.ts'
 import { readViewedShop } from './viewed-shop.ts'
 
 /** An extra button that the server offers with its message. Pressing it posts one field. */
-interface ToastFollowUpButton {
+export interface ToastFollowUpButton {
   text: string
   path: string
   name: string
@@ -77,6 +79,9 @@ export class ListUserActionHandler {
   /** Returns what else a step changes in a row; row-edits.ts sets this. */
   predictStep?: (item: DisplayedItem, delta: number) => Partial<DisplayedItem>
 
+  /** Returns the rows before and after an untick that joins two; planned-rows.ts sets this. */
+  predictUntick?: (id: string) => Pick<OutboxEntry, 'before' | 'after'> | undefined
+
   private readonly list: ActionTarget
   /** This page's actions that can be undone, by idempotency key, in the order in which the user took them. */
   private readonly undoable = new Map<string, OutboxEntry>()
@@ -89,10 +94,9 @@ export class ListUserActionHandler {
     const { value: id, checked } = box
     const item = this.readRow(id)
     const { name } = item
-    const { thousandths, unit, note } = document.querySelector('unseen-changes')?.findLastSeen(id) ?? item
-    const saw = { saw: `${thousandths} ${unit}`, saw_note: note }
-    const fields: OutboxEntry['fields'] = checked ? { done: id, ...saw } : { open: id }
-    const content = { action: 'marcar', fields, name, item, before: [{ id, name, isTicked: !checked }] }
+    const fields = describeTick(this.list, box, box.closest('li') as Element)
+    const effect = (!checked && this.predictUntick?.(id)) || { before: [{ id, name, isTicked: !checked }] }
+    const content = { action: 'marcar', fields, name, item, ...effect }
     void this.send(content).then(entry => entry?.outcome && !isAmidBacklog(entry) && this.announceTick(entry))
   }
 
@@ -112,7 +116,14 @@ export class ListUserActionHandler {
     const [before, after] = [[{ ...Object.fromEntries(earlier), id, name }], [effect]]
     const text = ({ amount }: JsonObject) => t('list.js.counted', { type: name, amount: String(amount ?? '') })
     void this.sendAndReport(
-      { action: 'quantidade', fields: { step: `${id}:${delta}`, step_unit: item.unit }, name, item, before, after },
+      {
+        action: 'quantidade',
+        fields: { step: `${id}:${delta}`, step_unit: item.unit, ...this.describeSeen(id) },
+        name,
+        item,
+        before,
+        after
+      },
       text
     )
   }
@@ -122,7 +133,10 @@ export class ListUserActionHandler {
     const rowState = { ...this.readRow(id), isRemoved: false }
     const { name } = rowState
     const text = () => t('list.js.removed', { type: name })
-    void this.sendAndReport({ action: 'apagar', fields: { id }, name, before: [rowState] }, text).then(isDone => {
+    void this.sendAndReport(
+      { action: 'apagar', fields: { id, ...this.describeSeen(id) }, name, before: [rowState] },
+      text
+    ).then(isDone => {
       if (isDone)
         for (const itemRow of findItemRowElements(this.list, id))
           itemRow.classList.toggle('gone', itemRow.matches('.going'))
@@ -138,6 +152,7 @@ export class ListUserActionHandler {
     if (!show) return location.assign(pageUrl)
     const item = this.readRow(id)
     const { name } = item
+    const seen = this.describeSeen(id)
     const sendEdit = (change: Pick<EntryDraft, 'action' | 'fields' | 'after' | 'file'>) => {
       const text = () => t('flash.edited', { type: change.fields.product_type ?? name })
       const { isTicked: _, ...before } = item
@@ -145,10 +160,11 @@ export class ListUserActionHandler {
     }
     show(panel, {
       item,
+      seen,
       // An unsent item has no page yet.
       pageUrl: this.list.isOffline || !navigator.onLine || isTemporaryItemId(id) ? undefined : pageUrl,
       hasAisles: panel.querySelector('.pick-aisle') !== null,
-      save: (fields, effect) => sendEdit({ action: `artigo/${id}`, fields, after: [effect] }),
+      save: (fields, effect) => sendEdit({ action: `artigo/${id}`, fields: { ...fields, ...seen }, after: [effect] }),
       addPicture: content => {
         if (!panel.querySelector('.dirty')) this.list.dismissPanel()
         sendEdit({ action: `artigo/${id}/fotografias`, fields: {}, file: { name: 'fotografia', content } })
@@ -157,7 +173,7 @@ export class ListUserActionHandler {
     })
   }
 
-  /** Sends an edit again, with fields that overwrite what another user saved. */
+  /** Sends an edit again, with fields that overwrite what another user saved, or that restore its item. */
   async overwrite({ list, action, name, after }: OutboxEntry, fields: Record<string, string>): Promise<void> {
     const text = () => t('flash.edited', { type: fields.product_type ?? name })
     if (await this.sendAndReport({ list, action, fields, name, ...(after && { after }) }, text))
@@ -289,11 +305,13 @@ export class ListUserActionHandler {
   /** Shows a toast about the notice above the list, which may be out of sight. */
   reportNotice(entry: OutboxEntry): void {
     const { key, name, refusal = '', outcome } = entry
-    const [offer] = getFollowUpButtons(entry)
-    if (outcome?.json.quantityRaised && offer) {
-      const onClick = async () =>
-        void (await Promise.all([this.runFollowUp(entry, offer, name), pageOutbox.discard([entry])]))
-      showToast(refusal, 'info', undefined, [{ text: offer.text, onClick }])
+    if (isOvertaken(entry)) {
+      const actions = getFollowUpButtons(entry).map(offer => ({
+        text: offer.text,
+        onClick: async () =>
+          void (await Promise.all([this.runFollowUp(entry, offer, name), pageOutbox.discard([entry])]))
+      }))
+      showToast(refusal, 'info', undefined, actions)
       return
     }
     const show = async () => document.querySelector<HTMLElement>(`#questions [data-keys="${key}"] button`)?.focus()
@@ -310,6 +328,10 @@ export class ListUserActionHandler {
       onClick: () => this.runFollowUp(entry, offer, entry.fields.product_type ?? entry.name)
     }))
     showToast(message, kind, this.findUndo(entry), actions)
+  }
+
+  private describeSeen(id: string): Record<string, string> {
+    return describeSeenRow(this.list, findItemRowElements(this.list, id)[0] as Element)
   }
 
   private readRow(id: string) {
@@ -347,7 +369,8 @@ export class ListUserActionHandler {
     if (settled?.refusal === undefined) return settled
     this.reportNotice(settled)
     // A tick was saved, and its neighbours must not move under the next tap.
-    if (settled.action !== 'marcar' || !settled.outcome?.isAccepted) await this.list.refreshNow()
+    if (settled.action !== 'marcar' || !settled.outcome?.isAccepted || settled.outcome.json.isOvertaken)
+      await this.list.refreshNow()
     return undefined
   }
 }

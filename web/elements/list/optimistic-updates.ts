@@ -76,16 +76,18 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
     updateAttribute(row, 'data-shelf-unit', effect.shelfUnit)
     updateAttribute(row, 'data-price-fact', effect.priceFact)
     const box = findItemRowCheckbox(row)
+    if (box && isTicked !== undefined && isTicked !== box.defaultChecked) row.removeAttribute('data-ticked-at')
     if (box && isTicked !== undefined) box.checked = box.defaultChecked = isTicked
     if (isRemoved !== undefined) {
       toggleRowDeletedStyle(row, isRemoved)
       row.classList.toggle('gone', isRemoved && !isPendingOutboxEntry(entry))
       // A single deleted row keeps its place under the user's thumb.
-      row.toggleAttribute('hidden', isRemoved && entry.action === 'limpar')
+      row.toggleAttribute('hidden', isRemoved && ['limpar', 'marcar'].includes(entry.action))
     }
     // Clearing the basket sends each row's version as a precondition, and every change gives the row a new one.
     const version = isPendingOutboxEntry(entry) ? entry.key : getOutboxEntryListVersion(entry)
     updateAttribute(row, 'data-version', version)
+    row.setAttribute('data-own', '')
   }
 }
 

@@ -1,6 +1,6 @@
 // The notices above a list (`#questions`). Each stays until its cause is gone or the user has dealt with it.
 
-import { getOutboxEntryListVersion, isPendingOutboxEntry, type OutboxEntry } from '../../outbox/entry.ts'
+import { getOutboxEntryListVersion, isOvertaken, isPendingOutboxEntry, type OutboxEntry } from '../../outbox/entry.ts'
 import {
   onOutboxChange,
   pageOutbox,
@@ -122,13 +122,13 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
     const overwrite = createResolveButton(t('list.js.keepYours'), () => changes.overwrite(entry, conflict.overwrite))
     return createLine('wrong', conflict.text, [entry], createDismissButton(conflict.keepLabel), overwrite)
   }
-  const isRaised = outcome?.json.quantityRaised === true
   const offers = getFollowUpButtons(entry)
   const isAddition = action === '' || action === 'mais'
-  if (outcome?.isAccepted && (isAddition || isRaised || offers.length > 0)) {
+  if (outcome?.isAccepted && (isAddition || isOvertaken(entry) || offers.length > 0)) {
     const itemName = fields.product_type ?? getNoticeSubject(entry)
+    const follower = changes ?? document.querySelector('guest-list')
     const buttons = offers.map(
-      offer => changes && createResolveButton(offer.text, () => changes.runFollowUp(entry, offer, itemName))
+      offer => follower !== null && createResolveButton(offer.text, () => follower.runFollowUp(entry, offer, itemName))
     )
     if (isAddition && changes && getOutboxEntryListVersion(entry) !== undefined)
       buttons.push(createResolveButton(t('undo.button'), () => changes.undo(entry)))
@@ -151,7 +151,11 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
     [entry],
     isEditable && createLink(t('list.edit'), `${list}/${action}?${new URLSearchParams(fields)}`),
     action === '' && field !== null && createResolveButton(t('list.js.rewrite'), () => rewrite(field)),
-    removedBy !== undefined && changes && createResolveButton(t('undo.button'), () => changes.undo(entry, removedBy)),
+    removedBy !== undefined &&
+      changes &&
+      (outcome?.json.mayRestore
+        ? createResolveButton(t('list.js.restoreAndSave'), () => changes.overwrite(entry, { ...fields, restore: '1' }))
+        : createResolveButton(t('undo.button'), () => changes.undo(entry, removedBy))),
     createDismissButton(t('list.js.forget'))
   )
 }

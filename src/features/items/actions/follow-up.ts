@@ -1,12 +1,18 @@
 import { parseNumericIds } from '../../../lists/ids.ts'
+import type { NewItem } from '../../../lists/items/add/types.ts'
 import { toNewItem } from '../../../lists/items/service.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
 import { parseQuickEntryText } from '../../../text/entries.ts'
+import type { TextEntry } from '../../../text/reader.ts'
 import { readButtonPress } from '../forms/button-press.ts'
 import { parseViewedShop } from '../forms/filter.ts'
 import { buildAdditionConfirmation } from '../presenters/add-response.ts'
 import { FOLLOW_UP_BUTTON_TARGET, parseFollowUpButtonValue } from '../presenters/follow-up-actions.ts'
 import { defineListAction } from './handler.ts'
+
+/** @param isCounted set for lines that add up, because *One more* is written without its quantity */
+export const toFollowUpItems = (entries: readonly TextEntry[], isCounted: boolean): NewItem[] =>
+  entries.map(entry => ({ ...toNewItem(entry), written: '', isCounted }))
 
 /** A confirmation's button that adds more of an item, adds another reading of a line, or removes a filled-in shop. */
 export const addFollowUpAction = defineListAction({
@@ -21,9 +27,7 @@ export const addFollowUpAction = defineListAction({
     // An earlier release may have accepted this text.
     const replay = parsed.ok ? undefined : await itemService.replayTypedAddition(db, list, press.key, press.typed)
     if (!parsed.ok && !replay) return undefined
-    // *One more* is written without its quantity.
-    const isCounted = insteadOf.length === 0
-    const items = parsed.ok ? parsed.entries.map(entry => ({ ...toNewItem(entry), written: '', isCounted })) : []
+    const items = parsed.ok ? toFollowUpItems(parsed.entries, insteadOf.length === 0) : []
     const viewedShop = insteadOf.length > 0 ? parseViewedShop(fields) : undefined
     return { addition: { items, insteadOf, viewedShop }, press, replay }
   },

@@ -15,8 +15,9 @@ import type { ButtonConflict, ItemService } from '../../../lists/items/service.t
 import type { KeptRecipeService } from '../../../lists/recipes/service.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 import type { RawFormValues } from '../../../shared/form-schema.ts'
-import { saveTicksSentWithOtherAction, type Ticks } from '../forms/checkboxes.ts'
+import { saveTicksSentWithOtherAction } from '../forms/checkboxes.ts'
 import { buildListUrlWithDraft } from '../forms/filter.ts'
+import type { SubmittedTicks } from '../forms/row-forms.ts'
 import { itemRowButtonsForm } from '../forms/row-forms.ts'
 import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
 import { respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
@@ -41,7 +42,7 @@ export type ActionResult =
   // Returns to the page without a message.
   | { status: 'ignored' }
   // Tells the user who removed these items meanwhile. Restoring them saves `ticks`.
-  | { status: 'itemsRemoved'; ids: readonly number[]; ticks?: Ticks; json: ActionJson }
+  | { status: 'itemsRemoved'; ids: readonly number[]; ticks?: SubmittedTicks; json: ActionJson }
   | ButtonConflict
   | { status: Exclude<ServiceRejectionReason, 'nothingToDo'> }
 

@@ -7,7 +7,9 @@ import { listShownAmounts } from '../../../model/row/columns.ts'
 import type { RawFormValues } from '../../../shared/form-schema.ts'
 import { readButtonPress } from '../forms/button-press.ts'
 import { getRowButtonIdempotencyKey, parseQuantityStep, type QuantityStep } from '../forms/row-forms.ts'
+import { readSeen } from '../forms/seen.ts'
 import { describeNewTotal } from '../presenters/edit-response.ts'
+import { confirmOvertaken } from '../presenters/overtaken.ts'
 import { type ActionContext, defineListAction } from './handler.ts'
 
 /** Returns the unit that the user saw, if the page has sent it. */
@@ -20,8 +22,13 @@ async function applyStep({ itemService, request, db, list, fields }: ActionConte
   switch (step.kind) {
     case 'add': {
       const key = getRowButtonIdempotencyKey(fields, 'adjust', id, thousandths)
-      const result = await itemService.adjust(db, list, id, thousandths, key, { unit: parseStepUnit(fields) })
-      return isSuccess(result) ? { ...result, item: await itemService.find(db, list, id), report: undefined } : result
+      const result = await itemService.adjust(db, list, id, thousandths, key, {
+        unit: parseStepUnit(fields),
+        seen: readSeen(fields)
+      })
+      return isSuccess(result)
+        ? { ...result, item: await itemService.find(db, list, result.id), report: undefined }
+        : result
     }
     case 'set': {
       const result = await itemService.setAmount(db, list, id, step, readButtonPress(request, 'edit', id, thousandths))
@@ -39,6 +46,8 @@ export const quantityAction = defineListAction({
     if (result.status === 'notFound')
       return { status: 'itemsRemoved', ids: [step.id], json: { status: 'applied', found: false } }
     if (!isSuccess(result)) return result
+    const overtaken = confirmOvertaken(context.request, result)
+    if (overtaken) return { ...result, ...overtaken }
     const { status, version, item, thousandths, report } = result
     const { unit = '' } = item ?? {}
     const isFurther = !areUnitsRelated(parseStepUnit(context.fields) ?? unit, unit)

@@ -1,9 +1,12 @@
 import { logSecurityEvent } from '../../../http/logging/security-log.ts'
+import type { OvertakenItem } from '../../../lists/changes/diff.ts'
 import { isSuccess, type SuccessStatus } from '../../../lists/changes/results.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
 import { parseOrderShop } from '../../../model/layout/schema.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
 import { getRowButtonIdempotencyKey, isSubmittedFromListPage, parseItemIdVersionPairs } from '../forms/row-forms.ts'
+import { readSeen } from '../forms/seen.ts'
+import { confirmOvertaken } from '../presenters/overtaken.ts'
 import { type ActionResult, defineListAction } from './handler.ts'
 
 const ITEM_NOT_FOUND = {
@@ -15,12 +18,25 @@ const ITEM_NOT_FOUND = {
 export const removeAction = defineListAction({
   path: 'apagar',
   parse: ({ fields }) => ({ id: parseNumericId(fields.id) }),
-  async run({ itemService, db, list, fields }, { id }) {
+  async run({ itemService, request, db, list, fields }, { id }) {
     if (id === undefined) return ITEM_NOT_FOUND
     const item = await itemService.find(db, list, id)
-    const result = await itemService.removeItems(db, list, [id], getRowButtonIdempotencyKey(fields, 'remove', id))
+    const result = await itemService.removeItems(db, list, [id], getRowButtonIdempotencyKey(fields, 'remove', id), {
+      seen: readSeen(fields)
+    })
     if (result.status === 'notFound') return ITEM_NOT_FOUND
     if (!isSuccess(result)) return result
+    const overtaken = confirmOvertaken(request, result)
+    if (overtaken) {
+      const [{ reason, rest }] = result.overtaken as [OvertakenItem]
+      const anyway = {
+        key: 'offer.removeAnyway',
+        path: `${list.base}/apagar`,
+        name: 'id',
+        value: String(rest?.id)
+      } as const
+      return { ...result, ...overtaken, buttons: reason === 'renamed' ? [anyway] : [] }
+    }
     return {
       ...result,
       // A retried request no longer finds the item, and so cannot name it.

@@ -1,9 +1,7 @@
-import { getRequestTranslator } from '../../../http/request/language.ts'
-import { appendMessages, translateMessage } from '../../../i18n/index.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
 import { hasTickFields } from '../forms/row-forms.ts'
-import { buildKeepRestOffer } from '../presenters/raised-quantities.ts'
+import { buildTickButtons, toOvertakenTickJson } from '../presenters/overtaken.ts'
 import { findRemoval } from '../presenters/removed-items.ts'
 import { defineListAction } from './handler.ts'
 
@@ -31,15 +29,11 @@ export const tickAction = defineListAction({
       ...(areAllRemoved ? { removedBy: removal?.version } : { version }),
       ...(isDouble && { alreadyTicked: true, message })
     })
-    const offer = await buildKeepRestOffer(historyService, request, result)
-    if (!offer) return { ...result, undoVersion: hasChanged ? version : undefined, json }
-    // The script has its own text for the tick.
-    const offerText = translateMessage(getRequestTranslator(request), offer.message)
     return {
       ...result,
-      message: appendMessages(result.message, [offer.message]),
-      buttons: [offer.action],
-      json: message => ({ quantityRaised: true, message: offerText, ...json(message) })
+      undoVersion: hasChanged ? version : undefined,
+      buttons: buildTickButtons(request, result.overtaken),
+      json: message => ({ ...json(message), ...toOvertakenTickJson(request, result) })
     }
   }
 })

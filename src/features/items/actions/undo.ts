@@ -4,7 +4,7 @@ import { appendMessages, type Language, type MessageDescriptor } from '../../../
 import type { ItemChange } from '../../../lists/changes/diff.ts'
 import { type ChangeApplied, isSuccess } from '../../../lists/changes/results.ts'
 import { parseListVersion, parseNumericIds } from '../../../lists/ids.ts'
-import { createRestoredRowMerger } from '../../../lists/items/merge-rows.ts'
+import { mergeReturnedRows } from '../../../lists/items/merge-rows.ts'
 import type { Item } from '../../../lists/items/service.ts'
 import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
 import { nothingToUndoError } from '../../../shared/errors.ts'
@@ -29,7 +29,7 @@ export const undoAction = defineListAction({
     const key = getRowButtonIdempotencyKey(fields, 'undo', version)
     // A tick that waits for an item needs that item's own row.
     const hasTicks = ticks.done.length + ticks.open.length > 0
-    const merger = hasTicks ? undefined : createRestoredRowMerger(list.language)
+    const merger = hasTicks ? undefined : mergeReturnedRows
     const result = await historyService.undo(db, list, version, key, merger)
     // The items are also back if the change was undone before, as for another of its items.
     const isRestored = isSuccess(result) || result.status === 'undone'

@@ -2,22 +2,24 @@ import type { FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
 import { isSuccess, type NothingToDoResult } from '../../../lists/changes/results.ts'
-import type { TickReport } from '../../../lists/items/bulk.ts'
+import type { Seen } from '../../../lists/history/item-trace.ts'
 import type { ChangeApplied, ChangeRejected, ItemService } from '../../../lists/items/service.ts'
+import type { TickReport } from '../../../lists/items/tick.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 import { describeDoubleTicks } from '../presenters/double-ticks.ts'
+import { describeOvertaken } from '../presenters/overtaken.ts'
+import type { SubmittedTicks } from './row-forms.ts'
 import { getRowButtonIdempotencyKey, parseTickedAndUntickedIds } from './row-forms.ts'
-
-export type Ticks = Record<'done' | 'open', number[]>
+import { readSeen } from './seen.ts'
 
 interface SavedTicks extends TickReport {
-  ticks: Ticks
+  ticks: SubmittedTicks
   message: MessageDescriptor
   /** What the user must be told even if the ticks came with another button. */
   notices: MessageDescriptor[]
 }
 
-type SaveTicksResult = ChangeApplied<SavedTicks> | ChangeRejected | NothingToDoResult
+type SaveTicksResult = ChangeApplied<SavedTicks> | ChangeRejected | NothingToDoResult | { status: 'full' }
 
 /**
  * Ticks and unticks items according to a request's checkboxes, under a separate idempotency key. Without scripts every
@@ -31,27 +33,30 @@ export async function saveSubmittedTicks(itemService: ItemService, request: Fast
     itemService,
     request,
     ticks,
-    getRowButtonIdempotencyKey(fields, 'tick', ...ticks.done, '|', ...ticks.open)
+    getRowButtonIdempotencyKey(fields, 'tick', ...ticks.done, '|', ...ticks.open),
+    readSeen(fields)
   )
 }
 
 export async function saveTicks(
   itemService: ItemService,
   request: FastifyRequest,
-  ticks: Ticks,
-  key: string | undefined
+  ticks: SubmittedTicks,
+  key: string | undefined,
+  seen?: Seen
 ): Promise<SaveTicksResult> {
   if (ticks.done.length + ticks.open.length === 0) return { status: 'nothingToDo' }
-  const result = await itemService.tick(request.db, request.list, ticks, key)
+  const result = await itemService.tick(request.db, request.list, ticks, key, seen)
   if (!isSuccess(result)) return result
-  const { missing, doubleTicks, namesById } = result
+  const { missing, doubleTicks, overtaken, namesById } = result
   const unsavedIds = new Set([...missing, ...doubleTicks.map(({ id }) => id)])
-  const isSaved = (id: number) => !unsavedIds.has(id)
+  const isSaved = (id: number) => !unsavedIds.has(id) && !overtaken.some(item => item.id === id && !item.whole)
   const summary = describeTicks(ticks.done.filter(isSaved), ticks.open.filter(isSaved), namesById)
   const notices = describeDoubleTicks(request, doubleTicks, namesById)
+  notices.push(...describeOvertaken(request, overtaken))
   const count = unsavedIds.size - doubleTicks.length
   if (count > 0) notices.push({ key: 'flash.goneToo', params: { count } })
-  const [first, ...others] = summary ? [summary, ...notices] : doubleTicks.length > 0 ? notices : []
+  const [first, ...others] = summary ? [summary, ...notices] : doubleTicks.length + overtaken.length > 0 ? notices : []
   const allGone: MessageDescriptor = { key: count === 1 ? 'flash.gone' : 'flash.goneMany', params: { count } }
   return { ...result, ticks, notices, message: first ? appendMessages(first, others) : allGone }
 }

@@ -28,6 +28,9 @@ export const editForm: AnyFormDefinition = {
   fields: itemFieldsForm.fields,
   hidden: [
     ...itemFieldsForm.hidden,
+    'shown',
+    'seen',
+    'restore',
     SEEN_SHOPS_FIELD,
     SEEN_AISLE_ID_FIELD,
     ...AMOUNT_ENTRY_NAMES,

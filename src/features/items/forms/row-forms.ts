@@ -1,5 +1,6 @@
 import { formIdempotencyKey } from '../../../http/response/form-actions.ts'
 import { MAX_ITEM_IDS_PER_FORM, parseNumericId, parseNumericIds } from '../../../lists/ids.ts'
+import type { Ticks } from '../../../lists/items/tick.ts'
 import { parseUnitField } from '../../../model/amounts/standard-units.ts'
 import {
   type AnyFormDefinition,
@@ -22,8 +23,8 @@ export const itemRowButtonsForm: AnyFormDefinition = {
     'boxes',
     'shown',
     'offered',
-    'saw',
-    'saw_note',
+    'seen',
+    'confirm',
     'was',
     'step',
     'step_unit',
@@ -76,25 +77,34 @@ export function parseItemIdVersionPairs(raw: unknown): SeenItem[] | undefined {
   return items
 }
 
+export type SubmittedTicks = Ticks & Record<'done' | 'open', number[]>
+
 /** Whether a request has the fields that specify ticks. */
 export const hasTickFields = (fields: RawFormValues): boolean =>
-  isSubmittedFromListPage(fields) || fields.done !== undefined || fields.open !== undefined
+  isSubmittedFromListPage(fields) ||
+  fields.done !== undefined ||
+  fields.open !== undefined ||
+  fields.confirm !== undefined
 
 /**
  * Returns the ids of the items to tick and to untick. A page sends its checkboxes and the previously ticked items
- * (`was`), and the difference is what the user changed. An API client sends the ids directly.
+ * (`was`), and the difference is what the user changed. An API client sends the ids directly. A message's
+ * button sends `confirm`: each item to tick, a colon, and the id of the purchase that it belongs to, or 0.
  */
-export function parseTickedAndUntickedIds(fields: RawFormValues): { done: number[]; open: number[] } | undefined {
+export function parseTickedAndUntickedIds(fields: RawFormValues): SubmittedTicks | undefined {
   const checked = parseNumericIds(fields.done)
   const seenItems = parseItemIdVersionPairs(fields.was)
   const open = fields.boxes === undefined ? parseNumericIds(fields.open) : []
-  if (!checked || !seenItems || !open) return undefined
-  const stillTicked = new Set(checked)
+  const confirmed = parseItemIdVersionPairs(fields.confirm)
+  if (!checked || !seenItems || !open || !confirmed) return undefined
+  const boughtWith = new Map(confirmed.map(({ id, version: purchaseId }) => [id, purchaseId]))
+  const stillTicked = new Set([...checked, ...boughtWith.keys()])
   const tickedBefore = new Set(seenItems.map(({ id }) => id))
   return {
     // An item that may be bought in several shops has a checkbox in each.
     done: [...stillTicked].filter(id => !tickedBefore.has(id)),
-    open: fields.boxes === undefined ? open : [...tickedBefore].filter(id => !stillTicked.has(id))
+    open: fields.boxes === undefined ? open : [...tickedBefore].filter(id => !stillTicked.has(id)),
+    ...(boughtWith.size > 0 && { boughtWith })
   }
 }
 

@@ -6,8 +6,10 @@ import { getRequestLanguage, getRequestTranslator, wantsJson } from '../../../ht
 import { sendConfirmation } from '../../../http/response/confirmation.ts'
 import { rejectAction, rejectForm } from '../../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRejection } from '../../../http/response/respond.ts'
+import { translateMessage } from '../../../i18n/translator.ts'
 import { hasRole } from '../../../lists/access.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
+import { parseListVersion } from '../../../lists/ids.ts'
 import type { Item, ItemService, ItemWithSharedFlag } from '../../../lists/items/service.ts'
 import { getAisleId, toUnchangedAisleInput } from '../../../model/aisles/item-aisle.ts'
 import { formatQuantityWithUnit, getQuantityStep } from '../../../model/amounts/quantity.ts'
@@ -42,9 +44,11 @@ import {
 } from '../forms/edit-form.ts'
 import { isNewRate, resolvePriceChoice } from '../forms/price-choice.ts'
 import { readItemFormValues } from '../forms/price-input.ts'
+import { readSeen } from '../forms/seen.ts'
 import { buildEditConfirmation } from '../presenters/edit-response.ts'
 import { presentItemInputs } from '../presenters/item-inputs.ts'
-import { findRemoval, respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
+import { confirmOvertaken } from '../presenters/overtaken.ts'
+import { describeRemoval, findRemoval, respondItemsAlreadyRemoved } from '../presenters/removed-items.ts'
 
 /** A field that two users changed concurrently, with both values formatted for display. */
 interface FieldConflict {
@@ -82,6 +86,8 @@ export function registerEditItemRoutes(
     /** The initial contents of the fields. Defaults to the item's current values. */
     seen?: Record<string, string>
     choices: FieldConflict[]
+    /** The fields that say which state of the item the form is about. By default, it is the current one. */
+    state?: RawFormValues
   }
 
   const findAuthors = async (request: FastifyRequest, item: ItemWithSharedFlag) =>
@@ -108,7 +114,7 @@ export function registerEditItemRoutes(
   const renderPage = async (
     request: FastifyRequest,
     reply: FastifyReply,
-    { item, form, seen = toFormValues(request, item), choices }: EditPageState,
+    { item, form, seen = toFormValues(request, item), choices, state = {} }: EditPageState,
     formErrors: FormErrors
   ) => {
     const writers = await findAuthors(request, item)
@@ -116,6 +122,7 @@ export function registerEditItemRoutes(
       base: request.list.base,
       item,
       seen,
+      state: { shown: parseListVersion(state.shown) ?? item.version, seen: rawValue(state, 'seen') },
       ...(await presentItemInputs(itemService, request, { ...form, ...toSeenFields(seen) }, formErrors, {
         conflicts: choices.map(({ field }) => itemFieldsForm.fields[field].name)
       })),
@@ -149,6 +156,37 @@ export function registerEditItemRoutes(
       request.method === 'POST' ? { status: 'applied', found: false } : undefined
     )
 
+  /** Keeps the edit of a removed item, and offers to bring the item back with it. */
+  const offerRestore = async (request: FastifyRequest, reply: FastifyReply) => {
+    const fields = getFormBody(request)
+    const id = parseItemIdParam(request) ?? 0
+    const mayRestore = fields.shown !== undefined && fields.restore === undefined
+    const removal = mayRestore ? await findRemoval(historyService, request, [id]) : undefined
+    if (!removal || removal.isMove) return respondItemRemoved(request, reply)
+    const t = getRequestTranslator(request)
+    const reason = translateMessage(t, describeRemoval(removal, 1))
+    const json = { status: 'applied', found: false, removedBy: removal.version, mayRestore: true } as const
+    if (wantsJson(request))
+      return sendConfirmation(reply, { message: describeRemoval(removal, 1), json: message => ({ ...json, message }) })
+    const names = [
+      ...Object.values(editForm.fields).map(({ name }) => name),
+      ...editForm.hidden,
+      ...(editForm.repeated ?? [])
+    ]
+    const submitted = resolvePriceChoice(resolveShopChoices(fields), getRequestLanguage(request))
+    return reply.status(409).page('items/restore', {
+      base: request.list.base,
+      id,
+      name: removal.name,
+      reason,
+      changes: findChangedFields(submitted).map(key => ({
+        label: t(getItemFieldSpec(key).shortLabel),
+        value: key === 'aisle' ? '' : rawValue(submitted, itemFieldsForm.fields[key].name)
+      })),
+      inputs: names.flatMap(name => [fields[name] ?? []].flat().map(value => ({ name, value })))
+    })
+  }
+
   // Input from before a login arrives in the query string, as far as it fitted.
   scope.get<{ Querystring: RawFormValues }>('/artigo/:item', async (request, reply) => {
     const item = await findItem(request)
@@ -174,6 +212,7 @@ export function registerEditItemRoutes(
         item,
         form: { ...readItemInputs(values), ...pickAmountEntryValues(values) },
         seen: getSeenValues(values),
+        state: request.query,
         choices: []
       },
       NO_ERRORS
@@ -195,12 +234,12 @@ export function registerEditItemRoutes(
       })
       const rejectFields = async (errors: FieldErrors) => {
         const item = await findItem(request)
-        if (!item) return respondItemRemoved(request, reply)
+        if (!item) return offerRestore(request, reply)
         return sendRejection(reply, {
           status: 400,
           error: 'invalid',
           errors,
-          ...pageWith({ item, form, seen, choices: [] })
+          ...pageWith({ item, form, seen, choices: [], state: submitted })
         })
       }
       const { edits: amounts, errors } = readAmountEntries(fields)
@@ -233,12 +272,16 @@ export function registerEditItemRoutes(
           currency,
           seenAisleId: readSeenAisleId(fields),
           isRate: isNewRate(submitted),
-          isEntered: true
+          isEntered: true,
+          seen: readSeen(submitted),
+          restores: submitted.restore !== undefined
         }
       )
       switch (result.status) {
         case 'applied':
         case 'replayed': {
+          const overtaken = confirmOvertaken(request, result)
+          if (overtaken) return sendConfirmation(reply, overtaken)
           const name = result.item?.name ?? checked.value.name
           const aisle = changed.includes('aisle')
             ? {
@@ -252,11 +295,15 @@ export function registerEditItemRoutes(
         case 'otherCurrency':
           return rejectFields({ price: { key: 'currency.otherThan', params: { currency: result.currency } } })
         case 'notFound':
-          return respondItemRemoved(request, reply)
+          return offerRestore(request, reply)
+        case 'outdated': {
+          const params = { type: result.name }
+          return rejectAction(reply, 'overtaken', { redirectTo: `${list.base}/`, key: 'outdated.item', params })
+        }
         case 'keyReused': {
           const item = await findItem(request)
           if (!item) return respondItemRemoved(request, reply)
-          return rejectForm(reply, 'keyReused', pageWith({ item, form, seen, choices: [] }))
+          return rejectForm(reply, 'keyReused', pageWith({ item, form, seen, choices: [], state: submitted }))
         }
         case 'conflict': {
           const { item } = result

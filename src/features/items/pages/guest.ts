@@ -13,25 +13,35 @@ import type { MessageDescriptor } from '../../../i18n/index.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
 import { parseListVersion } from '../../../lists/ids.ts'
+import type { AcceptedAddition } from '../../../lists/items/add/service.ts'
 import type { SharingService } from '../../../lists/sharing/service.ts'
 import { quickEntryForm } from '../../../model/items/schema.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { badRequestError, notFoundError, nothingToUndoError } from '../../../shared/errors.ts'
 import { type AnyFormDefinition, type FieldErrors, rawValue } from '../../../shared/form-schema.ts'
 import { createHmacSigner, deriveSigningKeys } from '../../../shared/signing.ts'
+import { parseQuickEntryText } from '../../../text/entries.ts'
+import { toFollowUpItems } from '../actions/follow-up.ts'
 import { buildUndoMessage } from '../actions/undo.ts'
 import { parseAddText, replayOrRejectForm } from '../forms/add-form.ts'
+import { readButtonPress } from '../forms/button-press.ts'
 import { saveSubmittedTicks } from '../forms/checkboxes.ts'
 import type { EntryTextDeps } from '../forms/entry-text.ts'
 import { parsePageAndShopFilter } from '../forms/filter.ts'
 import { describeAddition } from '../presenters/add-response.ts'
+import {
+  buildDuplicateButtons,
+  FOLLOW_UP_BUTTON_TARGET,
+  parseFollowUpButtonValue
+} from '../presenters/follow-up-actions.ts'
 import { presentListRows } from '../presenters/list-rows.ts'
 import { buildListPageView, presentPriceSum } from '../presenters/list-view.ts'
+import { buildTickButtons, toOvertakenTickJson } from '../presenters/overtaken.ts'
 
 /** The whole guest page is one form: either of its buttons saves the checkboxes and adds the entered text. */
 const guestForm: AnyFormDefinition = {
   fields: quickEntryForm.fields,
-  hidden: ['operation', 'boxes', 'was', 'pagina'],
+  hidden: ['operation', 'boxes', 'shown', 'offered', 'confirm', 'was', 'pagina', FOLLOW_UP_BUTTON_TARGET.field],
   repeated: ['done']
 }
 
@@ -62,6 +72,11 @@ export async function registerGuestLinkRoutes(
   const undoSigner = createHmacSigner(deriveSigningKeys('guest undo', config.sessionSecrets))
   const buildPageUrl = ({ list }: FastifyRequest, page: number) =>
     page === 1 ? list.base : `${list.base}?pagina=${page}`
+
+  const offerUndo = (reply: FastifyReply, version: number) => ({
+    undoVersion: version,
+    undoFields: { signature: undoSigner.sign(buildUndoClaim(reply, version)) }
+  })
 
   const renderPage = async (request: FastifyRequest, reply: FastifyReply, entry: string, formErrors: FormErrors) => {
     const { db, list } = request
@@ -123,9 +138,18 @@ export async function registerGuestLinkRoutes(
         version,
         missing,
         message,
-        ...(isDouble && { alreadyTicked: true })
+        ...(isDouble && { alreadyTicked: true }),
+        ...toOvertakenTickJson(request, saved)
       })
-      return sendConfirmation(reply, { kind: 'success', message: saved.message, redirectTo, json })
+      const buttons = buildTickButtons(request, saved.overtaken)
+      return sendConfirmation(reply, {
+        kind: 'success',
+        message: saved.message,
+        buttons,
+        offeredVersion: version,
+        redirectTo,
+        json
+      })
     })
 
     const undoOptions = { ...options, config: { ...options.config, form: undoForm } }
@@ -142,26 +166,53 @@ export async function registerGuestLinkRoutes(
       return sendConfirmation(reply, { kind: 'success', message, redirectTo: list.base })
     })
 
+    guestScope.post(`/p/:token/${FOLLOW_UP_BUTTON_TARGET.path}`, options, async (request, reply) => {
+      const { db, list } = request
+      const value = rawValue(getFormBody(request), FOLLOW_UP_BUTTON_TARGET.field)
+      const { ids, text = '' } = parseFollowUpButtonValue(value) ?? {}
+      const parsed = parseQuickEntryText(text)
+      // A guest may add, but not replace any item.
+      if (ids?.length !== 0 || !parsed.ok) throw badRequestError()
+      const press = { ...readButtonPress(request, 'more', value), typed: { text } }
+      const result = await itemService.addFromButton(
+        db,
+        list,
+        { items: toFollowUpItems(parsed.entries, true), insteadOf: [] },
+        press
+      )
+      if (!isSuccess(result))
+        return rejectAction(reply, result.status === 'outdated' ? 'overtaken' : result.status, {
+          redirectTo: list.base
+        })
+      const message = describeAddition(request, result, { isQuick: true })
+      return sendConfirmation(reply, { message, redirectTo: list.base, ...offerUndo(reply, result.version) })
+    })
+
     guestScope.post('/p/:token', options, async (request, reply) => {
       const fields = getFormBody(request)
       const entry = rawValue(fields, 'entry')
       const page = (formErrors: FormErrors) => renderPage(request, reply, entry, formErrors)
       const rejectFields = (errors: FieldErrors) =>
         sendRejection(reply, { status: 400, error: 'invalid', errors, page })
-      const confirm = (messages: MessageDescriptor[], undoVersion?: number) => {
+      const saved = await saveSubmittedTicks(itemService, request)
+      const confirm = (messages: MessageDescriptor[], addition?: AcceptedAddition) => {
+        const duplicates = addition?.items.filter(item => item.status === 'duplicate') ?? []
+        const context = { base: request.list.base, language: getRequestLanguage(request) }
+        const tick = isSuccess(saved) ? saved : undefined
         const [first, ...others] = messages.flatMap(({ also = [], ...message }) => [message, ...also])
         return sendConfirmation(reply, {
           redirectTo: buildPageUrl(request, parsePageAndShopFilter(fields).page),
           kind: first ? 'success' : 'info',
           message: first ? { ...first, also: others } : { key: 'flash.nothingTicked' },
-          ...(undoVersion !== undefined && {
-            undoVersion,
-            undoFields: { signature: undoSigner.sign(buildUndoClaim(reply, undoVersion)) }
-          })
+          buttons: [
+            ...buildDuplicateButtons(context, duplicates).filter(({ name }) => name === FOLLOW_UP_BUTTON_TARGET.field),
+            ...buildTickButtons(request, tick?.overtaken ?? [])
+          ],
+          offeredVersion: addition?.status === 'allDuplicates' ? addition.listVersion : (addition ?? tick)?.version,
+          ...(addition && addition.status !== 'allDuplicates' && offerUndo(reply, addition.version))
         })
       }
 
-      const saved = await saveSubmittedTicks(itemService, request)
       if (!isSuccess(saved) && saved.status !== 'nothingToDo') return rejectForm(reply, saved.status, { page })
       const tickMessages = isSuccess(saved) ? [saved.message] : []
       if (entry === '') return confirm(tickMessages)
@@ -169,9 +220,8 @@ export async function registerGuestLinkRoutes(
       switch (result.status) {
         case 'applied':
         case 'replayed':
-          return confirm([describeAddition(request, result, form), ...tickMessages], result.version)
         case 'allDuplicates':
-          return confirm([describeAddition(request, result, form), ...tickMessages])
+          return confirm([describeAddition(request, result, form), ...tickMessages], result)
         case 'invalid':
           return rejectFields(result.errors)
         case 'otherCurrency':

@@ -46,6 +46,7 @@ export function registerPreLoginTicksPage(scope: FastifyInstance, { itemService 
         isTicked: doneAt === null,
         amount: formatItemQuantityLabel(thousandths, unit, lang)
       })),
+      shown: view.list.version,
       was: rows.flatMap(({ id, version, doneAt }) => (doneAt === null ? [] : `${id}:${version}`)).join(),
       missingCount: done.size + open.size - existing.length,
       carried: getFilterAndDraftInputs(query),

@@ -193,8 +193,9 @@ export const joinFirstShops = (shops: readonly string[]): string =>
 
 function describeSingleAddition(item: AppliedItem, language: Language, isQuick: boolean): MessageDescriptor {
   const { status, completed, change } = item
-  const { shop, done } = completed
   const content = change.row ?? { ...toContent(completed), ...change.after }
+  // A row beside a recent purchase has that one's shop.
+  const [{ shop }, { done }] = [status === 'created' ? content : completed, completed]
   const { name, thousandths, unit } = content
   if (!isQuick && status === 'created') return { key: 'flash.added', params: { type: name } }
   const amount = formatAmounts(listShownAmounts(content), language)
@@ -225,7 +226,11 @@ function describeMultipleAdditions(items: readonly AppliedItem[]): MessageDescri
   const ticked = items.filter(({ requested }) => requested.done).length
   if (ticked > 0) also.push({ key: 'flash.manyDone', params: { count: ticked } })
   const merged = listRowChanges(items.filter(({ status }) => status === 'merged'))
-  const addedUp = listRowChanges(items.filter(item => item.status === 'merged' && !isAmountlessIngredient(item)))
+  const addedUp = listRowChanges(
+    items.filter(item => item.status === 'merged' && !isAmountlessIngredient(item) && !wasUnticked(item.change))
+  )
+  const returned = merged.filter(wasUnticked).length
+  if (returned > 0) also.push({ key: 'flash.untickedMany', params: { count: returned } })
   if (addedUp.length > 0) also.push({ key: 'flash.manyMerged', params: { count: addedUp.length } })
   const shops = merged.filter(hasGainedShop).map(({ after }) => after?.shop ?? '')
   if (shops.length > 0) also.push(describeManyGainedShops(shops))

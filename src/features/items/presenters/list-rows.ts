@@ -45,6 +45,8 @@ interface ItemView {
   /** The cell of the product's picture in static/products.svg. */
   cell: string
   amount: string
+  /** The same for scripts, as thousandths and the unit. */
+  quantity: string
   /** The item's name followed by its amount. */
   label: string
   /** The label of the button with the item's actions. */
@@ -82,7 +84,7 @@ function listRowData(item: Item, context: RowContext): RowDetails['data'] {
     ...(item.needs !== '' && { needs: item.needs }),
     ...(item.amountFact !== '' && { 'amount-fact': item.amountFact }),
     ...(item.priceFact !== '' && { 'price-fact': item.priceFact }),
-    ...(item.doneAt !== null && { version: item.version, note: item.note })
+    ...(item.doneAt !== null && { version: item.version, 'ticked-at': item.doneAt, note: item.note })
   }
 }
 
@@ -132,6 +134,7 @@ function formatRow(
     emoji: escapeHtmlToLatin1(emoji),
     cell,
     amount,
+    quantity: `${item.thousandths} ${item.unit}`,
     label,
     editLabel: member?.mayWrite ? t('list.editItem', { name: label }) : '',
     pictures:

@@ -6,8 +6,8 @@ import type { ActionJson } from '../../../http/response/respond.ts'
 import type { MessageDescriptor } from '../../../i18n/index.ts'
 import { hasRole } from '../../../lists/access.ts'
 import type { HistoryService, ItemRemovalSummary } from '../../../lists/history/service.ts'
-import type { Ticks } from '../forms/checkboxes.ts'
 import { buildFilteredListUrl, parsePageAndShopFilter } from '../forms/filter.ts'
+import type { SubmittedTicks } from '../forms/row-forms.ts'
 
 /** More ids might not fit into the flash cookie. */
 const MAX_RESTORED_TICKS = 80
@@ -22,7 +22,7 @@ export const findRemoval = (
   runWithHistoryReadLimit(request, () => historyService.findRemoval(request.db, request.list, ids))
 
 /** Builds the message that explains how items left the list. */
-function describeRemoval(removal: ItemRemovalSummary | undefined, count: number): MessageDescriptor {
+export function describeRemoval(removal: ItemRemovalSummary | undefined, count: number): MessageDescriptor {
   if (!removal) return { key: 'flash.gone' }
   if (count > 1) return { key: 'flash.goneMany', params: { count } }
   const { name, who, isMove } = removal
@@ -42,7 +42,7 @@ export async function respondItemsAlreadyRemoved(
   reply: FastifyReply,
   ids: readonly number[],
   json?: ActionJson,
-  ticks?: Ticks
+  ticks?: SubmittedTicks
 ): Promise<unknown> {
   const { list } = request
   const removal = await findRemoval(historyService, request, ids)

@@ -11,7 +11,7 @@ import { findKnownNameWithNumber, findParsesWithNumberInName } from '../../../te
 import { listNamesWithSize } from '../../../text/recipes/sizes.ts'
 import type { ItemContent } from '../../changes/diff.ts'
 import { getProductKey } from '../../product-key.ts'
-import type { Addition, AdditionContext, ListState, NewItem } from './types.ts'
+import { type Addition, type AdditionContext, isEntered, type ListState, type NewItem } from './types.ts'
 
 type KnownItems = Pick<ListState, 'listed' | 'replaced'> & Pick<AdditionContext, 'language'>
 
@@ -49,11 +49,9 @@ export function applyKnownNames(items: readonly NewItem[], known: readonly { nam
 }
 
 /** Creates a check whether an item is to get its usual shop. A product that has a row, or a line with a shop, does not. */
-function createShopCheck(
-  { items, ifListed, shop, viewedShop }: Addition,
-  { listed, replaced, language }: KnownItems
-): (item: NewItem) => boolean {
-  if (ifListed !== 'report' || shop !== undefined || viewedShop !== undefined) return () => false
+function createShopCheck(addition: Addition, { listed, replaced, language }: KnownItems): (item: NewItem) => boolean {
+  const { items, shop, viewedShop } = addition
+  if (!isEntered(addition) || shop !== undefined || viewedShop !== undefined) return () => false
   const placed = [...listed, ...replaced, ...items.filter(item => item.shop !== '')]
   const toKey = getProductKey(language)
   const products = new Set(placed.map(toKey))
@@ -74,7 +72,7 @@ export function listNamesToLookUp(addition: Addition, known: KnownItems): string
 function applyListedSizes(addition: Addition, listed: KnownItems['listed']): NewItem[] {
   const products = new Set(listed.flatMap(({ name, doneAt }) => (doneAt === null ? toNameKey(name) : [])))
   return addition.items.map(item => {
-    const isFromText = addition.ifListed === 'report' || item.written
+    const isFromText = isEntered(addition) || item.written
     const name = isFromText && listNamesWithSize(item).find(sized => products.has(toNameKey(sized)))
     return name ? { ...item, name } : item
   })

@@ -19,7 +19,14 @@ import { assertCapacity } from '../capacity.ts'
 import { type ItemTarget, type MergedRow, mergeAdditions } from '../merge.ts'
 import { completeItems, toContent } from './complete.ts'
 import { createRowPricer } from './row-prices.ts'
-import { type Addition, type AdditionContext, isFromApiFields, type ListState, type NewItem } from './types.ts'
+import {
+  type Addition,
+  type AdditionContext,
+  isEntered,
+  isFromApiFields,
+  type ListState,
+  type NewItem
+} from './types.ts'
 
 export interface AdditionPlan {
   /** Each requested item as it was completed, with its row. */
@@ -63,10 +70,12 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   const findPriceBasis: PriceBasisFinder = isFromApiFields(addition)
     ? () => 'each'
     : item => findPriceBasisChoice(state.priceBases, item, language) ?? guessPriceBasis(item)
+  // A program that asks for `merge` gets the item that it has ticked.
+  const renewsBasket = addition.renewsBasket || (ifListed === 'sum' && !source)
   const targets: ItemTarget[] =
     ifListed === 'separate'
       ? lines.map(({ content }) => ({ row: { content }, isDuplicate: false }))
-      : mergeAdditions(state.listed, lines, { language, mode: ifListed, findPriceBasis })
+      : mergeAdditions(state.listed, lines, { language, mode: ifListed, findPriceBasis }, renewsBasket ? Infinity : at)
 
   const itemsByRow = groupBy(items, (_, index) => (targets[index] as ItemTarget).row)
   const rows = [...itemsByRow.keys()]
@@ -91,7 +100,7 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
     lines: lines.map(({ content }, index) => ({ ...(targets[index] as ItemTarget), content })),
     merged: merged.sort((a, b) => b.item.id - a.item.id),
     created,
-    keepsOrder: ifListed === 'report',
+    keepsOrder: isEntered(addition),
     removed: state.replaced,
     currency,
     priceBases: new Map(items.flatMap(item => (item.chosenBasis ? [[toPriceBasisKey(item), item.chosenBasis]] : [])))

@@ -42,6 +42,8 @@ export interface Addition {
   viewedShop?: string | undefined
   /** Ids of items to remove in the same change, because they came from another interpretation of the same text. */
   insteadOf?: readonly number[]
+  /** Set if the caller puts a purchase back into the basket, whose row the addition is to return to the list. */
+  renewsBasket?: boolean
   /** The recipes that the list is to keep, or whose choices it is to store, in the same change. */
   recipes?: readonly RecipeUse[] | undefined
 }
@@ -49,6 +51,9 @@ export interface Addition {
 /** Whether a program has sent the items as fields. Its quantity of 1 is then a count like any other. */
 export const isFromApiFields = ({ ifListed, source, items }: Addition): boolean =>
   (ifListed === 'separate' || ifListed === 'sum') && !source && items.every(({ written }) => written === undefined)
+
+/** Whether the items are what a user has typed, said or picked. */
+export const isEntered = ({ ifListed }: Addition): boolean => ifListed === 'report' || ifListed === 'larger'
 
 /** Who makes an addition, and when. */
 export interface AdditionContext {

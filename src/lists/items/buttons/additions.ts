@@ -73,7 +73,13 @@ export function createAdditionButtonOperations(store: ListStore) {
         const context = { actorId, at, language, assumedCurrency }
         if (insteadOf.length > 0) return replace(tx, list, { ...addition, viewedShop }, press, context)
         const { lines, bought } = await followListedItems(tx, list, items, press)
-        const change = await addToLockedList(store, tx, list, { ...addition, items: lines }, context)
+        const change = await addToLockedList(
+          store,
+          tx,
+          list,
+          { ...addition, items: lines, renewsBasket: bought.size > 0 },
+          context
+        )
         const inBasket = await addBoughtRows(tx, list, bought, change.detail.items, language)
         return { ...change, detail: { ...change.detail, items: [...change.detail.items, ...inBasket] } }
       })

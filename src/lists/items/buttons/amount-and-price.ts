@@ -46,7 +46,7 @@ export function createAmountAndPriceButtonOperations(store: ListStore) {
         return { ownAmount: { value: wanted } }
       }
       const edits = { thousandths: { value: thousandths }, ...(unit !== undefined && { unit: { value: unit } }) }
-      return edit<ButtonConflict>(db, access, id, edits, press.key, { resolve })
+      return edit<ButtonConflict>(db, access, id, edits, press.key, { resolve, seen: { version: press.shownVersion } })
     },
 
     /**

@@ -5,9 +5,8 @@ import type { Db } from '../../../store/db.ts'
 import { Rollback } from '../../../store/errors.ts'
 import { type ItemContent, isUnchangedSince } from '../../changes/diff.ts'
 import type { Item, LockedList } from '../../changes/list-writer.ts'
-import { type HistoryChange, historyQueries } from '../../history/queries.ts'
-
-const SEARCH_LIMITS = { maxRows: 5000, maxSize: 8 * 1024 * 1024 }
+import type { HistoryChange } from '../../history/queries.ts'
+import { readChangesSince } from '../../history/rewind.ts'
 
 export interface ButtonPress {
   key?: string | undefined
@@ -44,32 +43,6 @@ export interface ButtonGuard {
   assertUnchanged(item: Item, fields: readonly (keyof ItemContent)[], reason: OutdatedReason): void
 }
 
-async function readChangesSince(
-  tx: Db,
-  list: LockedList,
-  offer: number,
-  isIgnored: GuardOptions['isIgnored']
-): Promise<Pick<ButtonGuard, 'earlier' | 'addedIds' | 'isFound'>> {
-  const earlier = new Map<number, Partial<ItemContent>>()
-  const addedIds = new Set<number>()
-  const range = { after: Math.max(offer, list.historyStart), before: list.version, ...SEARCH_LIMITS }
-  let reached = list.version - 1
-  let size = 0
-  for await (const change of historyQueries.iterateBackwards(tx, list.id, range)) {
-    reached = change.version - 1
-    size += change.size
-    if (isIgnored?.(change)) continue
-    await tx.expectRows(change.detail.items.length)
-    for (const { id, before } of change.detail.items) {
-      if (before) earlier.set(id, { ...earlier.get(id), ...before })
-      else if (change.kind === 'add') addedIds.add(id)
-    }
-  }
-  // An adopted list has version 0 until its first change, which skips one version for each of its items.
-  const hasReadAll = list.version - reached <= SEARCH_LIMITS.maxRows && size < SEARCH_LIMITS.maxSize
-  return { earlier, addedIds, isFound: reached === offer || (offer === 0 && list.historyStart === 0 && hasReadAll) }
-}
-
 /**
  * Reads what has changed since a button was offered.
  * @throws `Rollback` if the offer is needed, and too far back
@@ -80,11 +53,14 @@ export async function guardButton(
   { shownVersion = list.version - 1 }: ButtonPress,
   { isIgnored, needsOffer = true }: GuardOptions = {}
 ): Promise<ButtonGuard> {
-  const changes = await readChangesSince(tx, list, shownVersion, isIgnored)
-  if (!changes.isFound && needsOffer) throw outdatedError('tooOld')
-  const toOffered = (item: Item): Item => ({ ...item, ...changes.earlier.get(item.id) })
+  const { isFound, earlier, changes } = await readChangesSince(tx, list, shownVersion, isIgnored)
+  if (!isFound && needsOffer) throw outdatedError('tooOld')
+  const toOffered = (item: Item): Item => ({ ...item, ...earlier.get(item.id) })
+  const additions = changes.flatMap(({ kind, detail }) => (kind === 'add' ? detail.items : []))
   return {
-    ...changes,
+    isFound,
+    earlier,
+    addedIds: new Set(additions.flatMap(({ id, before }) => (before ? [] : id))),
     toOffered,
     assertUnchanged(item, fields, reason) {
       const offered = toOffered(item)

@@ -1,5 +1,5 @@
-// The buttons that add to listed items: one more, adding up, and keeping the rest of a ticked item. They name each item
-// by the name and shop that it had when they were offered.
+// The buttons that add to listed items: one more, and adding up. They name each item by the name and shop that it had when
+// they were offered. A press that waits in a browser may also be release 1.4's button that keeps the rest of a ticked item.
 
 import type { Language } from '../../../i18n/languages.ts'
 import { areUnitsRelated } from '../../../model/amounts/units.ts'
@@ -76,7 +76,7 @@ export async function followListedItems(
     const split = splitOffRest(bought.get(current) ?? decodeRow(current), [
       { thousandths: line.thousandths, unit: line.unit }
     ])
-    bought.set(current, split.bought)
+    bought.set(current, split.covered)
     // The row that returns from the basket has the price already.
     const { note, needs, amountFact } = encodeRow(split.rest, list.language ?? 'en')
     return { ...named, note, needs, amountFact }

@@ -1,0 +1,103 @@
+import type { DbSession } from '../../store/db-session.ts'
+import { GUEST_ACTOR_ID, type ListAccess } from '../access.ts'
+import { type ChangeDraft, createChangeRequest } from '../changes/change-log.ts'
+import { filterItemRefsNotInChange } from '../changes/diff.ts'
+import { type Item, listWriter } from '../changes/list-writer.ts'
+import { type ChangeApplied, type ChangeRejected, isSuccess, toChangeResult } from '../changes/results.ts'
+import { type EarlierTick, findEarlierTicks } from '../history/earlier-ticks.ts'
+import { type Seen, traceItems } from '../history/item-trace.ts'
+import type { ListStore } from '../store.ts'
+import { RowWriter } from './seen/row-writer.ts'
+import type { RuleReport } from './seen/rule.ts'
+import { hasUnseenTick, keepUnseenTick, tickSeenItem, toRuleReport } from './seen/rule.ts'
+
+export interface Ticks {
+  done?: readonly number[]
+  open?: readonly number[]
+  /** For an item in `done` that is the rest of a purchase, the id of that purchase. The two become one row. */
+  boughtWith?: ReadonlyMap<number, number> | undefined
+}
+
+export interface TickReport extends RuleReport {
+  missing: number[]
+  /** The ticks that others had made first. Guests cannot be told apart, so for a guest every tick is another's. */
+  doubleTicks: EarlierTick[]
+  namesById: Map<number, string>
+}
+
+/**
+ * Ticks the items in `done` and unticks those in `open`. An item that is already in that state is left alone, as two
+ * users may tick the same item. Returns the items as they were.
+ * @throws `Rollback` with status `full`
+ */
+export async function tickLockedItems(
+  writer: RowWriter,
+  actorId: number,
+  { done = [], open = [], boughtWith }: Ticks,
+  seen: Seen
+): Promise<Map<number, Item>> {
+  const { tx, list, at } = writer
+  const ids = [...new Set([...done, ...open])]
+  const found = await listWriter.findByIds(tx, list, ids)
+  const traces = await traceItems(tx, list, ids, found, boughtWith ? { ...seen, fields: {} } : seen)
+  const isDone = new Set(done)
+  const needsRule = (id: number) => {
+    const trace = traces.get(id)
+    return trace !== undefined && (isDone.has(id) || hasUnseenTick(trace, actorId))
+  }
+  const plain = [...found.values()].filter(({ id }) => !needsRule(id))
+  for (const entry of await listWriter.tickAll(tx, list, plain, { done, at })) writer.entries.push(entry)
+
+  const findNow = async (id: number | undefined) =>
+    id ? (await listWriter.findByIds(tx, list, [id])).get(id) : undefined
+  for (const trace of [...traces.values()].filter(({ id }) => needsRule(id))) {
+    const { id, item } = trace
+    if (item) writer.entries.push({ id, before: { doneAt: item.doneAt }, after: { doneAt: item.doneAt } })
+    if (!isDone.has(id)) {
+      keepUnseenTick(writer, trace)
+      continue
+    }
+    // Two items may have become one row, which an earlier one has just changed.
+    const toBuy = ids.length > 1 && trace.toBuy !== item ? await findNow(trace.toBuy?.id) : trace.toBuy
+    if (toBuy?.doneAt !== null) continue
+    if (!item) writer.mention(id)
+    const purchase = await findNow(boughtWith?.get(id))
+    await tickSeenItem(writer, { ...trace, toBuy }, purchase?.doneAt ? purchase : undefined)
+  }
+  await writer.joinCancelled(plain.filter(({ id }) => !isDone.has(id)))
+  return found
+}
+
+/** A tick that divides or joins rows is recorded as an edit, which the history describes row by row. */
+export function toTickChange({ detail, otherBytes }: RowWriter): ChangeDraft {
+  return { kind: detail.needMoves ? 'edit' : 'tick', detail, otherBytes }
+}
+
+export function createTickOperations({ changes, history }: ListStore) {
+  return {
+    /** Ticks and unticks any number of items as one change. */
+    async tick(
+      db: DbSession,
+      list: ListAccess,
+      ticks: Ticks,
+      key?: string,
+      seen: Seen = {}
+    ): Promise<ChangeApplied<TickReport> | ChangeRejected | { status: 'full' }> {
+      const { done = [], open = [] } = ticks
+      const changeRequest = createChangeRequest(list.actorId, key, 'tick', list.id, done.join(), open.join())
+      let found = new Map<number, Item>()
+      const outcome = await changes.applyToList<{ status: 'full' }>(db, changeRequest, list, async (tx, locked) => {
+        const writer = new RowWriter(tx, locked, changeRequest.at)
+        found = await tickLockedItems(writer, list.actorId, ticks, seen)
+        return toTickChange(writer)
+      })
+      const earlierTicks = isSuccess(outcome) ? await findEarlierTicks({ history }, db, list, outcome, done) : []
+      return toChangeResult(outcome, ({ detail }) => ({
+        missing: filterItemRefsNotInChange([...new Set([...done, ...open])], detail),
+        doubleTicks: earlierTicks.filter(({ accountId }) => accountId !== list.actorId || accountId === GUEST_ACTOR_ID),
+        namesById: new Map(Array.from(found.values(), ({ id, name }) => [id, name])),
+        ...toRuleReport(detail)
+      }))
+    }
+  }
+}

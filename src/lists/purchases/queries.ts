@@ -1,0 +1,135 @@
+import { and, desc, eq, gt, inArray, lt, lte, sql } from 'drizzle-orm'
+import { withItemFieldDefaults } from '../../model/items/fields.ts'
+import { computeRowTotal } from '../../model/prices/price.ts'
+import { NO_FACTS } from '../../model/row/columns.ts'
+import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
+import { purchaseCursors, purchases } from '../../store/tables.ts'
+import type { ItemContent } from '../changes/diff.ts'
+
+const INSERT_BATCH_SIZE = 200
+const DETAIL_KEYS = ['note', 'needs', 'amountFact', 'recipes', 'shares'] as const
+
+/** A ticked item that has left the basket. Of its price, only the `cost` is kept. */
+export type PastPurchase = ItemContent & {
+  id: string
+  itemId: number
+  doneAt: number
+  /** The version in which it left the basket. */
+  removedIn: number
+  cost: number | null
+}
+
+export type PurchaseCursor = Omit<typeof purchaseCursors.$inferSelect, 'listId'>
+
+/** What has happened to a list's purchases after a version. */
+export interface PurchaseUpdate {
+  after: number
+  /** They take the place of those that have left the basket after that version. */
+  purchases: PastPurchase[]
+  /** The earlier ones that are gone. */
+  deletedIds: ReadonlySet<string>
+}
+
+export interface PurchaseRange {
+  /** The actor's `historyStart`. */
+  after: number
+  /** The last version in which they may have left the basket. */
+  upTo?: number
+  beforeId?: string | undefined
+  limit: number
+}
+
+const toTimePrefix = (time: number): string => String(time).padStart(14, '0')
+
+export const toPurchaseId = (itemId: number, doneAt: number): string => `${toTimePrefix(doneAt)}-${itemId}`
+
+export const isPurchaseId = (value: unknown): value is string =>
+  typeof value === 'string' && /^\d{14}-\d{1,10}$/.test(value)
+
+export const toPastPurchase = (
+  itemId: number,
+  item: ItemContent & { doneAt: number },
+  removedIn: number
+): PastPurchase => ({
+  ...item,
+  id: toPurchaseId(itemId, item.doneAt),
+  itemId,
+  removedIn,
+  cost: computeRowTotal(item)
+})
+
+function toRow(listId: number, purchase: PastPurchase): typeof purchases.$inferInsert {
+  const { id, itemId, doneAt: boughtAt, removedIn: version, name, thousandths, unit, shop, cost } = purchase
+  const details = JSON.stringify(
+    Object.fromEntries(DETAIL_KEYS.flatMap(key => (purchase[key] ? [[key, purchase[key]]] : [])))
+  )
+  return { listId, id, itemId, boughtAt, version, name, thousandths, unit, shop, cost, details }
+}
+
+const EMPTY_ITEM = { ...withItemFieldDefaults({ name: '' }), ...NO_FACTS, uid: null, pictures: null }
+
+const fromRow = ({
+  listId: _,
+  boughtAt,
+  version,
+  details,
+  ...columns
+}: typeof purchases.$inferSelect): PastPurchase => ({
+  ...EMPTY_ITEM,
+  ...JSON.parse(details),
+  ...columns,
+  doneAt: boughtAt,
+  removedIn: version
+})
+
+/** Queries on `purchases`. Only catch-up.ts writes them. */
+export const purchaseQueries = {
+  async findCursor(db: Db, listId: number): Promise<PurchaseCursor> {
+    const { version, changedIn } = purchaseCursors
+    const [cursor] = await db
+      .select({ version, changedIn })
+      .from(purchaseCursors)
+      .where(eq(purchaseCursors.listId, listId))
+    return cursor ?? { version: 0, changedIn: 0 }
+  },
+
+  /** Returns the latest first. */
+  async findLatest(db: Db, listId: number, { after, upTo, beforeId, limit }: PurchaseRange): Promise<PastPurchase[]> {
+    // The sum keeps the database on the primary key, which has the order.
+    const version = sql`${purchases.version} + 0`
+    const isWanted = and(
+      eq(purchases.listId, listId),
+      gt(version, after),
+      upTo === undefined ? undefined : lte(version, upTo),
+      beforeId === undefined ? undefined : lt(purchases.id, beforeId)
+    )
+    return (await db.select().from(purchases).where(isWanted).orderBy(desc(purchases.id)).limit(limit)).map(fromRow)
+  },
+
+  async findVersion(db: Db, listId: number, id: string): Promise<number | undefined> {
+    const isWanted = and(eq(purchases.listId, listId), eq(purchases.id, id))
+    const [found] = await db.select({ version: purchases.version }).from(purchases).where(isWanted)
+    return found?.version
+  },
+
+  /** Moves a list's cursor and applies the update, unless another request has moved the cursor first. */
+  async advance(
+    tx: Db,
+    listId: number,
+    from: PurchaseCursor,
+    to: PurchaseCursor,
+    update: PurchaseUpdate | undefined
+  ): Promise<void> {
+    await tx.expectRows(update?.purchases.length ?? 0)
+    if (from.version === 0) await tx.insertIfAbsent(purchaseCursors, { listId, ...from })
+    const isAtStart = and(eq(purchaseCursors.listId, listId), eq(purchaseCursors.version, from.version))
+    const { affectedRows } = await tx.update(purchaseCursors).set(to).where(isAtStart)
+    if (affectedRows === 0 || !update) return
+    const isOfList = eq(purchases.listId, listId)
+    await tx.delete(purchases).where(and(isOfList, gt(purchases.version, update.after)))
+    for (const ids of chunkSqlParams([...update.deletedIds, ...update.purchases.map(({ id }) => id)]))
+      await tx.delete(purchases).where(and(isOfList, inArray(purchases.id, padSqlParamsToPowerOfTwo(ids))))
+    for (const batch of chunkSqlParams(update.purchases, INSERT_BATCH_SIZE))
+      await tx.insert(purchases).values(batch.map(purchase => toRow(listId, purchase)))
+  }
+}
