@@ -42,7 +42,7 @@ export async function addItemsFromText(
     ? await itemService.add(
         db,
         list,
-        { items: quickEntryToNewItems(parsed), ifListed },
+        { items: quickEntryToNewItems(parsed), ifListed, renewsBasket: merge },
         { key, typed, recordsEmptyChange: true }
       )
     : await itemService.replayTypedAddition(db, list, key, typed)

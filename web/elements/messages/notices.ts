@@ -142,12 +142,13 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
     input.focus()
   }
   const reason = refusal || t(outcome?.isAccepted ? 'list.js.partlyCleared' : 'list.js.noItem')
+  const refusedKey = action === 'marcar' ? 'list.js.tickRefused' : 'list.js.refused'
   // The item's page shows both values, and lets the user choose or correct them.
   const isEditable = /^artigo\/\d+$/.test(action) && (!outcome || error === 'conflict' || error === 'invalid')
   return createLine(
     'wrong',
     // The message about a removed item already names it.
-    removedBy === undefined ? t('list.js.refused', { type: name, reason }) : reason,
+    removedBy === undefined ? t(refusedKey, { type: name, reason }) : reason,
     [entry],
     isEditable && createLink(t('list.edit'), `${list}/${action}?${new URLSearchParams(fields)}`),
     action === '' && field !== null && createResolveButton(t('list.js.rewrite'), () => rewrite(field)),

@@ -62,7 +62,13 @@ async function add(request: FastifyRequest, deps: AddItemDeps, form: ParsedAddFo
   // An addition of only duplicates normally records no change. The outbox needs one, so that its late retries are
   // recognised.
   const recordsEmptyChange = isFromBrowserOutbox(request)
-  const addition = { items, ifListed, recipes, ...getShops(request) } as const
+  const addition = {
+    items,
+    ifListed,
+    renewsBasket: ifListed === 'sum' && !form.isQuick,
+    recipes,
+    ...getShops(request)
+  } as const
   return deps.itemService.add(request.db, request.list, addition, { key, typed, recordsEmptyChange })
 }
 

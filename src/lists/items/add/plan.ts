@@ -70,12 +70,15 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   const findPriceBasis: PriceBasisFinder = isFromApiFields(addition)
     ? () => 'each'
     : item => findPriceBasisChoice(state.priceBases, item, language) ?? guessPriceBasis(item)
-  // A program that asks for `merge` gets the item that it has ticked.
-  const renewsBasket = addition.renewsBasket || (ifListed === 'sum' && !source)
   const targets: ItemTarget[] =
     ifListed === 'separate'
       ? lines.map(({ content }) => ({ row: { content }, isDuplicate: false }))
-      : mergeAdditions(state.listed, lines, { language, mode: ifListed, findPriceBasis }, renewsBasket ? Infinity : at)
+      : mergeAdditions(
+          state.listed,
+          lines,
+          { language, mode: ifListed, findPriceBasis },
+          addition.renewsBasket ? Infinity : at
+        )
 
   const itemsByRow = groupBy(items, (_, index) => (targets[index] as ItemTarget).row)
   const rows = [...itemsByRow.keys()]

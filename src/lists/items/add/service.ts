@@ -109,7 +109,7 @@ export function createAddItemOperations(store: ListStore) {
       items: readonly NewItem[],
       { merge, ...request }: AdditionRequest & { merge?: boolean } = {}
     ) {
-      const addition = { items, ifListed: merge ? 'sum' : 'separate' } as const
+      const addition = { items, ifListed: merge ? 'sum' : 'separate', renewsBasket: merge } as const
       return add(db, list, addition, request) as Promise<AddOutcome>
     },
 

@@ -42,8 +42,8 @@ export interface Addition {
   viewedShop?: string | undefined
   /** Ids of items to remove in the same change, because they came from another interpretation of the same text. */
   insteadOf?: readonly number[]
-  /** Set if the caller puts a purchase back into the basket, whose row the addition is to return to the list. */
-  renewsBasket?: boolean
+  /** Set if even a recent purchase returns to the list, as a program's `merge` asks for. It then goes on record. */
+  renewsBasket?: boolean | undefined
   /** The recipes that the list is to keep, or whose choices it is to store, in the same change. */
   recipes?: readonly RecipeUse[] | undefined
 }
