@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { getHtmlFormByAction, scrapeHtmlForms, scrapeListPageForms } from '../../lab/workload/forms.ts'
+import { getHtmlFormByAction, scrapeHtmlForms } from '../../lab/workload/forms.ts'
 import { TestClient } from './client.ts'
 import { createSharedTestList, type TestList } from './lists.ts'
 import { cookNew, ENGLISH, readMessage } from './recipes.ts'
@@ -176,6 +176,7 @@ async function preparePage(scene: Scene, action: Action): Promise<Prepared> {
   const { user, base } = list
   const [page, itemPage] = [await list.getPage(), await list.getPage(`/artigo/${id}`)]
   const rows = getHtmlFormByAction(page, `${base}/marcar`)
+  const quick = getHtmlFormByAction(page, `${base}/`).buildSubmission()
   const stepper = getHtmlFormByAction(itemPage, `${base}/quantidade`)
   const press = (path: string, value: string) =>
     stepper.buildSubmission({}, stepper.findButton(`${base}/${path}`, value))
@@ -187,15 +188,7 @@ async function preparePage(scene: Scene, action: Action): Promise<Prepared> {
     minus: () => submit(user, press('quantidade', `${id}:-1000`)),
     remove: () => submit(user, press('apagar', id)),
     add: async () =>
-      addUp(
-        user,
-        await submit(
-          user,
-          (scrapeListPageForms(page).find(form => form.id === 'quick') ?? assert.fail('no field')).buildSubmission({
-            entry: `${ADDED} milk`
-          })
-        )
-      ),
+      addUp(user, await submit(user, { path: quick.path, form: { ...quick.form, entry: `${ADDED} milk` } })),
     dish: async () => cookNew(list, randomUUID(), `${ADDED} milk`),
     undo: () =>
       submit(user, {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
+import { DAY_MS } from '../../src/shared/time.ts'
 import { IF_MATCH_ANY_OPTIONS, type ItemResponseBody } from './api-responses.ts'
 import { extractVisibleText, findHtmlTagAttributes } from './html.ts'
 import { shareListViaApi } from './sharing.ts'
@@ -105,3 +106,7 @@ export async function createSharedTestList(users: TestHousehold): Promise<Record
   const ana = await createTestList(users.ana)
   return { ana, rui: new TestList(users.rui, await shareListViaApi(users.ana, ana.id, users.rui)) }
 }
+
+/** Makes a list's ticks a day older, so that their rows return to the list when they are added again. */
+export const ageTicks = (database: { query(sql: string): Promise<unknown> }, list: TestList): Promise<unknown> =>
+  database.query(`update compras set done_at = done_at - ${DAY_MS} where list_id = ${list.id}`)

@@ -91,11 +91,11 @@ forEachEngine('amounts', engine => {
       assert.deepEqual(await describeItems(list), ['250 g rice'])
     })
 
-    test('offer to keep the rest if they went up in another unit before a tick', async () => {
+    test('leave the rest to buy if they went up in another unit before a tick', async () => {
       const list = await createListWith('500 g rice\n1 kg rice')
       const { id } = await list.getItem('rice')
       const response = await list.user.postJson(`${list.base}/marcar`, { done: [Number(id)], saw: '500000 g' })
-      assert.match(response.text, /Deixar 1 kg na lista/)
+      assert.match(response.text, /Falta comprar: 1 kg/)
     })
 
     test('can be added up for a whole long list', async () => {

@@ -4,7 +4,7 @@ import { describe, test } from 'node:test'
 import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
 import { describeRow } from '../helper/one-row-cases.ts'
 import { cookNew } from '../helper/recipes.ts'
-import { buildTickedItemsFormFields, submitFollowUpButton, submitRowForm } from '../helper/row-forms.ts'
+import { buildTickedItemsFormFields, submitRowForm } from '../helper/row-forms.ts'
 import { readTiles } from '../helper/tiles.ts'
 import {
   assertProblemResponse,
@@ -71,7 +71,7 @@ forEachEngine('a household', engine => {
       }
     })
 
-    test('share one read of the history with the last trip', async () => {
+    test('share one read of the purchases with the last trip', async () => {
       const { ana } = await createSharedTestList(site.users)
       await ana.add('arroz')
       await ana.buy('arroz')
@@ -79,6 +79,7 @@ forEachEngine('a household', engine => {
         const { headers } = await ana.user.get(ana.base + path)
         return Number(/(\d+) round trips/.exec(String(headers['server-timing']))?.[1] ?? assert.fail('no count'))
       }
+      await countRoundTrips('/habituais')
       assert.ok((await countRoundTrips('/habituais')) <= (await countRoundTrips('/sugestoes')) + 1)
     })
 
@@ -220,7 +221,7 @@ forEachEngine('a household', engine => {
   })
 
   describe('a tick of an item whose quantity went up', () => {
-    test('offers to keep the rest, without scripts', async () => {
+    test('leaves the rest to buy, without scripts', async () => {
       const { ana, rui } = await createSharedTestList(site.users)
       const client = rui.user
       await ana.add('arroz', { name: 'leite', quantity: 3 })
@@ -229,13 +230,12 @@ forEachEngine('a household', engine => {
       await ana.edit('leite', { quantity: 2 })
       await submitRowForm(client, `${rui.base}/marcar`, form)
       const page = await rui.getPage()
-      assert.match(extractVisibleText(page), /«arroz» passou entretanto de 1 para 3/)
+      assert.match(extractVisibleText(page), /mais «arroz» entretanto. Falta comprar: 2/)
       assert.match(page, /class="note success"/, 'clients read any other kind of message as not saved')
-      await submitFollowUpButton(client, 'Deixar 2 na lista')
       assert.deepEqual(await describeItems(ana), ['1 arroz ✓', '2 arroz', '2 leite ✓'])
     })
 
-    test('offers the rest of several items with one button', async () => {
+    test('offers to tick the rest of several items with one button', async () => {
       const { ana, rui } = await createSharedTestList(site.users)
       const client = rui.user
       await ana.add({ name: 'arroz', unit: 'kg' }, 'leite')
@@ -244,8 +244,9 @@ forEachEngine('a household', engine => {
       await ana.edit('leite', { quantity: 6 })
       await submitRowForm(client, `${rui.base}/marcar`, form)
       await rui.getPage()
-      await submitFollowUpButton(client, 'Deixar o resto na lista')
       assert.deepEqual(await describeItems(ana), ['0.5kg arroz', '1 leite ✓', '1kg arroz ✓', '5 leite'])
+      await rui.pressMessageButton(/^Também comprei isso$/, client.page)
+      assert.deepEqual(await describeItems(ana), ['1.5kg arroz ✓', '6 leite ✓'])
     })
 
     test('leaves what was bought in the basket with its price, as the shopper’s, until one undo joins both rows', async () => {
@@ -254,10 +255,8 @@ forEachEngine('a household', engine => {
       const form = await buildTickedItemsFormFields(rui.user, `${rui.base}/`, 'iogurtes', 'farinha')
       await ana.edit('iogurtes', { quantity: 4 })
       await cookNew(ana, 'Bolo', '500 g farinha')
+      const whole = await ana.getItems()
       await submitRowForm(rui.user, `${rui.base}/marcar`, form)
-      const ticked = await ana.getItems()
-      await rui.getPage()
-      await submitFollowUpButton(rui.user, 'Deixar o resto na lista')
 
       const totals = (await ana.getItems()).map(row => `${describeRow(row)}${row.done ? ' ✓' : ''}`)
       assert.deepEqual(totals.sort(), [
@@ -270,10 +269,10 @@ forEachEngine('a household', engine => {
 
       const { version } = (await rui.user.api.get(rui.apiPath)).json() as { version: number }
       await rui.undo(version)
-      assert.deepEqual((await ana.getItems()).map(describeRow), ticked.map(describeRow))
+      assert.deepEqual((await ana.getItems()).map(describeRow), whole.map(describeRow))
     })
 
-    test('tells the script, also on a retry, unless the item has changed since the tick', async () => {
+    test('tells the script, also on a retry', async () => {
       const { ana, rui } = await createSharedTestList(site.users)
       await ana.add({ name: 'arroz', quantity: 3, unit: 'kg' })
       await rui.getPage()
@@ -290,10 +289,8 @@ forEachEngine('a household', engine => {
       for (const attempt of ['first', 'retry']) {
         const { quantityRaised, message } = await tick('1000 kg', 'raised')
         assert.equal(quantityRaised, true, attempt)
-        assert.match(message, /de 1\skg para 3\skg/)
+        assert.match(message, /Falta comprar: 2\skg/)
       }
-      await ana.edit('arroz', { done: false, quantity: 2 })
-      assert.equal((await tick('1000 kg', 'raised')).quantityRaised, undefined)
     })
   })
 

@@ -171,8 +171,8 @@ describe('the item edit page', () => {
     assert.equal(findHtmlInputByName(text, 'unit')?.['aria-invalid'], 'true')
     await client.postJson('/apagar_artigo', { id })
     const afterDeletion = await client.postRaw(`/carrinho/artigo/${id}`, { ...form, quantity: '3' })
-    assert.equal(afterDeletion.status, 303)
-    assert.match(extractVisibleText((await client.get('/carrinho/')).text), /já não está na lista/)
+    assert.equal(afterDeletion.status, 409)
+    assert.match(extractVisibleText(afterDeletion.text), /já não está na lista/)
     assert.equal(
       (await client.get(`/carrinho/artigo/${id}`)).status,
       303,

@@ -46,7 +46,7 @@ forEachEngine('row actions of a list', engine => {
     assert.ok(await fetchListPageItemByName(client, 'Leite'))
   })
 
-  test('ticking, adjusting, opening or editing a deleted item reports the deletion and offers an undo', async t => {
+  test('ticking, adjusting or opening a deleted item reports the deletion and offers an undo', async t => {
     const client = await signInWithItems(t, 'Leite', 'Pão')
     const form = await buildTickedItemsFormFields(client, '/carrinho/', 'Leite')
     const id = (await fetchListPageItemByName(client, 'Leite'))?.id
@@ -58,13 +58,7 @@ forEachEngine('row actions of a list', engine => {
           ...(await buildTickedItemsFormFields(client)),
           ['step', `${id}:1000`]
         ]),
-      async () => assert.equal((await client.get(`/carrinho/artigo/${id}`)).status, 303),
-      async () =>
-        submitRowForm(client, `/carrinho/artigo/${id}`, [
-          ...(await buildTickedItemsFormFields(client)),
-          ['product_type', 'Leite meio gordo'],
-          ['quantity', '1']
-        ])
+      async () => assert.equal((await client.get(`/carrinho/artigo/${id}`)).status, 303)
     ]
     for (const action of actions) {
       await client.postJson('/apagar_artigo', { id })

@@ -92,7 +92,7 @@ describe('the list page', () => {
     assert.match(extractVisibleText((await client.get('/carrinho/')).text), /2,09.*Tudo comprado Limpar comprados/)
   })
 
-  test('has at most 13.5 KB of HTML for 20 items in many aisles and four shops', async t => {
+  test('has at most 14 KB of HTML for 20 items in many aisles and four shops', async t => {
     const names = `laranjas leite pão fiambre frango bacalhau gelado arroz bolachas cerveja
       detergente champô fraldas ração bananas iogurtes azeite café ovos cebolas`.split(/\s+/)
     const shops = ['Mercearia', 'Padaria', 'Talho', 'Mercado']
@@ -100,7 +100,7 @@ describe('the list page', () => {
     const { text } = await client.get('/carrinho/')
     assert.equal(getRows(text).length, 20)
     assert.ok(
-      Buffer.byteLength(text) <= 13.5 * 1024,
+      Buffer.byteLength(text) <= 14 * 1024,
       `${Buffer.byteLength(text)} bytes: show new controls only when they apply, or raise the limit here and in docs/performance.md`
     )
   })

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { computeSha256Digest } from '../../src/shared/crypto.ts'
 import { cookNew, readListText, takeOff } from '../helper/recipes.ts'
-import { createTestList, forEachEngine, setUpSuiteSite, type TestList } from '../helper.ts'
+import { ageTicks, createTestList, forEachEngine, setUpSuiteSite, type TestList } from '../helper.ts'
 
 /** A step is typed text, a recipe's ingredient in brackets, `+`, `tick`, `buy`, `for all`, or `= PRICE` for the item's page. */
 async function run(list: TestList, step: string): Promise<unknown> {
@@ -99,7 +99,10 @@ forEachEngine('what a price was stated for', engine => {
   for (const [steps, total] of cases) {
     test(`${JSON.stringify(steps)} cost ${total}`, async () => {
       const list = await createTestList(site.users.ana)
-      for (const step of steps) await run(list, step)
+      for (const step of steps) {
+        await run(list, step)
+        if (step === 'tick') await ageTicks(site.database, list)
+      }
       assert.deepEqual(
         (await list.getItems()).map(item => item.total),
         [total]

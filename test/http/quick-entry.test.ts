@@ -388,6 +388,7 @@ describe('quick entry', () => {
       done: [(await fetchListPageItemByName(client, 'leite'))?.id],
       open: []
     })
+    await site.database.query('update compras set done_at = 1 where done_at is not null')
     await submitEntry(client, 'leite')
     assert.match(await getListText(client), /«leite» voltou do cesto à lista: 1. Continua a comprar-se em Lidl./)
     const paste = (await client.postJson('/carrinho/', { entry: 'pão\nleite\nsal\nsal' })).json() as { message: string }

@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { DAY_MS } from '../../src/shared/time.ts'
 import { extractVisibleText } from '../helper/html.ts'
 import {
+  ageTicks,
   createSharedTestList,
   createTestList,
   eventually,
@@ -74,6 +75,7 @@ forEachEngine('a shop’s view', engine => {
       const list = await createList()
       for (const row of rows)
         await list.type(`${'done' in row ? '[x] ' : ''}tea${'shop' in row ? ` @${row.shop}` : ''}`)
+      await ageTicks(site.database, list)
       await typeAtLidl(list, entry)
       await expectShops(list, [...expected])
     })

@@ -3,6 +3,7 @@ import { describe, type TestContext, test } from 'node:test'
 import { getTranslatorForLanguage } from '../../src/i18n/index.ts'
 import { readTiles, waitForSuggestions } from '../helper/tiles.ts'
 import {
+  ageTicks,
   createSharedTestList,
   createTestList,
   createTestUser,
@@ -140,6 +141,7 @@ describe('the sheet of tiles without scripts', () => {
     const { ana } = await createFamilyList(t)
     await ana.add('funcho')
     await ana.edit('funcho', { done: true })
+    await ageTicks(site.database, ana)
     const page = await tap(ana, await ana.getPage('/habituais'), 'funcho')
     assert.deepEqual(await describeItems(ana), ['1 funcho'])
     await tap(ana, page, 'funcho')

@@ -21,7 +21,7 @@ const expected: Record<Action, Record<Action, [state: string, result?: string]>>
     edit: ['✓Leite B 2'],
     plus: ['✓Leite 3'],
     delete: [''],
-    undo: ['✓Leite 1'],
+    undo: ['✓Leite 2', 'overtaken'],
     move: ['→✓Leite 2'],
     clear: ['']
   },
@@ -31,7 +31,7 @@ const expected: Record<Action, Record<Action, [state: string, result?: string]>>
     edit: ['Leite B 2'],
     plus: ['Leite 3'],
     delete: [''],
-    undo: ['Leite 1'],
+    undo: ['Leite 2', 'overtaken'],
     move: ['→Leite 2'],
     clear: ['Leite 2', 'kept']
   },

@@ -12,7 +12,6 @@ forEachEngine('item operations', engine => {
   test('ticking and unticking set a state instead of toggling it', async () => {
     const { access, ids } = await createAccountWithItems('Leite')
     const [id = 0] = ids
-    const open = await getItem(access, id)
     const done = await deviceA.itemService.tick(deviceA.db, access, { done: [id] })
     assert.deepEqual(
       { ...done, listId: 0 },
@@ -24,7 +23,7 @@ forEachEngine('item operations', engine => {
         doubleTicks: [],
         hasChanged: true,
         namesById: new Map([[ids[0], 'Leite']]),
-        ticked: [open]
+        overtaken: []
       }
     )
     const ticked = await getItem(access, id)
@@ -93,7 +92,7 @@ forEachEngine('item operations', engine => {
     const first = await deviceA.itemService.tick(deviceA.db, access, { done: [id] }, 'key')
     await deviceA.itemService.tick(deviceA.db, access, { open: [id] })
     const replay = await deviceB.itemService.tick(deviceB.db, access, { done: [id] }, 'key')
-    assert.deepEqual(replay, { ...first, status: 'replayed', ticked: [] })
+    assert.deepEqual(replay, { ...first, status: 'replayed' })
     assert.equal((await getItem(access, id)).doneAt, null)
     assert.deepEqual(await deviceB.itemService.tick(deviceB.db, access, { open: [id] }, 'key'), { status: 'keyReused' })
   })

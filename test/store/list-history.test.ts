@@ -86,7 +86,10 @@ forEachEngine('undo', engine => {
     const [a = 0] = ids
     const increment = assertAppliedAndGetVersion(await deviceA.itemService.adjust(deviceA.db, access, a, 1000))
     await deviceA.itemService.tick(deviceA.db, access, { done: [a] })
-    assert.equal((await undo(access, increment)).status, 'applied', 'a tick does not block undoing an adjustment')
+    assert.equal((await undo(access, increment)).status, 'overtaken', 'the amount has been bought')
+    await deviceA.itemService.tick(deviceA.db, access, { open: [a] })
+    await deviceA.itemService.edit(deviceA.db, access, a, { note: { value: 'b' } })
+    assert.equal((await undo(access, increment)).status, 'applied', 'a note does not block undoing an adjustment')
     const overtakenChange = assertAppliedAndGetVersion(await deviceA.itemService.adjust(deviceA.db, access, a, 1000))
     await deviceB.itemService.adjust(deviceB.db, access, a, 1000)
     const before = await view(access)

@@ -72,7 +72,10 @@ interface Step {
   isRepeated: boolean
 }
 
-/** Reverts the change from `before` to `after`. Returns undefined if the same fields or items have changed since. */
+/**
+ * Reverts the change from `before` to `after`. Returns undefined if the same fields or items have changed since,
+ * or if that would alter a purchase or put more into the basket.
+ */
 function revertChange(state: State, before: State, after: State): Map<number, ModelItem> | undefined {
   const next = new Map(state)
   for (const id of new Set([...before.keys(), ...after.keys()])) {
@@ -82,6 +85,8 @@ function revertChange(state: State, before: State, after: State): Map<number, Mo
       if (!current) return undefined
       const fields = (Object.keys(previous) as (keyof ModelItem)[]).filter(field => previous[field] !== changed[field])
       if (fields.some(field => current[field] !== changed[field])) return undefined
+      if (fields.includes('thousandths') && current.isDone !== changed.isDone) return undefined
+      if (previous.isDone && !changed.isDone && current.thousandths > changed.thousandths) return undefined
       next.set(id, { ...current, ...Object.fromEntries(fields.map(field => [field, previous[field]])) })
     } else {
       if (!isSame(current, changed)) return undefined
@@ -143,10 +148,12 @@ forEachEngine('random operations by two devices on two servers', engine => {
       case 'refresh':
         return
       case 'add': {
+        // An untick would join two rows of one product.
+        const name = `x ${key}`
         const result = (await sendAndCheck('applied', ({ itemService, db }) =>
-          itemService.addItems(db, where, [buildItem('x', { thousandths: amount })], { key })
+          itemService.addItems(db, where, [buildItem(name, { thousandths: amount })], { key })
         )) as unknown as { items: { id: number }[] }
-        next.set(result.items[0]?.id as number, { name: 'x', thousandths: amount, note: '', isDone: false })
+        next.set(result.items[0]?.id as number, { name, thousandths: amount, note: '', isDone: false })
         modelList.record(next)
         return
       }
@@ -174,7 +181,7 @@ forEachEngine('random operations by two devices on two servers', engine => {
       }
       case 'edit': {
         // The name is edited conditionally, and the note unconditionally.
-        const [name, note] = [`t${amount}`, `n${amount}`]
+        const [name, note] = [`t${amount} i${id}`, `n${amount}`]
         const isConflict =
           currentItem !== undefined &&
           viewedItem !== undefined &&
@@ -348,8 +355,10 @@ forEachEngine('random operations by two devices on two servers', engine => {
           if (runs++ % 90 === 0) accountId = await site.addAccount()
           const lists: [ListAccess, ListAccess] = [await createList(accountId, 'a'), await createList(accountId, 'b')]
           const model: Model = [new ModelList(), new ModelList()]
-          const ids = await add(lists[0], buildItem('x'), buildItem('x'))
-          model[0].record(new Map(ids.map(id => [id, { name: 'x', thousandths: 2000, note: '', isDone: false }])))
+          const ids = await add(lists[0], buildItem('x0'), buildItem('x1'))
+          model[0].record(
+            new Map(ids.map((id, n) => [id, { name: `x${n}`, thousandths: 2000, note: '', isDone: false }]))
+          )
           const views = await Promise.all([0, 1].map(() => Promise.all(lists.map(list => readList(0, list)))))
           await fc.asyncModelRun(() => ({ model, real: { lists, views } }), commands)
 

@@ -7,6 +7,7 @@ import { getPriceFormat } from '../../http/response/price-format.ts'
 import { formatLongDate } from '../../i18n/index.ts'
 import { hasRole } from '../../lists/access.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
+import { toListInfo } from '../../lists/items/read.ts'
 import { isPurchaseId } from '../../lists/purchases/queries.ts'
 import type { PurchaseService } from '../../lists/purchases/service.ts'
 import { formatAmounts } from '../../model/amounts/sums.ts'
@@ -38,7 +39,7 @@ export function registerPurchaseRoutes(
     const days = page.purchases.map(({ doneAt }) => formatLongDate(format.language, new Date(doneAt)))
     return reply.page('lists/purchases', {
       base: list.base,
-      name: listDisplayName(request, page.list),
+      name: listDisplayName(request, toListInfo(page.list, list)),
       purchases: page.purchases.map((purchase, index) => ({
         id: purchase.id,
         name: purchase.name,

@@ -114,7 +114,7 @@ export interface AppWrite {
   /** What it sent that was not applied. */
   ignored?: string[]
   /** Set if an app that sends its tick separately has made an edit. */
-  hasNews?: true
+  isEdit?: true
   /** Its amounts, if the edit went to another row, and the version at which it had seen the item. */
   asked?: Pick<ItemContent, 'thousandths' | 'unit' | 'note'> & { version: number }
 }

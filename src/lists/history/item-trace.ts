@@ -10,10 +10,10 @@ import { groupBy } from '../../shared/group-by.ts'
 import type { Db } from '../../store/db.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
-import { type ChangesSince, readChangesSince } from './rewind.ts'
+import { type ChangesSince, readChangesSince } from './changes-since.ts'
 
 /** What the author of a change saw. With neither member, the change acts on the item as it is. */
-export interface Seen {
+export interface SeenState {
   /** The version of the list. */
   version?: number | undefined
   /** How the item differed from that version, such as by its author's own unsent changes. */
@@ -93,7 +93,7 @@ export async function traceItems(
   list: LockedList,
   ids: readonly number[],
   found: ReadonlyMap<number, Item>,
-  { version = Infinity, fields }: Seen
+  { version = Infinity, fields }: SeenState
 ): Promise<Map<number, ItemTrace>> {
   const changedIds = ids.filter(id => (found.get(id)?.version ?? list.version) > version)
   const since =
@@ -137,5 +137,5 @@ export const traceItem = async (
   list: LockedList,
   id: number,
   item: Item | undefined,
-  seen: Seen
+  seen: SeenState
 ): Promise<ItemTrace | undefined> => (await traceItems(tx, list, [id], new Map(item ? [[id, item]] : []), seen)).get(id)

@@ -20,7 +20,7 @@ import {
 import type { StaleItemRejection } from '../changes/item-change.ts'
 import { type Item, type LockedList, listWriter } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
-import type { ItemTrace, Seen } from '../history/item-trace.ts'
+import type { ItemTrace, SeenState } from '../history/item-trace.ts'
 import { traceItem } from '../history/item-trace.ts'
 import type { ItemRef } from '../ids.ts'
 import { learnAisleOrder } from '../layout/learning.ts'
@@ -70,7 +70,7 @@ export function createBulkItemOperations({ changes }: ListStore) {
       list: ListAccess,
       refs: readonly R[],
       key?: string,
-      { verb = 'remove', seen, ...precondition }: Precondition & IdempotencyVerbOption & { seen?: Seen } = {}
+      { verb = 'remove', seen, ...precondition }: Precondition & IdempotencyVerbOption & { seen?: SeenState } = {}
     ): Promise<ChangeApplied<{ missing: R[] } & RuleReport> | ChangeRejected | ItemsNotFound | StaleItemRejection> {
       const changeRequest = createChangeRequest(
         list.actorId,

@@ -27,7 +27,7 @@ import {
   toChangeResult
 } from '../changes/results.ts'
 import { toItemEditDigestInput } from '../frozen-formats.ts'
-import type { Seen } from '../history/item-trace.ts'
+import type { SeenState } from '../history/item-trace.ts'
 import type { ItemRef } from '../ids.ts'
 import { isItemId } from '../ids.ts'
 import { findChosenBasis, listPriceBasisKeys, priceBasisQueries } from '../prices/basis-choices.ts'
@@ -72,7 +72,7 @@ interface EditOptions extends Precondition {
   /** Set if a user has entered the quantity, which may then be what one pack holds. */
   isEntered?: boolean
   /** Without it, the edit applies to the item as it is. */
-  seen?: Seen | undefined
+  seen?: SeenState | undefined
   /** @see SeenItemChange.restores */
   restores?: boolean
   /** With `seen`, runs under the list's lock, and returns the edits to apply. It may reject them by throwing `Rollback`. */
@@ -155,7 +155,7 @@ export function editSeenItem(
   list: LockedList,
   id: number,
   fields: ItemEdits,
-  context: EditContext & Pick<EditOptions, 'restores' | 'resolve'> & { seen: Seen }
+  context: EditContext & Pick<EditOptions, 'restores' | 'resolve'> & { seen: SeenState }
 ): Promise<ChangeDraft<EditReport>> {
   const { thousandths, unit, amounts, ownAmount, ...details } = fields
   return changeSeenItem(tx, list, id, context.seen, {
@@ -211,7 +211,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
       ref: ItemRef,
       delta: number,
       key?: string,
-      { verb = 'adjust', unit, seen }: IdempotencyVerbOption & { unit?: string | undefined; seen?: Seen } = {}
+      { verb = 'adjust', unit, seen }: IdempotencyVerbOption & { unit?: string | undefined; seen?: SeenState } = {}
     ): Promise<
       ChangeApplied<{ id: number; thousandths: number } & RuleReport> | ChangeRejected | ItemNotFound | StepRejection
     > {

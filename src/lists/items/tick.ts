@@ -5,7 +5,7 @@ import { filterItemRefsNotInChange } from '../changes/diff.ts'
 import { type Item, listWriter } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, isSuccess, toChangeResult } from '../changes/results.ts'
 import { type EarlierTick, findEarlierTicks } from '../history/earlier-ticks.ts'
-import { type Seen, traceItems } from '../history/item-trace.ts'
+import { type SeenState, traceItems } from '../history/item-trace.ts'
 import type { ListStore } from '../store.ts'
 import { RowWriter } from './seen/row-writer.ts'
 import type { RuleReport } from './seen/rule.ts'
@@ -34,7 +34,7 @@ export async function tickLockedItems(
   writer: RowWriter,
   actorId: number,
   { done = [], open = [], boughtWith }: Ticks,
-  seen: Seen
+  seen: SeenState
 ): Promise<Map<number, Item>> {
   const { tx, list, at } = writer
   const ids = [...new Set([...done, ...open])]
@@ -81,7 +81,7 @@ export function createTickOperations({ changes, history }: ListStore) {
       list: ListAccess,
       ticks: Ticks,
       key?: string,
-      seen: Seen = {}
+      seen: SeenState = {}
     ): Promise<ChangeApplied<TickReport> | ChangeRejected | { status: 'full' }> {
       const { done = [], open = [] } = ticks
       const changeRequest = createChangeRequest(list.actorId, key, 'tick', list.id, done.join(), open.join())

@@ -2,9 +2,8 @@ import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import { createChangeRequest } from '../changes/change-log.ts'
+import type { ListRow } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
-import type { ListInfo } from '../items/read.ts'
-import { toListInfo } from '../items/read.ts'
 import type { ListStore } from '../store.ts'
 import { catchUpPurchases } from './catch-up.ts'
 import type { PastPurchase } from './queries.ts'
@@ -21,13 +20,13 @@ export function createPurchaseService(store: ListStore) {
       db: DbSession,
       access: ListAccess,
       beforeId?: string
-    ): Promise<{ list: ListInfo; purchases: PastPurchase[]; older: string | undefined } | undefined> {
+    ): Promise<{ list: ListRow; purchases: PastPurchase[]; older: string | undefined } | undefined> {
       const list = await store.items.findList(db, access)
       if (!list) return undefined
       const found = await (await catchUpPurchases(store, db, access, list)).read({ beforeId, limit: PAGE_SIZE + 1 })
       const purchases = found.slice(0, PAGE_SIZE)
       return {
-        list: toListInfo(list, access),
+        list,
         purchases,
         older: found.length > PAGE_SIZE ? purchases.at(-1)?.id : undefined
       }

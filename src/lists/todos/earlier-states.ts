@@ -30,19 +30,20 @@ export async function readTodoHistory(tx: Db, list: LockedList, item: Item): Pro
     await tx.expectRows(detail.items.length)
     const entry = detail.items.find(({ id }) => id === item.id)
     if (!entry) continue
-    if (detail.retiredTodo || (!entry.before && kind === 'add')) return { states, createdAt: at }
-    if (!entry.before) continue
+    if (detail.retiredTodo) return { states, createdAt: at }
     content = { ...content, ...entry.before }
-    states.push({ content, version: version - 1, replacedAt: at, app: detail.app })
-    // The app's own copy has the amounts that it has asked for, although the item never had them.
-    const { version: seenVersion, ...asked } = detail.app?.asked ?? {}
-    if (seenVersion !== undefined)
+    if (entry.before) states.push({ content, version: version - 1, replacedAt: at, app: detail.app })
+    if (detail.app?.asked) {
+      // The app's own copy has the amounts that it has asked for, although the item never had them.
+      const { version: seenVersion, ...asked } = detail.app.asked
       states.push({
         content: { ...content, ...asked, doneAt: null },
         version: seenVersion,
         replacedAt: at,
-        app: undefined
+        app: detail.app
       })
+    }
+    if (!entry.before && kind === 'add') return { states, createdAt: at }
   }
   return { states }
 }

@@ -159,10 +159,12 @@ export function createTodoService(store: ListStore, shopDeps: KnownShopDeps) {
         if (!meetsPreconditions(preconditions, stored && toTodo(stored, language)))
           throw new Rollback({ status: 'stale' })
         const context = { actorId, at: request.at, language, localeCurrency, knownShops, currency: locked.currency }
-        if (!stored) return addTodo(store, tx, locked, submitted, preconditions.ifNoneMatch === undefined, context)
+        if (!stored) return addTodo(store, tx, locked, submitted, preconditions.ifNoneMatch ? undefined : app, context)
         return updateTodo(tx, locked, { stored, submitted, app }, context)
       })
-      return toChangeResult(outcome, ({ detail }) => ({ isCreated: detail.items[0]?.before === null }))
+      return toChangeResult(outcome, ({ detail }) => ({
+        isCreated: detail.items.every(({ before }) => before === null)
+      }))
     },
 
     async remove(

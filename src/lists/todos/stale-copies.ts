@@ -3,7 +3,7 @@
 
 import type { AppWrite } from '../changes/diff.ts'
 import type { Item } from '../changes/list-writer.ts'
-import type { Seen } from '../history/item-trace.ts'
+import type { SeenState } from '../history/item-trace.ts'
 import type { NewItem } from '../items/add/types.ts'
 import { completeExtras, serializeExtras, type TodoExtras } from '../items/todo-extras.ts'
 import {
@@ -55,17 +55,38 @@ export interface TodoUpdate {
   /** What was not applied as it was sent. Stored in the change. */
   ignored: string[]
   /** Set if the app's user saw the item to buy, in a state that it may no longer have. */
-  seen: Seen | undefined
+  seen: SeenState | undefined
   /** Set if they have changed its amounts. */
   editsAmounts: boolean
-  /** Set if it has a value that the item never had. */
-  hasNews: boolean
+  /** Set if its user has entered a value that the to-do never had. */
+  isEdit: boolean
 }
 
 const isSameExtras = (a: TodoExtras, b: TodoExtras): boolean => serializeExtras(a) === serializeExtras(b)
 
 const includesDone = (states: State[], isDone: boolean): boolean =>
   states.some(({ content }) => (content.doneAt !== null) === isDone)
+
+/** Leaves out what Errands adds to every to-do that it saves. */
+const toUserExtras = (extras: TodoExtras): TodoExtras => ({
+  ...extras,
+  properties: extras.properties.filter(
+    ([name, , , value]) => !name.startsWith('x-') && !(name === 'priority' && !Number(value))
+  )
+})
+
+/**
+ * Errands sends an edit with the tick that it has just fetched, and then its cached tick in requests of their own. During
+ * such an edit, this returns the states that it may have cached.
+ */
+function listStatesBeforeEdit(states: State[], isOwn: (write: AppWrite) => boolean, at: number): State[] {
+  const index = states.findIndex(
+    ({ app, replacedAt }) => !app || !isOwn(app) || app.isEdit || at - replacedAt > SAME_EDIT_MS
+  )
+  const { app, replacedAt = 0 } = states[index] ?? {}
+  if (!app?.isEdit || !isOwn(app) || at - replacedAt > SAME_EDIT_MS) return []
+  return listStatesSince(states.slice(index + 1), write => isOwn(write) && !write.ignored && !write.isEdit)
+}
 
 /** Reads a summary, which is our text for an earlier state, or a wording that the user typed. */
 function readSummary(summary: string, item: Item, states: State[], options: SummaryOptions): NewItem {
@@ -119,9 +140,9 @@ export async function reconcileTodo(
   const isMerged = app.copy === 'merged' && !isRetry
   const isCached = app.copy !== 'current' && !isMerged
 
-  // The most common write, a tick of a current copy, needs no history.
+  // The most common write, a tick of a current copy, needs no history. In Errands, it may be part of an edit.
   const isPlain = isCached && !isRetry && !hasOtherSummary && !hasOtherNote && isSameExtras(sentExtras, current.extras)
-  const history = app.copy === 'current' || isPlain ? { states: [] } : await readHistory()
+  const history = app.copy === 'current' || (isPlain && app.rereads) ? { states: [] } : await readHistory()
   const states = history.states
     .filter(({ replacedAt }) => options.at - replacedAt < app.maxAgeMs)
     .map(state => ({ ...state, parts: toPartValues(state.content) }))
@@ -158,16 +179,7 @@ export async function reconcileTodo(
     stale.includes('amount') &&
     !(tickWrite && isOwn(tickWrite)) &&
     !unseen.some(state => state.content.doneAt !== null && state.parts.amount === sent.amount)
-  const [latest] = states
-  // Errands sends an edit with the tick that it has just fetched, and then its cached tick in requests of their own.
-  const beforeEdit =
-    !app.rereads &&
-    latest?.app &&
-    isOwn(latest.app) &&
-    options.at - latest.replacedAt < SAME_EDIT_MS &&
-    latest.app.hasNews
-      ? listStatesSince(states.slice(1), write => isOwn(write) && !write.ignored && !write.hasNews)
-      : []
+  const beforeEdit = app.rereads ? [] : listStatesBeforeEdit(states, isOwn, options.at)
   const hasStaleTick =
     isCached &&
     changesTick &&
@@ -175,6 +187,8 @@ export async function reconcileTodo(
   const editsAmounts = AMOUNT_PARTS.some(part => edited.includes(part))
 
   function findSeenState(): EarlierState | undefined {
+    // What the app has ticked itself is settled, whatever a retry says.
+    if (item.doneAt !== null && tickWrite && isOwn(tickWrite)) return undefined
     if (editsAmounts) {
       // Errands and Tasks.org send the tick that they have just fetched.
       const mayHaveSeenOpen = item.doneAt !== null && (hasStaleTick || (isDone && (isMerged || !app.rereads)))
@@ -190,7 +204,7 @@ export async function reconcileTodo(
     return source && states.slice(states.indexOf(source)).find(({ content }) => content.doneAt === null)
   }
 
-  function findSeen(): Seen | undefined {
+  function findSeen(): SeenState | undefined {
     const state = findSeenState()
     if (!state) return undefined
     const { thousandths, unit, note } = editsAmounts || (isMerged && stale.length === 0) ? state.content : copy
@@ -215,6 +229,6 @@ export async function reconcileTodo(
     ignored,
     seen: findSeen(),
     editsAmounts,
-    hasNews
+    isEdit: differing.some(isNew) || !isSameExtras(toUserExtras(extras), toUserExtras(current.extras))
   }
 }

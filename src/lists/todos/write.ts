@@ -94,7 +94,7 @@ async function subtractClearedPurchase(
 ): Promise<NewItem> {
   const [holder] = await todoQueries.findHolders(tx, list, 'name', [name])
   const bought = holder && (await findClearedItem(tx, list, holder.itemId))
-  if (!bought || isOtherProduct(list, bought, parsed)) return parsed
+  if (!bought || (!isDone && isOtherProduct(list, bought, parsed))) return parsed
   // Without any other change, the user has unticked it.
   if (!isDone && isSameText(summary, formatSummary(bought, language)) && isSameText(description, bought.note))
     return parsed
@@ -105,21 +105,21 @@ async function subtractClearedPurchase(
 
 /**
  * Adds a to-do in a row of its own, because the app reads it back.
- * @param isOldCopy set if the app may take it for one that exists
+ * @param app undefined if it has said that the to-do is new
  */
 export async function addTodo(
   store: ListStore,
   tx: Db,
   list: LockedList,
   submitted: SubmittedTodo,
-  isOldCopy: boolean,
+  app: TodoApp | undefined,
   context: TodoWriteContext
 ): Promise<ChangeDraft<unknown>> {
   const { name, uid, summary, description, isDone, extras } = submitted
   const { at, language, localeCurrency } = context
   const whole = parseSummary(summary || getTranslatorForLanguage(language)('caldav.untitled'), context)
   const note = joinNotes(whole.note, description)
-  const parsed = isOldCopy ? await subtractClearedPurchase(tx, list, submitted, whole, context) : whole
+  const parsed = app ? await subtractClearedPurchase(tx, list, submitted, whole, context) : whole
   await releaseIdentity(tx, list, { name, uid }, at)
   const addition = {
     items: [{ ...parsed, note: toItemNote(note), done: isDone, isNoteLiteral: true }],
@@ -128,8 +128,11 @@ export async function addTodo(
   const change = await addToLockedList(store, tx, list, addition, { ...context, assumedCurrency: localeCurrency })
   const itemId = getChangedItemId(change)
   await todoQueries.saveIdentity(tx, { listId: list.id, itemId, name, uid, checkedAt: at })
-  const otherBytes = await writeExtras(tx, list, { itemId, before: NO_EXTRAS, after: extras, note }, context)
-  return { ...change, otherBytes }
+  const asked = { thousandths: whole.thousandths, unit: whole.unit, note: toItemNote(note), version: list.version }
+  const write = app && parsed !== whole && { app: { id: app.id, copy: app.copy, ignored: ['rest'], asked } }
+  const after = write ? withRevision(extras, list.version) : extras
+  const otherBytes = await writeExtras(tx, list, { itemId, before: NO_EXTRAS, after, note }, context)
+  return { ...change, detail: { ...change.detail, ...write }, otherBytes }
 }
 
 /** Converts an edited summary to edits. A shop or a price that it does not name stays. */
@@ -205,7 +208,7 @@ export async function updateTodo(
     id: app.id,
     copy: app.copy,
     ...(ignored.length > 0 && { ignored }),
-    ...(update.hasNews && !app.rereads && { hasNews: true }),
+    ...(update.isEdit && !app.rereads && { isEdit: true }),
     ...(asked && { asked })
   }
   return { ...change, detail: { ...change.detail, app: write }, otherBytes: otherBytes + (change.otherBytes ?? 0) }

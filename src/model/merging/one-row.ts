@@ -48,11 +48,18 @@ function mayRepeat(row: MergeRow, added: Row, isIngredient: boolean): boolean {
   return isIngredient || findRelated(getOwnAmounts(listed), quantity.unit) !== undefined
 }
 
+interface MergedAmounts {
+  merged: Row | undefined
+  isDuplicate: boolean
+  /** Set if the line speaks of what is listed, rather than of more. */
+  isRestated?: boolean
+}
+
 /** Adds what a text states beyond the amounts that the household had listed before it. */
 function mergeLargerAmounts({ statedAmounts = [] }: PlannedRow, own: Amounts, listed: Row, added: Row) {
   const amounts = subtractAmounts(getTotal(added), subtractAmounts(own, statedAmounts))
   const beyond = amounts.length > 0 ? setTotal(added, amounts) : withoutAmounts(added)
-  return { merged: mergeNeeds(listed, beyond), isDuplicate: amounts.length === 0 }
+  return { merged: mergeNeeds(listed, beyond), isDuplicate: amounts.length === 0, isRestated: true }
 }
 
 function mergeAmounts(row: PlannedRow, line: IncomingItem, listed: Row, added: Row, requested: OneRowOptions['mode']) {
@@ -99,7 +106,7 @@ export function mergeIntoOneRow<C extends MergeableItem>(
   const [listed, added] = [decodeRow(existing), decodeRow(line.content)]
   const shop = mergeShops(existing.shop, line.content.shop)
   const isRenewed = existing.doneAt !== null && line.content.doneAt === null
-  const { merged, isDuplicate } = isRenewed
+  const { merged, isDuplicate, isRestated }: MergedAmounts = isRenewed
     ? { merged: renewNeeds(listed, added), isDuplicate: false }
     : mergeAmounts(row, line, listed, added, mode)
   if (shop === undefined || !merged || !fitsColumns(merged)) return undefined
@@ -113,8 +120,7 @@ export function mergeIntoOneRow<C extends MergeableItem>(
   const priced = { ...merged, price: newer ?? older ?? listed.price, shelfPrice: added.shelfPrice ?? listed.shelfPrice }
   // Two prices are for two parts of the row, unless the added one corrects that of a listed row.
   const isOnePart = isListedAmount(row) && !(getQuantity(listed) && getTotal(added)[0])
-  const isCorrection =
-    isDuplicate || isOnePart || isRenewed || mode === 'sum' || (mode === 'larger' && isListedAmount(row))
+  const isCorrection = isDuplicate || isOnePart || isRenewed || mode === 'sum' || isRestated
   if (listed.price && added.price && !isCorrection) priced.price = addPrices(listed, added, priced)
 
   const content = { ...withRow(existing, priced, language), shop, doneAt: isRenewed ? null : existing.doneAt }

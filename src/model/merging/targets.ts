@@ -1,8 +1,8 @@
 // Decides which row each item of an addition goes into.
 
 import { type Amounts, sumAmounts } from '../amounts/sums.ts'
-import { isRecentPurchase } from '../items/recent-purchase.ts'
 import { decodeRow } from '../row/columns.ts'
+import { isRecentPurchase } from '../row/recent-purchase.ts'
 import { type Dish, getTotal } from '../row/row.ts'
 import { isInShopView } from '../shops/shop-view.ts'
 import { createMergeCandidates } from './candidates.ts'

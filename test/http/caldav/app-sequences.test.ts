@@ -130,8 +130,9 @@ const SEQUENCES: Sequence[] = [
   [
     'a restated amount follows a new one',
     ALL,
-    async ({ app, rui }) => {
+    async ({ app, rui, wait }) => {
       await rui.edit('butter', { done: true })
+      await wait(DAY_MS)
       await rui.type('200 g butter\n  > ≈ 1 cup')
       await app.poll()
       await app.save({ SUMMARY: '400 g butter' })
@@ -158,7 +159,7 @@ const SEQUENCES: Sequence[] = [
   ],
   [
     'a date keeps a partner’s tick',
-    [HomeAssistant, ReplayedApp, TasksOrg],
+    ALL,
     async ({ app, rui }) => {
       await rui.edit('butter', { done: true })
       await app.save(DUE)
@@ -167,14 +168,61 @@ const SEQUENCES: Sequence[] = [
   ],
   [
     'a date on a completed to-do leaves one that is wanted again',
-    [HomeAssistant, ReplayedApp, TasksOrg],
-    async ({ app, rui }) => {
+    ALL,
+    async ({ app, rui, wait }) => {
       await rui.edit('butter', { done: true })
+      await wait(DAY_MS)
       await app.poll()
       await rui.type('1 kg butter')
       await app.save(DUE)
     },
     ['1 kg butter']
+  ],
+  [
+    'a note keeps a partner’s tick',
+    ALL,
+    async ({ app, rui }) => {
+      await rui.edit('butter', { done: true })
+      await app.save({ DESCRIPTION: 'salted' })
+    },
+    ['✓ 200 g butter (salted)']
+  ],
+  [
+    'a note keeps a partner’s untick',
+    ALL,
+    async ({ app, rui }) => {
+      await app.tick()
+      await rui.edit('butter', { done: false })
+      await app.save({ DESCRIPTION: 'salted' })
+    },
+    ['200 g butter (salted)']
+  ],
+  [
+    'a raise of what a partner has bought is to buy',
+    ALL,
+    async ({ app, rui }) => {
+      await rui.edit('butter', { done: true })
+      await app.save({ SUMMARY: '500 g butter' })
+    },
+    ['300 g butter', '✓ 200 g butter']
+  ],
+  [
+    'a tick after an edit applies',
+    ALL,
+    async ({ app }) => {
+      await app.save({ DESCRIPTION: 'salted' })
+      await app.tick()
+    },
+    ['✓ 200 g butter (salted)']
+  ],
+  [
+    'a deletion leaves what a partner has added',
+    ALL,
+    async ({ app, rui }) => {
+      await raise(rui)
+      await app.remove()
+    },
+    ['300 g butter (+ 3 tbsp)']
   ],
   [
     'a partner’s tick can be taken back',
@@ -259,7 +307,7 @@ const SEQUENCES: Sequence[] = [
   ],
   [
     'a tick of what a partner has bought changes nothing',
-    [HomeAssistant, ReplayedApp, TasksOrg],
+    ALL,
     async ({ app, rui }) => {
       await rui.edit('butter', { quantity: 500, done: true })
       await app.tick()
@@ -447,7 +495,11 @@ forEachEngine('CalDAV: apps that write without If-Match', engine => {
     await rui.type(entry)
     const app = new App(ana)
     await app.poll()
-    return { app, rui, wait: ms => site.database.query(`update changes set at = at - ${ms} where list_id = ${ana.id}`) }
+    async function wait(ms: number) {
+      await site.database.query(`update changes set at = at - ${ms} where list_id = ${ana.id}`)
+      await site.database.query(`update compras set done_at = done_at - ${ms} where list_id = ${ana.id}`)
+    }
+    return { app, rui, wait }
   }
 
   for (const [title, apps, run, rows] of SEQUENCES) {

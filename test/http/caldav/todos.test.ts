@@ -152,19 +152,16 @@ forEachEngine('CalDAV: writing to-dos', engine => {
     const { app, rui } = await setUp()
     const cached = await app.create('a', 'SUMMARY:oranges 2kg', 'DESCRIPTION:ripe')
     await rui.edit('oranges', { quantity: 3 })
-    await rui.edit('oranges', { name: 'blood oranges', quantity: 1, note: 'for juice' })
+    await rui.edit('oranges', { name: 'orange', quantity: 1, note: 'for juice' })
     for (const [STATUS, SUMMARY] of [
       ['COMPLETED', '2 kg oranges'],
       ['COMPLETED', 'oranges 2kg'],
       ['NEEDS-ACTION', '3 kg oranges']
     ] as const) {
       await app.update(cached, { STATUS, SUMMARY })
-      await assertItem(rui, 'blood oranges', { quantity: 1, note: 'for juice', done: STATUS === 'COMPLETED' })
+      await assertItem(rui, 'orange', { quantity: 1, note: 'for juice', done: STATUS === 'COMPLETED' })
     }
-    assert.match(
-      await rui.getPage('/historico', { 'accept-language': 'en' }),
-      /Put “.?blood oranges.?” back on the list/
-    )
+    assert.match(await rui.getPage('/historico', { 'accept-language': 'en' }), /Put “.?orange.?” back on the list/)
   })
 
   test('a stale tick in the app’s own wording, and a repeated untick, keep a partner’s edits', async () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { buildTickedItemsFormFields, fetchListPageItemByName } from '../../helper/row-forms.ts'
+import { buildTickedItemsFormFields, fetchListPageItemByName, fetchListPageItems } from '../../helper/row-forms.ts'
 import {
   acceptInvitationViaForm,
   createInvitationLinkViaForm,
@@ -203,7 +203,7 @@ forEachEngine('two users on one list', engine => {
     assert.deepEqual([row?.local, row?.note], ['Lidl', 'fresco'])
   })
 
-  test('a tick and a concurrent quantity change do not conflict', async t => {
+  test('a raise that has not seen a tick is to buy, and a step in the basket corrects the purchase', async t => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     const inesForm = await getEditForm(ines, '/carrinho', id)
     await rui.get(`${base}/`)
@@ -211,23 +211,13 @@ forEachEngine('two users on one list', engine => {
     await submit(ines, `/carrinho/artigo/${id}`, { ...inesForm, quantity: '3' })
     await submit(ines, '/carrinho/quantidade', { step: `${id}:1000` })
     assert.deepEqual(
+      (await fetchListPageItems(ines)).flatMap(({ tipo, quantidade, done }) =>
+        tipo === 'Leite' ? [[quantidade, done]] : []
+      ),
       [
-        (await fetchListPageItemByName(ines, 'Leite'))?.quantidade,
-        (await fetchListPageItemByName(ines, 'Leite'))?.done
-      ],
-      [4, true]
-    )
-
-    await Promise.all([
-      submit(rui, `${base}/marcar`, { open: id }),
-      submit(ines, '/carrinho/quantidade', { step: `${id}:1000` })
-    ])
-    assert.deepEqual(
-      [
-        (await fetchListPageItemByName(ines, 'Leite'))?.quantidade,
-        (await fetchListPageItemByName(ines, 'Leite'))?.done
-      ],
-      [5, false]
+        [1, false],
+        [3, true]
+      ]
     )
   })
 })

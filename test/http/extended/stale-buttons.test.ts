@@ -143,7 +143,11 @@ const EXPECTATIONS: Record<ConfirmationButtonKey, Expectation> = {
   'offer.amount': adds(2),
   'offer.sum': adds(5),
   'offer.sums': adds(5, 1),
-  'offer.quantity': { refusedAfter: [...AMOUNT, ...REMOVAL], change: (_, { isItem }) => isItem && { quantity: 5 } },
+  'offer.quantity': {
+    refusedAfter: [...AMOUNT, ...REMOVAL],
+    change: ({ done }, { isItem }) => isItem && !done && { quantity: 5 },
+    creates: edit => (edit === 'tick' ? ['coffee'] : [])
+  },
   'offer.boughtAll': buysRest([...HARMLESS, ...REMOVAL, 'name']),
   'offer.boughtRest': buysRest(HARMLESS),
   'offer.tickAnyway': confirms({ done: true }),
@@ -273,10 +277,10 @@ describe('a button that is pressed after several changes', () => {
     assert.deepEqual(await readRows(list), [before])
   })
 
-  test('the user’s own later tick does not hide the partner’s edit', async () => {
+  test('the user’s own later step does not hide the partner’s edit', async () => {
     const { list, press, itemId } = await offer('offer.quantity')
     await list.edit(itemId, { quantity: 9 })
-    await list.post('marcar', { done: itemId })
+    await list.post('quantidade', { step: `${itemId}:1000` })
     assert.match(await pressButton(list, press), /changed the amount of “coffee”/)
   })
 
@@ -312,29 +316,11 @@ describe('a button that is pressed after several changes', () => {
     assert.deepEqual([quantity, shop], [3, ''])
   })
 
-  test('keeping the rest does not bring back a note that was replaced', async () => {
-    const list = await createButtonList(site.users, 'outbox')
-    const id = await list.add({ name: 'coffee', quantity: 3, note: 'beans' })
-    const press = (await list.post('marcar', { done: id, saw: '2000 ' })).get('Keep 1 on the list') as ButtonRequest
-    await list.edit(id, { note: 'ground' })
-    await pressButton(list, press)
-    assert.deepEqual(
-      (await readRows(list)).map(({ quantity, note }) => [quantity, note]),
-      [
-        [1, 'ground'],
-        [2, 'ground']
-      ]
-    )
-  })
-
   test('a rest that is bought later leaves the regular its whole amount', async () => {
     const list = await createButtonList(site.users, 'outbox')
     const id = await list.add({ name: 'bananas', quantity: 8 })
-    await pressButton(
-      list,
-      (await list.post('marcar', { done: id, saw: '6000 ' })).get('Keep 2 on the list') as ButtonRequest
-    )
-    await list.post('marcar', { done: id })
+    await list.post('marcar', { done: id, saw: '6000 ' })
+    await list.post('marcar', { done: String((await list.readItems())[0]?.id) })
     const { suggestions } = (await list.rui.api.get(`/suggestions?list=${list.id}`)).json() as { suggestions: Row[] }
     assert.deepEqual(
       suggestions.map(({ quantity }) => quantity),
@@ -347,8 +333,7 @@ describe('a button that is pressed after several changes', () => {
     const page = new TestList(list.ana, list.id)
     await cook(page, (await keepRecipe(page)).id, { picked: '2' })
     const { id } = await page.getItem('eggs')
-    const press = (await list.post('marcar', { done: id, saw: '1000 ' })).get('Keep 1 on the list') as ButtonRequest
-    assert.match(await pressButton(list, press), /^“eggs”.* back/)
+    await list.post('marcar', { done: id, saw: '1000 ' })
     assert.deepEqual(readRowRecipes(await page.getPage()), { eggs: 'para Sunday pancakes' })
   })
 

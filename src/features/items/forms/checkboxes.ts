@@ -2,7 +2,7 @@ import type { FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
 import { isSuccess, type NothingToDoResult } from '../../../lists/changes/results.ts'
-import type { Seen } from '../../../lists/history/item-trace.ts'
+import type { SeenState } from '../../../lists/history/item-trace.ts'
 import type { ChangeApplied, ChangeRejected, ItemService } from '../../../lists/items/service.ts'
 import type { TickReport } from '../../../lists/items/tick.ts'
 import { badRequestError } from '../../../shared/errors.ts'
@@ -43,7 +43,7 @@ export async function saveTicks(
   request: FastifyRequest,
   ticks: SubmittedTicks,
   key: string | undefined,
-  seen?: Seen
+  seen?: SeenState
 ): Promise<SaveTicksResult> {
   if (ticks.done.length + ticks.open.length === 0) return { status: 'nothingToDo' }
   const result = await itemService.tick(request.db, request.list, ticks, key, seen)

@@ -2,7 +2,7 @@
 
 import { Ajv, type ValidateFunction } from 'ajv'
 import Type from 'typebox'
-import type { Seen } from '../../../lists/history/item-trace.ts'
+import type { SeenState } from '../../../lists/history/item-trace.ts'
 import { parseListVersion } from '../../../lists/ids.ts'
 import { MAX_QUANTITY, MAX_UNIT_LENGTH, QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
 import type { SeenFields } from '../../../model/items/seen-fields.ts'
@@ -62,7 +62,7 @@ function parseSawFields(fields: RawFormValues): SeenFields | undefined {
  * `shown` is the version of the page, and `offered` that of a message whose button was pressed.
  * @throws AppError if `seen` is malformed
  */
-export const readSeen = (fields: RawFormValues): Seen => ({
+export const readSeen = (fields: RawFormValues): SeenState => ({
   version: parseListVersion(fields.offered ?? fields.shown),
   fields: fields.seen ? parseSeenFields(rawValue(fields, 'seen')) : parseSawFields(fields)
 })

@@ -44,7 +44,7 @@ export function buildTickButtons(request: FastifyRequest, items: readonly Overta
     return fits ? [{ ...label, path: `${request.list.base}/marcar`, name: 'confirm', value: pairs.join() }] : []
   }
   const [first, second] = items.flatMap(({ whole }) => whole ?? [])
-  const amount = first && !second && formatAmounts(first.amounts, getRequestLanguage(request))
+  const amount = first?.amounts.length === 1 && !second && formatAmounts(first.amounts, getRequestLanguage(request))
   return [
     ...build('raised', amount ? { key: 'offer.boughtAll', params: { amount } } : { key: 'offer.boughtRest' }),
     ...build('renamed', { key: 'offer.tickAnyway' })

@@ -5,8 +5,8 @@ import type { Db } from '../../../store/db.ts'
 import { Rollback } from '../../../store/errors.ts'
 import { type ItemContent, isUnchangedSince } from '../../changes/diff.ts'
 import type { Item, LockedList } from '../../changes/list-writer.ts'
+import { readChangesSince } from '../../history/changes-since.ts'
 import type { HistoryChange } from '../../history/queries.ts'
-import { readChangesSince } from '../../history/rewind.ts'
 
 export interface ButtonPress {
   key?: string | undefined

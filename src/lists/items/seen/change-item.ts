@@ -6,7 +6,7 @@ import type { ChangeDraft } from '../../changes/change-log.ts'
 import type { ItemContent } from '../../changes/diff.ts'
 import type { ItemNotFound } from '../../changes/item-change.ts'
 import { type Item, type LockedList, listWriter } from '../../changes/list-writer.ts'
-import { type ItemTrace, type Seen, traceItem } from '../../history/item-trace.ts'
+import { type ItemTrace, type SeenState, traceItem } from '../../history/item-trace.ts'
 import { applyItemChanges } from '../../history/undo-items.ts'
 import { outdatedError } from '../buttons/guard.ts'
 import { RowWriter } from './row-writer.ts'
@@ -45,7 +45,7 @@ export async function changeSeenItem<Report>(
   tx: Db,
   list: LockedList,
   id: number,
-  seen: Seen,
+  seen: SeenState,
   change: SeenItemChange<Report>
 ): Promise<ChangeDraft<Report>> {
   const item = (await listWriter.findByIds(tx, list, [id])).get(id)

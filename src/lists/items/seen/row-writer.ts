@@ -1,7 +1,7 @@
 // Writes the rows of one change step by step, and collects what the change has to record.
 
-import { isRecentPurchase } from '../../../model/items/recent-purchase.ts'
 import { withRow } from '../../../model/row/columns.ts'
+import { isRecentPurchase } from '../../../model/row/recent-purchase.ts'
 import type { Row } from '../../../model/row/row.ts'
 import type { Db } from '../../../store/db.ts'
 import {
