@@ -14,6 +14,7 @@ const STANDALONE_BENCHMARKS = new Map<string, (scope: TestCleanupScope, args: st
   ['inputs', async scope => (await import('./inputs.ts')).benchmarkWorstCaseInputs(scope)],
   ['stalls', async (scope, args) => (await import('./stalls.ts')).benchmarkStalls(scope, args)],
   ['caldav', async scope => (await import('./caldav.ts')).benchmarkCalDav(scope)],
+  ['purchases', async scope => (await import('./purchases.ts')).benchmarkPurchases(scope)],
   ['archive', async (scope, args) => (await import('./archive.ts')).benchmarkArchive(scope, args)],
   ['outbox', async scope => (await import('./outbox.ts')).benchmarkOutbox(scope)],
   ['live', runLiveBenchmark],

@@ -41,11 +41,9 @@ function applyWrite(
   const { what, request, outcome } = write
   if (what === 'add') {
     const { quantity = 1_000 } = request
-    const isUnticked = state !== null && !state.done
-    // Adding an unticked item changes nothing, and the response reports that. Adding a ticked item unticks it and sets
-    // the requested quantity.
-    if (outcome === 'ok' && isUnticked !== (request.missing === true)) return []
-    return [isUnticked ? state : { quantity, done: false }]
+    // Adding a listed item changes nothing, and the response reports that. The workload adds none that is ticked.
+    if (outcome === 'ok' && (state !== null) !== (request.missing === true)) return []
+    return [state ?? { quantity, done: false }]
   }
   if (request.missing) return state === null ? [null] : []
   if (what === 'remove') return [null]

@@ -57,6 +57,8 @@ interface Household {
    */
   readded: Set<string>
   removedNames: Set<string>
+  /** The names of items that were ever ticked. Adding one again would give it a second row. */
+  tickedNames: Set<string>
 }
 
 const pickRandom = <T>(items: readonly T[]): T | undefined => items[Math.floor(Math.random() * items.length)]
@@ -95,7 +97,14 @@ export class SimulatedCustomer {
     onRecord: (record: RequestRecord) => void
   ): SimulatedCustomer[] {
     const name = `${options.prefix}${String(index + 1).padStart(2, '0')}`
-    const household = { name, added: 0, removed: 0, readded: new Set<string>(), removedNames: new Set<string>() }
+    const household = {
+      name,
+      added: 0,
+      removed: 0,
+      readded: new Set<string>(),
+      removedNames: new Set<string>(),
+      tickedNames: new Set<string>()
+    }
     return Array.from({ length: options.perList }, (_, memberIndex) => {
       const customerName = memberIndex === 0 ? name : `${name}/${memberIndex + 1}`
       return new SimulatedCustomer(
@@ -246,9 +255,9 @@ export class SimulatedCustomer {
   }
 
   async #add(page: ScrapedListPage): Promise<void> {
-    const { readded, removedNames } = this.#household
+    const { readded, removedNames, tickedNames } = this.#household
     const duplicate = happensWith(DUPLICATE_PROBABILITY)
-      ? pickRandom(this.#items.filter(({ tipo }) => !removedNames.has(tipo)))
+      ? pickRandom(this.#items.filter(({ tipo }) => !removedNames.has(tipo) && !tickedNames.has(tipo)))
       : undefined
     if (duplicate) readded.add(duplicate.tipo)
     else this.#household.added += 1
@@ -275,6 +284,7 @@ export class SimulatedCustomer {
   }
 
   async #tick(page: ScrapedListPage, row: ScrapedItemRow, done: boolean): Promise<void> {
+    this.#household.tickedNames.add(row.name)
     await this.#submitNewWrite({ what: 'tick', request: page.tick(row, done), recordFields: { item: row.name, done } })
   }
 

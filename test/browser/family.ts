@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
 import { waitForPageCondition } from '../helper/page-condition.ts'
-import { createSignedInClient, eventually, shareFirstListViaForms } from '../helper.ts'
+import { createSignedInClient, eventually, shareFirstListViaForms, type TestSite } from '../helper.ts'
 import { openIsolatedPage, openListAndAwaitEventStream } from './browser.ts'
 
 export const SHORT_LIST = ['arroz', 'café', 'leite', 'bananas', 'pão', 'champô']
@@ -20,12 +20,13 @@ export async function openFamilyList(
   t: TestContext,
   site: Parameters<typeof openIsolatedPage>[1],
   lines: readonly string[],
-  options: Parameters<typeof openIsolatedPage>[2] = {}
+  { afterTyping, ...options }: Parameters<typeof openIsolatedPage>[2] & { afterTyping?(): Promise<unknown> } = {}
 ) {
   const ana = await createSignedInClient(t, site.server, 'Ana Sousa')
   const partner = await createSignedInClient(t, site.server, 'Rui Sousa')
   await ana.get('/carrinho/')
   await ana.post('/carrinho/', { entry: lines.join('\n') })
+  await afterTyping?.()
   const base = await shareFirstListViaForms(ana, partner)
   await partner.get(`${base}/`)
 
@@ -58,6 +59,11 @@ export async function openFamilyList(
   else await openListAndAwaitEventStream(page, '/carrinho/')
   return { page, ana, rui }
 }
+
+/** Returns the option of `openFamilyList` that makes its ticks so old that an addition returns their rows to the list. */
+export const withOldTicks = ({ database }: Pick<TestSite, 'database'>) => ({
+  afterTyping: () => database.query('update compras set done_at = done_at - 50000000')
+})
 
 /** Loads the lazy scripts, which a service worker would have cached, before a test disconnects the page. */
 export async function loadLazyScripts(page: Page): Promise<void> {

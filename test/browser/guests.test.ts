@@ -219,7 +219,7 @@ describe('the guest view of a list', BROWSER_SUITE_OPTIONS, () => {
     proxy.intercept()
     await expectAllSavedMessage(page)
     await field.press('Enter')
-    await expectItemsOnServer(ana, ['2 Leite'])
+    await expectItemsOnServer(ana, ['2 Leite', '✓ 5 Leite'])
   })
 
   test('does not resend a tick with an addition after another user has unticked the item', async t => {

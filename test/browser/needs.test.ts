@@ -141,7 +141,7 @@ describe('who needs how much, in a browser', BROWSER_SUITE_OPTIONS, () => {
     await expectStored(ana, before)
   })
 
-  test('an offline tick of an ingredient offers to keep what a partner has added', async t => {
+  test('an offline tick of an ingredient leaves to buy what a partner has added', async t => {
     const { ana, rui, page } = await open(t, list => keepRecipe(list, { title: 'Cake', ingredients: ['2 eggs'] }))
     await openRecipe(page, 'Cake')
     await goOffline(page)
@@ -150,7 +150,7 @@ describe('who needs how much, in a browser', BROWSER_SUITE_OPTIONS, () => {
     await locateRow(page, 'eggs').getByRole('checkbox').click()
     await rui.type('12 eggs')
     await page.context().setOffline(false)
-    await clickButton(locateNoticeByText(page, 'eggs'), 'Keep 12 on the list')
+    await locateNoticeByText(page, 'Still to buy: 12').waitFor()
     await expectStored(ana, ['12 eggs', '2 eggs'])
     assert.deepEqual(
       (await ana.getItems()).flatMap(({ quantity, done }) => (done ? quantity : [])),

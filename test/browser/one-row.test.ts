@@ -5,7 +5,7 @@ import { fc } from '../helper/fast-check.ts'
 import { ONE_ROW_CASES } from '../helper/one-row-cases.ts'
 import { createTestList, eventually, setUpSuiteSite } from '../helper.ts'
 import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
-import { goOffline, loadLazyScripts, locateRow, openFamilyList } from './family.ts'
+import { goOffline, loadLazyScripts, locateRow, openFamilyList, withOldTicks } from './family.ts'
 import { expectItemsOnServer, locateItemCheckbox, locateQuickEntryField } from './list-page.ts'
 import {
   clickButton,
@@ -41,7 +41,8 @@ describe('one product, one row, in a browser', BROWSER_SUITE_OPTIONS, () => {
     const { page } = await openFamilyList(
       t,
       site,
-      ONE_ROW_CASES.map(([listed]) => listed)
+      ONE_ROW_CASES.map(([listed]) => listed),
+      withOldTicks(site)
     )
     await goOffline(page)
     for (const [index, [, typed]] of ONE_ROW_CASES.entries()) {
@@ -58,7 +59,12 @@ describe('one product, one row, in a browser', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('offline, the preview, the hint and the confirmation say what will happen', async t => {
-    const { page } = await openFamilyList(t, site, ['2 l leite', '200 g manteiga', 'limões @Lidl', '[x] 1 kg arroz'])
+    const { page } = await openFamilyList(
+      t,
+      site,
+      ['2 l leite', '200 g manteiga', 'limões @Lidl', '[x] 1 kg arroz'],
+      withOldTicks(site)
+    )
     await goOffline(page)
     await locateQuickEntryField(page).fill('leite\n2 pacotes de manteiga\nlimões @Feira\narroz\nleite de aveia')
     const listed = translateToPortuguese('preview.js.listed')
@@ -104,7 +110,7 @@ describe('one product, one row, in a browser', BROWSER_SUITE_OPTIONS, () => {
   })
 
   test('a tile brings a row back from the basket offline, and its tick counts although a partner deleted that row', async t => {
-    const { page, ana, rui } = await openFamilyList(t, site, ['[x] 2 kg bananas'])
+    const { page, ana, rui } = await openFamilyList(t, site, ['[x] 2 kg bananas'], withOldTicks(site))
     await loadLazyScripts(page)
     await page.locator('.open-tiles').first().click()
     const tile = page

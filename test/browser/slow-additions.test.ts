@@ -5,7 +5,7 @@ import { describe, type TestContext, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
 import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
-import { loadLazyScripts, openFamilyList } from './family.ts'
+import { loadLazyScripts, openFamilyList, withOldTicks } from './family.ts'
 import { locateItemCheckbox, locateQuantityButton } from './list-page.ts'
 import { clickButton, expectOutboxDrained, submitQuickEntry, waitUntilTappable } from './outbox.ts'
 
@@ -95,7 +95,9 @@ describe('changes that follow a slow addition', BROWSER_SUITE_OPTIONS, () => {
   test('a row in the basket offers no panel once an addition has brought it back', async t => {
     const { page, rui } = await open(t, ['ovos', 'sal'])
     await rui.tick('ovos')
-    await page.locator('.done li').waitFor()
+    await withOldTicks(site).afterTyping()
+    await page.reload()
+    await loadLazyScripts(page)
     await waitUntilTappable(page)
     await stall(page, 'POST')
     await submitQuickEntry(page, '6 ovos')

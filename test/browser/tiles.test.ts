@@ -118,7 +118,7 @@ describe('the sheet of tiles', BROWSER_SUITE_OPTIONS, () => {
     await expectFocus(page.locator('#tiles-produce'))
   })
 
-  test('takes an addition back, also while it is in flight, after reopening, and into the basket', async t => {
+  test('takes an addition back, also while it is in flight, after reopening, and beside a purchase', async t => {
     const { page, ana, rui } = await openFamilyList(t, site, ['arroz', 'café'])
     await rui.tick('café')
     await page.locator('.done li').waitFor()
@@ -129,7 +129,7 @@ describe('the sheet of tiles', BROWSER_SUITE_OPTIONS, () => {
       }, count)
     }
     await expectOutboxDrained(page)
-    await expectItemsOnServer(ana, ['1 arroz', '1 bananas', '1 café', '1 ovos'])
+    await expectItemsOnServer(ana, ['1 arroz', '1 bananas', '1 café', '1 ovos', '✓ 1 café'])
     await expectMarked(page, ['arroz', 'bananas', 'café', 'ovos'])
     await closeSheet(page)
     await openSheet(page)

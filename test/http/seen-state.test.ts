@@ -7,7 +7,7 @@ import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
 import { describeRow } from '../helper/one-row-cases.ts'
 import { cookNew, ENGLISH, postSubmission, readMessage, takeOff } from '../helper/recipes.ts'
 import { createShareTokenViaApi } from '../helper/sharing.ts'
-import { createSharedTestList, forEachEngine, setUpSuiteSite, TestClient, type TestList } from '../helper.ts'
+import { ageTicks, createSharedTestList, forEachEngine, setUpSuiteSite, TestClient, type TestList } from '../helper.ts'
 
 interface Json {
   message: string
@@ -192,6 +192,29 @@ forEachEngine('a change acts on what its author saw', engine => {
     assert.deepEqual(await say('7 eggs\n7 eggs'), [20, undefined])
     for (const text of ['3 tbsp butter', '3 tbsp butter', '0.25 kg butter']) await say(text)
     await assertRows(ana, ['20 eggs', '250 g butter (+ 3 tbsp)'])
+  })
+
+  test('a guest learns no earlier name, and cannot merge two products', async t => {
+    const { ana, id, shown } = await setUp('pregnancy test')
+    await ana.edit('pregnancy test', { name: 'tea' })
+    await ana.type('[x] salt')
+    const link = `/p/${await createShareTokenViaApi(ana.user, ana.id, { may: 'write', days: 7 }, 'guest-links')}`
+    const guest = new TestClient(t, site.server)
+    await guest.get(link)
+    const { text } = await guest.postJson(`${link}/marcar`, { done: id, shown })
+    assert.ok(text.includes('tea') && !text.includes('pregnancy'), text)
+    await guest.postJson(`${link}/marcar`, { confirm: `${id}:${(await ana.getItem('salt')).id}` })
+    await assertRows(ana, ['✓ 1 salt', '✓ 1 tea'])
+  })
+
+  test('a step corrects one’s own unsent tick of a row that has returned from the basket', async () => {
+    const { ana, id } = await setUp('[x] 2 milk')
+    await ageTicks(site.database, ana)
+    const shown = String(await getVersion(ana))
+    await ana.type('3 milk')
+    await send(ana, 'marcar', { done: id, shown, seen: '{"isTicked":false,"thousandths":3000}' })
+    await send(ana, 'quantidade', { step: `${id}:1000`, shown, seen: '{"isTicked":true,"thousandths":3000}' })
+    await assertRows(ana, ['✓ 4 milk'])
   })
 
   test('a guest can add up and undo that, but cannot replace an item', async t => {

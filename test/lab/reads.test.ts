@@ -89,26 +89,20 @@ test('checkReadConsistency rejects a read that shows a later write without an ea
   assertAnomaly('altered', /7 instead of/, add(0, 'a'), ...steps, read(100, { a: [7] }, { ms: 30 }))
 })
 
-test('checkReadConsistency expects a duplicate addition to leave an unticked item unchanged and to untick a ticked one', () => {
+test('checkReadConsistency expects a duplicate addition to leave an item unchanged', () => {
   const duplicate = add(10, 'a', 3, { who: 'c01/2', missing: true })
   assertNoAnomaly(add(0, 'a'), duplicate, read(20, { a: [2] }))
   assertAnomaly('altered', /5 instead of 2, as if 3 was added twice/, add(0, 'a'), duplicate, read(20, { a: [5] }))
-  assertNoAnomaly(add(0, 'a'), record(10, 'tick', { item: 'a', done: true }), add(20, 'a', 3), read(30, { a: [3] }))
-  const readded = [add(0, 'a'), record(10, 'tick', { item: 'a', done: true }), add(20, 'a', 3)]
-  assertNoAnomaly(...readded, record(30, 'undo', { undoes: 'add 20' }), read(40, { a: [2, true] }))
-  // A double click: the first request reported a duplicate, and the item was ticked before the second.
-  const clicks = [add(10, 'a', 3, { operation: 'k', missing: true }), add(20, 'a', 3, { operation: 'k' })]
-  assertNoAnomaly(add(0, 'a'), ...clicks, record(15, 'tick', { item: 'a', done: true }), read(40, { a: [3] }))
 })
 
 test('checkReadConsistency counts the click that changed an item, also if the one that changed nothing began later', () => {
-  const tick = record(10, 'tick', { item: 'a', done: true, ms: 20 })
+  const removal = record(10, 'remove', { item: 'a', ms: 20 })
   const clicks = [
     add(11, 'a', 3, { operation: 'k', ms: 30 }),
     add(12, 'a', 3, { operation: 'k', ms: 10, missing: true })
   ]
-  assertNoAnomaly(add(0, 'a'), tick, ...clicks, read(50, { a: [3] }))
-  assertAnomaly('stale', /ticked/, add(0, 'a'), tick, ...clicks, read(50, { a: [2, true] }))
+  assertNoAnomaly(add(0, 'a'), removal, ...clicks, read(50, { a: [3] }))
+  assertAnomaly('stale', /lost/, add(0, 'a'), removal, ...clicks, read(50, {}))
 })
 
 test('checkReadConsistency counts a double click or resubmitted form with the same idempotency key as one write', () => {

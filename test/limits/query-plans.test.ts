@@ -492,6 +492,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
     await rows.add(tx, list, [buildTestItemContent(), buildTestItemContent()])
     await rows.restore(tx, list, [{ id: item.id, after: buildTestItemContent() }])
     await rows.update(tx, list, item.id, buildTestItemContent())
+    await rows.replace(tx, list, item, { ...item, note: 'replaced' })
     await rows.tick(tx, list, [item.id], now)
     await rows.tickAll(tx, list, [item], { done: [item.id], at: now })
     await rows.setAisles(tx, list, [{ id: item.id, before: {}, after: { aisle: 'dairy' } }])

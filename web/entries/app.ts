@@ -1,6 +1,7 @@
 // Loaded on every page except a guest link's. All pages work without it: it avoids reloads, and retries when no server
 // responds.
 
+import { readItemNameFromRow } from '../elements/list/item-rows.ts'
 import '../shared/bundled-texts.ts'
 import type { KeptRecipe } from '../../src/model/recipes/recipe.ts'
 import '../elements/messages/toast-region.ts'
@@ -116,17 +117,20 @@ async function loadHints(): Promise<Partial<typeof import('./hints.ts')>> {
   return hints
 }
 ListUserActionHandler.loadEditor = ItemListElement.loadShopFilter = loadHints
-if (list && isPageFromOfflineCache()) void list.resumeCachedPage()
+if (list && isPageFromOfflineCache()) void Promise.all([list.resumeCachedPage(), loadHints()])
 const lastChange = document.getElementById('last-change')
 lastChange?.closest('details')?.addEventListener('toggle', async ({ target }) => {
   lastChange.hidden = true
   if (list && (target as HTMLDetailsElement).open) await (await loadHints()).showLastChange?.(list, lastChange)
 })
-const loadHintsForPrices = () => {
-  if (hasListPrices()) void loadHints()
+/** Sums need the hints, and so does an untick that joins a purchase with its product's other row. */
+const loadHintsForRows = () => {
+  const readNames = (rows: string) => Array.from(document.querySelectorAll(rows), readItemNameFromRow)
+  const bought = new Set(readNames('.done li'))
+  if (hasListPrices() || readNames('.items:not(.done) li').some(name => bought.has(name))) void loadHints()
 }
-loadHintsForPrices()
-document.addEventListener('items-changed', loadHintsForPrices)
+loadHintsForRows()
+document.addEventListener('items-changed', loadHintsForRows)
 quickEntry?.addEventListener('focus', loadHints, { once: true })
 document.addEventListener('open-recipe', async event => {
   event.preventDefault()

@@ -1,9 +1,10 @@
-// Loads the quick-entry hints and preview, recipe links, the editor, the sum of prices, the menu's Undo, and the shop filter for offline use. Fetched
-// when the field gets the focus, or when one of those is needed.
+// Loads the quick-entry hints and preview, recipe links, the editor, the sum of prices, the menu's Undo, and the shop filter and aisles for offline
+// use. Fetched when the field gets the focus, or when one of those is needed.
 
 import '../shared/bundled-texts.ts'
 import '../elements/entry/entry-preview.ts'
 import '../elements/entry/only-here.ts'
+import '../elements/list/offline-aisles.ts'
 import '../elements/list/price-sum.ts'
 import '../elements/entry/quick-hints.ts'
 import '../elements/entry/recipe-link.ts'

@@ -78,9 +78,11 @@ function indexChanges({ changes, purchases }: Pick<ChangesSince, 'changes' | 'pu
     ended: groupBy(purchases, ({ id }) => id),
     findTickAuthor: (id: number, { doneAt }: Partial<ItemContent> = {}) => tickAuthors.get(`${id} ${doneAt}`),
     /** Returns an item's id, and those of the rows that its need has gone to, the latest first. */
-    listSuccessors: (id: number) => [
-      ...new Set([id, ...moves.reduce((ids, [from, to]) => (ids.includes(from) ? [to, ...ids] : ids), [id])])
-    ]
+    listSuccessors(id: number): number[] {
+      const ids = [id]
+      for (const [from, to] of moves) if (ids.includes(from) && !ids.includes(to)) ids.splice(1, 0, to)
+      return ids
+    }
   }
 }
 
@@ -117,6 +119,7 @@ export async function traceItems(
         findTickAuthor(rowId, bought) !== undefined || (bought === item && item.doneAt !== null)
       return [...past, ...(row ? [row] : [])].filter(isUnseen)
     })
+    const tickedBy = findTickAuthor(id, item)
     traces.set(id, {
       id,
       atVersion,
@@ -125,8 +128,9 @@ export async function traceItems(
       removed: item ? undefined : removed.get(id),
       toBuy: rowIds.map(rowId => rows.get(rowId)).find(row => row?.doneAt === null),
       purchases,
-      hasLeftBasket: ended.has(id),
-      tickedBy: findTickAuthor(id, item)
+      // A row that the author has ticked since then shows the next purchase.
+      hasLeftBasket: ended.has(id) && !(fields && tickedBy !== undefined),
+      tickedBy
     })
   }
   return traces

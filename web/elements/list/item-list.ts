@@ -28,7 +28,6 @@ import { copyListHeaderFromFreshPage, fetchListHtmlPage } from './list-page-refr
 import {
   applyOutboxEntriesToListDom,
   markRowsWithUnsentChanges,
-  moveOfflineRowsToTheirAisles,
   moveOfflineTickedRowsToBasket
 } from './optimistic-updates.ts'
 import { INITIAL_RETRY_MS, RefreshingListElement, type RefreshResult } from './refreshing-list.ts'
@@ -51,6 +50,9 @@ export class ItemListElement extends RefreshingListElement {
   static loadMorph: () => Promise<((list: Element, fresh: Element) => unknown) | undefined> = async () => undefined
   /** Loads the shop filter for cached pages; app.ts sets this. */
   static loadShopFilter: () => Promise<{ filterByShop?: typeof filterByShop }> = async () => ({})
+
+  /** offline-aisles.ts sets this. */
+  moveRowsToTheirAisles?: (list: HTMLElement) => void
 
   readonly changes: ListUserActionHandler = new ListUserActionHandler(this)
   private readonly panel = new ItemActionsPanel(this, this.changes)
@@ -198,7 +200,7 @@ export class ItemListElement extends RefreshingListElement {
     markRowsWithUnsentChanges(fresh, entries)
     if (entries.some(({ fields }) => fields.done ?? fields.was)) fresh.querySelector('#old-basket')?.remove()
     if (this.isOffline) {
-      moveOfflineRowsToTheirAisles(fresh)
+      this.moveRowsToTheirAisles?.(fresh)
       moveOfflineTickedRowsToBasket(fresh, entries)
     }
     showFreshRows(this, fresh, createAuthorFinder(page, this.ownEntries), () => {

@@ -1,6 +1,5 @@
 // Optimistic updates: applies outbox entries to a list's HTML until the server's page includes them.
 
-import { isAisle } from '../../../src/model/aisles/aisle.ts'
 import {
   getOutboxEntryItemIds,
   getOutboxEntryListVersion,
@@ -27,7 +26,6 @@ import {
   toggleRowDeletedStyle
 } from './item-rows.ts'
 import { countItemsLeft } from './items-left.ts'
-import { readAisleNames } from './list-aisles.ts'
 
 /** Returns the parent of the list's sections, which for a viewer is a disabled fieldset. */
 const getSectionContainer = (list: ParentNode): ParentNode =>
@@ -99,32 +97,13 @@ export function applyOutboxEntriesToListDom(list: ParentNode, entries: readonly 
 }
 
 /** Hides the headings and sections whose rows were all cleared or moved. An undo may bring the rows back. */
-function hideEmptyGroups(list: ParentNode): void {
+export function hideEmptyGroups(list: ParentNode): void {
   const isEmpty = (group: ParentNode | null) => !group?.querySelector('li:not([hidden])')
   for (const heading of list.querySelectorAll('h3')) heading.hidden = isEmpty(heading.nextElementSibling)
   for (const group of list.querySelectorAll<HTMLElement>('section, ul')) group.hidden = isEmpty(group)
   const notice = list.querySelector('#empty')
   if (!isEmpty(list)) notice?.remove()
   else if (!notice) list.querySelector('#items')?.append(createEmptyNotice())
-}
-
-/** Moves rows whose aisle was chosen offline below its heading. A new heading comes last, until the server places it. */
-export function moveOfflineRowsToTheirAisles(list: HTMLElement): void {
-  for (const row of list.querySelectorAll<HTMLElement>('h3 + ul > [data-aisle]')) {
-    const [section, { aisle }] = [row.closest('section'), row.dataset]
-    if (!section || !aisle) continue
-    let group = section.querySelector(`h3[data-aisle="${aisle}"] + ul`)
-    if (group === row.parentElement) continue
-    if (!group) {
-      const name = readAisleNames().get(aisle) ?? t(`aisle.${isAisle(aisle) ? aisle : 'other'}`)
-      const heading = createElement('h3', '', name)
-      heading.dataset.aisle = aisle
-      group = row.parentElement?.cloneNode() as Element
-      section.append(heading, group)
-    }
-    group.append(row)
-    hideEmptyGroups(list)
-  }
 }
 
 /** Moves rows that were ticked offline into the basket. */

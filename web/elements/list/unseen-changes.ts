@@ -87,7 +87,8 @@ class UnseenChanges extends HTMLElement {
 
   /** Returns an item as the user last saw it, if its quantity has gone up since. */
   findLastSeen(id: string): DisplayedItem | undefined {
-    return this.changes.get(id)?.earlier
+    const earlier = this.changes.get(id)?.earlier
+    return earlier?.isTicked ? undefined : earlier
   }
 
   markSeen(id: string): void {

@@ -26,6 +26,9 @@ export function describeOvertaken(request: FastifyRequest, items: readonly Overt
           params: { names: joinFirstFew(group.map(item => item.name)) }
         }
       ]
+    // A guest may name any version, and must not learn an item's earlier names.
+    if (reason === 'renamed' && request.list.guestLink !== undefined)
+      return [{ key: 'seen.renamedTo', params: { type: truncateName(name) } }]
     const sentence: MessageDescriptor = {
       key: `seen.${reason}`,
       params: { type: truncateName(name), seen: truncateName(seenName) }

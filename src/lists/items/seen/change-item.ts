@@ -32,7 +32,7 @@ async function restore(writer: RowWriter, { id, removed }: ItemTrace): Promise<I
 }
 
 /** Adds a writer's entries before those of a change, whose item stays the first. */
-export function withWrittenRows<Report>(writer: RowWriter, change: ChangeDraft<Report>): ChangeDraft<Report> {
+function withWrittenRows<Report>(writer: RowWriter, change: ChangeDraft<Report>): ChangeDraft<Report> {
   writer.entries.push(...change.detail.items)
   const { detail, otherBytes } = writer
   const isMain = ({ id }: { id: number }) => Number(id === change.detail.items[0]?.id)

@@ -67,7 +67,8 @@ export async function tickSeenItem(writer: RowWriter, trace: ItemTrace, boughtWi
   const row = decodeRow(toBuy)
   const { covered, rest } = divideRow(row, wanted, 'amounts')
   const bought = await writer.update(toBuy, { ...(rest ? writer.withRow(toBuy, covered) : toBuy), doneAt: writer.at })
-  const joined = boughtWith && (await writer.join(boughtWith, bought))
+  const mayJoin = boughtWith && !isOtherProduct(writer.list, boughtWith, bought)
+  const joined = mayJoin ? await writer.join(boughtWith, bought) : undefined
   if (!rest) return
   const restItem = await writer.addToBuy(toBuy.id, writer.withRow(toBuy, rest))
   const amounts = hasOpenNeed(row) || joined ? [] : getTotal(row)
