@@ -9,7 +9,6 @@ import { createSharedTestList, type TestList } from './lists.ts'
 import { cookNew, ENGLISH, readMessage } from './recipes.ts'
 import type { TestCleanupScope } from './scope.ts'
 import { createShareTokenViaApi } from './sharing.ts'
-import type { TestSite } from './site.ts'
 import { ReplayedApp } from './task-apps.ts'
 import { createTestHousehold, type TestHousehold } from './users.ts'
 
@@ -26,6 +25,7 @@ const ACTIONS = {
   app: ['tick', 'raise', 'lower', 'note', 'rename', 'remove']
 } as const
 
+type PairSite = Parameters<typeof createTestHousehold>[1]
 type Channel = keyof typeof ACTIONS
 /** `tick` unticks a row that is seen in the basket. `clear` ticks it first if need be. `undo` takes back a step from 5 to 4. */
 type Action = (typeof ACTIONS)['page'][number]
@@ -279,7 +279,7 @@ const QUESTION = /choose|since|removed|deleted|no longer|already|changed/
 /** Runs a pair on a new list, and compares the list with the ledger after each step. */
 async function checkActionPair(
   scope: TestCleanupScope,
-  { server }: TestSite,
+  { server }: PairSite,
   users: TestHousehold,
   { isTicked, steps }: Pair
 ): Promise<void> {
@@ -320,8 +320,12 @@ async function checkActionPair(
   }
 }
 
-/** Checks the pairs, and names all that fail. */
-export async function checkActionPairs(scope: TestCleanupScope, site: TestSite, pairs: readonly Pair[]): Promise<void> {
+/** Returns a line for each pair that fails. */
+export async function listFailingPairs(
+  scope: TestCleanupScope,
+  site: PairSite,
+  pairs: readonly Pair[]
+): Promise<string[]> {
   const failures: string[] = []
   let users: TestHousehold | undefined
   for (const [index, pair] of pairs.entries()) {
@@ -333,6 +337,11 @@ export async function checkActionPairs(scope: TestCleanupScope, site: TestSite, 
       )
     )
   }
+  return failures
+}
+
+export async function checkActionPairs(scope: TestCleanupScope, site: PairSite, pairs: readonly Pair[]): Promise<void> {
+  const failures = await listFailingPairs(scope, site, pairs)
   assert.ok(failures.length === 0, `${failures.length} of ${pairs.length} pairs fail:\n${failures.join('\n')}`)
 }
 

@@ -48,7 +48,7 @@ async function assertExchangesRepeat(t: TestContext, kind: string) {
   await forEachExchange(kind, async exchange => {
     const { request, response, stored, retry } = exchange
     // Release 1.4 returned the ticked milk to the list for a recipe, however recently it was bought.
-    if (request.path.endsWith('/receitas/adicionar'))
+    if (request.path.endsWith('/receitas/adicionar') && request.body.includes('Panquecas'))
       await database.query("update compras set done_at = done_at - 86400000 where tipo = 'Leite'")
     const first = summarizeResponse(await sendRecordedRequest(server, request))
     assertMatchesRecording(first, getPromisedPart(exchange, response))

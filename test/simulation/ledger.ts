@@ -35,6 +35,8 @@ export interface SimulationInvariantViolation {
 interface Item {
   name: string
   createdBy?: SimulatedActionWithOutcome
+  /** The rows that it was divided into or joined with, and itself. */
+  relatives?: Set<Item>
 }
 
 export type DisplayedItemValues = Omit<DisplayedItemRow, 'element'>
@@ -148,8 +150,10 @@ export class SimulationActionLedger {
   observe(changes: readonly SimulationDbChange[], action: SimulatedActionWithOutcome | undefined): void {
     // Undoing a move changes two lists.
     const change = changes.find(({ listId }) => listId === action?.listId) ?? changes[0]
+    for (const { detail } of changes) this.observeNeedMoves(detail, action)
     if (action && change) {
       this.checkOnce(action)
+      if (change.detail.overtaken) this.checkOvertaken(action)
       this.checkTarget(action, change)
       this.checkOrder(action)
       action.change = change
@@ -160,6 +164,32 @@ export class SimulationActionLedger {
         this.touches.push({ name: this.items.get(id)?.name ?? '', at: this.clock.now, by: action })
       }
     }
+  }
+
+  private observeNeedMoves(
+    { needMoves = [], items }: SimulationDbChange['detail'],
+    action: SimulatedActionWithOutcome | undefined
+  ): void {
+    for (const [fromId, toId] of needMoves) {
+      const from = this.items.get(fromId)
+      if (!from) continue
+      if (items.some(({ id, before }) => id === toId && !before))
+        this.items.set(toId, { name: from.name, ...(action && { createdBy: action }) })
+      const relatives = new Set([from, this.items.get(toId) ?? from].flatMap(item => [item, ...(item.relatives ?? [])]))
+      for (const item of relatives) item.relatives = relatives
+    }
+  }
+
+  /** A page's own ticks, steps and edits are always seen, so they alone cannot overtake its next action. */
+  private checkOvertaken({ names, page, description }: SimulatedActionWithOutcome): void {
+    const isSeen = (other: SimulatedActionWithOutcome | undefined) =>
+      other?.page === page &&
+      !['add', 'undo', 'accept offer'].includes(other.kind) &&
+      !other.wasRejected &&
+      !other.isDismissed
+    const touches = this.touches.filter(({ name }) => names.includes(name)).map(({ by }) => by)
+    const actions = this.actions.filter(other => other.names.some(name => names.includes(name)))
+    if ([...touches, ...actions].every(isSeen)) this.report('right target', `${description}: overtaken by its own page`)
   }
 
   /** Decides from the database, not from the response, whether a processed request had its whole effect. */
@@ -192,7 +222,7 @@ export class SimulationActionLedger {
       const isExcused = isLostInRestore || action.isDismissed || action.diedWithPage
       if (notDone.has(action)) {
         // An addition whose item was already on the list is fulfilled, but may still prompt for a higher quantity.
-        if (change && isFulfilled && kind !== 'add')
+        if (change && isFulfilled && kind !== 'add' && !change.detail.overtaken)
           this.report('one state', `${description}: done, but shown as not done`)
       } else if (!isFulfilled && !isExcused && !this.isCancelled(action)) {
         this.report('one state', `${description}: neither done, nor waiting, nor shown as not done`)
@@ -260,7 +290,8 @@ export class SimulationActionLedger {
       // An unsent row stands for the item that its addition created or was merged into. Only the former may be deleted.
       const isUnsentRow = action.rows.some(({ id, name }) => id.includes('_') && name === item?.name)
       const isTargeted =
-        action.items.includes(item) || (isUnsentRow && (kind !== 'remove' || item?.createdBy === parent))
+        action.items.some(target => target === item || (target && item?.relatives?.has(target))) ||
+        (isUnsentRow && (kind !== 'remove' || item?.createdBy === parent))
       if (!isTargeted) this.report('right target', `${description}: changed another item (${item?.name})`)
     }
   }

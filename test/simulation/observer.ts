@@ -189,7 +189,11 @@ export class SimulatedPageChecker {
         !action ||
         onItem.some(
           candidate =>
-            candidate.wasRejected || candidate.isDismissed || candidate.diedWithPage || candidate.wasLostInRestore
+            candidate.wasRejected ||
+            candidate.change?.detail.overtaken ||
+            candidate.isDismissed ||
+            candidate.diedWithPage ||
+            candidate.wasLostInRestore
         )
       )
         continue
