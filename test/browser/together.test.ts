@@ -105,6 +105,20 @@ describe('two people and one row, in a browser', BROWSER_SUITE_OPTIONS, () => {
     assert.doesNotMatch(bodies.join(), /saw|note/)
   })
 
+  test('a tick and a deletion follow an unsent amount to the row that it gets beside a partner’s purchase', async t => {
+    const { ana, rui, page } = await openOffline(t, list => list.type('eggs\nlimes'))
+    await type(page, '12 eggs')
+    await tap(page, 'eggs')
+    await type(page, '4 limes')
+    await pressInPanel(page, 'limes', 'Delete')
+    await rui.buy('eggs')
+    await rui.edit('limes', { done: true })
+    await reconnect(page)
+    const rows = ['✓ 1 limes', '✓ 12 eggs']
+    await expectStored(ana, rows)
+    await expectShown(page, rows)
+  })
+
   test('an edit of a deleted item waits in a notice, which brings the item back', async t => {
     const { ana, rui, page } = await openOffline(t, list => list.type('2 milk'))
     await pressInPanel(page, 'milk', 'Edit')

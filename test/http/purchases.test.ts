@@ -166,6 +166,14 @@ forEachEngine('purchases', engine => {
     assert.deepEqual(await readPurchases(ana), ['pregnancy test'])
   })
 
+  test('a dish’s amount beside an open need is not shown as the amount that was bought', async () => {
+    const list = await createTestList(site.users.ana)
+    await list.type('olive oil')
+    await cookNew(list, 'Salad', '2 tbsp olive oil')
+    await list.buy('olive oil')
+    assert.deepEqual(await readPurchases(list), ['olive oil (+ 2 tbsp)'])
+  })
+
   test('a long record has pages', async () => {
     const ana = await createTestList(site.users.ana)
     await ana.type(Array.from({ length: 130 }, (_, index) => `[x] item${index}`).join('\n'))

@@ -78,7 +78,54 @@ forEachEngine('a change acts on what its author saw', engine => {
       await press(ana, asked)
       await assertRows(ana, action === 'marcar' ? ['✓ 1 lime'] : [])
     })
+
+    test(`${action} asks if the amount has another unit`, async () => {
+      const { ana, rui, id, act } = await setUp('2 milk')
+      await rui.edit('milk', { quantity: 6, unit: 'l' })
+      const asked = await act(action, { [field]: id })
+      assert.match(asked.message, /“milk” has become 6 l/)
+      await assertRows(ana, ['6 l milk'])
+      await press(ana, asked)
+      await assertRows(ana, action === 'marcar' ? ['✓ 6 l milk'] : [])
+    })
   }
+
+  for (const [entry, added, joined] of [
+    ['eggs £2.80', '12 eggs', '12 eggs = 2.8'],
+    ['olive oil £6', 'Salad\nServes 2\n2 tbsp olive oil', '1 olive oil (+ 2 tbsp) = 6']
+  ] as const) {
+    test(`the parts of a divided \`${entry}\` cost one pack when they are joined`, async () => {
+      for (const isUntick of [false, true]) {
+        const { ana, rui, id, act } = await setUp(entry)
+        await rui.type(added)
+        const tick = await act('marcar', { done: id })
+        await (isUntick ? send(ana, 'marcar', { open: id }) : press(ana, tick))
+        await assertRows(ana, [isUntick ? joined : `✓ ${joined}`])
+      }
+    })
+  }
+
+  test('the undo of a tick that has divided a row does not say that the product is off the list', async () => {
+    const { ana, rui, id, act } = await setUp('2 milk')
+    await rui.edit('milk', { quantity: 5 })
+    const { version } = await act('marcar', { done: id })
+    assert.equal(
+      (await send(ana, 'anular', { version: String(version) })).message,
+      'Undone. “milk” is back on the list.'
+    )
+    await assertRows(ana, ['5 milk'])
+  })
+
+  test('an edit to another product leaves the needs that it has not seen', async () => {
+    const { ana, rui, id } = await setUp('potatoes')
+    const form = getHtmlFormByAction(await ana.getPage(`/artigo/${id}`), `${ana.base}/artigo/${id}`)
+    const soup = await cookNew(rui, 'Soup', '300 g potatoes')
+    await postSubmission(ana.user, form.buildSubmission({ product_type: 'rice' }))
+    assert.match(readMessage(await ana.getPage('/', ENGLISH)), /more .*potatoes.* Still to buy: 300 g/)
+    await assertRows(ana, ['1 rice', '300 g potatoes'])
+    await takeOff(rui, soup)
+    await assertRows(ana, ['1 rice'])
+  })
 
   test('a deletion leaves a dish that has taken the place of the one that it saw', async () => {
     const { ana, rui, id } = await setUp('2 eggs')
@@ -205,6 +252,17 @@ forEachEngine('a change acts on what its author saw', engine => {
     assert.ok(text.includes('tea') && !text.includes('pregnancy'), text)
     await guest.postJson(`${link}/marcar`, { confirm: `${id}:${(await ana.getItem('salt')).id}` })
     await assertRows(ana, ['✓ 1 salt', '✓ 1 tea'])
+  })
+
+  test('a guest learns no earlier name of an item that was bought', async t => {
+    const { ana, id } = await setUp('pregnancy test')
+    const link = `/p/${await createShareTokenViaApi(ana.user, ana.id, { may: 'write', days: 7 }, 'guest-links')}`
+    const shown = String(await getVersion(ana))
+    await ana.edit('pregnancy test', { name: 'tea', done: true })
+    const guest = new TestClient(t, site.server)
+    await guest.get(link)
+    const { text } = await guest.postJson(`${link}/marcar`, { open: id, shown })
+    assert.ok(text.includes('tea') && !text.includes('pregnancy'), text)
   })
 
   test('a step corrects one’s own unsent tick of a row that has returned from the basket', async () => {

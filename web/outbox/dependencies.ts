@@ -57,11 +57,11 @@ export function resolveOutboxEntryReferences(entry: OutboxEntry, parent: OutboxE
   const { key, outcome, rows = [] } = parent
   const { fields } = entry
   const text = serializeReferringParts(entry)
-  if (!text.includes(key)) return entry
-  const version = outcome?.isAccepted ? getOutboxEntryListVersion(parent) : undefined
   const allIds = (outcome?.json.ids ?? []) as (number | null)[]
   // The server may have split the text into other items than the page did.
   const ids = allIds.length === rows.length ? allIds : []
+  if (!text.includes(key)) return fields.seen ? followAddedLine(entry, parent, ids) : entry
+  const version = outcome?.isAccepted ? getOutboxEntryListVersion(parent) : undefined
 
   const undo = {
     ...entry,
@@ -88,6 +88,18 @@ export function resolveOutboxEntryReferences(entry: OutboxEntry, parent: OutboxE
   if (entry.action !== 'limpar') return { ...entry, refusal: '' }
   const resolvedItems = resolved.fields.was?.split(',').filter(item => !item.includes(key))
   return { ...resolved, fields: { ...resolved.fields, was: String(resolvedItems) } }
+}
+
+/**
+ * Sends a change of a row on to the row that has got its author's earlier addition, if that is not the expected one. That
+ * happens when a partner has bought the row meanwhile.
+ */
+function followAddedLine(entry: OutboxEntry, { rows = [] }: OutboxEntry, ids: readonly (number | null)[]): OutboxEntry {
+  const [from] = getOutboxEntryItemIds(entry)
+  const to = ids[rows.findIndex(({ expected }) => expected?.before?.id === from)]
+  if (!to || String(to) === from) return entry
+  const references = new RegExp(`("(?:done|open|id|step)":"|"action":"artigo/)${from}\\b`, 'g')
+  return { ...entry, ...JSON.parse(serializeReferringParts(entry).replace(references, (_, start) => start + to)) }
 }
 
 /** Drops what an entry saw of an unsent row if that means nothing, because the page could not read the row's line. */

@@ -4,7 +4,7 @@ import { getFormBody } from '../../http/request/body-parser.ts'
 import { sendConfirmation } from '../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectAction } from '../../http/response/form-actions.ts'
 import { getPriceFormat } from '../../http/response/price-format.ts'
-import { formatLongDate } from '../../i18n/index.ts'
+import { formatLongDate, type Language } from '../../i18n/index.ts'
 import { hasRole } from '../../lists/access.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import { toListInfo } from '../../lists/items/read.ts'
@@ -13,7 +13,7 @@ import type { PurchaseService } from '../../lists/purchases/service.ts'
 import { formatAmounts } from '../../model/amounts/sums.ts'
 import { formatMoney } from '../../model/prices/currency.ts'
 import { decodeNeeds } from '../../model/row/columns.ts'
-import { getTotal } from '../../model/row/row.ts'
+import { getTotal, hasOpenNeed, type Row } from '../../model/row/row.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
 import type { AnyFormDefinition, RawFormValues } from '../../shared/form-schema.ts'
@@ -24,6 +24,12 @@ const removalForm: AnyFormDefinition = { fields: {}, hidden: ['operation', 'purc
 
 const buildPageUrl = (base: string, beforeId: unknown): string =>
   base + PATH + (isPurchaseId(beforeId) ? `?antes=${beforeId}` : '')
+
+/** Beside an open need, the amounts are only those of dishes, and have a plus sign as on the list. */
+function formatBoughtAmounts(row: Row, language: Language): string {
+  const text = formatAmounts(getTotal(row), language)
+  return text && hasOpenNeed(row) ? `+ ${text}` : text
+}
 
 /** Registers the page of a list's past purchases, on which they can be deleted. */
 export function registerPurchaseRoutes(
@@ -43,7 +49,7 @@ export function registerPurchaseRoutes(
       purchases: page.purchases.map((purchase, index) => ({
         id: purchase.id,
         name: purchase.name,
-        amount: formatAmounts(getTotal(decodeNeeds(purchase)), format.language),
+        amount: formatBoughtAmounts(decodeNeeds(purchase), format.language),
         shop: purchase.shop,
         cost: purchase.cost === null ? '' : formatMoney(purchase.cost, format),
         at: new Date(purchase.doneAt).toISOString(),

@@ -98,8 +98,9 @@ export interface ChangeDetail {
 export interface OvertakenItem {
   id: number
   name: string
-  /** What had happened to it. `needed`: it had returned from the basket. */
-  reason: 'raised' | 'bought' | 'needed' | 'renamed'
+  /** What had happened to it. `needed`: it had returned from the basket. `replaced`: it had another product or unit. */
+  reason: 'raised' | 'bought' | 'needed' | 'replaced'
+  /** Set if it had another product. */
   seenName?: string
   /** The row that is still to buy, and its total. */
   rest?: { id: number; amounts: Amounts }

@@ -82,6 +82,12 @@ export function addPrices(a: Row, b: Row, merged: Row): Price {
   return toEnteredRowPrice(merged, average.price ?? cents, { ...quantity, thousandths: getPricePer(average) }, true)
 }
 
+/** Whether two rows have one price, as after a division or from a last price. The parts of a sum are prices of their own. */
+export function isSharedPrice(a: Price | undefined, b: Price | undefined): boolean {
+  if (!a || !b || a.cents !== b.cents || b.kind === 'sum') return false
+  return isSameAmount(a.buys, b.buys) || isPackPrice(a) || isPackPrice(b)
+}
+
 /** A price that was added up from those of a row's two parts is divided as it was formed. */
 export function dividePrice(row: Row, parts: Record<'covered' | 'rest', Row>, seen: Row | undefined): typeof parts {
   const [cents, seenCents] = [computeCost(row) ?? 0, (seen && computeCost(seen)) ?? Infinity]

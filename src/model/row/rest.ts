@@ -43,14 +43,19 @@ function listNewAmounts(need: Need, seen: Row): Amounts {
   )
 }
 
+/** Whether a row's quantity was put into a unit that cannot be compared with the earlier one: `2 apples`, `2 kg apples`. */
+export function hasOtherUnit(seen: Row, row: Row): boolean {
+  const [earlier, quantity] = [getQuantity(seen), getQuantity(row)]
+  if (!earlier || !quantity) return false
+  return !findRelated(getTotal(row), earlier.unit) && !findRelated(getTotal(seen), quantity.unit)
+}
+
 /** Returns what a row has beyond an earlier state. A quantity that was only put into another unit is not an increase. */
 function listIncreases(seen: Row, row: Row): Amounts {
   const [earlier, quantity, total] = [getQuantity(seen), getQuantity(row), getTotal(row)]
-  const hasOtherUnit =
-    earlier && quantity && !findRelated(total, earlier.unit) && !findRelated(getTotal(seen), quantity.unit)
   // A shopper who saw no amount has bought one piece.
   const known = !earlier && quantity?.unit === '' ? [ONE_PIECE] : []
-  return subtractAmounts(subtractAmounts(total.slice(hasOtherUnit ? 1 : 0), getTotal(seen)), known)
+  return subtractAmounts(subtractAmounts(total.slice(hasOtherUnit(seen, row) ? 1 : 0), getTotal(seen)), known)
 }
 
 /**

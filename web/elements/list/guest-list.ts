@@ -111,8 +111,8 @@ class GuestList extends PollingListElement {
     const { done: _, was: __, ...fields } = readFormElementValues(form)
     const { entry = '' } = fields
     const earlier = await this.findUnsentTick(entry)
-    if (earlier) return showFieldError(t('list.js.tickFirst', { type: earlier.name }))
-    await this.post(form, fields, t('list.js.needsConnection'))
+    if (earlier) return showFieldError(t('guest.js.tickFirst', { type: earlier.name }))
+    await this.post(form, fields, t('guest.js.needsConnection'))
   }
 
   /** Posts the form of a message's button, such as Undo. */

@@ -35,7 +35,7 @@ export const removeAction = defineListAction({
         name: 'id',
         value: String(rest?.id)
       } as const
-      return { ...result, ...overtaken, buttons: reason === 'renamed' ? [anyway] : [] }
+      return { ...result, ...overtaken, buttons: reason === 'replaced' ? [anyway] : [] }
     }
     return {
       ...result,

@@ -69,8 +69,10 @@ export async function buildUndoMessage(
 ): Promise<MessageDescriptor> {
   const isRestored = ({ before, after }: ItemChange) => before === null && after?.doneAt === null
   const restored = items.filter(isRestored)
-  const removed = items.filter(({ after }) => after === null)
   const others = items.filter(item => !isRestored(item) && item.after !== null)
+  // The rest of a divided row has returned into that row, so its product is not off the list.
+  const joined = others[0] && items.length === 2 ? await findItem(others[0].id) : undefined
+  const removed = items.filter(({ before, after }) => after === null && before?.name !== joined?.name)
   const also: MessageDescriptor[] = []
   for (const [key, [first, ...rest]] of [
     ['undo.asBefore', others],

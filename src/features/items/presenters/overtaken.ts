@@ -18,7 +18,7 @@ const MAX_CONFIRMED_TICKS = 50
 
 export function describeOvertaken(request: FastifyRequest, items: readonly OvertakenItem[]): MessageDescriptor[] {
   return [...groupBy(items, ({ reason }) => reason)].flatMap(([reason, group]): MessageDescriptor[] => {
-    const [{ name, seenName = '', rest }] = group as [OvertakenItem]
+    const [{ name, seenName, rest }] = group as [OvertakenItem]
     if (group.length > 1)
       return [
         {
@@ -26,20 +26,21 @@ export function describeOvertaken(request: FastifyRequest, items: readonly Overt
           params: { names: joinFirstFew(group.map(item => item.name)) }
         }
       ]
-    // A guest may name any version, and must not learn an item's earlier names.
-    if (reason === 'renamed' && request.list.guestLink !== undefined)
-      return [{ key: 'seen.renamedTo', params: { type: truncateName(name) } }]
-    const sentence: MessageDescriptor = {
-      key: `seen.${reason}`,
-      params: { type: truncateName(name), seen: truncateName(seenName) }
+    const type = truncateName(name)
+    const amount = formatAmounts(rest?.amounts ?? [], getRequestLanguage(request))
+    if (reason === 'replaced') {
+      if (seenName === undefined) return [{ key: 'seen.otherUnit', params: { type, amount } }]
+      // A guest may name any version, and must not learn an item's earlier names.
+      if (request.list.guestLink !== undefined) return [{ key: 'seen.renamedTo', params: { type } }]
+      return [{ key: 'seen.renamed', params: { type, seen: truncateName(seenName) } }]
     }
-    if (!rest || reason === 'renamed' || reason === 'needed') return [sentence]
-    const amount = formatAmounts(rest.amounts, getRequestLanguage(request))
+    const sentence: MessageDescriptor = { key: `seen.${reason}`, params: { type } }
+    if (!rest || reason === 'needed') return [sentence]
     return [sentence, amount ? { key: 'seen.toBuy', params: { amount } } : { key: 'seen.stillToBuy' }]
   })
 }
 
-/** Builds the buttons that tick the rest of a purchase too, and that tick a renamed item after all. */
+/** Builds the buttons that tick the rest of a purchase too, and that tick a replaced item after all. */
 export function buildTickButtons(request: FastifyRequest, items: readonly OvertakenItem[]): FlashActionButton[] {
   const build = (reason: OvertakenItem['reason'], label: FlashButtonLabel) => {
     const pairs = items.flatMap(item => (item.reason === reason ? `${item.rest?.id}:${item.whole?.id ?? 0}` : []))
@@ -50,7 +51,7 @@ export function buildTickButtons(request: FastifyRequest, items: readonly Overta
   const amount = first?.amounts.length === 1 && !second && formatAmounts(first.amounts, getRequestLanguage(request))
   return [
     ...build('raised', amount ? { key: 'offer.boughtAll', params: { amount } } : { key: 'offer.boughtRest' }),
-    ...build('renamed', { key: 'offer.tickAnyway' })
+    ...build('replaced', { key: 'offer.tickAnyway' })
   ]
 }
 

@@ -10,7 +10,7 @@ import { type ItemTrace, type SeenState, traceItem } from '../../history/item-tr
 import { applyItemChanges } from '../../history/undo-items.ts'
 import { outdatedError } from '../buttons/guard.ts'
 import { RowWriter } from './row-writer.ts'
-import { changeBoughtNeed, changesNeed } from './rule.ts'
+import { changeBoughtNeed, changesNeed, isOtherProduct, splitBeforeRename } from './rule.ts'
 
 export interface SeenItemChange<Report> {
   at: number
@@ -70,6 +70,8 @@ export async function changeSeenItem<Report>(
     }
     target =
       (sawPurchase ? item : (trace.toBuy ?? item)) ?? (change.restores ? await restore(writer, trace) : undefined)
+    if (!sawPurchase && target && target === trace.toBuy && edited && isOtherProduct(list, trace.seen, edited))
+      target = await splitBeforeRename(writer, trace, target)
   }
   if (!target) throw new Rollback<ItemNotFound>({ status: 'notFound' })
   return withWrittenRows(writer, await change.apply(target))

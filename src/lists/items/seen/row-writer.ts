@@ -1,6 +1,7 @@
 // Writes the rows of one change step by step, and collects what the change has to record.
 
-import { withRow } from '../../../model/row/columns.ts'
+import { decodeRow, withRow } from '../../../model/row/columns.ts'
+import { isSharedPrice } from '../../../model/row/pricing.ts'
 import { isRecentPurchase } from '../../../model/row/recent-purchase.ts'
 import type { Row } from '../../../model/row/row.ts'
 import type { Db } from '../../../store/db.ts'
@@ -80,7 +81,7 @@ export class RowWriter {
   async mergeToBuy(fromId: number, need: ItemContent, preferredId: number | undefined): Promise<Item> {
     const rows = await this.#findToBuy([need])
     for (const row of rows.sort((a, b) => Number(b.id === preferredId) - Number(a.id === preferredId))) {
-      const merged = mergeRows(toItemContent(row), { ...need, doneAt: null }, this.list.language)
+      const merged = this.#merge(row, need)
       if (!merged) continue
       this.#needMoves.push([fromId, row.id])
       return this.update(row, merged)
@@ -90,7 +91,7 @@ export class RowWriter {
 
   /** Merges a row into another, which keeps its id and its tick. Returns undefined if they have to stay apart. */
   async join(target: Item, source: Item): Promise<Item | undefined> {
-    const merged = mergeRows(toItemContent(target), { ...source, doneAt: target.doneAt }, this.list.language)
+    const merged = this.#merge(target, source)
     if (!merged) return undefined
     this.#needMoves.push([source.id, target.id])
     this.otherBytes += await copyExtrasOnMerge(this.tx, this.list.id, new Map([[source.id, target.id]]))
@@ -118,6 +119,15 @@ export class RowWriter {
         if (isSinceTick && (await this.join(target, other)) && others.delete(other)) break
       }
     }
+  }
+
+  /** The parts of one need share its price, so one pack is not paid twice. */
+  #merge(target: Item, source: ItemContent): ItemContent | undefined {
+    const row = decodeRow(source)
+    const added = isSharedPrice(decodeRow(target).price, row.price)
+      ? this.withRow(source, { ...row, price: undefined })
+      : source
+    return mergeRows(toItemContent(target), { ...added, doneAt: target.doneAt }, this.list.language)
   }
 
   async #findToBuy(products: readonly Pick<Item, 'name' | 'unit'>[]): Promise<Item[]> {

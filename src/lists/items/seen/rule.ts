@@ -8,7 +8,7 @@
 
 import { areUnitsRelated } from '../../../model/amounts/units.ts'
 import { decodeRow } from '../../../model/row/columns.ts'
-import { divideRow, hasSameAmounts, subtractPurchases } from '../../../model/row/rest.ts'
+import { divideRow, hasOtherUnit, hasSameAmounts, subtractPurchases } from '../../../model/row/rest.ts'
 import { getQuantity, getTotal, hasOpenNeed, type Row } from '../../../model/row/row.ts'
 import type { ChangeDetail, ItemContent, OvertakenItem } from '../../changes/diff.ts'
 import { isEffectiveChange } from '../../changes/diff.ts'
@@ -33,24 +33,29 @@ export function isOtherProduct({ language }: LockedList, a: { name: string }, b:
   return toKey({ name: a.name }) !== toKey({ name: b.name })
 }
 
-/** The name that a page predicts for an unsent item may differ from the server's, which is no renaming. */
-const isRenamed = (list: LockedList, { seen, atVersion }: ItemTrace, row: Item): boolean =>
-  isOtherProduct(list, seen, row) && isOtherProduct(list, atVersion, row)
+/**
+ * Whether a row cannot be compared with what was seen, so that its author has to be asked. What a page predicts for an
+ * unsent item may differ from the server's row, which is no such change.
+ */
+const isReplaced = (list: LockedList, { seen, atVersion }: ItemTrace, row: Item): boolean =>
+  [seen, atVersion].every(
+    earlier => isOtherProduct(list, earlier, row) || hasOtherUnit(decodeRow(earlier), decodeRow(row))
+  )
 
 const findStillWanted = ({ seen, purchases }: ItemTrace): Row | undefined =>
   subtractPurchases(decodeRow(seen), purchases.map(decodeRow))
 
 function report(
   writer: RowWriter,
-  { id, seen }: ItemTrace,
+  { id, seen, item: listed, removed }: ItemTrace,
   reason: OvertakenItem['reason'],
   rest?: Item
 ): OvertakenItem {
   const item: OvertakenItem = {
     id,
-    name: (rest ?? seen).name,
+    name: (rest ?? listed ?? removed ?? seen).name,
     reason,
-    ...(reason === 'renamed' && { seenName: seen.name }),
+    ...(reason === 'replaced' && rest && isOtherProduct(writer.list, seen, rest) && { seenName: seen.name }),
     ...(rest && { rest: { id: rest.id, amounts: getTotal(decodeRow(rest)) } })
   }
   writer.overtaken.push(item)
@@ -63,7 +68,7 @@ export async function tickSeenItem(writer: RowWriter, trace: ItemTrace, boughtWi
   if (!toBuy) return
   const wanted = findStillWanted(trace)
   if (!wanted) return void (trace.item?.doneAt || report(writer, trace, 'bought', toBuy))
-  if (isRenamed(writer.list, trace, toBuy)) return void report(writer, trace, 'renamed', toBuy)
+  if (isReplaced(writer.list, trace, toBuy)) return void report(writer, trace, 'replaced', toBuy)
   const row = decodeRow(toBuy)
   const { covered, rest } = divideRow(row, wanted, 'amounts')
   const bought = await writer.update(toBuy, { ...(rest ? writer.withRow(toBuy, covered) : toBuy), doneAt: writer.at })
@@ -89,11 +94,20 @@ export async function removeSeenItem(writer: RowWriter, trace: ItemTrace): Promi
   if (seen.doneAt !== null) return item?.doneAt === null ? void report(writer, trace, 'needed', item) : item
   const wanted = findStillWanted(trace)
   if (!toBuy || !wanted) return void (purchases.length > 0 && report(writer, trace, 'bought', toBuy))
-  if (isRenamed(writer.list, trace, toBuy)) return void report(writer, trace, 'renamed', toBuy)
+  if (isReplaced(writer.list, trace, toBuy)) return void report(writer, trace, 'replaced', toBuy)
   const { rest } = divideRow(decodeRow(toBuy), wanted, 'needs')
   const restItem = rest && (await writer.update(toBuy, writer.withRow(toBuy, rest)))
   if (restItem || purchases.length > 0) report(writer, trace, purchases.length > 0 ? 'bought' : 'raised', restItem)
   return restItem ? undefined : toBuy
+}
+
+/** Before an edit makes another product of a row, gives the needs that its author has not seen a row of their own. */
+export async function splitBeforeRename(writer: RowWriter, trace: ItemTrace, toBuy: Item): Promise<Item> {
+  if (isReplaced(writer.list, trace, toBuy)) return toBuy
+  const { covered, rest } = divideRow(decodeRow(toBuy), decodeRow(trace.seen), 'needs')
+  if (!rest) return toBuy
+  report(writer, trace, 'raised', await writer.addToBuy(toBuy.id, writer.withRow(toBuy, rest)))
+  return writer.update(toBuy, writer.withRow(toBuy, covered))
 }
 
 /** Whether an edit or a step changes what is needed, rather than a detail such as the note. */
