@@ -72,13 +72,13 @@ describe('the editor in a row', BROWSER_SUITE_OPTIONS, () => {
     const editor = await openRowEditor(page, 'arroz')
     await openDetails(editor)
     await locateField(editor, 'aisle').selectOption('baby')
-    await save(editor, { product_type: 'arroz agulha', note: 'do bom' })
+    await save(editor, { product_type: 'Arroz', note: 'do bom' })
     await expectText(page.locator('outbox-state'), translateToPortuguese('list.js.offlineCount', { count: 1 }))
-    await expectText(locateRow(page, 'arroz agulha').locator('.m'), 'do bom')
+    await expectText(locateRow(page, 'Arroz').locator('.m'), 'do bom')
     await rui.raise('arroz', 2)
     await page.context().setOffline(false)
     await expectAllSavedMessage(page)
-    await expectText(page.locator('h3[data-aisle="baby"] + ul li'), 'arroz agulha do bom3')
+    await expectText(page.locator('h3[data-aisle="baby"] + ul li'), 'Arroz do bom3')
   })
 
   test('edits a row that has not been sent, including the shop that it was typed with', async t => {

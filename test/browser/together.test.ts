@@ -119,6 +119,19 @@ describe('two people and one row, in a browser', BROWSER_SUITE_OPTIONS, () => {
     await expectShown(page, rows)
   })
 
+  test('an offline edit to another product leaves what a partner has added, and says so', async t => {
+    const { ana, rui, page } = await openOffline(t, list => list.type('2 milk'))
+    await pressInPanel(page, 'milk', 'Edit')
+    await page.locator('.editor [name="product_type"]').fill('oat milk')
+    await clickButton(page.locator('.editor'), 'Save')
+    await rui.edit('milk', { quantity: 5 })
+    await reconnect(page)
+    await locateNoticeByText(page, 'Still to buy: 3').waitFor()
+    const rows = ['2 oat milk', '3 milk']
+    await expectStored(ana, rows)
+    await expectShown(page, rows)
+  })
+
   test('an edit of a deleted item waits in a notice, which brings the item back', async t => {
     const { ana, rui, page } = await openOffline(t, list => list.type('2 milk'))
     await pressInPanel(page, 'milk', 'Edit')
