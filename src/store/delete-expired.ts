@@ -6,6 +6,8 @@ import {
   aisleCorrections,
   aisleLayouts,
   changes,
+  cookedDishes,
+  cupboardChoices,
   directInvitations,
   fileFolders,
   gonePushSubscriptions,
@@ -29,7 +31,8 @@ import {
   servers,
   sessions,
   todoIdentities,
-  tokens
+  tokens,
+  tripPayments
 } from './tables.ts'
 
 /** The tables whose rows expire, each with the timestamp column that decides when. */
@@ -111,6 +114,9 @@ async function deleteLists(db: Db, isExpired: SQL, limit: number): Promise<numbe
     hiddenSuggestions,
     purchases,
     purchaseCursors,
+    tripPayments,
+    cookedDishes,
+    cupboardChoices,
     mutedLists,
     pushCursors
   ])

@@ -6,6 +6,8 @@ import {
   aisleCorrections,
   aisleLayouts,
   changes,
+  cookedDishes,
+  cupboardChoices,
   directInvitations,
   hiddenSuggestions,
   historyUsage,
@@ -32,7 +34,8 @@ import {
   shopOrders,
   todoExtras,
   todoIdentities,
-  tokens
+  tokens,
+  tripPayments
 } from './tables.ts'
 
 /**
@@ -251,6 +254,30 @@ export const LIST_TABLES: readonly OwnedTable[] = [
     table: purchaseCursors,
     ownerColumn: purchaseCursors.listId,
     keyColumn: purchaseCursors.listId,
+    excludedFromExport: []
+  },
+  {
+    name: 'tripPayments',
+    table: tripPayments,
+    ownerColumn: tripPayments.listId,
+    keyColumn: tripPayments.id,
+    isAfterJoining: ({ version }) => gt(tripPayments.version, version),
+    excludedFromExport: []
+  },
+  {
+    name: 'cookedDishes',
+    table: cookedDishes,
+    ownerColumn: cookedDishes.listId,
+    keyColumn: cookedDishes.stem,
+    isAfterJoining: ({ version }) => gt(cookedDishes.version, version),
+    excludedFromExport: []
+  },
+  {
+    name: 'cupboardChoices',
+    table: cupboardChoices,
+    ownerColumn: cupboardChoices.listId,
+    keyColumn: cupboardChoices.stem,
+    isAfterJoining: ({ version }) => gt(cupboardChoices.version, version),
     excludedFromExport: []
   },
   {

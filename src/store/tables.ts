@@ -129,6 +129,8 @@ export const recipes = table('recipes', {
   ingredients: text('ingredients').notNull(),
   chosenServings: number('chosen_servings'),
   unchecked: text('unchecked').notNull(),
+  /** How the dish is made, as plain text. */
+  method: text('method').notNull().default(''),
   /** The list version at which the recipe was kept or last added. */
   version: number('version').notNull()
 })
@@ -208,6 +210,37 @@ export const purchaseCursors = table('purchase_cursors', {
   version: number('version').notNull(),
   /** The cursor's version when the list's purchases last changed. */
   changedIn: number('changed_in').notNull()
+})
+
+/** What was paid for a trip, if a user has entered it. */
+export const tripPayments = table('trip_payments', {
+  listId: number('list_id').notNull(),
+  /** The trip's id. */
+  id: text('id').notNull(),
+  /** In cents. */
+  paid: number('paid').notNull(),
+  /** The list version that stored the payment. */
+  version: number('version').notNull()
+})
+
+/** When each dish of a list was last marked as cooked. */
+export const cookedDishes = table('cooked_dishes', {
+  listId: number('list_id').notNull(),
+  /** Identifies the dish. */
+  stem: text('stem').notNull(),
+  cookedAt: number('cooked_at').notNull(),
+  /** The list version that stored the mark. */
+  version: number('version').notNull()
+})
+
+/** Whether a list's users last left a cupboard good out of a recipe. */
+export const cupboardChoices = table('cupboard_choices', {
+  listId: number('list_id').notNull(),
+  /** See `toNameKey`. */
+  stem: text('stem').notNull(),
+  choice: text('choice').notNull(),
+  /** The list version that stored the choice. */
+  version: number('version').notNull()
 })
 
 /** The names that a shared list does not suggest until they are bought again. */
@@ -635,6 +668,11 @@ export const NON_LEGACY_TABLES: readonly PgTable[] = [
   todoExtras,
   lastPrices,
   priceBases,
+  purchases,
+  purchaseCursors,
+  tripPayments,
+  cookedDishes,
+  cupboardChoices,
   hiddenSuggestions,
   members,
   invitations,

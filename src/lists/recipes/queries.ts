@@ -9,7 +9,7 @@ import type { LockedList } from '../changes/list-writer.ts'
 
 export type RecipeSummary = Pick<KeptRecipe, 'id' | 'title' | 'url'>
 
-const { listId: _listId, version: _version, ...RECIPE_COLUMNS } = getTableColumns(recipes)
+const { listId: _listId, version: _version, method: _method, ...RECIPE_COLUMNS } = getTableColumns(recipes)
 const LATEST_FIRST = [desc(recipes.version), asc(recipes.id)]
 
 const matchesRecipe = (list: LockedList, id: string) => and(eq(recipes.listId, list.id), eq(recipes.id, id))
