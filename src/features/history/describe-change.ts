@@ -11,7 +11,7 @@ import {
 import type { ChangeWithUndoFlag } from '../../lists/history/service.ts'
 import { isLayoutOnly } from '../../lists/history/undo-layout.ts'
 import type { AisleNames } from '../../model/aisles/item-aisle.ts'
-import { formatItemQuantityLabel, formatQuantityWithUnit, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { formatAmountLabel, formatItemQuantityLabel, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import { type Amount, convertQuantity } from '../../model/amounts/units.ts'
 import {
   formatItemFieldValue,
@@ -216,7 +216,7 @@ function describeEdit(change: ItemChange, { t, lang, findItem, aisleNames }: His
   const oldAmount = { thousandths: content.thousandths ?? QUANTITY_SCALE, unit: content.unit ?? '' }
   const newAmount = { ...oldAmount, ...pickAmount(after) }
   if (oldAmount.thousandths !== newAmount.thousandths || oldAmount.unit !== newAmount.unit) {
-    const format = (value: typeof oldAmount) => formatQuantityWithUnit(value.thousandths, value.unit, lang)
+    const format = (value: typeof oldAmount) => formatAmountLabel(value.thousandths, value.unit, lang)
     parts.push(t('history.field.amount', { before: format(oldAmount), after: format(newAmount) }))
   }
   for (const key of ITEM_FIELD_KEYS) {

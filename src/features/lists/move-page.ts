@@ -13,7 +13,7 @@ import { type ItemService, listRowChanges } from '../../lists/items/service.ts'
 import { parseListIdField } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
 import { omitUnusedFirstList } from '../../lists/unused-first-list.ts'
-import { formatItemQuantityLabel } from '../../model/amounts/quantity.ts'
+import { formatRowQuantityLabel } from '../../model/row/labels.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
@@ -64,12 +64,12 @@ export function registerMoveItemsRoutes(
       older: pageNumber < pageCount ? `${list.base}/mover?pagina=${pageNumber + 1}` : null,
       base: list.base,
       name: listDisplayName(request, view.list),
-      items: pageItems.map(({ id, name, thousandths, unit, shop, doneAt }) => ({
+      items: pageItems.map(({ id, name, shop, doneAt, ...item }) => ({
         id,
         name,
         shop,
         isDone: doneAt !== null,
-        amount: formatItemQuantityLabel(thousandths, unit, getRequestLanguage(request)),
+        amount: formatRowQuantityLabel(item, getRequestLanguage(request)),
         isChosen: selection.isAll || selection.ids.includes(id)
       })),
       targets: omitUnusedFirstList(all)

@@ -8,10 +8,10 @@ import type { Item, ItemService } from '../../lists/items/service.ts'
 import { arrangeOpenItems } from '../../lists/shops/sections.ts'
 import { showsAisles, splitByAisle } from '../../model/aisles/groups.ts'
 import { formatAisle } from '../../model/aisles/labels.ts'
-import { formatItemQuantityLabel } from '../../model/amounts/quantity.ts'
 import { formatMoney } from '../../model/prices/currency.ts'
 import { appendUnpricedCount, formatItemPriceLabel, type PriceFormat } from '../../model/prices/labels.ts'
 import { sumPrices } from '../../model/prices/sum.ts'
+import { formatRowNote, formatRowQuantityLabel } from '../../model/row/labels.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { joinWithoutBlocking } from '../../shared/join-without-blocking.ts'
 import { iterateListText } from '../../text/exports/format.ts'
@@ -63,8 +63,8 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
           isNamedByUser: aisleNames.has(aisle),
           items: items.map(item => ({
             name: item.name,
-            note: item.note,
-            amount: formatItemQuantityLabel(item.thousandths, item.unit, lang),
+            note: formatRowNote(item, lang),
+            amount: formatRowQuantityLabel(item, lang),
             priceLabel: formatItemPriceLabel(item, format)
           }))
         }))

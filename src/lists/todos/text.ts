@@ -3,14 +3,14 @@
 
 import type { Language } from '../../i18n/index.ts'
 import {
-  formatItemQuantityLabel,
   formatQuantity,
+  formatQuantityWithUnit,
   inflectUnit,
   isValidQuantity,
   parseThousandthsWithUnitHint,
   QUANTITY_SCALE
 } from '../../model/amounts/quantity.ts'
-import type { Amount, NamedAmount } from '../../model/amounts/units.ts'
+import { type Amount, isOnePiece, type NamedAmount } from '../../model/amounts/units.ts'
 import { MAX_NOTE_LENGTH } from '../../model/limits.ts'
 import { resolveCurrency } from '../../model/prices/currency.ts'
 import { isNoteTooLong } from '../../model/row/columns.ts'
@@ -59,7 +59,9 @@ export const joinNotes = (remark: string, description: string): string =>
   description.split('\n').includes(remark) ? description : `${remark}\n${description}`.trim()
 
 export const formatSummary = ({ name, thousandths, unit }: NamedAmount, language: Language): string =>
-  cleanSummary(`${formatItemQuantityLabel(thousandths, unit, language)} ${name}`)
+  cleanSummary(
+    isOnePiece({ thousandths, unit }) ? name : `${formatQuantityWithUnit(thousandths, unit, language)} ${name}`
+  )
 
 /** Takes a text as a name. One that is too long goes into the note as well. */
 function toLiteralItem(text: string): NewItem {

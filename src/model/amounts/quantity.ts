@@ -25,14 +25,23 @@ export const VULGAR_FRACTIONS: Readonly<Record<string, number>> = {
   '⅒': 100
 }
 
+/** Thirds are rounded, so typed text has them only in a recipe's notation. */
+const FRACTIONS: Readonly<Record<string, number>> = { ...VULGAR_FRACTIONS, '⅓': 333, '⅔': 667 }
+
+/** The fractions that pages write. */
+const SHOWN_FRACTIONS = ['½', '¼', '¾', '⅓', '⅔', '⅛']
+
+/** The weights and volumes of units.ts, which the script of a first visit does not have. */
+const DECIMAL_UNIT = /^(?:k?g|dag|[mcd]?l|(?:fl )?oz|(?:lb|pound|libra|ounce|onza|pfund|pint|quart|qt|gal|gallon)s?)$/i
+
 const DECIMAL = /^0*(\d{0,4})(?:[.,](\d{1,3}))?$/
 const FRACTION = /^(?:(\d{1,4}) )?(\d{1,2})[/⁄](\d{1,2})$/
 const MIXED_FRACTION = /^(\d{1,4})? ?(\D)$/
 
 /**
  * Parses a quantity such as `1,5`, `1.5`, `½`, `1 ½` or `3/4` into thousandths. Returns undefined unless it is
- * positive, exact and at most MAX_QUANTITY. A comma or point is always the decimal separator, never a thousands
- * separator.
+ * positive, at most MAX_QUANTITY, and exact or written with `⅓` or `⅔`. A comma or point is always the decimal
+ * separator, never a thousands separator.
  */
 export function parseQuantityToThousandths(text: string): number | undefined {
   if (text === '') return undefined
@@ -63,7 +72,7 @@ function parseNumber(text: string): number | undefined {
       : undefined
   }
   const [, leading = 0, symbol = ''] = MIXED_FRACTION.exec(text) ?? []
-  const fractional = VULGAR_FRACTIONS[symbol]
+  const fractional = FRACTIONS[symbol]
   return fractional === undefined ? undefined : Number(leading) * QUANTITY_SCALE + fractional
 }
 
@@ -89,13 +98,25 @@ export function formatQuantity(thousandths: number, language: Language): string 
     : integer + getDecimalSeparator(language) + String(rest).padStart(3, '0').replace(/0+$/, '')
 }
 
-/** Formats a quantity with its unit, if it has one: `1,5 kg`, `2 latas` or `3`. */
+/** Formats a quantity with its unit, as it is stored and exported: `1,5 kg`, `2 latas` or `3`. */
 export const formatQuantityWithUnit = (thousandths: number, unit: string, language: Language): string =>
   formatQuantity(thousandths, language) + (unit && ` ${inflectUnit(thousandths, unit)}`)
 
+/** Formats a quantity for a page: `1½` for pieces, cups and spoons, and `1,5` for weights and volumes. */
+export function formatQuantityLabel(thousandths: number, unit: string, language: Language): string {
+  const fraction = SHOWN_FRACTIONS.find(symbol => FRACTIONS[symbol] === thousandths % QUANTITY_SCALE)
+  return fraction && !DECIMAL_UNIT.test(unit)
+    ? (Math.floor(thousandths / QUANTITY_SCALE) || '') + fraction
+    : formatQuantity(thousandths, language)
+}
+
+/** Like `formatQuantityWithUnit`, but for a page: `⅓ cup`. */
+export const formatAmountLabel = (thousandths: number, unit: string, language: Language): string =>
+  formatQuantityLabel(thousandths, unit, language) + (unit && ` ${inflectUnit(thousandths, unit)}`)
+
 /** Formats the amount shown next to an item's name. Returns an empty string for a quantity of 1 without a unit. */
 export const formatItemQuantityLabel = (thousandths: number, unit: string, language: Language): string =>
-  thousandths === QUANTITY_SCALE && unit === '' ? '' : formatQuantityWithUnit(thousandths, unit, language)
+  thousandths === QUANTITY_SCALE && unit === '' ? '' : formatAmountLabel(thousandths, unit, language)
 
 /**
  * Formats an amount so that `parseThousandthsWithUnitHint` parses it back unchanged, adding a leading zero if it would

@@ -2,7 +2,7 @@
 
 import type { Language } from '../../i18n/languages.ts'
 import { truncate } from '../../shared/text.ts'
-import { formatQuantityWithUnit, inflectUnit, QUANTITY_SCALE, toUnitComparisonKey } from './quantity.ts'
+import { formatAmountLabel, inflectUnit, QUANTITY_SCALE, toUnitComparisonKey } from './quantity.ts'
 import {
   type Amount,
   addAmounts,
@@ -92,6 +92,6 @@ export function restateAmount(
 
 /** Formats amounts for a message: `200 g + 3 tbsp`. */
 export function formatAmounts(amounts: Amounts, language: Language): string {
-  const texts = amounts.map(({ thousandths, unit }) => formatQuantityWithUnit(thousandths, unit, language))
+  const texts = amounts.map(({ thousandths, unit }) => formatAmountLabel(thousandths, unit, language))
   return truncate(texts.join(' + '), MAX_MESSAGE_LENGTH)
 }

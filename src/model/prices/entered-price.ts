@@ -1,6 +1,6 @@
 /** The editors show an item's four price fields as one input and one choice. */
 
-import { formatQuantityWithUnit, inflectUnit, isValidQuantity, QUANTITY_SCALE } from '../amounts/quantity.ts'
+import { formatAmountLabel, inflectUnit, isValidQuantity, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import { type Amount, areUnitsRelated, findDimension, LARGE_UNITS } from '../amounts/units.ts'
 import { findPriceBasis, isPriceBasis, type PriceBasis, toPricePer } from './basis.ts'
 import { canApplyShelfPrice, convertPrice, NO_PRICE, NO_SHELF_PRICE, type PricedItem } from './conversion.ts'
@@ -59,7 +59,7 @@ export function formatPriceChoice(choice: PriceChoice, { language, t }: Pick<Pri
   const { thousandths, unit } = parseAmount(choice)
   return thousandths === QUANTITY_SCALE && unit
     ? t('price.js.choice.unit', { unit: inflectUnit(thousandths, unit) })
-    : t('price.js.choice.amount', { amount: formatQuantityWithUnit(thousandths, unit, language) })
+    : t('price.js.choice.amount', { amount: formatAmountLabel(thousandths, unit, language) })
 }
 
 /** Formats an entered price briefly: with its choice only if that names an amount, as in `£8.99 per kg`. */

@@ -13,9 +13,16 @@ import {
   type PricedAmount,
   type ShelfPrice
 } from './price.ts'
-import type { PriceSum } from './sum.ts'
+import { type PriceSum, withShownQuantity } from './sum.ts'
 
-type PriceText = 'each' | 'forCount' | 'sum' | 'own' | 'unpriced' | `choice.${'each' | 'all' | 'unit' | 'amount'}`
+type PriceText =
+  | 'each'
+  | 'forCount'
+  | 'sum'
+  | 'atLeast'
+  | 'own'
+  | 'unpriced'
+  | `choice.${'each' | 'all' | 'unit' | 'amount'}`
 
 export interface PriceFormat extends MoneyFormat {
   language: Language
@@ -56,7 +63,7 @@ function formatTotalWithPrice(item: PricedAmount, format: PriceFormat): string {
  */
 export function formatItemPriceLabel(item: PricedAmount & Partial<ShelfPrice>, format: PriceFormat): string {
   const { shelfPrice = null, shelfUnit = DEFAULT_SHELF_UNIT } = item
-  const total = formatTotalWithPrice(item, format)
+  const total = formatTotalWithPrice(withShownQuantity(item), format)
   if (shelfPrice === null) return total
   const shelfLabel = `${formatMoney(shelfPrice, format)}/${shelfUnit}`
   return total ? `${total} · ${shelfLabel}` : shelfLabel
@@ -73,10 +80,12 @@ function appendOwnPart(text: string, { basket, othersPart }: PriceSum, format: P
   return format.t('price.js.own', { sum: text, own })
 }
 
-/** Formats the line that sums up a list. Returns an empty string while most items have no price, as it would say little. */
+/** Formats the line that sums up a list. While most items have no price, the total is given as a minimum. */
 export function formatPriceSum(sum: PriceSum, format: PriceFormat): string {
-  if (sum.pricedCount === 0n || sum.pricedCount < sum.unpricedCount) return ''
+  if (sum.pricedCount === 0n) return ''
   const toMoney = (cents: bigint) => formatMoney(cents, format)
-  const text = format.t('price.js.sum', { basket: toMoney(sum.basket), total: toMoney(sum.total) })
-  return appendUnpricedCount(appendOwnPart(text, sum, format), sum, format)
+  const hasFewPrices = sum.pricedCount < sum.unpricedCount
+  const total = hasFewPrices ? format.t('price.js.atLeast', { total: toMoney(sum.total) }) : toMoney(sum.total)
+  const text = appendOwnPart(format.t('price.js.sum', { basket: toMoney(sum.basket), total }), sum, format)
+  return hasFewPrices ? text : appendUnpricedCount(text, sum, format)
 }

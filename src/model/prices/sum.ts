@@ -1,6 +1,11 @@
 /** The sum of a list's prices. */
 
+import { getShownQuantity } from '../row/labels.ts'
 import { computeRowTotal, type PricedAmount } from './price.ts'
+
+/** Returns an item with the quantity that pages show and charge for. A price for the whole row stays one. */
+export const withShownQuantity = <T extends PricedAmount>(item: T): T =>
+  item.price === null || item.pricePer === item.thousandths ? item : { ...item, thousandths: getShownQuantity(item) }
 
 /** Amounts are in cents. All members are `bigint`, because ten rows can add up to more than 2^53. */
 export type PriceSum = Record<(typeof SUM_MEMBERS)[number], bigint>
@@ -19,7 +24,7 @@ export function sumPrices<T extends PricedAmount>(
 ): PriceSum {
   let [basket, othersPart, total, pricedCount] = [0n, 0n, 0n, 0]
   for (const item of items) {
-    const cents = computeRowTotal(item)
+    const cents = computeRowTotal(withShownQuantity(item))
     if (cents === null) continue
     pricedCount += 1
     total += BigInt(cents)

@@ -11,6 +11,7 @@ import {
 import { ONE_PIECE } from '../amounts/units.ts'
 import { keepWords } from './dishes.ts'
 import { withTotal } from './edit.ts'
+import { roundUpPieces } from './labels.ts'
 import { dividePrice } from './pricing.ts'
 import {
   getQuantity,
@@ -55,7 +56,12 @@ function listIncreases(seen: Row, row: Row): Amounts {
   const [earlier, quantity, total] = [getQuantity(seen), getQuantity(row), getTotal(row)]
   // A shopper who saw no amount has bought one piece.
   const known = !earlier && quantity?.unit === '' ? [ONE_PIECE] : []
-  return subtractAmounts(subtractAmounts(total.slice(hasOtherUnit(seen, row) ? 1 : 0), getTotal(seen)), known)
+  // One who saw a dish's quarter has bought a whole piece, which may cover what was added since.
+  const shown = getTotal(seen).map(amount => ({ ...amount, thousandths: roundUpPieces(amount, seen.needs) }))
+  const uncovered = total
+    .slice(hasOtherUnit(seen, row) ? 1 : 0)
+    .filter(amount => subtractAmounts([amount], shown).length > 0)
+  return subtractAmounts(subtractAmounts(uncovered, getTotal(seen)), known)
 }
 
 /**

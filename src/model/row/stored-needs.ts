@@ -1,9 +1,6 @@
 // The JSON in an item's field `needs`. This is apart from columns.ts, because the script of a first visit reads it.
 
-import type { Language } from '../../i18n/languages.ts'
-import { formatItemQuantityLabel } from '../amounts/quantity.ts'
 import type { Amounts } from '../amounts/sums.ts'
-import type { Amount } from '../amounts/units.ts'
 import type { Need } from './row.ts'
 
 /** Its members must never be renamed. */
@@ -19,13 +16,8 @@ export interface StoredNeeds {
 export const parseStoredNeeds = (needs: string | undefined): StoredNeeds | undefined =>
   needs ? JSON.parse(needs) : undefined
 
-export const formatDishTitles = (needs: readonly Need[] = []): string =>
-  [...new Set(needs.flatMap(({ dish }) => dish?.title || []))].join(' · ')
+export const listDishTitles = (needs: readonly Need[] = []): string[] => [
+  ...new Set(needs.flatMap(({ dish }) => dish?.title || []))
+]
 
-/** Like `formatItemQuantityLabel`, but shows a stated 1 beside further amounts, where it differs from no amount. */
-export const formatRowQuantityLabel = (
-  item: Amount & Record<'amountFact' | 'needs', string>,
-  language: Language
-): string =>
-  formatItemQuantityLabel(item.thousandths, item.unit, language) ||
-  (item.amountFact === 'stated' && parseStoredNeeds(item.needs)?.total[1] ? '1' : '')
+export const formatDishTitles = (needs: readonly Need[]): string => listDishTitles(needs).join(' · ')

@@ -14,6 +14,7 @@ import {
 } from '../../../src/model/prices/entered-price.ts'
 import { formatPriceInput, PRICE_CHOICE_FIELD } from '../../../src/model/prices/form-fields.ts'
 import { computeRowTotal, hasAnyPrice, MAX_PRICE } from '../../../src/model/prices/price.ts'
+import { withShownQuantity } from '../../../src/model/prices/sum.ts'
 import { parsePriceInput } from '../../../src/text/prices/input.ts'
 import { createElement, querySelectorOrThrow, setElementTextIfChanged } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
@@ -87,7 +88,9 @@ export class PriceEditor {
     const { entered, error } = this.read()
     const cents =
       amount && !error
-        ? computeRowTotal(predictEdit(this.item, { ...this.item, ...amount }, { entered }) ?? this.item)
+        ? computeRowTotal(
+            withShownQuantity(predictEdit(this.item, { ...this.item, ...amount }, { entered }) ?? this.item)
+          )
         : null
     // A total that equals the price says nothing new.
     const isObvious = cents === null || cents === parsePriceInput(this.input.value, this.format.currency)?.cents

@@ -1,6 +1,6 @@
 // Reads and changes the rows that views/partials/rows.njk renders.
 
-import { formatDishTitles, formatRowQuantityLabel, parseStoredNeeds } from '../../../src/model/row/stored-needs.ts'
+import { formatRowNote, formatRowQuantityLabel, formatRowRecipes } from '../../../src/model/row/labels.ts'
 import type { ItemRowTargetState } from '../../outbox/entry.ts'
 import { parseQuantityLabel } from '../../outbox/optimistic-row-states.ts'
 import { createElement, updateAttribute } from '../../shared/dom.ts'
@@ -64,7 +64,7 @@ export const readDisplayedItem = (row: Element): DisplayedItem => ({
   id: row.getAttribute('data-item') ?? '',
   name: readItemNameFromRow(row),
   ...readDisplayedQuantity(row),
-  note: (showsNote(row) ? findRowDetails(row)?.textContent : row.getAttribute('data-note')) ?? '',
+  note: row.getAttribute('data-note') ?? row.getAttribute('data-stored-note') ?? findRowDetails(row)?.textContent ?? '',
   shop: readShop(row),
   aisle: readAisle(row),
   price: readNumberAttribute(row, 'data-price'),
@@ -86,16 +86,18 @@ export function setDisplayedNote(row: Element, note: string): void {
   if (showsNote(row)) {
     findRowDetails(row)?.remove()
     const details = createElement('span', ITEM_ROW_CSS_CLASSES.details)
-    details.append(...note.split(/(\n+)/).map((part, index) => (index % 2 ? createElement('span', '', part) : part)))
+    const text = formatRowNote({ note, needs: readDisplayedItem(row).needs }, getPageLanguage())
+    updateAttribute(row, 'data-stored-note', text === note ? null : note)
+    details.append(...text.split(/(\n+)/).map((part, index) => (index % 2 ? createElement('span', '', part) : part)))
     if (note) row.querySelector('label')?.insertBefore(details, row.querySelector('.for'))
   } else row.setAttribute('data-note', note)
 }
 
 export function setDisplayedNeeds(row: Element, needs: string): void {
-  const titles = formatDishTitles(parseStoredNeeds(needs)?.needs)
+  const recipes = formatRowRecipes(needs, t)
   updateAttribute(row, 'data-needs', needs || null)
   row.querySelector('.for')?.remove()
-  if (titles) row.querySelector('label')?.append(createElement('span', 'for', t('list.js.forRecipes', { titles })))
+  if (recipes) row.querySelector('label')?.append(createElement('span', 'for', recipes))
 }
 
 export function setDisplayedQuantity(row: Element, thousandths: number, unit = readDisplayedQuantity(row).unit): void {

@@ -4,6 +4,7 @@ import { parseUnitField } from '../../../model/amounts/standard-units.ts'
 import { formatAmounts } from '../../../model/amounts/sums.ts'
 import { areUnitsRelated } from '../../../model/amounts/units.ts'
 import { listShownAmounts } from '../../../model/row/columns.ts'
+import { getShownQuantity } from '../../../model/row/labels.ts'
 import type { RawFormValues } from '../../../shared/form-schema.ts'
 import { readButtonPress } from '../forms/button-press.ts'
 import { getRowButtonIdempotencyKey, parseQuantityStep, type QuantityStep } from '../forms/row-forms.ts'
@@ -51,7 +52,10 @@ export const quantityAction = defineListAction({
     const { status, version, item, thousandths, report } = result
     const { unit = '' } = item ?? {}
     const isFurther = !areUnitsRelated(parseStepUnit(context.fields) ?? unit, unit)
-    const shown = isFurther && item ? listShownAmounts(item) : [{ thousandths, unit }]
+    const shown =
+      isFurther && item
+        ? listShownAmounts(item)
+        : [{ thousandths: getShownQuantity({ ...item, thousandths, unit }), unit }]
     const amount = formatAmounts(shown, getRequestLanguage(context.request))
     const total = report && describeNewTotal(context.request, step.id, report)
     return {

@@ -6,7 +6,7 @@ import { type ChangeApplied, isSuccess } from '../../../lists/changes/results.ts
 import { parseListVersion, parseNumericIds } from '../../../lists/ids.ts'
 import { mergeReturnedRows } from '../../../lists/items/merge-rows.ts'
 import type { Item } from '../../../lists/items/service.ts'
-import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
+import { formatAmountLabel, QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
 import { nothingToUndoError } from '../../../shared/errors.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
 import { saveTicks, saveTicksSentWithOtherAction } from '../forms/checkboxes.ts'
@@ -104,6 +104,6 @@ async function describeItemAfterUndo(
   if (before === null || 'doneAt' in after)
     return { key: doneAt === null ? 'list.js.unticked' : 'list.js.ticked', params: { type: name } }
   return 'thousandths' in after
-    ? { key: 'list.js.counted', params: { type: name, amount: formatQuantityWithUnit(thousandths, unit, language) } }
+    ? { key: 'list.js.counted', params: { type: name, amount: formatAmountLabel(thousandths, unit, language) } }
     : { key: 'undo.asBefore', params: { type: name, count: 1 } }
 }

@@ -12,7 +12,7 @@ import type { HistoryService } from '../../../lists/history/service.ts'
 import { parseListVersion } from '../../../lists/ids.ts'
 import type { Item, ItemService, ItemWithSharedFlag } from '../../../lists/items/service.ts'
 import { getAisleId, toUnchangedAisleInput } from '../../../model/aisles/item-aisle.ts'
-import { formatQuantityWithUnit, getQuantityStep } from '../../../model/amounts/quantity.ts'
+import { formatAmountLabel, getQuantityStep } from '../../../model/amounts/quantity.ts'
 import { readAmountEntries, toAmountEntryValues } from '../../../model/items/amount-fields.ts'
 import {
   buildRecordFromItemFields,
@@ -26,6 +26,7 @@ import { parsePictureHashes } from '../../../model/items/picture-hashes.ts'
 import { itemFieldsForm, readItemInputs } from '../../../model/items/schema.ts'
 import { resolveShopChoices } from '../../../model/items/shop-fields.ts'
 import { decodeRow } from '../../../model/row/columns.ts'
+import { getShownQuantity } from '../../../model/row/labels.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type FieldErrors, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
@@ -138,7 +139,7 @@ export function registerEditItemRoutes(
       hasPictures: config.files !== undefined,
       operation: generateRandomId(),
       step: getQuantityStep(item.unit),
-      amount: formatQuantityWithUnit(item.thousandths, item.unit, getRequestLanguage(request)),
+      amount: formatAmountLabel(getShownQuantity(item), item.unit, getRequestLanguage(request)),
       ...formErrors
     })
   }

@@ -2,7 +2,7 @@ import type { FastifyInstance } from 'fastify'
 import { getRequestLanguage } from '../../../http/request/language.ts'
 import { setFlashMessage } from '../../../http/response/flash.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
-import { formatItemQuantityLabel } from '../../../model/amounts/quantity.ts'
+import { formatRowQuantityLabel } from '../../../model/row/labels.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import type { RawFormValues } from '../../../shared/form-schema.ts'
@@ -39,12 +39,12 @@ export function registerPreLoginTicksPage(scope: FastifyInstance, { itemService 
     const lang = getRequestLanguage(request)
     return reply.page('items/pending', {
       base: list.base,
-      rows: rows.map(({ id, name, thousandths, unit, shop, doneAt }) => ({
+      rows: rows.map(({ id, name, shop, doneAt, ...item }) => ({
         id,
         name,
         shop,
         isTicked: doneAt === null,
-        amount: formatItemQuantityLabel(thousandths, unit, lang)
+        amount: formatRowQuantityLabel(item, lang)
       })),
       shown: view.list.version,
       was: rows.flatMap(({ id, version, doneAt }) => (doneAt === null ? [] : `${id}:${version}`)).join(),

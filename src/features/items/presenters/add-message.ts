@@ -2,7 +2,7 @@ import { isLayoutDoubt } from '../../../http/request/column-choices.ts'
 import type { Language, MessageDescriptor } from '../../../i18n/index.ts'
 import { toContent } from '../../../lists/items/add/complete.ts'
 import { type AddedItem, type DuplicateItem, listRowChanges, type RowChange } from '../../../lists/items/service.ts'
-import { formatQuantityWithUnit } from '../../../model/amounts/quantity.ts'
+import { formatAmountLabel } from '../../../model/amounts/quantity.ts'
 import { formatAmounts } from '../../../model/amounts/sums.ts'
 import { type Amount, areUnitsRelated, convertQuantity, isOnePiece } from '../../../model/amounts/units.ts'
 import { hasEnteredAmount } from '../../../model/items/new-rows.ts'
@@ -131,7 +131,7 @@ function describeDuplicates(duplicates: readonly DuplicateItem[], language: Lang
     also.push({ key: 'flash.keptShop', params: { shop: listed.shop } })
   }
   if (isOnePiece(completed)) return { key: 'flash.again', params: { type: listed.name }, also }
-  const amount = formatQuantityWithUnit(listed.thousandths, listed.unit, language)
+  const amount = formatAmountLabel(listed.thousandths, listed.unit, language)
   return { key: 'flash.againAmount', params: { type: listed.name, amount }, also }
 }
 

@@ -3,7 +3,7 @@ import type { Language } from '../../../i18n/index.ts'
 import { toContent } from '../../../lists/items/add/complete.ts'
 import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
-import { formatItemQuantityLabel, formatQuantityWithUnit, isValidQuantity } from '../../../model/amounts/quantity.ts'
+import { formatAmountLabel, formatItemQuantityLabel, isValidQuantity } from '../../../model/amounts/quantity.ts'
 import { type Amount, addAmounts, areUnitsRelated } from '../../../model/amounts/units.ts'
 import type { ItemPrice } from '../../../model/prices/price.ts'
 import { decodeRow, joinNote } from '../../../model/row/columns.ts'
@@ -63,7 +63,7 @@ function buildSetAmountButton(
   const { thousandths, unit } = completed
   // Adding up may change the item's unit before the button is pressed.
   const value = `${listed.id}=${thousandths}${unit || listed.unit ? ` ${unit}` : ''}`
-  const params = { amount: formatQuantityWithUnit(thousandths, unit, language) }
+  const params = { amount: formatAmountLabel(thousandths, unit, language) }
   return { key: 'offer.quantity', params, path: `${base}/quantidade`, name: 'step', value }
 }
 
@@ -94,7 +94,7 @@ export function buildDuplicateButtons(
   if (format(only.completed) === format(getComparedAmount(only)))
     return [addUp({ key: 'offer.amount', params: { amount: format(only.completed) } })]
   const sum = addAmounts(only.listed, only.completed)
-  const amount = formatQuantityWithUnit(sum.thousandths, sum.unit, context.language)
+  const amount = formatAmountLabel(sum.thousandths, sum.unit, context.language)
   return [
     buildSetAmountButton(context, only),
     ...(isValidQuantity(sum.thousandths) ? [addUp({ key: 'offer.sum', params: { amount } })] : [])

@@ -8,7 +8,7 @@ import { formatAisle } from '../../../model/aisles/labels.ts'
 import { splitIcon } from '../../../model/aisles/product-pictures.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../model/prices/labels.ts'
 import { toDisplayedColumns } from '../../../model/row/columns.ts'
-import { formatDishTitles, formatRowQuantityLabel, parseStoredNeeds } from '../../../model/row/stored-needs.ts'
+import { formatRowNote, formatRowQuantityLabel, formatRowRecipes } from '../../../model/row/labels.ts'
 import { splitShopNames } from '../../../model/shops/shop-names.ts'
 import { escapeHtmlToLatin1 } from '../../../shared/escape-html.ts'
 import { getFirstName } from '../../../shared/text.ts'
@@ -98,12 +98,12 @@ function formatDetails(
   const data = listRowData(item, context)
   const isOnlyHere = context.isOneShop && splitShopNames(item.shop).length === 1
   if (item.note === '' && !isOnlyHere && Object.keys(data).length === 0) return undefined
-  const titles = item.doneAt === null ? formatDishTitles(parseStoredNeeds(item.needs)?.needs) : ''
+  const note = item.doneAt === null ? formatRowNote(item, format.language) : item.note
   return {
-    data,
-    recipes: titles && t('list.js.forRecipes', { titles }),
+    data: note === item.note ? data : { ...data, 'stored-note': item.note },
+    recipes: item.doneAt === null ? formatRowRecipes(item.needs, t) : '',
     onlyHere: isOnlyHere ? t('list.js.onlyHere') : '',
-    remark: item.doneAt === null ? item.note : item.shop,
+    remark: item.doneAt === null ? note : item.shop,
     tickedBy: tickerName === null ? t('history.guest') : getFirstName(tickerName ?? ''),
     price: formatItemPriceLabel(item, format)
   }
