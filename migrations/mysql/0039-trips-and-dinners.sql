@@ -11,7 +11,7 @@ create table if not exists trip_payments (
 create table if not exists cooked_dishes (
   list_id int not null,
   stem varchar(140) character set utf8mb4 collate utf8mb4_bin not null,
-  cooked_at bigint not null,
+  mark varchar(32) not null,
   version bigint not null,
   primary key (list_id, stem)
 ) engine = InnoDB default charset = utf8mb4 collate = utf8mb4_unicode_ci;

@@ -11,7 +11,7 @@ create table if not exists trip_payments (
 create table if not exists cooked_dishes (
   list_id integer not null,
   stem varchar(140) collate "C" not null,
-  cooked_at bigint not null,
+  mark text not null,
   version bigint not null,
   constraint cooked_dishes_one primary key (list_id, stem)
 );

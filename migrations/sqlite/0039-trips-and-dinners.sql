@@ -11,7 +11,7 @@ create table if not exists trip_payments (
 create table if not exists cooked_dishes (
   list_id integer not null,
   stem text not null,
-  cooked_at integer not null,
+  mark text not null,
   version integer not null,
   primary key (list_id, stem)
 ) without rowid;

@@ -44,6 +44,8 @@ export const MAX_INGREDIENT_LENGTH = 600
 export const MAX_KEPT_RECIPE_BYTES = 16_000
 /** The same limit for a recipe in a preview, whose items must fit into one request. */
 export const MAX_PREVIEWED_RECIPE_BYTES = 32_000
+/** The characters of a recipe's method. */
+export const MAX_METHOD_LENGTH = 8000
 export const MAX_RECIPE_LINK_LENGTH = 2000
 export const MAX_SERVINGS = 999
 

@@ -223,12 +223,13 @@ export const tripPayments = table('trip_payments', {
   version: number('version').notNull()
 })
 
-/** When each dish of a list was last marked as cooked. */
+/** Whether each dish of a list was last added, cooked or taken off. */
 export const cookedDishes = table('cooked_dishes', {
   listId: number('list_id').notNull(),
-  /** Identifies the dish. */
+  /** See `toDishKey`. */
   stem: text('stem').notNull(),
-  cookedAt: number('cooked_at').notNull(),
+  /** See `DishMark`. */
+  mark: text('mark').notNull(),
   /** The list version that stored the mark. */
   version: number('version').notNull()
 })
@@ -236,7 +237,7 @@ export const cookedDishes = table('cooked_dishes', {
 /** Whether a list's users last left a cupboard good out of a recipe. */
 export const cupboardChoices = table('cupboard_choices', {
   listId: number('list_id').notNull(),
-  /** See `toNameKey`. */
+  /** See `toCupboardKey`. */
   stem: text('stem').notNull(),
   choice: text('choice').notNull(),
   /** The list version that stored the choice. */

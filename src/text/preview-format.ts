@@ -2,6 +2,7 @@
 
 import type { MergeableItem } from '../model/merging/field-rules.ts'
 import type { PriceBasis } from '../model/prices/basis.ts'
+import type { CupboardChoice } from '../model/recipes/recipe.ts'
 import type { QuickEntryParseResult } from './entries.ts'
 
 /** What the server knows about a text and the page does not. */
@@ -16,6 +17,8 @@ export interface PreviewResponse {
   remembered: { name: string; shop: string }[]
   /** What the list's users chose that a price buys, for those of the text's items that have such a choice. */
   priceBases: { name: string; unit: string; basis: PriceBasis }[]
+  /** The list's choices of cupboard goods at a version, by `toCupboardKey`. Release 1.4 sends none. */
+  cupboard?: { version: number; choices: [string, CupboardChoice][] }
   /** Set if the text may be a table, which the browser cannot read. */
   table?: {
     parsed: QuickEntryParseResult

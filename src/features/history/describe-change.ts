@@ -67,6 +67,11 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
 
   if (entry.detail.deletedPurchase)
     return t(entry.kind === 'undo' && !isRedo ? 'history.purchaseRestored' : 'history.purchaseDeleted')
+  if (entry.detail.cooked) {
+    const { title } = entry.detail.cooked
+    const what = t(title ? 'history.cooked' : 'history.cookedDish', { title })
+    return entry.kind === 'undo' ? t(isRedo ? 'history.again' : 'history.undid', { what }) : what
+  }
   switch (entry.kind) {
     case 'make':
       return t(list?.after.isTemplate ? 'history.madeTemplate' : 'history.made', { name: list?.after.name ?? '' })

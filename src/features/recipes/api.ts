@@ -8,9 +8,16 @@ import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { requestListStillExists } from '../../http/auth/list-access.ts'
 import { problemForReason } from '../../http/response/error-map.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
+import type { ItemService } from '../../lists/items/service.ts'
 import { validateRecipe } from '../../lists/recipes/schema.ts'
 import type { KeptRecipeService } from '../../lists/recipes/service.ts'
-import { MAX_INGREDIENT_LENGTH, MAX_INGREDIENTS, MAX_RECIPE_LINK_LENGTH, MAX_SERVINGS } from '../../model/limits.ts'
+import {
+  MAX_INGREDIENT_LENGTH,
+  MAX_INGREDIENTS,
+  MAX_METHOD_LENGTH,
+  MAX_RECIPE_LINK_LENGTH,
+  MAX_SERVINGS
+} from '../../model/limits.ts'
 import type { KeptRecipe } from '../../model/recipes/recipe.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 
@@ -32,9 +39,12 @@ const url = Type.Unsafe<string | null>({
   maxLength: MAX_RECIPE_LINK_LENGTH,
   description: 'Its HTTP or HTTPS link, which is not fetched; null for none.'
 })
+const method = Type.Optional(
+  Type.String({ maxLength: MAX_METHOD_LENGTH, description: 'How it is made, as plain text. Absent if it has none.' })
+)
 
 const newRecipeSchema = Type.Object(
-  { title, ingredients, servings: Type.Optional(servings), url: Type.Optional(url) },
+  { title, ingredients, method, servings: Type.Optional(servings), url: Type.Optional(url) },
   { $id: 'NewRecipe', additionalProperties: false, description: 'A recipe to keep.', examples: [EXAMPLE] }
 )
 const keptRecipeSchema = Type.Object(
@@ -42,6 +52,7 @@ const keptRecipeSchema = Type.Object(
     id: Type.String({ description: 'The id of the recipe.' }),
     title,
     ingredients,
+    method,
     servings,
     url,
     chosenServings: createServingsSchema('The servings that were chosen last time; null for its own.'),
@@ -58,6 +69,26 @@ const keptRecipesSchema = Type.Object(
   { recipes: Type.Array(createSchemaRef('KeptRecipe'), { description: 'The one that was used last comes first.' }) },
   { $id: 'KeptRecipes', description: 'All recipes of a list.' }
 )
+const dishSchema = Type.Object({
+  title: Type.String({ description: 'Its name.' }),
+  recipeId: Type.Unsafe<string | null>({
+    type: ['string', 'null'],
+    description: 'The id of its recipe; null if the list does not keep it.'
+  }),
+  state: Type.Unsafe<string>({
+    type: 'string',
+    enum: ['toBuy', 'bought'],
+    description: '`toBuy` while any of its items is not ticked.'
+  })
+})
+const dishesSchema = Type.Object(
+  { dishes: Type.Array(dishSchema, { description: 'The one that was added first comes first.' }) },
+  {
+    $id: 'Dishes',
+    description: 'This week’s dishes.',
+    examples: [{ dishes: [{ title: EXAMPLE.title, recipeId: EXAMPLE_ID, state: 'toBuy' }] }]
+  }
+)
 const pathParamsSchema = Type.Object({
   id: Type.String({ description: 'The id of a recipe.', examples: [EXAMPLE_ID] })
 })
@@ -66,9 +97,9 @@ const toJson = (recipe: KeptRecipe) => ({ ...recipe, url: recipe.url || null })
 
 export function registerKeptRecipeApiRoutes(
   api: FastifyInstance,
-  { keptRecipeService }: { keptRecipeService: KeptRecipeService }
+  { keptRecipeService, itemService }: { keptRecipeService: KeptRecipeService; itemService: ItemService }
 ): void {
-  for (const schema of [newRecipeSchema, keptRecipeSchema, keptRecipesSchema]) api.addSchema(schema)
+  for (const schema of [newRecipeSchema, keptRecipeSchema, keptRecipesSchema, dishesSchema]) api.addSchema(schema)
   const operations = createOperationGroup(api, 'recipes')
 
   operations.get(
@@ -81,6 +112,23 @@ export function registerKeptRecipeApiRoutes(
     async request => {
       if (!(await requestListStillExists(request))) throw new ApiProblem('not_found')
       return { recipes: (await keptRecipeService.findAll(request.db, request.list)).map(toJson) }
+    }
+  )
+
+  operations.get(
+    '/lists/:list/dishes',
+    {
+      operationId: 'listDishes',
+      summary: 'This week’s dishes',
+      description:
+        'The dishes that are on the list, or were bought in the last seven days, unless they were cooked or taken off.',
+      success: { description: 'The dishes.', body: createSchemaRef('Dishes') }
+    },
+    async ({ db, list }) => {
+      const view = await itemService.findListView(db, list)
+      if (!view) throw new ApiProblem('not_found')
+      const week = await keptRecipeService.findThisWeek(db, list, view)
+      return { dishes: week.map(({ title, recipe, state }) => ({ title, recipeId: recipe?.id ?? null, state })) }
     }
   )
 

@@ -90,6 +90,8 @@ export interface ChangeDetail {
   overtaken?: OvertakenItem[]
   /** A purchase that was deleted from the record. It has no name, because a member may have joined after it. */
   deletedPurchase?: { id: string; version: number }
+  /** The dish that was marked as cooked. Its title is empty if only the list's purchases had it. */
+  cooked?: { title: string }
   app?: AppWrite
   /** The name of a to-do that an app deleted, and whose item has stayed under another. */
   retiredTodo?: string
@@ -161,8 +163,8 @@ export const isEffectiveChange = ({ before, after }: ItemChange): boolean =>
   Object.keys(after).some(field => after[field as keyof ItemContent] !== before[field as keyof ItemContent])
 
 /** Returns whether a change affected the list's settings, aisles, recipes, purchases or items. */
-export const changesList = ({ list, layout, recipe, recipes, deletedPurchase, items }: ChangeDetail): boolean =>
-  (list ?? layout ?? recipe ?? recipes ?? deletedPurchase) !== undefined || items.some(isEffectiveChange)
+export const changesList = ({ list, layout, recipe, recipes, deletedPurchase, cooked, items }: ChangeDetail): boolean =>
+  (list ?? layout ?? recipe ?? recipes ?? deletedPurchase ?? cooked) !== undefined || items.some(isEffectiveChange)
 
 const DROPPED_FACTS = ['amountFact', 'shares', 'priceFact']
 

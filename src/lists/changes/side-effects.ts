@@ -1,7 +1,9 @@
 // What a change does to its list besides the items. It is stored apart from `changes.detail`, and only an undo reads it.
 
+import type { CupboardChoice } from '../../model/recipes/recipe.ts'
 import type { lastPrices } from '../../store/tables.ts'
 import type { ChoiceChange } from '../product-choices.ts'
+import type { DishMark } from '../recipes/dish-marks.ts'
 
 export type LastPriceRow = Omit<typeof lastPrices.$inferSelect, 'listId'>
 
@@ -19,9 +21,14 @@ export interface SideEffects {
   currencyBefore?: string
   lastPrices?: LastPriceChange[]
   priceBases?: ChoiceChange<'each' | 'all'>[]
+  dishMarks?: ChoiceChange<DishMark>[]
+  cupboard?: ChoiceChange<CupboardChoice>[]
 }
 
-export const toSideEffectColumns = ({ currencyBefore, lastPrices, priceBases }: SideEffects = {}) => ({
-  currencyBefore: currencyBefore ?? null,
-  sideEffects: lastPrices?.length || priceBases?.length ? JSON.stringify({ lastPrices, priceBases }) : null
-})
+export function toSideEffectColumns({ currencyBefore, ...effects }: SideEffects = {}) {
+  const stored = Object.entries(effects).filter(([, changes]) => changes.length > 0)
+  return {
+    currencyBefore: currencyBefore ?? null,
+    sideEffects: stored.length > 0 ? JSON.stringify(Object.fromEntries(stored)) : null
+  }
+}

@@ -1,4 +1,4 @@
-// Takes back what undone changes did to a list's last prices, price bases and currency.
+// Takes back what undone changes did to a list's last prices, price bases, currency, dish marks and cupboard.
 
 import { and, asc, between, desc, eq, isNotNull, isNull, or } from 'drizzle-orm'
 import { hasAnyPrice } from '../../model/prices/price.ts'
@@ -11,6 +11,8 @@ import type { LastPriceChange, SideEffects } from '../changes/side-effects.ts'
 import { priceBasisQueries } from '../prices/basis-choices.ts'
 import { hasLastPrices, revertLastPrices } from '../prices/last-price-queries.ts'
 import { writeListCurrency } from '../prices/list-currency.ts'
+import { cupboardQueries } from '../recipes/cupboard.ts'
+import { dishMarkQueries } from '../recipes/dish-marks.ts'
 
 /** A range of versions that includes both ends. */
 interface UndoneVersions {
@@ -97,15 +99,21 @@ export async function revertSideEffects(
 ): Promise<SideEffects> {
   const priceChanges = new Map<string, LastPriceChange>()
   const basisChanges = []
-  for await (const { lastPrices = [], priceBases = [] } of iterateSideEffects(tx, list, undone)) {
-    basisChanges.push(...priceBases)
+  const markChanges = []
+  const cupboardChanges = []
+  for await (const { lastPrices = [], ...effects } of iterateSideEffects(tx, list, undone)) {
+    basisChanges.push(...(effects.priceBases ?? []))
+    markChanges.push(...(effects.dishMarks ?? []))
+    cupboardChanges.push(...(effects.cupboard ?? []))
     for (const change of lastPrices)
       priceChanges.set(change.itemKey, { ...(priceChanges.get(change.itemKey) ?? change), before: change.before })
   }
   const lastPrices = await revertLastPrices(tx, list, [...priceChanges.values()])
   const priceBases = await priceBasisQueries.revert(tx, list, basisChanges)
+  const dishMarks = await dishMarkQueries.revert(tx, list, markChanges)
+  const cupboard = await cupboardQueries.revert(tx, list, cupboardChanges)
 
   const restoresPrices = items.some(({ after }) => after && hasAnyPrice(after)) || lastPrices.some(({ after }) => after)
   const currency = await chooseCurrency(tx, list, undone, restoresPrices)
-  return { lastPrices, priceBases, ...(await writeListCurrency(tx, list, currency)) }
+  return { lastPrices, priceBases, dishMarks, cupboard, ...(await writeListCurrency(tx, list, currency)) }
 }

@@ -82,7 +82,7 @@ const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop',
 const isUndoable = ({ detail, kind }: HistoryChange, role: ListRole): boolean =>
   detail.list || kind === 'drop' || kind === 'restore'
     ? role === 'owner' && (LIST_SETTING_KINDS.includes(kind) || detail.items.some(isEffectiveChange))
-    : (detail.layout ?? detail.recipe ?? detail.recipes ?? detail.deletedPurchase) !== undefined ||
+    : (detail.layout ?? detail.recipe ?? detail.recipes ?? detail.deletedPurchase ?? detail.cooked) !== undefined ||
       detail.items.some(isEffectiveChange)
 
 /** Returns whether an undo may be attempted. It still fails if the same items were changed since. */
@@ -248,8 +248,13 @@ export function createUndoOperations({ accounts, changes, history, items, member
         const aisles = await revertAisleCorrections(tx, list, change.detail.aisles ?? [])
         const recipes = await revertRecipeChanges(tx, list, change.detail.recipes ?? [])
         const settings = { ...(listChange && { list: listChange }), ...aisles, ...layout, ...recipes }
-        const { deletedPurchase } = change.detail
-        const otherDetail = { ...settings, ...moves, ...(deletedPurchase && { deletedPurchase }) }
+        const { deletedPurchase, cooked } = change.detail
+        const otherDetail = {
+          ...settings,
+          ...moves,
+          ...(deletedPurchase && { deletedPurchase }),
+          ...(cooked && { cooked })
+        }
         return recordChange(list, await finishUndo(tx, list, change, merged, otherDetail))
       })
       return toChangeResult(outcome, ({ detail }) => ({

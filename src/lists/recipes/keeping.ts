@@ -38,8 +38,8 @@ export const createKeptRecipe = (recipe: Recipe): KeptRecipe => ({
 })
 
 /** Returns a digest of what users edit, by which an edit notices another. */
-export const computeRecipeDigest = ({ title, url, servings, ingredients }: Recipe): string =>
-  computeSha256Digest(JSON.stringify([title, url, servings, ingredients]))
+export const computeRecipeDigest = ({ title, url, servings, ingredients, method }: Recipe): string =>
+  computeSha256Digest(JSON.stringify([title, url, servings, ingredients, ...(method ? [method] : [])]))
 
 /** Drops the unchecked lines that the recipe no longer has. */
 export function withValidChoices(recipe: KeptRecipe): KeptRecipe {
@@ -52,7 +52,7 @@ export function findByLink(summaries: readonly RecipeSummary[], url: string): Re
   return key ? summaries.find(summary => toLinkKey(summary.url) === key) : undefined
 }
 
-/** Returns a key that is equal for recipes with the same ingredients and servings, and the same link, or else title. */
+/** Returns a key that is equal for recipes with the same ingredients, servings and method, and the same link, or else title. */
 function toRecipeKey(recipe: Recipe): string {
   const url = toLinkKey(recipe.url)
   return computeRecipeDigest({ ...recipe, url, title: url ? '' : recipe.title })
@@ -65,16 +65,23 @@ async function readRecipeIndex(tx: Db, list: LockedList) {
   const byTitle = new Map<string, KeptRecipe>()
   function add(recipe: KeptRecipe): void {
     byId.set(recipe.id, recipe)
-    // A recipe without a link also matches one that has a link.
-    for (const url of new Set([recipe.url, ''])) byKey.set(toRecipeKey({ ...recipe, url }), recipe)
+    // A recipe without a link or a method also matches one that has them.
+    for (const url of new Set([recipe.url, '']))
+      for (const method of new Set([recipe.method, undefined]))
+        byKey.set(toRecipeKey({ ...recipe, url, method }), recipe)
     byTitle.set(foldCaseAndAccents(recipe.title), recipe)
   }
+  /** A kept recipe without a method matches one with any. */
+  function findSame(recipe: Recipe): KeptRecipe | undefined {
+    const plain = byKey.get(toRecipeKey({ ...recipe, method: undefined }))
+    return byKey.get(toRecipeKey(recipe)) ?? (plain?.method ? undefined : plain)
+  }
   for (const recipe of (await recipeQueries.findAll(tx, list)).reverse()) add(recipe)
-  return { byId, byKey, byTitle, add }
+  return { byId, byTitle, findSame, add }
 }
 
 export const findSameRecipe = async (tx: Db, list: LockedList, recipe: Recipe): Promise<KeptRecipe | undefined> =>
-  (await readRecipeIndex(tx, list)).byKey.get(toRecipeKey(recipe))
+  (await readRecipeIndex(tx, list)).findSame(recipe)
 
 async function assertRecipesFit(tx: Db, list: LockedList): Promise<void> {
   if ((await recipeQueries.findSummaries(tx, list)).length > MAX_RECIPES_PER_LIST)
@@ -89,10 +96,11 @@ export async function storeRecipeUses(tx: Db, list: LockedList, uses: readonly R
   const dishes = new Map<number, Dish>()
   const detail: Pick<ChangeDetail, 'unkept' | 'twin'> = {}
   if (uses.length === 0) return { dishes, detail }
-  const { byId, byKey, byTitle, add } = await readRecipeIndex(tx, list)
+  const { byId, byTitle, findSame, add } = await readRecipeIndex(tx, list)
   for (const { id = '', recipe, items, chosenServings, unchecked } of uses) {
     const choices = { chosenServings, unchecked }
-    let kept = recipe ? byKey.get(toRecipeKey(recipe)) : byId.get(id)
+    let kept = recipe ? findSame(recipe) : byId.get(id)
+    if (kept && recipe?.method && !kept.method) await recipeQueries.update(tx, list, { ...kept, method: recipe.method })
     if (kept) await recipeQueries.recordUse(tx, list, kept.id, withValidChoices({ ...kept, ...choices }))
     else if (recipe && byId.size >= MAX_RECIPES_PER_LIST) detail.unkept = [...(detail.unkept ?? []), recipe.title]
     else if (recipe) {

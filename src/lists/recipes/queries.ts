@@ -9,7 +9,7 @@ import type { LockedList } from '../changes/list-writer.ts'
 
 export type RecipeSummary = Pick<KeptRecipe, 'id' | 'title' | 'url'>
 
-const { listId: _listId, version: _version, method: _method, ...RECIPE_COLUMNS } = getTableColumns(recipes)
+const { listId: _listId, version: _version, ...RECIPE_COLUMNS } = getTableColumns(recipes)
 const LATEST_FIRST = [desc(recipes.version), asc(recipes.id)]
 
 const matchesRecipe = (list: LockedList, id: string) => and(eq(recipes.listId, list.id), eq(recipes.id, id))
@@ -21,14 +21,20 @@ async function selectRecipes(db: Db, condition: SQL | undefined): Promise<KeptRe
     .innerJoin(recipes, eq(recipes.listId, lists.id))
     .where(condition)
     .orderBy(...LATEST_FIRST)
-  return rows.map(row => ({ ...row, ingredients: JSON.parse(row.ingredients), unchecked: JSON.parse(row.unchecked) }))
+  return rows.map(({ method, ...row }) => ({
+    ...row,
+    ingredients: JSON.parse(row.ingredients),
+    unchecked: JSON.parse(row.unchecked),
+    ...(method && { method })
+  }))
 }
 
-const toColumns = ({ title, url, servings, ingredients, chosenServings, unchecked }: KeptRecipe) => ({
+const toColumns = ({ title, url, servings, ingredients, method = '', chosenServings, unchecked }: KeptRecipe) => ({
   title,
   url,
   servings,
   ingredients: JSON.stringify(ingredients),
+  method,
   chosenServings,
   unchecked: JSON.stringify(unchecked)
 })

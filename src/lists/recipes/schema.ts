@@ -3,6 +3,7 @@ import {
   MAX_INGREDIENT_LENGTH,
   MAX_INGREDIENTS,
   MAX_KEPT_RECIPE_BYTES,
+  MAX_METHOD_LENGTH,
   MAX_RECIPE_LINK_LENGTH,
   MAX_SERVINGS
 } from '../../model/limits.ts'
@@ -18,6 +19,7 @@ import {
 } from '../../shared/form-schema.ts'
 import { hasControlCharacters, hasMoreCodePointsThan, hasVisibleCharacters, stripInvisible } from '../../shared/text.ts'
 import { LINE_BREAK } from '../../text/markup/text-lines.ts'
+import { cleanMethod } from '../../text/recipes/method.ts'
 
 export const isRecipeId = (value: unknown): value is string => typeof value === 'string' && /^[\da-f]{16}$/.test(value)
 
@@ -50,11 +52,22 @@ export function parseIngredients(raw: unknown, maxBytes = MAX_KEPT_RECIPE_BYTES)
   return value.length > 0 ? { value } : createFieldErrorResult('field.required')
 }
 
+/** An empty method is undefined. The field has no `maxlength`, with which a browser would cut a pasted text silently. */
+export function parseMethod(raw: unknown): FieldValidationResult<string | undefined> {
+  const text = raw ?? ''
+  if (typeof text !== 'string') return createFieldErrorResult('field.invalid')
+  const method = cleanMethod(text)
+  if (hasMoreCodePointsThan(method, MAX_METHOD_LENGTH))
+    return createFieldErrorResult('field.tooLong', { max: MAX_METHOD_LENGTH })
+  return { value: method || undefined }
+}
+
 /** `seen` is the digest of the recipe that the form was filled from. */
 export const recipeForm = defineForm(
   Type.Object({
     title: textField({ label: 'recipe.name' }),
     ingredients: customTextField({ label: 'recipe.ingredients', multiline: true }),
+    method: Object.assign(customTextField({ label: 'recipes.method.label', multiline: true }), { default: '' }),
     servings: Object.assign(customIntegerField({ label: 'recipes.servings' }), { default: '' }),
     url: Object.assign(customTextField({ label: 'recipes.link' }), { default: '' })
   }),
@@ -62,6 +75,7 @@ export const recipeForm = defineForm(
     hidden: ['operation', 'seen'],
     validators: {
       ingredients: (raw => parseIngredients(raw)) as (raw: unknown) => never,
+      method: parseMethod as () => never,
       servings: parseServings as () => never,
       url: parseLink
     }

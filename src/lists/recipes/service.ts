@@ -8,6 +8,7 @@ import type { LockedList } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, toChangeResult } from '../changes/results.ts'
 import type { ListStore } from '../store.ts'
 import { filterByNamePrefix } from '../suggestions/service.ts'
+import { readCupboard } from './cupboard.ts'
 import {
   applyRecipeChange,
   computeRecipeDigest,
@@ -19,6 +20,7 @@ import {
 } from './keeping.ts'
 import { recipeQueries } from './queries.ts'
 import { isRecipeId } from './schema.ts'
+import { createThisWeekOperations } from './this-week.ts'
 
 const MAX_SUGGESTED_RECIPES = 2
 
@@ -41,7 +43,7 @@ async function getLocked(tx: Db, list: LockedList, id: string): Promise<KeptReci
 /** Replaces what users edit. Chosen servings no longer apply once the recipe's own have changed. */
 function toEdited(before: KeptRecipe, recipe: Recipe): KeptRecipe {
   const chosenServings = recipe.servings === before.servings ? before.chosenServings : null
-  return withValidChoices({ ...before, ...recipe, chosenServings })
+  return withValidChoices({ ...before, ...recipe, method: recipe.method, chosenServings })
 }
 
 async function assertLinkIsFree(tx: Db, list: LockedList, url: string): Promise<void> {
@@ -50,7 +52,9 @@ async function assertLinkIsFree(tx: Db, list: LockedList, url: string): Promise<
 }
 
 /** Creates the service for the recipes that a list keeps. Each write is a change of the list, and can be undone. */
-export function createKeptRecipeService({ changes }: ListStore) {
+export function createKeptRecipeService(store: ListStore) {
+  const { changes } = store
+
   async function change(
     db: DbSession,
     list: ListAccess,
@@ -68,6 +72,8 @@ export function createKeptRecipeService({ changes }: ListStore) {
   }
 
   return {
+    ...createThisWeekOperations(store),
+    readCupboard,
     find,
     findAll: recipeQueries.findAll,
     findSummaries: recipeQueries.findSummaries,
@@ -90,7 +96,10 @@ export function createKeptRecipeService({ changes }: ListStore) {
       change(db, list, [key, 'add', computeRecipeDigest(recipe)], async (tx, locked) => {
         const before = (await findSameRecipe(tx, locked, recipe)) ?? null
         if (before?.title !== recipe.title) await assertLinkIsFree(tx, locked, recipe.url)
-        return { before, after: before ?? createKeptRecipe(recipe) }
+        return {
+          before,
+          after: before ? { ...before, method: before.method ?? recipe.method } : createKeptRecipe(recipe)
+        }
       }),
 
     /** @param seen the digest of the recipe that the user edited */

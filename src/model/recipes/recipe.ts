@@ -9,6 +9,8 @@ export interface Recipe {
   servings: number | null
   /** One line of text for each, with its original amount. */
   ingredients: string[]
+  /** Plain text. Without one, the member is absent, as in the changes of earlier releases. */
+  method?: string | undefined
 }
 
 /** What the user chose when a recipe was last added. */
@@ -24,12 +26,17 @@ export type KeptRecipe = Recipe & RecipeChoices & { id: string }
 /** What a preview shows: a kept recipe, or one that was just read. */
 export type OpenedRecipe = Recipe & Partial<KeptRecipe>
 
+/** `have`: the household has unchecked a cupboard good in a recipe. `buy`: it has checked it again. */
+export type CupboardChoice = 'have' | 'buy'
+
 /** What an addition does to the list's recipes: it keeps `recipe`, or stores new choices for the one with `id`. */
 export interface RecipeUse extends RecipeChoices {
   id?: string | undefined
   recipe?: Recipe | undefined
   /** The indexes of its ingredients among the added items. */
   items: number[]
+  /** The cupboard goods whose checkbox the user has changed. */
+  cupboard?: [name: string, choice: CupboardChoice][] | undefined
 }
 
 /**

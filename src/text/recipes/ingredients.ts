@@ -2,8 +2,9 @@
 
 import type { Language } from '../../i18n/languages.ts'
 import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { MAX_METHOD_LENGTH } from '../../model/limits.ts'
 import type { Recipe } from '../../model/recipes/recipe.ts'
-import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
+import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH, truncate } from '../../shared/text.ts'
 import { formatItemAsQuickEntry } from '../exports/format.ts'
 import { type ParsedLine, type ParsedQuickEntryItem, parseItemLine, stripMarkersAndNumbering } from '../items/line.ts'
 import { ONLY_LIST_MARKERS_REGEX } from '../markup/bullets-and-checkboxes.ts'
@@ -12,6 +13,7 @@ import { parseHeadingMarks } from '../outline/headings.ts'
 import type { TextReading } from '../reader.ts'
 import { withVocabulary } from '../words/vocabulary.ts'
 import { dropSettledAmountDoubts, readAsIngredients } from './ingredient-entries.ts'
+import { readMethod } from './method.ts'
 import { isInRecipe, type TextRecipe } from './splitting.ts'
 
 export type IngredientReading = Pick<TextReading, 'entries' | 'texts' | 'doubts' | 'asides'>
@@ -80,5 +82,7 @@ export function toRecipe(
     const written = [stripMarkersAndNumbering(content, /^\d+[.)] /.test(content)).text, texts[index] ?? '']
     return toIngredient(entry, written, language)
   })
-  return { title: range.title, url: range.url, servings: range.servings?.count ?? null, ingredients }
+  const method = truncate(readMethod(text, range), MAX_METHOD_LENGTH)
+  const { title, url, servings } = range
+  return { title, url, servings: servings?.count ?? null, ingredients, ...(method && { method }) }
 }

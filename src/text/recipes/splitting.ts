@@ -17,12 +17,16 @@ import { endsInServings, findServings } from './servings.ts'
 import { introducesIngredients } from './sizes.ts'
 import { isStaple } from './staples.ts'
 
+type LineRange = Record<'firstLine' | 'lastLine', number>
+
 export interface TextRecipe {
   title: string
   url: string
   servings: { count: number; line: number } | undefined
   firstLine: number
   lastLine: number
+  /** The lines of its method. They may go beyond `lastLine`, because a line that is too long to parse is in no part. */
+  method?: LineRange
 }
 
 /** A run of lines that is at most one recipe. Without `isRecipe`, only its items can show that it is one. */
@@ -30,14 +34,15 @@ export type TextPart = TextRecipe & { isRecipe: boolean }
 
 type Lines = readonly ClassifiedLine[]
 
-export const isInRecipe = ({ line }: { line: number }, { firstLine, lastLine }: TextRecipe): boolean =>
+export const isInRecipe = ({ line }: { line: number }, { firstLine, lastLine }: LineRange): boolean =>
   line >= firstLine && line <= lastLine
 
 const SOURCE_LINK = /^(?:\p{L}+: )?(https?:\/\/\S+)$/u
 
 const isTitle = ({ heading }: ClassifiedLine): boolean => heading?.kind === 'title'
-const isMethod = ({ heading, content }: ClassifiedLine): boolean =>
-  heading?.kind === 'section' && OUTLINE_WORDS.method.has(toHeadingWords(content))
+export const isMethodHeading = ({ content }: { content: string }): boolean =>
+  OUTLINE_WORDS.method.has(toHeadingWords(content))
+const isMethod = (line: ClassifiedLine): boolean => line.heading?.kind === 'section' && isMethodHeading(line)
 
 function readServings(line: ClassifiedLine): TextRecipe['servings'] {
   const mayState = line.isAside ? isRecipeFact(line.content) : isTitle(line) || line.heading?.kind === 'section'
@@ -113,8 +118,19 @@ export function readPossibleTitle([first]: Lines, places: KnownPlaces, isChosen 
   return isChosen ? Object.assign(first, { heading, isChosenTitle: true }) : first
 }
 
+/** A method runs from its heading or first step to the first line after its steps that is no remark. */
+function findMethod(lines: Lines, nextPart: Lines | undefined): LineRange | undefined {
+  const steps = lines.filter(line => line.isStep || isMethod(line))
+  const [first, last] = [steps[0], steps[steps.length - 1]]
+  if (!first || !last) return undefined
+  const isOther = (line: ClassifiedLine) =>
+    isItemLine(line) || introducesIngredients(line) || SOURCE_LINK.test(line.content)
+  const next = lines.find(line => line.line > last.line && isOther(line)) ?? nextPart?.[0]
+  return { firstLine: first.line + Number(isMethod(first)), lastLine: (next?.line ?? Number.MAX_SAFE_INTEGER) - 1 }
+}
+
 /** Reads a part. In a recipe, it marks the title, and a lone link as an aside. */
-function readPart(lines: Lines): TextPart {
+function readPart(lines: Lines, index: number, parts: readonly Lines[]): TextPart {
   const [first, last] = [lines[0], lines[lines.length - 1]] as [ClassifiedLine, ClassifiedLine]
   const servings = lines.map(readServings).find(Boolean)
   const isRecipe = servings !== undefined || lines.some(line => introducesIngredients(line) || isMethod(line))
@@ -123,12 +139,14 @@ function readPart(lines: Lines): TextPart {
   if (link && isPlainLine(link)) markAsAside(link)
   const heading = isTitle(first) ? (first.heading?.text ?? '') : ''
   const title = readServings(first) ? heading.replace(/ ?(?:\([^()]*\d[^()]*\)|[–—] [^–—]*\d.*)$/, '') : heading
+  const method = findMethod(lines, parts[index + 1])
   return {
     title: isListTitle(title) ? '' : truncate(title.replace(/[\s\p{Cc}]+/gu, ' '), MAX_TEXT_FIELD_LENGTH),
     url: SOURCE_LINK.exec(link?.content ?? '')?.[1] ?? '',
     servings,
     firstLine: first.line,
     lastLine: last.line,
+    ...(method && { method }),
     isRecipe
   }
 }

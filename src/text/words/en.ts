@@ -202,6 +202,24 @@ export const productWords = {
   /** Hardly anybody buys these, or their synonyms, for a recipe. */
   water: 'water, tap water, ice water, iced water, ice cold water, pasta water',
   seasonings: 'salt, kosher salt, sea salt, fine sea salt, pepper',
+  /** The units that are as small as a spoon. */
+  pinches: 'pinch, dash, dsp, splash, drizzle, glug, drop',
+  /** A name that ends in one of these is a cupboard good. */
+  cupboardHeads: `oil, vinegar, flour, sugar, salt, honey, syrup, sauce, paste, puree, powder, extract, essence, spice,
+    seasoning, masala, seed, flake, peppercorn, starch, cornstarch, cornflour, baking soda, bicarbonate of soda, tartar,
+    mustard, ketchup, cumin, paprika, cinnamon, nutmeg, oregano, cayenne, cayenne pepper, white pepper, peanut butter,
+    almond butter, cooking spray, breadcrumb, stock, broth, cocoa, vanilla, jam`,
+  /** So is one that starts with one of these. */
+  cupboardLeads: 'dried',
+  /** A spoonful of these is fresh food, unless its name has one of `dried`. */
+  perishable: `parsley, coriander, cilantro, basil, mint, dill, chive, thyme, rosemary, sage, tarragon, chervil, herb,
+    cress, ginger, galangal, lemongrass, garlic, onion, shallot, scallion, leek, celery, carrot, tomato, tomatoes, chilli,
+    chili, chile, jalapeno, bell pepper, red pepper, green pepper, cucumber, spinach, avocado, mushroom, pea, apple,
+    banana, berry, berries, blueberries, raspberries, strawberries, mango, pomegranate, lemon, lime, orange, juice,
+    zest, milk, buttermilk, cream, creme, butter, margarine, yogurt, yoghurt, kefir, quark, cheese, parmesan,
+    parmigiano, pecorino, cheddar, gruyere, feta, mozzarella, ricotta, mascarpone, egg, yolk, bacon, ham, hummus,
+    guacamole, pesto, tzatziki`,
+  dried: 'dried, dry, ground, powdered, granule, granulated',
   /** Names of one product, which share a row. */
   synonyms: `pepper = black pepper = ground pepper = ground black pepper = cracked black pepper = black pepper powder =
     cracked pepper = coarsely ground black pepper, mayonnaise = mayo, allspice = ground allspice,

@@ -79,6 +79,13 @@ export const productWords = {
   boughtAs: 'yema > huevos, yema de huevo > huevos, ralladura de limon > limón',
   citrus: 'limon, naranja',
   seasonings: 'pimienta',
+  pinches: 'pizca, pellizco, chorro, chorrito',
+  cupboardLeads: `aceite, harina, azucar, miel, salsa de, salsa inglesa, salsa worcestershire, extracto, esencia,
+    maicena, mostaza, comino, pimenton, nuez moscada, laurel, azafran, pan rallado, pimienta`,
+  perishable: `perejil, albahaca, menta, hierbabuena, eneldo, cebollino, romero, tomillo, hierbas, jengibre, ajo,
+    cebolla, cebolleta, zanahoria, pimiento, limon, naranja, zumo, jugo, ralladura, leche, crema, mantequilla, yogur,
+    queso, parmesano, huevo, yema`,
+  dried: 'molid*, en polvo',
   synonyms: 'pimienta = pimienta negra = pimienta molida = pimienta negra molida, harina = harina de trigo'
 }
 

@@ -94,6 +94,14 @@ export const productWords = {
   citrus: 'limao, lima, laranja',
   water: 'agua',
   seasonings: 'sal, sal fino, pimenta, pimenta preta, pimenta do reino, pimenta moida',
+  pinches: 'pitada, gota',
+  cupboardLeads: `azeite, oleo, vinagre, farinha, acucar, sal, mel, molho, extrato, essencia, fermento, bicarbonato,
+    amido, maizena, mostarda, cominho, colorau, canela, noz-moscada, noz moscada, oregao, oregaos, louro, caril,
+    piripiri, piri-piri, polpa de tomate, concentrado, pao ralado, caldo, pimenta branca`,
+  perishable: `salsa, salsinha, coentro, cebolinho, cebolinha, cheiro-verde, cheiro verde, hortela, manjericao, alecrim,
+    tomilho, ervas, gengibre, alho, cebola, cenoura, tomate, pimento, pimentao, malagueta, limao, lima, laranja, sumo,
+    suco, raspa, leite, nata, manteiga, margarina, iogurte, queijo, parmesao, requeijao, ovo, gema`,
+  dried: 'sec*, moid*, em po, doce, desidratad*',
   synonyms: 'pimenta preta = pimenta do reino, farinha = farinha de trigo, azeite = azeite de oliva'
 }
 

@@ -118,6 +118,7 @@ const ROUTES_BY_ACCESS = {
     GET /api/v1/lists/:list/members
     DELETE /api/v1/lists/:list/members/:member
     GET /api/v1/lists/:list/recipes
+    GET /api/v1/lists/:list/dishes
     GET /api/v1/lists/:list/shops
     GET /listas/:list/
     GET /listas/:list/artigo/:item
@@ -198,6 +199,7 @@ const ROUTES_BY_ACCESS = {
     GET POST /listas/:list/receitas/:recipe/editar
     GET /listas/:list/sugestoes
     POST /listas/:list/retirar-receita
+    POST /listas/:list/cozinhado
     POST /listas/:list/substituir-receita
     POST /listas/:list/so-aqui
     POST /listas/:list/tornar-loja`,

@@ -26,6 +26,19 @@ export const takeOffRecipeAction = defineListAction({
   }
 })
 
+export const cookedAction = defineListAction({
+  ...describeButton({ path: 'cozinhado', field: 'receita' }, parseDish),
+  async run({ keptRecipeService, db, list, fields }, { value: dish, press }) {
+    const key = formIdempotencyKey(fields, 'cooked', dish.id ?? `=${dish.title}`)
+    const result = await keptRecipeService.markCooked(db, list, dish, { ...press, key })
+    const back = fields.from === 'recipes' && { redirectTo: `${list.base}/receitas` }
+    if (result.status === 'nothingToDo') return { ...result, ...back, message: { key: 'week.gone' } }
+    if (!isSuccess(result)) return result
+    const params = { title: truncateName(result.title || (dish.title ?? '')) }
+    return { ...result, ...back, message: { key: 'week.marked', params } }
+  }
+})
+
 export const replaceRecipeAction = defineListAction({
   ...describeButton(REPLACE_RECIPE_BUTTON_TARGET, parseReplaceRecipeButtonValue),
   async run({ keptRecipeService, db, list }, { value, press }) {

@@ -3,7 +3,7 @@ import { addFollowUpAction } from './follow-up.ts'
 import { type ListActionDeps, registerListAction } from './handler.ts'
 import { labelsToShopsAction, mergeRowsAction, onlyHereAction, priceBasisAction } from './message-buttons.ts'
 import { quantityAction } from './quantity.ts'
-import { replaceRecipeAction, takeOffRecipeAction } from './recipes.ts'
+import { cookedAction, replaceRecipeAction, takeOffRecipeAction } from './recipes.ts'
 import { clearBasketAction, legacyRemoveAction, removeAction } from './remove.ts'
 import { tickAction } from './tick.ts'
 import { undoAction } from './undo.ts'
@@ -20,6 +20,7 @@ const LIST_ACTIONS = [
   mergeRowsAction,
   priceBasisAction,
   takeOffRecipeAction,
+  cookedAction,
   replaceRecipeAction
 ]
 

@@ -11,6 +11,7 @@ import {
 } from '../../../http/request/column-choices.ts'
 import { getRequestTranslator } from '../../../http/request/language.ts'
 import { getProductKey } from '../../../lists/product-key.ts'
+import type { KeptRecipeService } from '../../../lists/recipes/service.ts'
 import { quickEntryForm } from '../../../model/items/schema.ts'
 import { MAX_INGREDIENTS } from '../../../model/limits.ts'
 import { hasBasisChoice } from '../../../model/prices/basis.ts'
@@ -57,8 +58,11 @@ async function presentTable(
 }
 
 /** Registers the route that completes the list page's preview of a text. It stores nothing, and responds with JSON. */
-export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTextDeps): void {
-  const { itemService } = deps
+export function registerEntryPreviewRoute(
+  scope: FastifyInstance,
+  deps: EntryTextDeps & { keptRecipeService: KeptRecipeService }
+): void {
+  const { itemService, keptRecipeService } = deps
   const options = { compress: false, config: { form: previewForm, page: `${scope.prefix}/` } } as const
   scope.post('/rever', options, async (request, reply): Promise<PreviewResponse> => {
     const { db, list } = request
@@ -98,6 +102,7 @@ export function registerEntryPreviewRoute(scope: FastifyInstance, deps: EntryTex
         }),
       remembered: await itemService.findRememberedNames(db, list, names),
       priceBases,
+      cupboard: { version: view.list.version, choices: await keptRecipeService.readCupboard(db, view.list.id) },
       ...(mayBePastedTable(text, parseOptions.language) && {
         table: await presentTable(reply, settled, summarizeImportTables(text, parseOptions), choices)
       })

@@ -1,8 +1,8 @@
 // Reads the recipes that a preview sends back. Users cannot correct these fields, so invalid ones are a bad request.
 
 import type { NewItem } from '../../../lists/items/service.ts'
-import { isRecipeId, parseIngredients, parseServings, recipeForm } from '../../../lists/recipes/schema.ts'
-import { MAX_PREVIEWED_RECIPE_BYTES } from '../../../model/limits.ts'
+import { isRecipeId, parseIngredients, parseMethod, parseServings, recipeForm } from '../../../lists/recipes/schema.ts'
+import { MAX_INGREDIENTS, MAX_PREVIEWED_RECIPE_BYTES } from '../../../model/limits.ts'
 import { toIngredientFields } from '../../../model/recipes/adding.ts'
 import type { OpenedRecipe, Recipe, RecipeUse } from '../../../model/recipes/recipe.ts'
 import { badRequestError } from '../../../shared/errors.ts'
@@ -34,13 +34,23 @@ const parseTitle = (raw: unknown): string => (raw ? String(requireValid(recipeFo
 
 /** A link that a pasted text merely began like one is left out. */
 function parseRecipe(raw: unknown, maxBytes?: number): Recipe {
-  const { title, url, servings, ingredients } = requireObject(raw)
+  const { title, url, servings, ingredients, method } = requireObject(raw)
   return {
     title: parseTitle(title),
     url: String(recipeForm.checkField('url', url).value ?? ''),
     servings: requireValid(parseServings(servings)),
-    ingredients: requireValid(parseIngredients(ingredients, maxBytes))
+    ingredients: requireValid(parseIngredients(ingredients, maxBytes)),
+    method: requireValid(parseMethod(method))
   }
+}
+
+function parseCupboard(raw: unknown): NonNullable<RecipeUse['cupboard']> {
+  const choices = requireArray(raw ?? []).map(requireArray)
+  if (choices.length > MAX_INGREDIENTS) throw badRequestError()
+  return choices.map(([name, choice]) => {
+    if (!name || (choice !== 'have' && choice !== 'buy')) throw badRequestError()
+    return [parseTitle(name), choice]
+  })
 }
 
 /** Parses the recipe that the preview's page carries from one request to the next. */
@@ -71,9 +81,10 @@ export function parseConfirmedRecipes(
     if (recipe?.title === '') throw badRequestError()
     const choices = {
       chosenServings: requireValid(parseServings(raw.chosenServings)),
-      unchecked: requireArray(raw.unchecked).filter(line => typeof line === 'string')
+      unchecked: requireArray(raw.unchecked).filter(line => typeof line === 'string'),
+      cupboard: parseCupboard(raw.cupboard)
     }
-    return recipe || raw.id !== undefined
+    return recipe || raw.id !== undefined || choices.cupboard.length > 0
       ? { ...parseId(raw.id), recipe, items: raw.items as number[], ...choices }
       : []
   })

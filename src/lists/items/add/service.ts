@@ -9,6 +9,7 @@ import type { LockedList } from '../../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, isSuccess } from '../../changes/results.ts'
 import { findItemIdsByUid } from '../../changes/uids.ts'
 import type { OtherCurrencyRejection } from '../../prices/list-currency.ts'
+import { storeCupboardChoices } from '../../recipes/cupboard.ts'
 import { storeRecipeUses } from '../../recipes/keeping.ts'
 import type { ListStore } from '../../store.ts'
 import { planAddition } from './plan.ts'
@@ -91,8 +92,9 @@ export function createAddItemOperations(store: ListStore) {
       const items = addition.items.map((item, index) => ({ ...item, dish: dishes.get(index) ?? item.dish }))
       const context = { actorId, at, language, assumedCurrency }
       const change = await addToLockedList(store, tx, locked, { ...addition, items }, context)
+      const sideEffects = { ...change.sideEffects, cupboard: await storeCupboardChoices(tx, locked, recipes) }
       if (change.detail.items.length > 0 || recipes.length > 0 || request.recordsEmptyChange)
-        return { ...change, detail: { ...change.detail, ...detail } }
+        return { ...change, detail: { ...change.detail, ...detail }, sideEffects }
       const result = toAddItemsResult(change, addition.items)
       throw new Rollback<AllDuplicates>({ status: 'allDuplicates', listVersion: locked.version - 1, ...result })
     })

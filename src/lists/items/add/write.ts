@@ -12,6 +12,7 @@ import type { SideEffects } from '../../changes/side-effects.ts'
 import { priceBasisQueries } from '../../prices/basis-choices.ts'
 import { storeLastPrices } from '../../prices/last-price-queries.ts'
 import { writeListCurrency } from '../../prices/list-currency.ts'
+import { listTitledDishes, markDishes } from '../../recipes/dish-marks.ts'
 import type { MergedRow } from '../merge.ts'
 import type { AdditionPlan } from './plan.ts'
 import type { AdditionReport } from './types.ts'
@@ -54,7 +55,9 @@ async function writeSideEffects(tx: Db, list: LockedList, plan: AdditionPlan): P
       : []
   )
   const lastPrices = restated.length > 0 ? await storeLastPrices(tx, list, restated) : []
-  return { priceBases, lastPrices, ...(await writeListCurrency(tx, list, plan.currency)) }
+  const dishes = plan.lines.flatMap(({ content }) => listTitledDishes(content))
+  const dishMarks = await markDishes(tx, list, dishes, 'added')
+  return { priceBases, lastPrices, dishMarks, ...(await writeListCurrency(tx, list, plan.currency)) }
 }
 
 /** Returns the change to record. */

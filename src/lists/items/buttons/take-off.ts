@@ -12,6 +12,7 @@ import { diffItemContent, type ItemChange, type ItemContent } from '../../change
 import { type Item, listWriter, toItemContent } from '../../changes/list-writer.ts'
 import { type NothingToDoResult, toChangeResult } from '../../changes/results.ts'
 import { storeLastPrices } from '../../prices/last-price-queries.ts'
+import { markDishes } from '../../recipes/dish-marks.ts'
 import { toListedDish } from '../../recipes/keeping.ts'
 import { recipeQueries } from '../../recipes/queries.ts'
 import type { ListStore } from '../../store.ts'
@@ -61,7 +62,10 @@ export function createTakeOffOperations({ changes }: ListStore) {
         }
         // A row without a price would delete the last one, as if a user had.
         const priced = [...removed, ...repriced].filter(hasAnyPrice)
-        const sideEffects = { lastPrices: await storeLastPrices(tx, list, priced) }
+        const lastPrices = await storeLastPrices(tx, list, priced)
+        const needs = rows.flatMap(item => decodeRow(item).needs.filter(need => isNeedOfDish(need, dish)))
+        const dishes = [dish, ...needs.flatMap(need => need.dish ?? [])]
+        const sideEffects = { lastPrices, dishMarks: await markDishes(tx, list, dishes, 'takenOff') }
         items.push(...(await listWriter.removeAll(tx, list, removed)))
         return { kind: 'edit', detail: { items, takenOff: { title: dish.title, untouched: [] } }, sideEffects }
       })
