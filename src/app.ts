@@ -1,3 +1,4 @@
+import { constants as zlibConstants } from 'node:zlib'
 import compress from '@fastify/compress'
 import cookie from '@fastify/cookie'
 import Fastify, { type FastifyInstance, type FastifyServerOptions, LogController } from 'fastify'
@@ -136,8 +137,14 @@ async function registerPagePlugins(
   { config, serverState, store, logThrottled }: Services,
   viewOptions: ViewOptions
 ): Promise<void> {
-  // Request decompression is off: browsers do not need it, and it would allow decompression bombs.
-  await pageScope.register(compress, { threshold: 1024, encodings: ['br', 'gzip'], globalDecompression: false })
+  await pageScope.register(compress, {
+    threshold: 1024,
+    encodings: ['br', 'gzip'],
+    // A page that embeds the styles is almost a tenth smaller than with the default of 4. Higher values gain little more.
+    brotliOptions: { params: { [zlibConstants.BROTLI_PARAM_QUALITY]: 5 } },
+    // Browsers do not compress requests, and it would allow decompression bombs.
+    globalDecompression: false
+  })
   // Sets our cookies and reads the session's. Our own code reads the others, because it needs every value of a repeated name.
   await pageScope.register(cookie)
   registerBodyParsers(pageScope)

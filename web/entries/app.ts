@@ -12,7 +12,6 @@ import { ItemListElement } from '../elements/list/item-list.ts'
 import { hasListPrices } from '../elements/list/item-rows.ts'
 import { ListUserActionHandler } from '../elements/list/list-actions.ts'
 import { showConnectivityOrLoginNotice } from '../elements/messages/notices.ts'
-import '../elements/editor/quantity-stepper.ts'
 import '../elements/entry/add-item.ts'
 import '../elements/messages/outbox-state.ts'
 import '../elements/pages/outage-reload.ts'
@@ -66,7 +65,7 @@ const OVERLAYS: Record<string, () => Promise<Overlay>> = {
 }
 
 async function openOverlay(link: HTMLAnchorElement, load: () => Promise<Overlay>): Promise<void> {
-  const overlay = await load().catch(() => undefined)
+  const [overlay] = await Promise.all([load().catch(() => undefined), loadCompleteStylesheet()])
   if (!(await overlay?.open(link))) location.assign(link.href)
 }
 
@@ -109,6 +108,8 @@ if (list) {
   if (document.readyState === 'complete') onLoad()
   else addEventListener('load', onLoad)
 }
+
+if (document.querySelector('quantity-stepper')) import('./stepper.ts').catch(() => {})
 
 restoreQuickEntryDraft()
 const quickEntry = document.querySelector<HTMLTextAreaElement>('#quick textarea')

@@ -2,6 +2,8 @@
 // use. Fetched when the field gets the focus, or when one of those is needed.
 
 import '../shared/bundled-texts.ts'
+// This comes before price-sum.ts, which draws the unsent changes again.
+import '../elements/list/unit-forms.ts'
 import '../elements/entry/entry-preview.ts'
 import '../elements/entry/only-here.ts'
 import '../elements/list/offline-aisles.ts'

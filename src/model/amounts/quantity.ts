@@ -164,7 +164,7 @@ const parseUnitForms = (list: string) =>
   })
 
 /** The forms of custom units in the parser languages, so that `2 caixas` merges with `1 caixa`. */
-export const UNIT_FORMS = parseUnitForms(
+export const UNIT_FORMS = /* @__PURE__ */ parseUnitForms(
   'caixa pacote lata garrafa garrafão/garrafões frasco boião/boiões saco embalagem/embalagens pack cuvete grade ' +
     'maço molho dúzia par+es fatia barra rolo tablete saqueta tubo copo peça caja paquete botella bote tarro manojo ' +
     'docena bolsa loncha rebanada tableta rollo sobre bandeja pieza box+es packet can tin bottle jar carton tub ' +
@@ -179,15 +179,19 @@ export const UNIT_FORMS = parseUnitForms(
 )
 
 /** German units. Only some users' text is read with them, but every member of a list sees and adds them. */
-export const FURTHER_UNIT_FORMS = parseUnitForms(
+export const FURTHER_UNIT_FORMS = /* @__PURE__ */ parseUnitForms(
   'Dose+n Flasche+n Packung+en Paket+e Glas/Gläser Kasten/Kästen Kiste+n Tüte+n Netz+e Schale+n Tube+n Tafel+n ' +
     'Rolle+n Karton Sack/Säcke Schachtel+n Bund+ Becher+ Beutel+ Päckchen+ Knolle+n Kopf/Köpfe Kugel+n Tasse+n ' +
     'Prise+n Zehe+n Scheibe+n Stange+n Zweig+e Stiel+e Blatt/Blätter'
 )
 
-const pairsByForm = new Map(
-  [...FURTHER_UNIT_FORMS, ...UNIT_FORMS].flatMap(pair => pair.map(form => [foldCaseAndAccents(form), pair] as const))
-)
+const indexUnitForms = () =>
+  new Map(
+    [...FURTHER_UNIT_FORMS, ...UNIT_FORMS].flatMap(pair => pair.map(form => [foldCaseAndAccents(form), pair] as const))
+  )
+
+// The annotations keep the units' forms out of the script of a first visit.
+const pairsByForm = /* @__PURE__ */ indexUnitForms()
 
 /** The capital letter tells the German `Dose` from the Portuguese `dose`, whose plural is `doses`. */
 const findUnitForms = (unit: string) => pairsByForm.get(unit === 'Dose' ? 'dosen' : foldCaseAndAccents(unit))

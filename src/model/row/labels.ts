@@ -1,13 +1,7 @@
 // How pages show a row. Nothing here is stored, exported or sent to a program.
 
 import type { Language } from '../../i18n/languages.ts'
-import {
-  formatAmountLabel,
-  formatItemQuantityLabel,
-  formatQuantityLabel,
-  parseQuantityToThousandths,
-  QUANTITY_SCALE
-} from '../amounts/quantity.ts'
+import { formatQuantityLabel, inflectUnit, parseQuantityToThousandths, QUANTITY_SCALE } from '../amounts/quantity.ts'
 import type { Amount } from '../amounts/units.ts'
 import type { Need } from './row.ts'
 import { listDishTitles, parseStoredNeeds } from './stored-needs.ts'
@@ -24,13 +18,18 @@ export function roundUpPieces({ thousandths, unit }: Amount, needs: readonly Nee
 export const getShownQuantity = (item: Amount & { needs?: string }): number =>
   item.thousandths % QUANTITY_SCALE ? roundUpPieces(item, parseStoredNeeds(item.needs)?.needs) : item.thousandths
 
-/** Like `formatItemQuantityLabel`, but shows a 1 that was rounded up, or that is stated beside further amounts. */
-export function formatRowQuantityLabel(item: Amount & { amountFact?: string; needs?: string }, language: Language) {
-  const shown = getShownQuantity(item)
-  return shown !== item.thousandths || (item.amountFact === 'stated' && parseStoredNeeds(item.needs)?.total[1])
-    ? formatAmountLabel(shown, item.unit, language)
-    : formatItemQuantityLabel(shown, item.unit, language)
+type LabelledItem = Amount & { amountFact?: string; needs?: string }
+
+/** Formats a row's quantity without its unit. One piece is shown only if it was rounded up, or is beside further amounts. */
+export function formatRowQuantity(item: LabelledItem, language: Language): string {
+  const isImplied = item.thousandths === QUANTITY_SCALE && item.unit === ''
+  return isImplied && !(item.amountFact === 'stated' && parseStoredNeeds(item.needs)?.total[1])
+    ? ''
+    : formatQuantityLabel(getShownQuantity(item), item.unit, language)
 }
+
+export const formatRowQuantityLabel = (item: LabelledItem, language: Language): string =>
+  formatRowQuantity(item, language) + (item.unit && ` ${inflectUnit(item.thousandths, item.unit)}`)
 
 const DECIMAL_IN_AMOUNT_LINE = /^([+≈] )(\d+[.,]\d+)(?= (.+)|$)/gm
 

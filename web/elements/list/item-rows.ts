@@ -1,6 +1,6 @@
 // Reads and changes the rows that views/partials/rows.njk renders.
 
-import { formatRowNote, formatRowQuantityLabel, formatRowRecipes } from '../../../src/model/row/labels.ts'
+import { formatRowNote, formatRowQuantity, formatRowRecipes } from '../../../src/model/row/labels.ts'
 import type { ItemRowTargetState } from '../../outbox/entry.ts'
 import { parseQuantityLabel } from '../../outbox/optimistic-row-states.ts'
 import { createElement, updateAttribute } from '../../shared/dom.ts'
@@ -101,7 +101,9 @@ export function setDisplayedNeeds(row: Element, needs: string): void {
 }
 
 export function setDisplayedQuantity(row: Element, thousandths: number, unit = readDisplayedQuantity(row).unit): void {
-  const amount = formatRowQuantityLabel({ ...readDisplayedItem(row), thousandths, unit }, getPageLanguage())
+  const number = formatRowQuantity({ ...readDisplayedItem(row), thousandths, unit }, getPageLanguage())
+  const amount =
+    number + (unit && ` ${document.querySelector('item-list')?.changes.inflectUnit?.(thousandths, unit) ?? unit}`)
   const label = amount ? `${readItemNameFromRow(row)}, ${amount}` : readItemNameFromRow(row)
   const button = findRowQuantityButton(row)
   if (!button) return

@@ -79,6 +79,9 @@ export class ListUserActionHandler {
   /** Returns what else a step changes in a row; row-edits.ts sets this. */
   predictStep?: (item: DisplayedItem, delta: number) => Partial<DisplayedItem>
 
+  /** Returns a unit in the singular or the plural; unit-forms.ts sets this. */
+  inflectUnit?: (thousandths: number, unit: string) => string
+
   /** Returns the rows before and after an untick that joins two; planned-rows.ts sets this. */
   predictUntick?: (id: string) => Pick<OutboxEntry, 'before' | 'after'> | undefined
 
