@@ -92,9 +92,19 @@ export interface ChangeDetail {
   deletedPurchase?: { id: string; version: number }
   /** The dish that was marked as cooked. Its title is empty if only the list's purchases had it. */
   cooked?: { title: string }
+  payment?: PaymentDetail
+  /** For a tick, the shop in whose view it was made. */
+  viewedShop?: string
   app?: AppWrite
   /** The name of a to-do that an app deleted, and whose item has stayed under another. */
   retiredTodo?: string
+}
+
+/** What was entered as paid for a trip, in cents; null if it was removed. Its undo works from the side effects. */
+export interface PaymentDetail {
+  shop: string
+  paid: number | null
+  currency: string
 }
 
 export interface OvertakenItem {
@@ -163,8 +173,18 @@ export const isEffectiveChange = ({ before, after }: ItemChange): boolean =>
   Object.keys(after).some(field => after[field as keyof ItemContent] !== before[field as keyof ItemContent])
 
 /** Returns whether a change affected the list's settings, aisles, recipes, purchases or items. */
-export const changesList = ({ list, layout, recipe, recipes, deletedPurchase, cooked, items }: ChangeDetail): boolean =>
-  (list ?? layout ?? recipe ?? recipes ?? deletedPurchase ?? cooked) !== undefined || items.some(isEffectiveChange)
+export const changesList = ({
+  list,
+  layout,
+  recipe,
+  recipes,
+  deletedPurchase,
+  cooked,
+  payment,
+  items
+}: ChangeDetail): boolean =>
+  (list ?? layout ?? recipe ?? recipes ?? deletedPurchase ?? cooked ?? payment) !== undefined ||
+  items.some(isEffectiveChange)
 
 const DROPPED_FACTS = ['amountFact', 'shares', 'priceFact']
 

@@ -82,8 +82,12 @@ const NON_ITEM_KINDS: ListChangeKind[] = [...LIST_SETTING_KINDS, 'make', 'drop',
 const isUndoable = ({ detail, kind }: HistoryChange, role: ListRole): boolean =>
   detail.list || kind === 'drop' || kind === 'restore'
     ? role === 'owner' && (LIST_SETTING_KINDS.includes(kind) || detail.items.some(isEffectiveChange))
-    : (detail.layout ?? detail.recipe ?? detail.recipes ?? detail.deletedPurchase ?? detail.cooked) !== undefined ||
-      detail.items.some(isEffectiveChange)
+    : (detail.layout ??
+        detail.recipe ??
+        detail.recipes ??
+        detail.deletedPurchase ??
+        detail.cooked ??
+        detail.payment) !== undefined || detail.items.some(isEffectiveChange)
 
 /** Returns whether an undo may be attempted. It still fails if the same items were changed since. */
 export const canUndoChange = (change: HistoryChange, role: ListRole): boolean =>
@@ -248,12 +252,13 @@ export function createUndoOperations({ accounts, changes, history, items, member
         const aisles = await revertAisleCorrections(tx, list, change.detail.aisles ?? [])
         const recipes = await revertRecipeChanges(tx, list, change.detail.recipes ?? [])
         const settings = { ...(listChange && { list: listChange }), ...aisles, ...layout, ...recipes }
-        const { deletedPurchase, cooked } = change.detail
+        const { deletedPurchase, cooked, payment } = change.detail
         const otherDetail = {
           ...settings,
           ...moves,
           ...(deletedPurchase && { deletedPurchase }),
-          ...(cooked && { cooked })
+          ...(cooked && { cooked }),
+          ...(payment && { payment })
         }
         return recordChange(list, await finishUndo(tx, list, change, merged, otherDetail))
       })

@@ -16,6 +16,8 @@ export interface Ticks {
   open?: readonly number[]
   /** For an item in `done` that is the rest of a purchase, the id of that purchase. The two become one row. */
   boughtWith?: ReadonlyMap<number, number> | undefined
+  /** The shop in whose view the items were ticked. It decides the trip of an item that has no single shop. */
+  viewedShop?: string | undefined
 }
 
 export interface TickReport extends RuleReport {
@@ -83,13 +85,14 @@ export function createTickOperations({ changes, history }: ListStore) {
       key?: string,
       seen: SeenState = {}
     ): Promise<ChangeApplied<TickReport> | ChangeRejected | { status: 'full' }> {
-      const { done = [], open = [] } = ticks
+      const { done = [], open = [], viewedShop } = ticks
       const changeRequest = createChangeRequest(list.actorId, key, 'tick', list.id, done.join(), open.join())
       let found = new Map<number, Item>()
       const outcome = await changes.applyToList<{ status: 'full' }>(db, changeRequest, list, async (tx, locked) => {
         const writer = new RowWriter(tx, locked, changeRequest.at)
         found = await tickLockedItems(writer, list.actorId, ticks, seen)
-        return toTickChange(writer)
+        const change = toTickChange(writer)
+        return viewedShop && done.length > 0 ? { ...change, detail: { ...change.detail, viewedShop } } : change
       })
       const earlierTicks = isSuccess(outcome) ? await findEarlierTicks({ history }, db, list, outcome, done) : []
       return toChangeResult(outcome, ({ detail }) => ({

@@ -1,6 +1,7 @@
 import type { SeenFields } from '../../../src/model/items/seen-fields.ts'
 import { parseStoredNeeds } from '../../../src/model/row/stored-needs.ts'
 import { type DisplayedItem, readDisplayedItem, readListVersion } from './item-rows.ts'
+import { readViewedShop } from './viewed-shop.ts'
 
 /**
  * Returns the fields by which a change says what its user saw of a row: the list's version, and the row itself if it
@@ -31,5 +32,6 @@ export const describeTick = (
   row: Element
 ): Record<string, string> => ({
   [checked ? 'done' : 'open']: id,
+  ...(checked && readViewedShop() && { vista: readViewedShop() as string }),
   ...describeSeenRow(list, row, checked ? document.querySelector('unseen-changes')?.findLastSeen(id) : undefined)
 })

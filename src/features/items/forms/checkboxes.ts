@@ -5,6 +5,7 @@ import { isSuccess, type NothingToDoResult } from '../../../lists/changes/result
 import type { SeenState } from '../../../lists/history/item-trace.ts'
 import type { ChangeApplied, ChangeRejected, ItemService } from '../../../lists/items/service.ts'
 import type { TickReport } from '../../../lists/items/tick.ts'
+import { parseOrderShop } from '../../../model/layout/schema.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 import { describeDoubleTicks } from '../presenters/double-ticks.ts'
 import { describeOvertaken } from '../presenters/overtaken.ts'
@@ -46,7 +47,9 @@ export async function saveTicks(
   seen?: SeenState
 ): Promise<SaveTicksResult> {
   if (ticks.done.length + ticks.open.length === 0) return { status: 'nothingToDo' }
-  const result = await itemService.tick(request.db, request.list, ticks, key, seen)
+  const { vista, loja } = getFormBody(request)
+  const viewedShop = parseOrderShop(vista ?? loja).value
+  const result = await itemService.tick(request.db, request.list, { ...ticks, viewedShop }, key, seen)
   if (!isSuccess(result)) return result
   const { missing, doubleTicks, overtaken, namesById } = result
   const unsavedIds = new Set([...missing, ...doubleTicks.map(({ id }) => id)])
