@@ -1,6 +1,6 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { requireExistingList } from '../../http/auth/list-access.ts'
+import { listDisplayName, requireExistingList } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getInputLanguage } from '../../http/request/language.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
@@ -95,6 +95,7 @@ export function registerRecipePageRoutes(scope: FastifyInstance, deps: RecipePag
     }
     return reply.page('recipes/index', {
       base: list.base,
+      name: listDisplayName(request, view.list),
       mayWrite: hasRole(list.role, 'writer'),
       listedIds: listed.flatMap(({ id }) => id ?? []),
       otherDishes: listed.filter(({ id }) => id === undefined),
