@@ -25,6 +25,7 @@ export interface KeptRecipeBody {
   url: string | null
   servings: number | null
   ingredients: string[]
+  method?: string
   chosenServings: number | null
   unchecked: string[]
   version?: number

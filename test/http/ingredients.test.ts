@@ -148,7 +148,7 @@ describe('typed text and previews', () => {
   test('a line starts unchecked only if every kitchen has all of its products', async () => {
     const list = await createTestList(site.users.ana)
     const url = recipeSite.serveRecipe({ recipeIngredient: ['salt and olive oil', 'salt and pepper', '2 leeks'] })
-    assert.deepEqual(listPicked((await open(list, url)).text), ['0', '2'])
+    assert.deepEqual(listPicked((await open(list, url)).text), ['2', '0'])
   })
 
   test('a new recipe starts without water, salt and pepper, and a kept one with its last choices', async () => {

@@ -116,9 +116,12 @@ describe('the preview of a recipe', () => {
     assert.match(readText(refusal.text), /too much text in all/)
   })
 
-  test('names what a pasted recipe leaves out once, without its title and servings', async () => {
-    const { text } = await open(await openList(), 'Soup\nServes 2\n2 leeks\nMethod\nBoil the <b> leeks well.')
-    assert.match(readText(text), /Left out ?: Method · Boil the/)
+  test('names what a pasted recipe leaves out once, without its title, servings and method', async () => {
+    const { text } = await open(
+      await openList(),
+      'Soup\nServes 2\nPrep time: 5 min\n2 leeks\nMethod\nBoil the <b> leeks well.'
+    )
+    assert.match(readText(text), /Method Boil the <b> leeks well\. Left out ?: Prep time: 5 min Prep/)
     assert.equal(
       readText(text)
         .match(/Left out|Serv/g)

@@ -5,6 +5,7 @@ import { getFormBody } from '../../http/request/body-parser.ts'
 import { getInputLanguage } from '../../http/request/language.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
+import { presentThisWeek } from '../../http/response/this-week.ts'
 import type { Language, MessageKey } from '../../i18n/index.ts'
 import { hasRole } from '../../lists/access.ts'
 import { type ChangeApplied, isSuccess } from '../../lists/changes/results.ts'
@@ -14,6 +15,7 @@ import type { ItemService } from '../../lists/items/service.ts'
 import { computeRecipeDigest, findListedDishes } from '../../lists/recipes/keeping.ts'
 import { recipeForm, validateRecipe } from '../../lists/recipes/schema.ts'
 import type { KeptRecipeService } from '../../lists/recipes/service.ts'
+import { MAX_METHOD_LENGTH } from '../../model/limits.ts'
 import type { KeptRecipe } from '../../model/recipes/recipe.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
@@ -32,10 +34,11 @@ interface RecipePageDeps {
   itemService: ItemService
 }
 
-const toFormValues = ({ title, url, servings, ingredients }: KeptRecipe): RawFormValues => ({
+const toFormValues = ({ title, url, servings, ingredients, method }: KeptRecipe): RawFormValues => ({
   title,
   url,
   servings,
+  method,
   ingredients: ingredients.join('\n')
 })
 
@@ -71,7 +74,8 @@ const renderForm = (
     stored: stored ?? null,
     isConflict,
     seen: (!isConflict && rawValue(values, 'seen')) || (stored ? computeRecipeDigest(stored) : ''),
-    values: recipeForm.rawValues(values),
+    values: recipeForm.rawValues({ method: stored?.method, ...values }),
+    maxMethodLength: MAX_METHOD_LENGTH,
     fields: recipeForm.fields,
     operation: generateRandomId()
   })
@@ -87,8 +91,9 @@ export function registerRecipePageRoutes(scope: FastifyInstance, deps: RecipePag
     if (!view) throw notFoundError()
     const recipes = await keptRecipeService.findAll(db, list)
     const listed = findListedDishes(recipes, view.items)
+    const { week, others } = presentThisWeek(await keptRecipeService.findThisWeek(db, list, view), recipes)
     const rows = []
-    for (const recipe of recipes) {
+    for (const recipe of others) {
       rows.push({ ...recipe, products: summarizeIngredients(recipe, getInputLanguage(request)) })
       // Reading all recipes at once would hold up other requests.
       await yieldToEventLoop()
@@ -97,8 +102,10 @@ export function registerRecipePageRoutes(scope: FastifyInstance, deps: RecipePag
       base: list.base,
       name: listDisplayName(request, view.list),
       mayWrite: hasRole(list.role, 'writer'),
+      week,
+      hasRecipes: recipes.length > 0,
       listedIds: listed.flatMap(({ id }) => id ?? []),
-      otherDishes: listed.filter(({ id }) => id === undefined),
+      otherDishes: listed.filter(({ id, title }) => id === undefined && !week.some(dish => dish.title === title)),
       version: view.list.version,
       operation: generateRandomId(),
       recipes: rows.sort((a, b) => a.title.localeCompare(b.title, list.language))

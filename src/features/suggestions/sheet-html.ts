@@ -4,6 +4,7 @@ import { getInputLanguage } from '../../http/request/language.ts'
 import { searchForm } from '../../http/request/search-form.ts'
 import { toShopQuery } from '../../http/request/shop-query.ts'
 import type { FormErrors } from '../../http/response/respond.ts'
+import { presentThisWeek, toRecipeJson } from '../../http/response/this-week.ts'
 import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { getProductKey } from '../../lists/product-key.ts'
@@ -107,11 +108,9 @@ export async function renderTileSheet(
     tileCounts.set(toNameKey(name), count + 1)
     return count
   }
-  const recipes = (await keptRecipeService.findAll(db, list)).map(recipe => ({
-    id: recipe.id,
-    name: recipe.title,
-    json: JSON.stringify(recipe)
-  }))
+  const dishes = state.query ? [] : await keptRecipeService.findThisWeek(db, list, view)
+  const { week, others } = presentThisWeek(dishes, await keptRecipeService.findAll(db, list))
+  const recipes = others.map(recipe => ({ id: recipe.id, name: recipe.title, json: toRecipeJson(recipe) }))
   const matching = filterByNamePrefix(recipes, state.query)
   return reply.page('items/suggestions', {
     base: list.base,
@@ -127,6 +126,9 @@ export async function renderTileSheet(
         presentTile(product, countEarlierTiles(product), sheet, language)
       )
     })),
+    week,
+    mayWrite: true,
+    cupboardJson: JSON.stringify(await keptRecipeService.readCupboard(db, list)),
     recentRecipes: matching.slice(0, RECENT_RECIPE_COUNT),
     otherRecipes: matching.slice(RECENT_RECIPE_COUNT).sort((a, b) => a.name.localeCompare(b.name, language)),
     groceriesKey: findGroceriesKey(sheet.sections),

@@ -3,8 +3,9 @@
 import { eq } from 'drizzle-orm'
 import type { CupboardChoice, RecipeUse } from '../../model/recipes/recipe.ts'
 import type { Db } from '../../store/db.ts'
-import { cupboardChoices } from '../../store/tables.ts'
+import { cupboardChoices, lists } from '../../store/tables.ts'
 import { toCupboardKey } from '../../text/recipes/staples.ts'
+import { type ListRef, matchesListSql } from '../access.ts'
 import type { LockedList } from '../changes/list-writer.ts'
 import { type ChoiceChange, createChoiceQueries } from '../product-choices.ts'
 
@@ -14,8 +15,12 @@ export const cupboardQueries = createChoiceQueries<CupboardChoice>(cupboardChoic
 })
 
 /** Returns all choices of a list, each after its `toCupboardKey`. */
-export async function readCupboard(db: Db, listId: number): Promise<[string, CupboardChoice][]> {
-  const rows = await db.select().from(cupboardChoices).where(eq(cupboardChoices.listId, listId))
+export async function readCupboard(db: Db, list: ListRef): Promise<[string, CupboardChoice][]> {
+  const rows = await db
+    .select({ stem: cupboardChoices.stem, choice: cupboardChoices.choice })
+    .from(lists)
+    .innerJoin(cupboardChoices, eq(cupboardChoices.listId, lists.id))
+    .where(matchesListSql(list))
   return rows.map(({ stem, choice }) => [stem, choice as CupboardChoice])
 }
 

@@ -4,7 +4,7 @@ import { MAX_METHOD_LENGTH } from '../../model/limits.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import { hasMoreCodePointsThan, stripInvisible } from '../../shared/text.ts'
 import { INLINE_BREAK, LINE_BREAK } from '../markup/text-lines.ts'
-import { isInRecipe, type TextRecipe } from './splitting.ts'
+import { isInRecipe, isMethodHeading, type TextRecipe } from './splitting.ts'
 
 /** Keeps the lines and paragraphs of a text, and turns control characters into spaces. */
 export const cleanMethod = (text: string): string =>
@@ -23,19 +23,16 @@ export const cleanMethod = (text: string): string =>
 export const isInMethod = (line: { line: number }, { method }: TextRecipe): boolean =>
   method !== undefined && isInRecipe(line, method)
 
-/** Returns the whole method of a pasted recipe, or an empty text. */
-export const readMethod = (text: string, { method }: TextRecipe): string =>
-  method
-    ? cleanMethod(
-        text
-          .split(LINE_BREAK)
-          .slice(method.firstLine - 1, method.lastLine)
-          .join('\n')
-      )
-    : ''
+/** Returns the whole method of a pasted recipe without its heading, or an empty text. */
+export function readMethod(text: string, { method }: TextRecipe): string {
+  const lines = method ? text.split(LINE_BREAK).slice(method.firstLine - 1, method.lastLine) : []
+  return cleanMethod(lines.slice(Number(isMethodHeading(lines[0] ?? ''))).join('\n'))
+}
 
 /** Returns what a preview says about the method that it is going to keep. */
-export const describeMethod = (method: string): FieldError =>
-  hasMoreCodePointsThan(method, MAX_METHOD_LENGTH)
+export function describeMethod(method: string, fitsRequest: boolean): FieldError {
+  if (!fitsRequest) return { key: 'recipe.methodsDropped' }
+  return hasMoreCodePointsThan(method, MAX_METHOD_LENGTH)
     ? { key: 'recipe.methodCut', params: { max: MAX_METHOD_LENGTH } }
     : { key: 'recipe.methodKept' }
+}

@@ -40,9 +40,8 @@ export const isInRecipe = ({ line }: { line: number }, { firstLine, lastLine }: 
 const SOURCE_LINK = /^(?:\p{L}+: )?(https?:\/\/\S+)$/u
 
 const isTitle = ({ heading }: ClassifiedLine): boolean => heading?.kind === 'title'
-export const isMethodHeading = ({ content }: { content: string }): boolean =>
-  OUTLINE_WORDS.method.has(toHeadingWords(content))
-const isMethod = (line: ClassifiedLine): boolean => line.heading?.kind === 'section' && isMethodHeading(line)
+export const isMethodHeading = (text: string): boolean => OUTLINE_WORDS.method.has(toHeadingWords(text))
+const isMethod = (line: ClassifiedLine): boolean => line.heading?.kind === 'section' && isMethodHeading(line.content)
 
 function readServings(line: ClassifiedLine): TextRecipe['servings'] {
   const mayState = line.isAside ? isRecipeFact(line.content) : isTitle(line) || line.heading?.kind === 'section'
@@ -126,7 +125,7 @@ function findMethod(lines: Lines, nextPart: Lines | undefined): LineRange | unde
   const isOther = (line: ClassifiedLine) =>
     isItemLine(line) || introducesIngredients(line) || SOURCE_LINK.test(line.content)
   const next = lines.find(line => line.line > last.line && isOther(line)) ?? nextPart?.[0]
-  return { firstLine: first.line + Number(isMethod(first)), lastLine: (next?.line ?? Number.MAX_SAFE_INTEGER) - 1 }
+  return { firstLine: first.line, lastLine: (next?.line ?? Number.MAX_SAFE_INTEGER) - 1 }
 }
 
 /** Reads a part. In a recipe, it marks the title, and a lone link as an aside. */

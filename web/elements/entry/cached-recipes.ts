@@ -1,10 +1,14 @@
 import type { KeptRecipe } from '../../../src/model/recipes/recipe.ts'
-import { findCachedSheet } from '../tiles/sheet-copy.ts'
+import { findCachedSheet, type TileSheetCopy } from '../tiles/sheet-copy.ts'
 
-/** Returns the list's recipes without a connection, from the cached sheet of tiles. */
-export async function findCachedRecipes(): Promise<KeptRecipe[]> {
+export async function findCachedTiles(): Promise<TileSheetCopy | undefined> {
   const [list, link] = [document.querySelector('item-list'), document.querySelector<HTMLAnchorElement>('.open-tiles')]
-  const copy = list && link && (await findCachedSheet(list, link.pathname))
+  return list && link ? findCachedSheet(list, link.pathname) : undefined
+}
+
+/** Returns the list's recipes without a connection, from the cached sheet of tiles. They lack their methods. */
+export async function findCachedRecipes(): Promise<KeptRecipe[]> {
+  const copy = await findCachedTiles()
   const tiles = copy?.sheet.querySelectorAll<HTMLElement>('[data-recipe]') ?? []
   return Array.from(tiles, tile => JSON.parse(tile.dataset.recipe ?? ''))
 }

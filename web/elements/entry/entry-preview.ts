@@ -2,12 +2,14 @@ import type { OpenedRecipe } from '../../../src/model/recipes/recipe.ts'
 import type { FieldError } from '../../../src/shared/field-error.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import type { QuickEntryParseResult } from '../../../src/text/entries.ts'
+import { stripMarkup } from '../../../src/text/markup/markup.ts'
 import { mayBePastedTable } from '../../../src/text/markup/table-hint.ts'
 import { LINE_BREAK } from '../../../src/text/markup/text-lines.ts'
 import type { PreviewResponse } from '../../../src/text/preview-format.ts'
 import { splitOutline } from '../../../src/text/preview-outline.ts'
 import { isPriceForEachDoubtful } from '../../../src/text/prices/doubts.ts'
-import type { LineRemark } from '../../../src/text/remarks.ts'
+import { describeMethod, isInMethod, readMethod } from '../../../src/text/recipes/method.ts'
+import type { LineRemark, OutlineLine } from '../../../src/text/remarks.ts'
 import { createElement, parseHtmlPage, querySelectorOrThrow, setElementTextIfChanged } from '../../shared/dom.ts'
 import { getInputLanguage, t } from '../../shared/texts.ts'
 import { findItemRowElements } from '../list/item-rows.ts'
@@ -15,10 +17,11 @@ import { isShownAtEntryField, onEntryErrorChange } from './entry-error.ts'
 import { applyKnownNames, readEntryText, toOptimisticRows } from './entry-reading.ts'
 import { knownToAccount } from './known-to-account.ts'
 import { applyChoices, type Choice, TITLE_KEY } from './preview-choices.ts'
+import { loadCachedCupboard, updateCupboard } from './preview-cupboard.ts'
 import { type OffPageItems, type PreviewEntry, type PreviewItem, toPreviewItems, withKeys } from './preview-items.ts'
 import { confirmRecipe, isOpenedLine, type PreviewRecipe, PreviewRecipes } from './preview-recipes.ts'
 import { fetchPreview } from './preview-request.ts'
-import { createErrorRows, createLeftOutLine, createPreviewRows, findDoubtLine } from './preview-rows.ts'
+import { createErrorRows, createLeftOutLine, createPreviewRows, createUserText, findDoubtLine } from './preview-rows.ts'
 import { type PreviewSubmission, toSubmission } from './preview-submission.ts'
 import { findCurrencyError, formatTotalOfLines } from './price-preview.ts'
 import { createKeepControls, createOwnDishButton, createRecipeRows } from './recipe-controls.ts'
@@ -56,7 +59,10 @@ class EntryPreview extends HTMLElement {
   /** Tells screen readers of the servings, which others see beside their buttons. */
   private readonly servingsStatus = createElement('span', 'unseen')
   private readonly toggleButton = Object.assign(createElement('button', 'second'), { name: 'toggle' })
-  private readonly addButton = createElement('button', 'wide pinned')
+  private readonly addButton = createElement('button', 'wide')
+  private readonly uncheckedNames = createUserText('')
+  private readonly uncheckedLine = createElement('p', 'hint without')
+  private readonly footer = createElement('div', 'pinned')
   private readonly content = createElement('div')
   private shownHtml = ''
 
@@ -78,6 +84,8 @@ class EntryPreview extends HTMLElement {
 
   connectedCallback(): void {
     this.addButton.setAttribute('form', 'quick')
+    this.uncheckedLine.replaceChildren(`${t('recipe.without')} `, this.uncheckedNames)
+    this.footer.append(this.uncheckedLine, this.addButton)
     this.field.addEventListener('input', this.onInput)
     document.addEventListener('item-added', () => {
       this.recipes.clear()
@@ -113,7 +121,14 @@ class EntryPreview extends HTMLElement {
     if (checkedEntries.length === items.length && !hasChoices) return { rows: toOptimisticRows(checkedEntries) }
     const isChecked = (index: number) => !this.uncheckedKeys.has(items[index]?.entry.key ?? '')
     const confirmations = recipes.shown.map(recipe =>
-      confirmRecipe(recipe, field.value, this.unscaled, checkedEntries, isChecked)
+      confirmRecipe(
+        recipe,
+        field.value,
+        this.unscaled,
+        checkedEntries,
+        isChecked,
+        recipes.listCupboardChoices(recipe, items, this.uncheckedKeys)
+      )
     )
     return toSubmission(checkedEntries, confirmations)
   }
@@ -165,8 +180,9 @@ class EntryPreview extends HTMLElement {
     summary.append(this.servingsStatus, this.status)
     header.append(heading, this.toggleButton, summary)
     const sheet = createElement('section', 'sheet')
-    sheet.append(header, this.content, this.addButton)
+    sheet.append(header, this.content, this.footer)
     this.append(sheet)
+    void loadCachedCupboard().then(() => this.isOpen && this.render())
     // The field stays in sight while the list is scrolled, but the preview does not.
     header.scrollIntoView({ block: 'nearest' })
   }
@@ -181,7 +197,8 @@ class EntryPreview extends HTMLElement {
     if (ownRequestId !== this.requestId) return
     this.isWaiting = false
     if (response) {
-      const { shops, listed, remembered, priceBases, table } = response
+      const { shops, listed, remembered, priceBases, cupboard, table } = response
+      updateCupboard(cupboard)
       knownToAccount.shops = shops
       knownToAccount.priceBases = priceBases
       for (const { name } of [...listed, ...remembered]) knownToAccount.names.add(foldCaseAndAccents(name))
@@ -211,7 +228,7 @@ class EntryPreview extends HTMLElement {
     const { reading, choices } = applyChoices(recipes.appendTo(parsed?.ok ? parsed : EMPTY_READING), this.chosenByKey)
     this.unscaled = reading
     const entries = withKeys(reading.entries, isOpenedLine)
-    for (const key of recipes.listUncheckedKeys(entries)) this.uncheckedKeys.add(key)
+    recipes.applyStartStates(entries, this.uncheckedKeys)
     this.items = toPreviewItems(
       entries.map(entry => recipes.toIngredient(entry)),
       this.uncheckedKeys,
@@ -248,9 +265,10 @@ class EntryPreview extends HTMLElement {
     )
     const { headings, leftOut } = splitOutline(reading, shown)
     // A line with a doubt has a row.
-    const leftOutTexts = leftOut.flatMap(({ line, text }) =>
-      reading.doubts.some(doubt => doubt.line === line && doubt.text === text) ? [] : text
-    )
+    const hasRow = ({ line, text }: OutlineLine) =>
+      reading.doubts.some(doubt => doubt.line === line && doubt.text === text)
+    const isKept = (line: OutlineLine) => shown.some(recipe => recipe.settings.keeps && isInMethod(line, recipe))
+    const leftOutTexts = leftOut.flatMap(line => (hasRow(line) || isKept(line) ? [] : line.text))
     list.append(...createPreviewRows(reading, headings, this.items, messages, shown.flatMap(createRecipeRows), choices))
     const generalDoubts = reading.doubts.flatMap((doubt, index) =>
       findDoubtLine(doubt) === undefined ? createElement('p', 'note', messages[index]) : []
@@ -261,8 +279,18 @@ class EntryPreview extends HTMLElement {
       ...chooser,
       list,
       ...(leftOutTexts.length > 0 ? [createLeftOutLine(leftOutTexts)] : []),
-      ...(mayBeDish ? [createOwnDishButton()] : shown.flatMap(createKeepControls))
+      ...(mayBeDish ? [createOwnDishButton()] : this.createKeepControls())
     ]
+  }
+
+  private createKeepControls(): Element[] {
+    const { shown } = this.recipes
+    const dropsMethods = shown.some(({ method }) => method) && this.submission?.dropsMethods
+    return shown.flatMap((recipe, index) => {
+      const method = recipe.method && readMethod(stripMarkup(this.field.value).text, recipe)
+      const remark = method && describeMethod(method, !dropsMethods)
+      return createKeepControls(recipe, index, remark ? t(remark.key, remark.params) : '')
+    })
   }
 
   /** Leaves unchanged content alone, or a tap in progress would be lost, and otherwise keeps the focus in place. */
@@ -282,7 +310,10 @@ class EntryPreview extends HTMLElement {
     for (const box of this.querySelectorAll<HTMLInputElement>('li input'))
       box.checked = !this.uncheckedKeys.has(box.value)
     this.toggleButton.hidden = items.length < 2
-    this.addButton.hidden = !document.body.classList.toggle('previewing', count > 0)
+    this.footer.hidden = !document.body.classList.toggle('previewing', count > 0)
+    const names = items.flatMap(({ entry }) => (entry.dish && this.uncheckedKeys.has(entry.key) ? entry.name : []))
+    this.uncheckedLine.hidden = names.length === 0
+    setElementTextIfChanged(this.uncheckedNames, [...new Set(names)].join(', '))
     setElementTextIfChanged(this.toggleButton, t(count < items.length ? 'preview.js.all' : 'preview.js.none'))
     setElementTextIfChanged(this.addButton, t('preview.js.add', { count }))
     const summary = this.summarize().filter(part => part && !isShownAtEntryField(part))

@@ -5,7 +5,8 @@ import { describeSum, type IngredientFields } from '../../../src/model/recipes/a
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import type { ParsedLine } from '../../../src/text/items/line.ts'
 import type { PreviewResponse } from '../../../src/text/preview-format.ts'
-import { getPageLanguage, t } from '../../shared/texts.ts'
+import { isCupboardGood } from '../../../src/text/recipes/staples.ts'
+import { getInputLanguage, getPageLanguage, t } from '../../shared/texts.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'
 import { type PlannedItem, planItems, readListedRows } from './planned-rows.ts'
 
@@ -18,6 +19,8 @@ export interface PreviewItem {
   shop: string
   /** What it has to do with the listed rows, if anything. */
   remark: string
+  /** Set for an ingredient that stands under *Check the cupboard*. */
+  isInCupboard: boolean
 }
 
 /** What only the server knows. Here, `listed` has only the items without a row on this page. */
@@ -53,8 +56,9 @@ export function toPreviewItems(
     const { row } = planned
     const usualShop = !row.item && readViewedShop() === undefined && usualShops.get(toDistinctFormKey(entry.name))
     const shop = row.content.shop || usualShop || ''
-    if (isLeftOut(entry)) return { entry, shop, remark: row.item?.doneAt === null ? t('preview.js.listed') : '' }
+    const item = { entry, shop, isInCupboard: entry.dish !== undefined && isCupboardGood(entry, getInputLanguage()) }
+    if (isLeftOut(entry)) return { ...item, remark: row.item?.doneAt === null ? t('preview.js.listed') : '' }
     const sum = describeSum(planned.line, planned, added, getPageLanguage())
-    return { entry, shop, remark: sum ? t(sum.key, sum.params) : planned.remark }
+    return { ...item, remark: sum ? t(sum.key, sum.params) : planned.remark }
   })
 }

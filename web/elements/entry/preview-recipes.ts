@@ -5,6 +5,7 @@ import { MAX_KEPT_RECIPE_BYTES } from '../../../src/model/limits.ts'
 import { toIngredientFields } from '../../../src/model/recipes/adding.ts'
 import {
   type ConfirmedRecipe,
+  type CupboardChoice,
   findUncheckedIndexes,
   measureIngredients,
   type OpenedRecipe,
@@ -16,9 +17,10 @@ import { readAsIngredients } from '../../../src/text/recipes/ingredient-entries.
 import { readIngredients, toRecipe } from '../../../src/text/recipes/ingredients.ts'
 import { listScalingDoubts, scaleIngredient } from '../../../src/text/recipes/scaling.ts'
 import { isInRecipe, type TextRecipe } from '../../../src/text/recipes/splitting.ts'
-import { isInEveryKitchen } from '../../../src/text/recipes/staples.ts'
+import { startsUnchecked } from '../../../src/text/recipes/staples.ts'
 import { getInputLanguage } from '../../shared/texts.ts'
-import type { PreviewEntry } from './preview-items.ts'
+import { readCupboard } from './preview-cupboard.ts'
+import type { PreviewEntry, PreviewItem } from './preview-items.ts'
 
 type Reading = QuickEntryParseResult & { ok: true }
 
@@ -52,7 +54,7 @@ export class PreviewRecipes {
   private opened: PreviewRecipe[] = []
   private openedCount = 0
   private readonly settingsByKey = new Map<string, RecipeSettings>()
-  private readonly seenKeys = new Set<string>()
+  private readonly uncheckedAtStart = new Set<string>()
 
   get hasOpened(): boolean {
     return this.opened.length > 0
@@ -84,7 +86,7 @@ export class PreviewRecipes {
     this.shown = []
     this.isOwnDish = false
     this.settingsByKey.clear()
-    this.seenKeys.clear()
+    this.uncheckedAtStart.clear()
   }
 
   /** Returns the text's reading, followed by the ingredients of the opened recipes. */
@@ -114,20 +116,31 @@ export class PreviewRecipes {
     return { ...scaleIngredient(entry, getFactor(recipe), getInputLanguage()), ...fields }
   }
 
-  /**
-   * Returns the keys of the ingredients that appear for the first time and start unchecked: in a kept recipe those that were
-   * left out last time, and in a new one those that every kitchen has.
-   */
-  listUncheckedKeys(entries: readonly PreviewEntry[]): string[] {
-    return this.shown.flatMap(recipe => {
+  /** Checks or unchecks the ingredients that are new, or whose start has changed with what is known of the cupboard. */
+  applyStartStates(entries: readonly PreviewEntry[], uncheckedKeys: Set<string>): void {
+    const cupboard = readCupboard()
+    for (const recipe of this.shown) {
       const { opened, firstLine } = recipe
       const leftOut = opened?.id ? findUncheckedIndexes(opened) : undefined
-      const added = entries.filter(entry => isInRecipe(entry, recipe) && !this.seenKeys.has(entry.key))
-      for (const { key } of added) this.seenKeys.add(key)
-      return added
-        .filter(entry => leftOut?.has(entry.line - firstLine - 1) ?? isInEveryKitchen(entry, getInputLanguage()))
-        .map(({ key }) => key)
-    })
+      for (const entry of entries.filter(other => isInRecipe(other, recipe))) {
+        const wasLeftOut = leftOut?.has(entry.line - firstLine - 1)
+        const isUnchecked = startsUnchecked(entry, getInputLanguage(), cupboard, wasLeftOut)
+        if (isUnchecked === this.uncheckedAtStart.has(entry.key)) continue
+        for (const keys of [uncheckedKeys, this.uncheckedAtStart]) keys[isUnchecked ? 'add' : 'delete'](entry.key)
+      }
+    }
+  }
+
+  /** Returns the cupboard goods of a recipe whose checkbox the user has changed. */
+  listCupboardChoices(
+    recipe: PreviewRecipe,
+    items: readonly PreviewItem[],
+    uncheckedKeys: ReadonlySet<string>
+  ): [string, CupboardChoice][] {
+    const isChanged = ({ key }: PreviewEntry) => uncheckedKeys.has(key) !== this.uncheckedAtStart.has(key)
+    return items
+      .filter(({ entry, isInCupboard }) => isInCupboard && isInRecipe(entry, recipe) && isChanged(entry))
+      .map(({ entry }) => [entry.name, uncheckedKeys.has(entry.key) ? 'have' : 'buy'])
   }
 
   listDoubts(entries: readonly PreviewEntry[]): Reading['doubts'] {
@@ -172,9 +185,9 @@ export const getTitle = ({ title, settings }: PreviewRecipe): string =>
 
 /** @param reading the entries with their original amounts */
 function toValue(recipe: PreviewRecipe, text: string, reading: Pick<Reading, 'entries' | 'texts'>): Recipe {
-  const { url, servings, ingredients } =
+  const { url, servings, ingredients, method } =
     recipe.opened ?? toRecipe(stripMarkup(text).text, reading, recipe, getInputLanguage())
-  return { title: getTitle(recipe), url, servings, ingredients }
+  return { title: getTitle(recipe), url, servings, ingredients, method }
 }
 
 /** What Add sends for a recipe, or the message key of the reason why it cannot. Undefined if none of it is checked. */
@@ -183,13 +196,14 @@ export function confirmRecipe(
   text: string,
   reading: Pick<Reading, 'entries' | 'texts'>,
   checked: readonly PreviewEntry[],
-  isChecked: (index: number) => boolean
+  isChecked: (index: number) => boolean,
+  cupboard: ConfirmedRecipe['cupboard']
 ): ConfirmedRecipe | 'recipe.needsName' | 'recipe.tooLong' | undefined {
   const items = checked.flatMap((entry, index) => (isInRecipe(entry, recipe) ? index : []))
   if (items.length === 0) return undefined
   const { opened, settings, servings, firstLine } = recipe
   const value = toValue(recipe, text, reading)
-  const confirmed = { title: value.title, items, chosenServings: null, unchecked: [] }
+  const confirmed = { title: value.title, items, chosenServings: null, unchecked: [], cupboard }
   if (!opened?.id && !settings.keeps) return confirmed
   if (value.title === '') return 'recipe.needsName'
   if (!fitsList(value)) return 'recipe.tooLong'

@@ -16,6 +16,7 @@ export interface PreviewRow {
   line: number
   text: string
   row: HTMLElement
+  isInCupboard?: boolean
 }
 
 const MAX_QUOTED_LENGTH = 80
@@ -101,8 +102,8 @@ function createChoiceButtons({ key, options, chosen }: Choice, subject: string):
 }
 
 /**
- * Creates a row for each item and heading, in the order of the text. A doubt stands in a row of its
- * line; those without a line are left to the caller.
+ * Creates a row for each item and heading, in the order of the text, with the cupboard goods last. A doubt stands in a
+ * row of its line; those without a line are left to the caller.
  * @param messages the explanation of each doubt
  */
 export function createPreviewRows(
@@ -117,7 +118,12 @@ export function createPreviewRows(
   const rows: PreviewRow[] = [
     ...headings.map(heading => ({ line: heading.line, text: heading.text, row: createHeadingRow(heading) })),
     ...recipeRows,
-    ...items.map(item => ({ line: item.entry.line, text: item.entry.name, row: createItemRow(item, format) }))
+    ...items.map(item => ({
+      line: item.entry.line,
+      text: item.entry.name,
+      row: createItemRow(item, format),
+      isInCupboard: item.isInCupboard
+    }))
   ]
   for (const [index, remark] of doubts.entries()) {
     const line = findDoubtLine(remark)
@@ -135,7 +141,11 @@ export function createPreviewRows(
     const describedBy = Array.from(row.querySelectorAll('.note'), ({ id }) => id).join(' ')
     for (const control of row.querySelectorAll('input, button')) control.setAttribute('aria-describedby', describedBy)
   }
-  return rows.sort((a, b) => a.line - b.line).map(({ row }) => row)
+  rows.sort((a, b) => a.line - b.line)
+  const cupboard = rows.flatMap(({ row, isInCupboard }) => (isInCupboard ? row : []))
+  if (cupboard.length > 0)
+    cupboard.unshift(createParent('li', 'outline', createElement('h3', '', t('recipe.cupboard'))))
+  return [...rows.flatMap(({ row, isInCupboard }) => (isInCupboard ? [] : row)), ...cupboard]
 }
 
 /** Creates a row for each invalid line, with its number and the start of its text. */

@@ -19,6 +19,8 @@ export interface PreviewSubmission {
   rows?: EnteredNameAndAmount[]
   /** The addition's name in messages, if it is not that of its first item. */
   name?: string
+  /** Set if the recipes' methods do not fit into the request. */
+  dropsMethods?: boolean
 }
 
 const fitsIntoRequest = (fields: Record<string, string>): boolean =>
@@ -40,9 +42,14 @@ export function toSubmission(
   const error = findError(entries) ?? (recipeError && t(recipeError))
   if (error) return { error }
   const recipes = confirmations.filter(result => typeof result === 'object')
-  const whole = { ...toChosenItemFields(entries), ...(recipes.length > 0 && { recipes: JSON.stringify(recipes) }) }
-  // The text only repeats the chosen items.
-  const fields = [whole, { ...whole, entry: entries[0]?.name ?? '' }].find(fitsIntoRequest)
+  const toFields = (omitted = '') => {
+    const json = JSON.stringify(recipes, (key, value) => (omitted && key === omitted ? undefined : value))
+    const whole = { ...toChosenItemFields(entries), ...(recipes.length > 0 && { recipes: json }) }
+    // The text only repeats the chosen items.
+    return [whole, { ...whole, entry: entries[0]?.name ?? '' }].find(fitsIntoRequest)
+  }
+  const complete = toFields()
+  const fields = complete ?? toFields('method')
   if (!fields) return { error: t('recipe.tooMuch') }
-  return { rows: toOptimisticRows(entries), fields, name: recipes[0]?.title ?? '' }
+  return { rows: toOptimisticRows(entries), fields, name: recipes[0]?.title ?? '', dropsMethods: !complete }
 }

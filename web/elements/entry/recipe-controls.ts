@@ -56,8 +56,11 @@ export function createRecipeRows(recipe: PreviewRecipe): PreviewRow[] {
 const createTakeOffButton = (recipe: PreviewRecipe): HTMLElement =>
   createButton(recipe, 'take-off', t('recipe.takeOff'), `${t('recipe.takeOff')}: ${recipe.title}`)
 
-/** Creates *Keep this recipe*, and the field for its name. A recipe that is kept already can be taken off instead. */
-export function createKeepControls(recipe: PreviewRecipe, index: number): HTMLElement[] {
+/**
+ * Creates *Keep this recipe*, and the field for its name. A recipe that is kept already can be taken off instead.
+ * @param methodRemark what becomes of its method, if it has one
+ */
+export function createKeepControls(recipe: PreviewRecipe, index: number, methodRemark: string): HTMLElement[] {
   const { opened, settings } = recipe
   if (opened?.id) return isOnList(opened) ? [createTakeOffButton(recipe)] : []
   if (opened && !fitsList(opened)) return [createElement('p', 'hint', t('recipe.tooLong'))]
@@ -77,6 +80,7 @@ export function createKeepControls(recipe: PreviewRecipe, index: number): HTMLEl
   })
   const field = createElement('div', 'field')
   field.append(Object.assign(createElement('label', '', t('recipe.name')), { htmlFor: id }), name)
+  if (methodRemark) field.append(createElement('p', 'hint', methodRemark))
   return [choice, field]
 }
 

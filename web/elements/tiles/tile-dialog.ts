@@ -1,11 +1,12 @@
 // The sheet of tiles (views/items/suggestions.njk) on top of a list. Its tiles are those of one copy, so none moves.
 
 import { isolateBidi } from '../../../src/shared/text.ts'
-import { createOutboxEntry, getOutboxEntryListVersion } from '../../outbox/entry.ts'
+import { createOutboxEntry, getOutboxEntryListVersion, type OutboxEntry } from '../../outbox/entry.ts'
 import { createElement, querySelectorOrThrow, setElementTextIfChanged, updateAttribute } from '../../shared/dom.ts'
 import { showModal } from '../../shared/modal.ts'
 import type { MessageKey } from '../../shared/texts.ts'
 import type { ItemListElement } from '../list/item-list.ts'
+import { listEntriesAfter } from '../list/later-entries.ts'
 import type { TileSheetCopy } from './sheet-copy.ts'
 import type { TileAdditions, TileProduct } from './tile-additions.ts'
 import type { TileSheetSource } from './tile-sheet-source.ts'
@@ -52,6 +53,7 @@ export class TileDialog {
     const { sheet } = this
     const { list, link } = this.deps
     this.adaptMarkup()
+    this.removeCookedDishes()
     sheet.addEventListener('click', event => this.onClick(event))
     sheet.addEventListener('submit', event => this.onSubmit(event))
     // What it opens is below the end of the sheet.
@@ -95,6 +97,16 @@ export class TileDialog {
     querySelectorOrThrow<HTMLAnchorElement>(sheet, '.tile-note').search = String(new URLSearchParams({ loja: shop }))
     for (const form of sheet.querySelectorAll('form'))
       form.append(Object.assign(createElement('input'), { type: 'hidden', name: 'loja', value: shop }))
+  }
+
+  /** The copy may be older than a *Cooked* on this device. */
+  private removeCookedDishes(): void {
+    const { list, copy } = this.deps
+    const cooked = listEntriesAfter(list.ownEntries, copy.version).filter(({ action }) => action === 'cozinhado')
+    for (const button of this.sheet.querySelectorAll<HTMLButtonElement>('.dishes button'))
+      if (cooked.some(({ fields }) => fields.receita === button.value)) button.closest('li')?.remove()
+    if (this.sheet.querySelector('.dishes li')) return
+    for (const element of this.sheet.querySelectorAll('#this-week, [href="#this-week"]')) element.remove()
   }
 
   private readonly onListChange = (): void => {
@@ -156,6 +168,9 @@ export class TileDialog {
     if (form.action.endsWith('/repetir')) {
       event.preventDefault()
       void this.repeatLastTrip(form)
+    } else if (form.action.endsWith('/cozinhado')) {
+      event.preventDefault()
+      void this.markCooked(querySelectorOrThrow(form, 'button'))
     } else this.requireConnection(event)
   }
 
@@ -217,12 +232,20 @@ export class TileDialog {
     await list.refreshNow()
   }
 
-  /** Closes the sheet, so that the list shows the result with its Undo button. */
-  private async repeatLastTrip(form: HTMLFormElement): Promise<void> {
-    const { list } = this.deps
+  private repeatLastTrip(form: HTMLFormElement): Promise<void> {
     const name = readText(this.sheet, '.last-trip summary, .tile-repeat button')
     const fields = { ...readTripFields(form), ...(this.shop !== null && { vista: this.shop }) }
-    const content = { action: 'habituais/repetir', fields, name }
+    return this.closeAndSubmit({ action: 'habituais/repetir', fields, name })
+  }
+
+  private markCooked(button: HTMLButtonElement): Promise<void> {
+    const fields = { receita: button.value, shown: String(this.deps.copy.version) }
+    return this.closeAndSubmit({ action: 'cozinhado', fields, name: button.getAttribute('aria-label') ?? '' })
+  }
+
+  /** Closes the sheet, so that the list shows the result with its Undo button. */
+  private async closeAndSubmit(content: Pick<OutboxEntry, 'action' | 'fields' | 'name'>): Promise<void> {
+    const { list } = this.deps
     this.close()
     const entry = await list.changes.submit(createOutboxEntry({ ...list.entryTarget, ...content }))
     if (!entry?.outcome) return

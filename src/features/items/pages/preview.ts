@@ -102,7 +102,7 @@ export function registerEntryPreviewRoute(
         }),
       remembered: await itemService.findRememberedNames(db, list, names),
       priceBases,
-      cupboard: { version: view.list.version, choices: await keptRecipeService.readCupboard(db, view.list.id) },
+      cupboard: { version: view.list.version, choices: await keptRecipeService.readCupboard(db, list) },
       ...(mayBePastedTable(text, parseOptions.language) && {
         table: await presentTable(reply, settled, summarizeImportTables(text, parseOptions), choices)
       })

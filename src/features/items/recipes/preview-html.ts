@@ -23,6 +23,7 @@ import { groupBy } from '../../../shared/group-by.ts'
 import { guessPriceBasis } from '../../../text/prices/packs.ts'
 import { readIngredients } from '../../../text/recipes/ingredients.ts'
 import { listScalingDoubts, scaleIngredient } from '../../../text/recipes/scaling.ts'
+import { isCupboardGood } from '../../../text/recipes/staples.ts'
 import { buildFilteredListUrl } from '../forms/filter.ts'
 
 export interface RecipePreviewState {
@@ -30,6 +31,7 @@ export interface RecipePreviewState {
   servings: number | null
   /** The indexes of the ingredients that are left out. */
   unchecked: ReadonlySet<number>
+  uncheckedAtStart: ReadonlySet<number>
   keeps: boolean
   /** The recipe's name, as the user has typed it. */
   title: string
@@ -38,6 +40,8 @@ export interface RecipePreviewState {
   viewedShop: string | undefined
   /** The lines of a pasted recipe that are no ingredients. Only the first page names them. */
   leftOut?: string[] | undefined
+  /** What becomes of a pasted method. Only the first page says it. */
+  methodRemark?: FieldError | undefined
 }
 
 export const previewFields = { title: recipeForm.fields.title, ...quickEntryForm.fields }
@@ -46,6 +50,7 @@ interface Ingredient {
   index: number
   item: NewItem
   isChecked: boolean
+  isInCupboard: boolean
   doubts: FieldError[]
 }
 
@@ -61,6 +66,7 @@ export function listIngredients(state: RecipePreviewState, language: Language): 
       ...toIngredientFields(title, true)
     },
     isChecked: !unchecked.has(entry.line),
+    isInCupboard: isCupboardGood(entry, language),
     doubts: [...doubts.filter(({ line }) => line === entry.line), ...listScalingDoubts(entry, factor, language)].map(
       ({ why }) => why
     )
@@ -94,7 +100,7 @@ export async function renderRecipePreview(
     [true, false].flatMap(value => describe(ingredients.filter(({ isChecked }) => isChecked === value)))
   )
 
-  const { id, title, url, servings, ingredients: lines } = state.recipe
+  const { id, title, url, servings, ingredients: lines, method } = state.recipe
   const listed = id ? findListedDishes(await keptRecipeService.findSummaries(db, list), view.items) : []
   return reply.page('recipes/preview', {
     isOnList: listed.some(dish => dish.id === id),
@@ -104,13 +110,17 @@ export async function renderRecipePreview(
     base: list.base,
     listUrl: buildFilteredListUrl(list, { page: 1, shop: state.viewedShop }),
     mayWrite: hasRole(list.role, 'writer'),
-    recipeJson: JSON.stringify({ id, title, url, servings, ingredients: lines }),
+    recipeJson: JSON.stringify({ id, title, url, servings, ingredients: lines, method: id ? undefined : method }),
+    start: [...state.uncheckedAtStart].join(),
+    startsWithout: ingredients.flatMap(({ index, item }) => (state.uncheckedAtStart.has(index) ? item.name : [])),
+    method: method ?? (await keptRecipeService.find(db, list, id))?.method ?? '',
     // A line has one checkbox, even if it names two products.
     rows: Array.from(groupBy(ingredients, ({ index }) => index).values(), group => {
       const ingredient = group[0] as Ingredient
       const { thousandths, unit, note, shop } = ingredient.item
       return {
         ...ingredient,
+        isInCupboard: group.every(({ isInCupboard }) => isInCupboard),
         name: group.map(({ item }) => item.name).join(', '),
         amount: formatItemQuantityLabel(thousandths, unit, language),
         details: [...note.split('\n'), shop && `@${shop}`].filter(Boolean).join(' · '),

@@ -6,12 +6,16 @@ import { sendConfirmation } from '../../../http/response/confirmation.ts'
 import type { ServiceRejectionReason } from '../../../http/response/error-map.ts'
 import { formIdempotencyKey, rejectForm } from '../../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRejection } from '../../../http/response/respond.ts'
-import type { Language } from '../../../i18n/languages.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
 import { parseServings, recipeForm, validateRecipe } from '../../../lists/recipes/schema.ts'
 import { quickEntryForm } from '../../../model/items/schema.ts'
 import { MAX_PREVIEWED_RECIPE_BYTES } from '../../../model/limits.ts'
-import { findUncheckedIndexes, measureIngredients, type OpenedRecipe } from '../../../model/recipes/recipe.ts'
+import {
+  findUncheckedIndexes,
+  measureIngredients,
+  type OpenedRecipe,
+  type RecipeUse
+} from '../../../model/recipes/recipe.ts'
 import { badRequestError, notFoundError } from '../../../shared/errors.ts'
 import { type AnyFormDefinition, type FieldErrors, type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
 import { findRecipeLink } from '../../../shared/share-target.ts'
@@ -19,8 +23,9 @@ import { stripMarkup } from '../../../text/markup/markup.ts'
 import { LINE_BREAK } from '../../../text/markup/text-lines.ts'
 import { splitOutline } from '../../../text/preview-outline.ts'
 import { readIngredients, toRecipe } from '../../../text/recipes/ingredients.ts'
+import { describeMethod, isInMethod, readMethod } from '../../../text/recipes/method.ts'
 import { isInRecipe } from '../../../text/recipes/splitting.ts'
-import { isInEveryKitchen } from '../../../text/recipes/staples.ts'
+import { startsUnchecked } from '../../../text/recipes/staples.ts'
 import { parseAddText } from '../forms/add-form.ts'
 import { saveTicksSentWithOtherAction } from '../forms/checkboxes.ts'
 import { type EntryTextDeps, parseEntryText } from '../forms/entry-text.ts'
@@ -35,6 +40,9 @@ import { listIngredients, previewFields, type RecipePreviewState, renderRecipePr
 
 type RecipePreviewDeps = RecipeLinkDeps &
   EntryTextDeps & { itemService: ItemService; renderList: ListPageRenderer; legacyListJson: LegacyListJsonPresenter }
+
+/** The size limit of a request, less the form's other fields. */
+const MAX_CARRIED_RECIPE_BYTES = 52_000
 
 /** Without scripts, the buttons submit the rows' form. */
 const recipeButtonsForm: AnyFormDefinition = {
@@ -52,45 +60,43 @@ function rejectRecipe(reply: FastifyReply, renderList: ListPageRenderer, reason:
   })
 }
 
-/** `recipe` is the recipe as JSON, and `picked` has the index of each checked ingredient. */
+/** `recipe` is the recipe as JSON, `picked` has the index of each checked ingredient, and `start` those that started unchecked. */
 const previewForm: AnyFormDefinition = {
   fields: previewFields,
-  hidden: ['operation', 'recipe', 'servings', 'next_servings', 'keep', 'vista'],
+  hidden: ['operation', 'recipe', 'servings', 'next_servings', 'keep', 'vista', 'start'],
   repeated: ['picked']
 }
 
-/** Returns the indexes of the ingredients that name only what every kitchen has. */
-function findStapleIndexes({ ingredients }: OpenedRecipe, language: Language): Set<number> {
-  const { entries } = readIngredients(ingredients, language)
-  const toBuy = new Set(entries.flatMap(entry => (isInEveryKitchen(entry, language) ? [] : entry.line)))
-  return new Set(entries.map(({ line }) => line).filter(line => !toBuy.has(line)))
-}
-
-/** A kept recipe opens with last time's choices. */
-const toInitialState = (
+/** A recipe opens with the list's choices for its cupboard, and a kept one with those of last time. */
+async function toInitialState(
+  { keptRecipeService }: RecipePreviewDeps,
   request: FastifyRequest,
   recipe: OpenedRecipe,
-  entry: string,
-  viewedShop: string | undefined
-): RecipePreviewState => ({
-  recipe,
-  servings: recipe.chosenServings ?? recipe.servings,
-  unchecked: recipe.id ? findUncheckedIndexes(recipe) : findStapleIndexes(recipe, getInputLanguage(request)),
-  keeps: recipe.title !== '',
-  title: recipe.title,
-  entry,
-  viewedShop
-})
+  { entry, viewedShop }: Pick<RecipePreviewState, 'entry' | 'viewedShop'>
+): Promise<RecipePreviewState> {
+  const language = getInputLanguage(request)
+  const cupboard = new Map(await keptRecipeService.readCupboard(request.db, request.list))
+  const leftOut = recipe.id ? findUncheckedIndexes(recipe) : undefined
+  const { entries } = readIngredients(recipe.ingredients, language)
+  const toBuy = entries.filter(item => !startsUnchecked(item, language, cupboard, leftOut?.has(item.line)))
+  const unchecked = new Set(entries.flatMap(({ line }) => (toBuy.some(item => item.line === line) ? [] : line)))
+  const { title, chosenServings, servings } = recipe
+  const choices = { servings: chosenServings ?? servings, unchecked, uncheckedAtStart: unchecked }
+  return { recipe, ...choices, keeps: title !== '', title, entry, viewedShop }
+}
 
 function parseState(fields: RawFormValues): RecipePreviewState {
   const recipe = parseOpenedRecipe(rawValue(fields, 'recipe'))
   const { value: servings = null, error } = parseServings(fields.next_servings ?? fields.servings)
   if (error) throw badRequestError('bad_field')
   const picked = new Set([fields.picked].flat().map(String))
+  const unchecked = new Set([...recipe.ingredients.keys()].filter(index => !picked.has(String(index))))
+  const start = rawValue(fields, 'start').match(/\d+/g)?.map(Number)
   return {
     recipe,
     servings,
-    unchecked: new Set([...recipe.ingredients.keys()].filter(index => !picked.has(String(index)))),
+    unchecked,
+    uncheckedAtStart: fields.start === undefined ? unchecked : new Set(start),
     keeps: fields.keep !== undefined,
     title: recipe.id ? recipe.title : rawValue(fields, 'title').trim(),
     entry: rawValue(fields, 'entry'),
@@ -105,11 +111,18 @@ async function openPastedRecipe(request: FastifyRequest, deps: EntryTextDeps) {
   const parsed = await parseEntryText(request, deps, text, Boolean(fields.titled))
   const range = parsed.ok ? parsed.recipes?.[0] : undefined
   if (!parsed.ok || !range) return { status: 'noPastedRecipe' } as const
-  const recipe = toRecipe(text, parsed, range, getInputLanguage(request))
+  const { method, ...plain } = toRecipe(text, parsed, range, getInputLanguage(request))
+  // The page's form carries the recipe back.
+  const fitsRequest = measureIngredients([...plain.ingredients, method ?? '']) <= MAX_CARRIED_RECIPE_BYTES
+  const recipe = fitsRequest ? { ...plain, method } : plain
+  const methodRemark = method ? describeMethod(readMethod(text, range), fitsRequest) : undefined
+  const isTaken = (line: { line: number }) => isInRecipe(line, range) || isInMethod(line, range)
   if (measureIngredients(recipe.ingredients) > MAX_PREVIEWED_RECIPE_BYTES) return { status: 'recipeTooLong' } as const
-  const otherLines = text.split(LINE_BREAK).filter((_, index) => !isInRecipe({ line: index + 1 }, range))
-  const leftOut = splitOutline(parsed, [range]).leftOut.flatMap(line => (isInRecipe(line, range) ? line.text : []))
-  return { status: 'done', recipe, otherText: otherLines.join('\n').trim(), leftOut } as const
+  const otherLines = text.split(LINE_BREAK).filter((_, index) => !isTaken({ line: index + 1 }))
+  const leftOut = splitOutline(parsed, [range]).leftOut.flatMap(line =>
+    isInRecipe(line, range) && !isInMethod(line, range) ? line.text : []
+  )
+  return { status: 'done', recipe, otherText: otherLines.join('\n').trim(), leftOut, methodRemark } as const
 }
 
 /** Returns what keeps the preview's name and choice from being accepted. */
@@ -131,7 +144,8 @@ export function registerRecipePreviewRoutes(scope: FastifyInstance, deps: Recipe
   scope.get<{ Params: { recipe: string } }>('/receitas/:recipe', async (request, reply) => {
     const recipe = await keptRecipeService.find(request.db, request.list, request.params.recipe)
     if (!recipe) throw notFoundError()
-    return render(reply, toInitialState(request, recipe, '', parsePageAndShopFilter(request.query).shop))
+    const viewedShop = parsePageAndShopFilter(request.query).shop
+    return render(reply, await toInitialState(deps, request, recipe, { entry: '', viewedShop }))
   })
 
   scope.post('/receitas/abrir', withForm(recipeButtonsForm), async (request, reply) => {
@@ -142,8 +156,9 @@ export function registerRecipePreviewRoutes(scope: FastifyInstance, deps: Recipe
     const isLink = !pasted || (pasted.status === 'noPastedRecipe' && findRecipeLink(rawValue(fields, 'entry')))
     const result = isLink ? await openRecipeLink(reply, deps) : pasted
     if (result.status !== 'done') return rejectRecipe(reply, renderList, result.status)
-    const state = toInitialState(request, result.recipe, result.otherText, parseViewedShop(fields))
-    return render(reply, { ...state, leftOut: pasted?.leftOut })
+    const beside = { entry: result.otherText, viewedShop: parseViewedShop(fields) }
+    const state = await toInitialState(deps, request, result.recipe, beside)
+    return render(reply, { ...state, leftOut: pasted?.leftOut, methodRemark: pasted?.methodRemark })
   })
 
   scope.post('/receitas/rever', withForm(previewForm), (request, reply) =>
@@ -158,7 +173,8 @@ export function registerRecipePreviewRoutes(scope: FastifyInstance, deps: Recipe
     const page = (errors: FormErrors) => render(reply, state, errors)
     const other = entry.trim() === '' ? undefined : await parseAddText(request, deps, entry)
     const errors = { ...findKeepErrors(state), ...(other && !other.ok && other.errors) }
-    const picked = listIngredients(state, getInputLanguage(request)).filter(({ isChecked }) => isChecked)
+    const ingredients = listIngredients(state, getInputLanguage(request))
+    const picked = ingredients.filter(({ isChecked }) => isChecked)
     const message = picked.length === 0 ? getRequestTranslator(request)('preview.js.nothing') : undefined
     if (message || Object.keys(errors).length > 0)
       return sendRejection(reply, { status: 400, error: 'invalid', errors, message, page })
@@ -169,7 +185,12 @@ export function registerRecipePreviewRoutes(scope: FastifyInstance, deps: Recipe
       unchecked: recipe.ingredients.filter((_, index) => unchecked.has(index))
     }
     const items = [...(other?.ok ? other.items : []), ...picked.map(({ item }) => item)]
-    const recipes = recipe.id || keeps ? [{ ...use, items: [...items.keys()].slice(-picked.length) }] : []
+    const cupboard: RecipeUse['cupboard'] = ingredients
+      .filter(({ index, isChecked, isInCupboard }) => isInCupboard && isChecked === state.uncheckedAtStart.has(index))
+      .map(({ item, isChecked }) => [item.name, isChecked ? 'buy' : 'have'])
+    const choices = { ...use, cupboard, items: [...items.keys()].slice(-picked.length) }
+    const unkept = cupboard.length > 0 ? [{ ...choices, recipe: undefined }] : []
+    const recipes = recipe.id || keeps ? [choices] : unkept
     const addition = { items, ifListed: 'report', viewedShop, recipes } as const
     // The user may go back to the page, and add it with other choices.
     const key = formIdempotencyKey(fields, 'add recipe', JSON.stringify([use, keeps, entry]))
