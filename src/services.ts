@@ -40,6 +40,7 @@ import { MAX_IMPORT_BYTES, MAX_IMPORTED_EXPORT_BYTES, MAX_UPLOAD_MB } from './mo
 import type { Store } from './open-store.ts'
 import { createOutboundClient } from './outbound/client.ts'
 import { createAnnouncementService } from './push/announcements.ts'
+import { notifyOfUrgentItems } from './push/queue/urgency.ts'
 import { createPushSubscriptionService } from './push/subscriptions/service.ts'
 import { createRecipeService } from './recipe-links/service.ts'
 
@@ -99,6 +100,7 @@ export async function createServices(
   const pushWorker = config.push
     ? startSendingNotifications(app, { config, store, serverState, outboundClient, metrics })
     : undefined
+  if (pushWorker) notifyOfUrgentItems(store, pushWorker.wake, onListenerError)
 
   const itemService = createItemService(store)
   const listService = createListService(store)

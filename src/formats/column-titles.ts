@@ -1,7 +1,16 @@
 import type { ParserLanguage } from '../i18n/languages.ts'
 import type { ItemFieldKey } from '../model/items/fields.ts'
 
-export type CsvColumn = ItemFieldKey | 'currency' | 'done' | 'list' | 'template' | 'number'
+export const TIMING_COLUMNS = ['urgent', 'snoozedUntil'] as const
+
+export type CsvColumn =
+  | ItemFieldKey
+  | (typeof TIMING_COLUMNS)[number]
+  | 'currency'
+  | 'done'
+  | 'list'
+  | 'template'
+  | 'number'
 
 /** The titles by which every release recognises our CSV exports. They must never change, so they are not translations. */
 export const COLUMN_TITLES: Readonly<Record<ParserLanguage, Record<CsvColumn, string>>> = {
@@ -18,6 +27,8 @@ export const COLUMN_TITLES: Readonly<Record<ParserLanguage, Record<CsvColumn, st
     shelfUnit: 'Unidade de peso ou volume',
     currency: 'Moeda',
     done: 'Comprado',
+    urgent: 'Urgente',
+    snoozedUntil: 'Adiado até',
     list: 'Lista',
     template: 'Modelo',
     number: 'N.º da lista'
@@ -35,6 +46,8 @@ export const COLUMN_TITLES: Readonly<Record<ParserLanguage, Record<CsvColumn, st
     shelfUnit: 'Unit of weight or volume',
     currency: 'Currency',
     done: 'Bought',
+    urgent: 'Urgent',
+    snoozedUntil: 'Put off until',
     list: 'List',
     template: 'Template',
     number: 'List no.'
@@ -52,6 +65,8 @@ export const COLUMN_TITLES: Readonly<Record<ParserLanguage, Record<CsvColumn, st
     shelfUnit: 'Unidad de peso o volumen',
     currency: 'Moneda',
     done: 'Comprado',
+    urgent: 'Urgente',
+    snoozedUntil: 'Aplazado hasta',
     list: 'Lista',
     template: 'Plantilla',
     number: 'N.º de la lista'

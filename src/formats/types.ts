@@ -1,5 +1,6 @@
 import type { Language } from '../i18n/index.ts'
 import type { SubmittedItemFields } from '../model/items/fields.ts'
+import type { RequestedTiming } from '../model/items/timing-json.ts'
 import type { AisleOrder } from '../model/layout/layout.ts'
 import type { RowFacts } from '../model/row/columns.ts'
 import type { FieldError } from '../shared/field-error.ts'
@@ -9,7 +10,7 @@ import type { LineRemark } from '../text/remarks.ts'
 /** Format-independent types for importing and exporting lists. */
 
 /** An item in an imported or exported file. An imported item has an aisle or price only if the file does. */
-export interface ImportExportItem extends SubmittedItemFields, Partial<RowFacts> {
+export interface ImportExportItem extends SubmittedItemFields, Partial<RowFacts>, RequestedTiming {
   done: boolean
   /** See `PriceFields`. */
   isBasisAssumed?: boolean

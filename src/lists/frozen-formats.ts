@@ -10,6 +10,7 @@ import {
   POST_V1_ITEM_FIELD_KEYS,
   type SubmittedItemFields
 } from '../model/items/fields.ts'
+import { type ItemTiming, NO_TIMING } from '../model/items/timing.ts'
 import { NO_FACTS, type RowFacts } from '../model/row/columns.ts'
 import { computeSha256Digest } from '../shared/crypto.ts'
 import type { ChangeDetail, ItemChange, ItemContent } from './changes/diff.ts'
@@ -49,16 +50,27 @@ interface StoredItemChange extends ItemChange {
   /** Stands apart for the same reason. */
   recipes?: { before?: string; after?: string }
   /** Keys that a release does not know are ignored here, so this is the place for any further field. */
-  facts?: { before?: Partial<RowFacts>; after?: Partial<RowFacts> }
+  facts?: { before?: Facts; after?: Facts }
 }
 
+type Facts = Partial<RowFacts & ItemTiming>
 type Side = 'before' | 'after'
 const SIDES: readonly Side[] = ['before', 'after']
 const isLaterField = ([key]: [string, unknown]): boolean => key in LATER_DEFAULTS
 
-const FACT_KEYS = ['amountFact', 'shares', 'priceFact', 'needs'] as const
+const FACT_KEYS = [
+  'amountFact',
+  'shares',
+  'priceFact',
+  'needs',
+  'urgentAt',
+  'snoozedUntil',
+  'shopSnoozes',
+  'usualShop'
+] as const
+const FACT_DEFAULTS = { ...NO_FACTS, ...NO_TIMING }
 
-const listFacts = (content: Partial<RowFacts> | null | undefined) =>
+const listFacts = (content: Facts | null | undefined) =>
   FACT_KEYS.flatMap(key => (content?.[key] === undefined ? [] : [[key, content[key]] as const]))
 
 function toStoredChange(change: ItemChange): StoredItemChange {
@@ -71,6 +83,10 @@ function toStoredChange(change: ItemChange): StoredItemChange {
       shares: _shares,
       priceFact: _priceFact,
       needs: _needs,
+      urgentAt: _urgentAt,
+      snoozedUntil: _snoozedUntil,
+      shopSnoozes: _shopSnoozes,
+      usualShop: _usualShop,
       ...content
     } = change[side]
     if (recipes || (recipes === '' && change.before && change.after))
@@ -86,14 +102,16 @@ function toStoredChange(change: ItemChange): StoredItemChange {
     if (later.length > 0) stored.later = { ...stored.later, [side]: Object.fromEntries(later) }
   }
   for (const side of SIDES) {
-    const facts = listFacts(change[side]).filter(([, value]) => value !== '' || (change.before && change.after))
+    const facts = listFacts(change[side]).filter(
+      ([key, value]) => value !== FACT_DEFAULTS[key] || (change.before && change.after)
+    )
     if (facts.length > 0) stored.facts = { ...stored.facts, [side]: Object.fromEntries(facts) }
   }
   return stored
 }
 
 function fromStoredChange({ later, ownAisle, recipes, facts, ...change }: StoredItemChange): ItemChange {
-  const defaults = change.before && change.after ? {} : { ...LATER_DEFAULTS, ...NO_FACTS }
+  const defaults = change.before && change.after ? {} : { ...LATER_DEFAULTS, ...FACT_DEFAULTS }
   const convert = (side: Side) =>
     change[side] && {
       ...fromStoredItem(change[side]),
@@ -167,7 +185,7 @@ export function parseChangeDetail({ kind, itemId, detail }: StoredChange): Chang
   if (itemId === null) return { items: [] }
   const { type, quantity, shop, note = '' } = parsed
   const stored = { uid: null, type, thousandths: quantity * 1000, unit: '', shop, note, doneAt: null, pictures: null }
-  const content = { ...fromStoredItem(stored), ...LATER_DEFAULTS, ...NO_FACTS } as ItemContent
+  const content = { ...fromStoredItem(stored), ...LATER_DEFAULTS, ...FACT_DEFAULTS } as ItemContent
   return {
     items: [
       kind === 'add' ? { id: itemId, before: null, after: content } : { id: itemId, before: content, after: null }

@@ -1,4 +1,4 @@
-import { and, asc, count, desc, eq, getTableColumns, gte, isNotNull, isNull, or, type SQL, sql } from 'drizzle-orm'
+import { and, asc, count, desc, eq, getTableColumns, gt, gte, isNotNull, isNull, or, type SQL, sql } from 'drizzle-orm'
 import type { Db } from '../store/db.ts'
 import { lockAccountRow } from '../store/lock-account.ts'
 import { accounts, items, lists, type MemberRole, members } from '../store/tables.ts'
@@ -9,7 +9,11 @@ import { type ListRow, type LockedList, toLockedList } from './changes/list-writ
 export interface ListRowWithItemCounts extends ListRow {
   open: number
   done: number
+  /** How many of the unticked items are under *Later*. */
+  later: number
 }
+
+const isLater = () => and(isNull(items.doneAt), gt(items.snoozedUntil, Date.now()))
 
 interface NewList extends Pick<ListRow, 'ownerId' | 'name' | 'version' | 'createdAt'> {
   isTemplate: boolean
@@ -24,18 +28,28 @@ export const listQueries = {
   /** Returns an account's own lists, starting with its first list if that has a row. */
   async findOwned(db: Db, accountId: number): Promise<ListRowWithItemCounts[]> {
     const counts = db
-      .select({ place: items.listId, n: count().as('n'), done: count(items.doneAt).as('done') })
+      .select({
+        place: items.listId,
+        n: count().as('n'),
+        done: count(items.doneAt).as('done'),
+        later: count(sql`case when ${isLater()} then 1 end`).as('later')
+      })
       .from(items)
       .where(eq(items.accountId, accountId))
       .groupBy(items.listId)
       .as('counts')
     const rows = await db
-      .select({ list: lists, n: counts.n, done: counts.done })
+      .select({ list: lists, n: counts.n, done: counts.done, later: counts.later })
       .from(lists)
       .leftJoin(counts, eq(counts.place, itemListIdSql))
       .where(and(eq(lists.ownerId, accountId), isNull(lists.removedAt)))
       .orderBy(isNull(lists.firstOf), asc(lists.id))
-    return rows.map(({ list, n, done }) => ({ ...list, open: (n ?? 0) - (done ?? 0), done: done ?? 0 }))
+    return rows.map(({ list, n, done, later }) => ({
+      ...list,
+      open: (n ?? 0) - (done ?? 0),
+      done: done ?? 0,
+      later: later ?? 0
+    }))
   },
 
   /** Returns the lists that other users share with an account. */
@@ -131,11 +145,12 @@ async function findWithCounts(db: Db, condition: SQL | undefined): Promise<ListR
 
 function columnsWithCounts(db: Db) {
   const belongsToList = and(eq(items.accountId, lists.ownerId), eq(items.listId, itemListIdSql))
-  const countItems = (condition: SQL) =>
+  const countItems = (condition: SQL | undefined) =>
     sql`${db.select({ n: count() }).from(items).where(and(belongsToList, condition))}`.mapWith(Number)
   return {
     ...getTableColumns(lists),
     open: countItems(isNull(items.doneAt)),
-    done: countItems(isNotNull(items.doneAt))
+    done: countItems(isNotNull(items.doneAt)),
+    later: countItems(isLater())
   }
 }

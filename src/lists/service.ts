@@ -26,6 +26,8 @@ export interface ListSummary extends ListInfo {
   open: number
   /** The number of ticked items. */
   done: number
+  /** How many of the unticked items are under *Later*. */
+  later: number
   /** The caller's role on the list. */
   role: ListRole
 }
@@ -91,9 +93,9 @@ export function createListService({ lists, changes, history, members }: ListStor
   }
 
   const toSummary = (
-    { open, done, ...list }: ListRowWithItemCounts,
+    { open, done, later, ...list }: ListRowWithItemCounts,
     access: Pick<ListAccess, 'actorId' | 'role' | 'owner'>
-  ): ListSummary => ({ ...toListInfo(list, access), open, done, role: access.role })
+  ): ListSummary => ({ ...toListInfo(list, access), open, done, later, role: access.role })
   /**
    * Builds the summary of an account's default list ("My list") while it has no row in `lists`. The row is created by
    * the list's first change, but items that were adopted from the Flask application exist before that.
@@ -102,6 +104,7 @@ export function createListService({ lists, changes, history, members }: ListStor
     ...toListInfo(placeholderFirstList(accountId), { actorId: accountId }),
     open: await lists.countFirstListItems(db, accountId),
     done: 0,
+    later: 0,
     role: 'owner'
   })
 

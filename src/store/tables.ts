@@ -60,6 +60,11 @@ export const items = table('compras', {
   doneAt: number('done_at'),
   /** The hashes of the item's pictures, separated by spaces; null if it has none. */
   pictures: text('pictures'),
+  /** These four are described in src/model/items/timing.ts. */
+  urgentAt: number('urgent_at'),
+  snoozedUntil: number('snoozed_until'),
+  shopSnoozes: text('shop_snoozes'),
+  usualShop: text('usual_shop'),
   /** These five are described in src/model/row/columns.ts. */
   recipes: text('recipes').notNull(),
   needs: text('needs').notNull(),
@@ -636,6 +641,8 @@ export const pushMessages = table('push_messages', {
   subscriptionId: text('subscription_id').notNull(),
   listId: number('list_id').notNull(),
   kind: text('kind').$type<PushMessageKind>().notNull(),
+  /** 1 if the additions are the items that the change at `lastVersion` made urgent. */
+  isUrgent: number('is_urgent').notNull(),
   /** The account that goes shopping; 0 for additions. */
   senderId: number('sender_id').notNull(),
   /** The additions are among the changes after this version, up to `lastVersion`. */

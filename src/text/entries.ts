@@ -8,11 +8,11 @@ import { hasExportMarks, parseLineMarks } from './exports/marks.ts'
 import { validateItemNameAndShop } from './items/line.ts'
 import { stripMarkup } from './markup/markup.ts'
 import { mayBeTable } from './markup/table-hint.ts'
-import { type DecodedText, decodeTextLines, MAX_QUICK_ENTRY_LINE_LENGTH } from './markup/text-lines.ts'
+import { type DecodedText, decodeTextLines, LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from './markup/text-lines.ts'
 import { findNewShopDoubts, type TrackedHeading } from './outline/heading-tracker.ts'
 import { createKnownShopCheck, isExplicit, labelToNote } from './outline/headings.ts'
 import { findOwnLayout } from './outline/own-layouts.ts'
-import { readText, type TextReading, type TextReadOptions } from './reader.ts'
+import { readText, type TextEntry, type TextReading, type TextReadOptions } from './reader.ts'
 import { joinIngredientColumns } from './recipes/columns.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
 import { OUTLINE_WORDS } from './words/index.ts'
@@ -89,7 +89,31 @@ export const parseQuickEntryText = (
   source: string,
   options: QuickEntryParseOptions = {},
   readTable?: TableReader
-): QuickEntryParseResult => withVocabulary(options.language, () => parseText(source, options, readTable))
+): QuickEntryParseResult => withVocabulary(options.language, () => parseWithUrgency(source, options, readTable))
+
+/** Removes a separate `!` from the end of a text. `Chips Ahoy!` has none. */
+const stripUrgencyMark = (text: string): string => text.replace(/(\S) +!+$/, '$1')
+
+/** Only a single line can make an item urgent, because several are usually pasted. */
+function parseWithUrgency(
+  source: string,
+  options: QuickEntryParseOptions,
+  readTable: TableReader | undefined
+): QuickEntryParseResult {
+  const line = source.trim()
+  if (!line.includes(' !') || line.length > MAX_QUICK_ENTRY_LINE_LENGTH || LINE_BREAK.test(line))
+    return parseText(source, options, readTable)
+  const unmarked = stripUrgencyMark(line)
+  const parsed = parseText(unmarked, options, readTable)
+  if (!parsed.ok) return parsed
+  const mark = (entries: TextEntry[]) =>
+    entries.map((entry, index): TextEntry => {
+      const isLast = index === entries.length - 1
+      const name = isLast ? entry.name : stripUrgencyMark(entry.name)
+      return name !== entry.name || (isLast && unmarked !== line) ? { ...entry, name, urgent: true } : entry
+    })
+  return { ...parsed, entries: mark(parsed.entries), alternatives: mark(parsed.alternatives) }
+}
 
 function parseText(
   source: string,

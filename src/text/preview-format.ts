@@ -52,5 +52,6 @@ export type ChosenItem = [
   isCounted?: boolean,
   chosenBasis?: PriceBasis | '',
   /** `aisle` is always a built-in one. */
-  ownAisleId?: string
+  ownAisleId?: string | null,
+  urgent?: boolean
 ]

@@ -1,5 +1,6 @@
 import type { ItemContent } from '../../src/lists/changes/diff.ts'
 import { withItemFieldDefaults } from '../../src/model/items/fields.ts'
+import { NO_TIMING } from '../../src/model/items/timing.ts'
 import { NO_FACTS } from '../../src/model/row/columns.ts'
 
 /** Builds an item's content, with defaults for the fields that are not given. */
@@ -8,6 +9,7 @@ export const buildTestItemContent = (overrides: Partial<ItemContent> = {}): Item
   ...withItemFieldDefaults({ name: 'Leite', thousandths: 2000, shop: 'Mercearia' }),
   doneAt: null,
   pictures: null,
+  ...NO_TIMING,
   ...NO_FACTS,
   ...overrides
 })

@@ -426,7 +426,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   for (const isMuted of [true, false]) await pushSubscriptions.setMuted(db, { accountId: id, listId: id }, isMuted)
   await pushSubscriptions.isMuted(db, { accountId: id, listId: id })
   const event = { listId: id, kind: 'additions', senderId: 0, afterVersion: 0, lastVersion: 1, at: now } as const
-  const message = { ...event, id: 'a', accountId: id, subscriptionId: 'a', dueAt: now, tries: 0 }
+  const message = { ...event, id: 'a', accountId: id, subscriptionId: 'a', dueAt: now, tries: 0, isUrgent: 0 }
   await pushQueue.findBursts(db, { from: seededAt, to: seededAt + 100 }, 10)
   await pushQueue.findList(db, id)
   await pushQueue.findCursor(db, id)

@@ -124,11 +124,16 @@ lastChange?.closest('details')?.addEventListener('toggle', async ({ target }) =>
   lastChange.hidden = true
   if (list && (target as HTMLDetailsElement).open) await (await loadHints()).showLastChange?.(list, lastChange)
 })
-/** Sums need the hints, and so does an untick that joins a purchase with its product's other row. */
+/** Sums and rows that come back need the hints, and so does an untick that joins a purchase with its product's other row. */
 const loadHintsForRows = () => {
   const readNames = (rows: string) => Array.from(document.querySelectorAll(rows), readItemNameFromRow)
   const bought = new Set(readNames('.done li'))
-  if (hasListPrices() || readNames('.items:not(.done) li').some(name => bought.has(name))) void loadHints()
+  if (
+    hasListPrices() ||
+    list?.querySelector('#later') ||
+    readNames('.items:not(.done) li').some(name => bought.has(name))
+  )
+    void loadHints()
 }
 loadHintsForRows()
 document.addEventListener('items-changed', loadHintsForRows)

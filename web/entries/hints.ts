@@ -1,4 +1,4 @@
-// Loads the quick-entry hints and preview, recipe links, the editor, the sum of prices, the menu's Undo, and the shop filter and aisles for offline
+// Loads the quick-entry hints and preview, recipe links, the editor, *Urgent* and *Later*, the sum of prices, the menu's Undo, and the shop filter and aisles for offline
 // use. Fetched when the field gets the focus, or when one of those is needed.
 
 import '../shared/bundled-texts.ts'
@@ -11,6 +11,7 @@ import '../elements/list/price-sum.ts'
 import '../elements/entry/quick-hints.ts'
 import '../elements/entry/recipe-link.ts'
 
-export { showAislePicker, showEditor, showPriceEditor } from '../elements/editor/item-editor.ts'
+export { showEditor, showPriceEditor, showShopPicker } from '../elements/editor/item-editor.ts'
 export { showLastChange } from '../elements/list/last-change.ts'
 export { filterByShop } from '../elements/list/shop-filter.ts'
+export { toggleLater, toggleUrgent } from '../elements/list/timing-actions.ts'

@@ -98,7 +98,7 @@ function followAddedLine(entry: OutboxEntry, { rows = [] }: OutboxEntry, ids: re
   const [from] = getOutboxEntryItemIds(entry)
   const to = ids[rows.findIndex(({ expected }) => expected?.before?.id === from)]
   if (!to || String(to) === from) return entry
-  const references = new RegExp(`("(?:done|open|id|step)":"|"action":"artigo/)${from}\\b`, 'g')
+  const references = new RegExp(`("(?:done|open|id|step|when)":"|"action":"artigo/)${from}\\b`, 'g')
   return { ...entry, ...JSON.parse(serializeReferringParts(entry).replace(references, (_, start) => start + to)) }
 }
 

@@ -1,3 +1,4 @@
+import type { ItemTiming } from '../../src/model/items/timing.ts'
 import type { RowFacts } from '../../src/model/row/columns.ts'
 import { generateIdempotencyKey } from '../shared/idempotency-key.ts'
 import type { JsonObject } from '../shared/request.ts'
@@ -75,7 +76,7 @@ export interface ExpectedResult {
   remark: string
 }
 
-type RowFactsOnPage = Partial<Pick<RowFacts, 'needs' | 'amountFact' | 'priceFact'>>
+type RowFactsOnPage = Partial<Pick<RowFacts, 'needs' | 'amountFact' | 'priceFact'> & Omit<ItemTiming, 'usualShop'>>
 
 /** The server's result for one line of an addition. */
 export interface AddedItemResult extends RowFactsOnPage {
@@ -159,13 +160,14 @@ export const isTemporaryItemId = (id: string): boolean => id.includes('_')
 
 /** Returns the ids of the items that an outbox entry changes. */
 export function getOutboxEntryItemIds({ action, fields, after = [], rows = [] }: OutboxEntry): string[] {
-  const { done, open, id, step, base, was = '', artigos = '', confirm = '' } = fields
+  const { done, open, id, step, base, when, was = '', artigos = '', confirm = '' } = fields
   const references = [
     done,
     open,
     id,
     step,
     base,
+    when,
     ...rows.map(({ expected }) => expected?.before?.id),
     ...was.split(','),
     ...artigos.split(','),

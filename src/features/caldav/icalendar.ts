@@ -2,6 +2,7 @@
 
 import ICAL from 'ical.js'
 import type { JcalComponent, JcalProperty } from '../../lists/items/todo-extras.ts'
+import { withHighestPriority } from '../../lists/todos/priority.ts'
 import type { TodoList } from '../../lists/todos/service.ts'
 import { replaceControlCharacters } from '../../lists/todos/text.ts'
 import type { Todo } from '../../lists/todos/todo.ts'
@@ -21,7 +22,9 @@ const toTime = (name: string, at: number): JcalProperty => [
   `${new Date(at).toISOString().slice(0, 19)}Z`
 ]
 
-export function toCalendar({ row }: TodoList, { uid, summary, description, doneAt, extras }: Todo): JcalComponent {
+export function toCalendar({ row }: TodoList, todo: Todo): JcalComponent {
+  const { uid, summary, description, doneAt } = todo
+  const extras = todo.isUrgent ? withHighestPriority(todo.extras) : todo.extras
   // Items have no modification time, and one ETag must always mean the same bytes.
   const properties = [toText('uid', uid), toTime('dtstamp', row.createdAt), toText('summary', summary)]
   if (description !== '') properties.push(toText('description', description))

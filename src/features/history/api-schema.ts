@@ -1,6 +1,7 @@
 import Type from 'typebox'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { buildRecordFromItemFields } from '../../model/items/fields.ts'
+import { optionalTimingSchemas } from '../../model/items/timing-json.ts'
 
 const MAX_PAGE_SIZE = 100
 
@@ -47,6 +48,7 @@ const itemFieldsSchema = Type.Object(
       Type.Unsafe({ type: ['number', 'null'], description: 'Null for the default of the unit.' })
     ),
     aisleId: Type.Optional(Type.String()),
+    ...optionalTimingSchemas,
     done: Type.Optional(Type.Boolean()),
     pictures: Type.Optional(Type.Array(Type.String(), { description: 'The ids of its pictures.' }))
   },

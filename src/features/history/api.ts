@@ -15,6 +15,7 @@ import type { ItemService } from '../../lists/items/service.ts'
 import { getAisleId } from '../../model/aisles/item-aisle.ts'
 import { itemFieldsToApiJson } from '../../model/items/fields.ts'
 import { parsePictureHashes } from '../../model/items/picture-hashes.ts'
+import { formatIsoTime } from '../../model/items/timing-json.ts'
 import {
   changesSinceQuerySchema,
   historyOpenApiSchemas,
@@ -28,13 +29,17 @@ const UNREACHABLE_VERSION = Number.MAX_SAFE_INTEGER
 
 const toItemFieldsJson = (content: Partial<ItemContent> | null) => {
   if (content === null) return null
-  const { doneAt, pictures } = content
+  const { doneAt, pictures, urgentAt, snoozedUntil } = content
+  // A whole item names its timing only if it has any.
+  const isWhole = 'uid' in content && 'name' in content && 'pictures' in content
   return {
     ...itemFieldsToApiJson(content),
     // Changes of older releases have no aisle.
     ...(content.aisle ? { aisleId: getAisleId(content.aisle) } : { aisle: undefined }),
     // The default `pricePer` depends on the unit, which a change holds only if that changed too.
     ...(content.pricePer === null && content.unit === undefined && { pricePer: null }),
+    ...(urgentAt !== undefined && (urgentAt || !isWhole) && { urgent: urgentAt !== null }),
+    ...(snoozedUntil !== undefined && (snoozedUntil || !isWhole) && { snoozedUntil: formatIsoTime(snoozedUntil) }),
     done: doneAt === undefined ? undefined : doneAt !== null,
     pictures: pictures === undefined ? undefined : parsePictureHashes(pictures)
   }

@@ -19,6 +19,7 @@ import {
   ITEM_FIELD_KEYS,
   type ItemFieldValue
 } from '../../model/items/fields.ts'
+import { hasSnoozes } from '../../model/items/timing.ts'
 import { invertLayoutChange } from '../../model/layout/layout.ts'
 import { getPricePer } from '../../model/prices/price.ts'
 import { listStoredDishes } from '../../model/row/columns.ts'
@@ -241,6 +242,10 @@ function describeEdit(change: ItemChange, { t, lang, findItem, aisleNames }: His
   const titles = formatDishTitles(listStoredDishes(after ?? {}))
   if (titles !== formatDishTitles(listStoredDishes(before ?? {})) && titles !== '')
     parts.push(t('list.js.forRecipes', { titles }))
+  if (after?.urgentAt || (before?.urgentAt && !before.doneAt))
+    parts.push(t(after?.urgentAt ? 'history.field.urgent' : 'history.field.notUrgent'))
+  if (hasSnoozes(after ?? {})) parts.push(t('history.field.later'))
+  else if (hasSnoozes(before ?? {}) && !before?.doneAt) parts.push(t('history.field.today'))
   if (after?.doneAt !== undefined && before?.doneAt !== after.doneAt) {
     parts.push(t(after.doneAt === null ? 'history.field.open' : 'history.field.done'))
   }

@@ -3,6 +3,7 @@ import { EXPORT_FORMATS } from '../../formats/writers/write.ts'
 import { aisleIdSchema, itemFieldSchemas, needsSchema, OPENAPI_EXAMPLE_ITEM } from '../../http/api/resources/item.ts'
 import { remarkSchema } from '../../http/api/resources/remark.ts'
 import { createSchemaRef } from '../../http/api/response-schemas.ts'
+import { optionalTimingSchemas } from '../../model/items/timing-json.ts'
 import { MAX_IMPORT_MB, MAX_IMPORTED_EXPORT_MB, MAX_ITEMS_PER_LIST, MAX_LIST_NAME_LENGTH } from '../../model/limits.ts'
 
 const remarkProperties = {
@@ -42,6 +43,7 @@ const previewSchema = Type.Object(
             ...itemFieldSchemas,
             aisleId: Type.Optional(Type.String({ description: 'An own aisle in `settings`, or of the list in `to`.' })),
             done: Type.Boolean({ description: 'Whether it is ticked off.' }),
+            ...optionalTimingSchemas,
             needs: needsSchema
           }),
           { description: 'In the order of the file.' }

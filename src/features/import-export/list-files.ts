@@ -9,6 +9,7 @@ import type { ItemService } from '../../lists/items/service.ts'
 import type { ListService } from '../../lists/service.ts'
 import { memberQueries } from '../../lists/sharing/queries.ts'
 import { withItemFieldDefaults } from '../../model/items/fields.ts'
+import { toRequestedTiming } from '../../model/items/timing-json.ts'
 import { MAX_ITEMS_PER_LIST } from '../../model/limits.ts'
 import { pickRowColumns } from '../../model/row/columns.ts'
 import { notFoundError } from '../../shared/errors.ts'
@@ -43,6 +44,7 @@ export async function loadListForExport(
     items: view.items.map(item => ({
       ...withItemFieldDefaults(item),
       ...pickRowColumns(item),
+      ...toRequestedTiming(item),
       done: item.doneAt !== null
     }))
   }

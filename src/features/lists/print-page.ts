@@ -8,6 +8,7 @@ import type { Item, ItemService } from '../../lists/items/service.ts'
 import { arrangeOpenItems } from '../../lists/shops/sections.ts'
 import { showsAisles, splitByAisle } from '../../model/aisles/groups.ts'
 import { formatAisle } from '../../model/aisles/labels.ts'
+import { findSnoozeEnd, isUrgent } from '../../model/items/timing.ts'
 import { formatMoney } from '../../model/prices/currency.ts'
 import { appendUnpricedCount, formatItemPriceLabel, type PriceFormat } from '../../model/prices/labels.ts'
 import { sumPrices } from '../../model/prices/sum.ts'
@@ -63,6 +64,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
           isNamedByUser: aisleNames.has(aisle),
           items: items.map(item => ({
             name: item.name,
+            timing: findSnoozeEnd(item, Date.now()) ? 'timing.later' : isUrgent(item) ? 'list.js.urgent' : '',
             note: formatRowNote(item, lang),
             amount: formatRowQuantityLabel(item, lang),
             priceLabel: formatItemPriceLabel(item, format)

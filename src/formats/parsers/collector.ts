@@ -15,6 +15,7 @@ import { findAislesByHeading, pickOnlyAisle } from '../../text/outline/aisle-nam
 import { type KnownPlaces, labelToNote } from '../../text/outline/headings.ts'
 import type { ClassifiedLine } from '../../text/outline/line-roles.ts'
 import { joinItemNotes } from '../../text/reader.ts'
+import { TIMING_COLUMNS } from '../column-titles.ts'
 import type { ImportExportItem, ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
 
 /** An item of a file, before it is validated. */
@@ -157,6 +158,7 @@ export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: 
         checked[key] = value
       }
       if (item.isBasisAssumed && !isForeign) checked.isBasisAssumed = true
+      for (const key of TIMING_COLUMNS) if (item[key]) checked[key] = item[key]
       if (item.ownAisleId) checked.aisle = withAisleId(item.aisle ?? '', item.ownAisleId)
       count += 1
       const imported = { ...checked, done: item.done } as ImportExportItem

@@ -9,9 +9,10 @@ import {
   POST_V1_ITEM_FIELD_KEYS,
   V1_ITEM_FIELD_KEYS
 } from '../../model/items/fields.ts'
+import { formatIsoTime } from '../../model/items/timing-json.ts'
 import { hasAnyPrice } from '../../model/prices/price.ts'
 import { formatExportedAisle } from '../../text/exports/words.ts'
-import { COLUMN_TITLES, type CsvColumn } from '../column-titles.ts'
+import { COLUMN_TITLES, type CsvColumn, TIMING_COLUMNS } from '../column-titles.ts'
 import type { ImportExportItem, ListData } from '../types.ts'
 
 /** Writes lists as CSV that a spreadsheet in the user's locale opens with a double click. */
@@ -43,7 +44,8 @@ const COLUMNS = [
   'list',
   'template',
   'number',
-  ...POST_V1_ITEM_FIELD_KEYS.flatMap(key => (key === 'pricePer' ? ([key, 'currency'] as const) : key))
+  ...POST_V1_ITEM_FIELD_KEYS.flatMap(key => (key === 'pricePer' ? ([key, 'currency'] as const) : key)),
+  ...TIMING_COLUMNS
 ] as const
 type CsvRow = Partial<Record<CsvColumn, string>>
 
@@ -56,9 +58,13 @@ export function* iterateCsvChunks(lists: readonly ListData[], language: Language
     lists.some(({ name, isTemplate, items }) => !name && !isTemplate && !items.length)
   const hasTemplates = lists.some(({ isTemplate }) => isTemplate)
   const hasShelfPrices = lists.some(({ items }) => items.some(hasShelfPrice))
+  const unusedTimings: CsvColumn[] = TIMING_COLUMNS.filter(
+    key => !lists.some(({ items }) => items.some(item => item[key]))
+  )
   const usedColumns = COLUMNS.filter(
     column =>
       (column !== 'template' || hasTemplates) &&
+      !unusedTimings.includes(column) &&
       (column !== 'number' || areNumbered) &&
       (!isShelfPriceField(column) || hasShelfPrices)
   )
@@ -68,6 +74,8 @@ export function* iterateCsvChunks(lists: readonly ListData[], language: Language
     return items.map(item => ({
       ...buildRecordFromItemFields(key => [key, formatCell(key, item, language)]),
       done: item.done ? 'x' : '',
+      urgent: item.urgent ? 'x' : '',
+      snoozedUntil: formatIsoTime(item.snoozedUntil ?? null) ?? '',
       currency: hasAnyPrice(item) ? currency : '',
       ...listCells
     }))

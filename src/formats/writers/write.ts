@@ -1,6 +1,7 @@
 import type { Language } from '../../i18n/index.ts'
 import { getAisleId, getBuiltInAisle, isOwnAisle } from '../../model/aisles/item-aisle.ts'
 import { itemFieldsToApiJson, withItemFieldDefaults } from '../../model/items/fields.ts'
+import { formatIsoTime } from '../../model/items/timing-json.ts'
 import { toRowJson } from '../row-json.ts'
 import type { ImportExportItem, ListData } from '../types.ts'
 import { iterateCsvChunks } from './csv.ts'
@@ -44,6 +45,8 @@ const toItemExportJson = (item: ImportExportItem) => ({
   ...itemFieldsToApiJson(withItemFieldDefaults(item)),
   ...toOwnAisleJson(item),
   done: item.done,
+  ...(item.urgent && { urgent: true }),
+  ...(item.snoozedUntil && { snoozedUntil: formatIsoTime(item.snoozedUntil) }),
   ...toRowJson(item)
 })
 

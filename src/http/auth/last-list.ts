@@ -30,6 +30,9 @@ export async function getPostLoginPath(
   return path === '/' ? getLastListPath(request, lastListService, accountId) : path
 }
 
+export const isPrefetch = ({ headers }: FastifyRequest): boolean =>
+  (headers.purpose ?? headers['sec-purpose']) !== undefined
+
 /** Returns false for a refresh by the page's script, and for a prefetch by the service worker or the browser. */
-export const isPageViewByUser = ({ method, headers }: FastifyRequest): boolean =>
-  method === 'GET' && (headers['x-seen-version'] ?? headers.purpose ?? headers['sec-purpose']) === undefined
+export const isPageViewByUser = (request: FastifyRequest): boolean =>
+  request.method === 'GET' && request.headers['x-seen-version'] === undefined && !isPrefetch(request)

@@ -55,6 +55,9 @@ export interface ListChangeEvent extends RecordedChange, Required<Pick<ChangeDra
 /** Called after a change is committed. A listener must return immediately, because the request is still waiting. */
 type ChangeListener = (change: ListChangeEvent) => void
 
+/** Runs in a change's transaction, after it was recorded, so that what it writes is committed with it. */
+type ChangeHook = (tx: Db, change: Omit<ListChangeEvent, 'added'>) => Promise<void>
+
 /**
  * Returns an idempotency key in the form that is stored. Browsers' keys fit the column; an API client's key is hashed
  * if it has more than 42 characters or any outside the base64url alphabet.
@@ -261,6 +264,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
     return { listId, version: list.version + lastIndex, detail }
   }
 
+  const hooks: ChangeHook[] = []
   const listeners: { listener: ChangeListener; onError: (error: unknown) => void }[] = []
   const notifyListeners = (
     { actorId, at }: ChangeRequest,
@@ -301,6 +305,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
             list,
             currentDraft
           )
+          for (const hook of hooks) await hook(tx, { ...changeRequest, ...change, kind: currentDraft.kind })
           // Only now: the retry of a committed attempt fails above, and must not replace that attempt's draft.
           if (part === undefined) draft = currentDraft
           return change
@@ -344,6 +349,10 @@ export function createChangeLogQueries(historyLimitBytes: number) {
         const [locked] = (await listWriter.lock(tx, [list], changeRequest.at)) as [LockedList]
         return recordChange(locked, await work(tx, locked))
       }),
+
+    addHook(hook: ChangeHook): void {
+      hooks.push(hook)
+    },
 
     /**
      * Registers a listener that is called once after each change, but not for a retried request.

@@ -1,7 +1,7 @@
 import type { TranslateFunction } from '../../i18n/index.ts'
 import { getFirstName } from '../../shared/text.ts'
 import type { Db } from '../../store/db-session.ts'
-import { GUEST_ACTOR_ID } from '../access.ts'
+import { GUEST_ACTOR_ID, type ListAccess } from '../access.ts'
 import { type ItemChange, isEffectiveChange } from '../changes/diff.ts'
 import type { ListStore } from '../store.ts'
 import type { ChangeWithAuthor } from './queries.ts'
@@ -30,6 +30,29 @@ function getEventKinds({ before, after }: ItemChange, isUndo: boolean): ItemEven
   if (before === null) return isUndo ? ['added', 'restored'] : ['added']
   if (after === null) return ['removed']
   return [...new Set(Object.keys(after).map((field): ItemEventKind => (field === 'doneAt' ? 'ticked' : 'edited')))]
+}
+
+/**
+ * Returns who put items on a list, or back on it, in a range of versions. It leaves out what the actor did.
+ * @param range without `after`, it starts at the actor's own latest change
+ */
+export async function findOthersAdditions(
+  { history }: Pick<ListStore, 'history'>,
+  db: Db,
+  { actorId, historyStart }: ListAccess,
+  listId: number,
+  range: { after: number | undefined; upTo: number }
+): Promise<{ after: number; authors: Map<number, ChangeAuthor> }> {
+  const authors = new Map<number, ChangeAuthor>()
+  const after = Math.max(range.after ?? 0, historyStart)
+  for await (const change of history.iterateBackwards(db, listId, { after, before: range.upTo + 1, ...SCAN_LIMITS })) {
+    const { kind, version, accountId, who, undoneBy, detail } = change
+    if (accountId === actorId && range.after === undefined) return { after: version, authors }
+    if (accountId === actorId || undoneBy !== null || !['add', 'copy', 'move'].includes(kind)) continue
+    for (const item of detail.items.filter(isEffectiveChange))
+      if (item.after && !authors.has(item.id)) authors.set(item.id, { accountId, who })
+  }
+  return { after, authors }
 }
 
 /** Returns who last added, removed, ticked and edited each item, among a list's changes after version `since`. */

@@ -40,8 +40,12 @@ export interface ItemTrace {
 }
 
 function applySeenFields(content: ItemContent, fields: SeenFields, { language = 'en' }: LockedList): ItemContent {
-  const { needs, isTicked = content.doneAt !== null, ...columns } = fields
-  const seen = { ...content, doneAt: isTicked ? (content.doneAt ?? 1) : null }
+  const { needs, isTicked = content.doneAt !== null, isUrgent, ...columns } = fields
+  const seen = {
+    ...content,
+    doneAt: isTicked ? (content.doneAt ?? 1) : null,
+    ...(isUrgent && { urgentAt: content.urgentAt ?? 1 })
+  }
   const row = decodeRow(content)
   if (columns.note !== undefined) {
     const quantity = { thousandths: columns.thousandths ?? seen.thousandths, unit: columns.unit ?? seen.unit }

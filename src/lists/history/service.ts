@@ -5,7 +5,7 @@ import { diffItemContent, isEffectiveChange, revertChanges } from '../changes/di
 import { type Item, indexItemContentsById } from '../changes/list-writer.ts'
 import type { ItemRef } from '../ids.ts'
 import type { ListStore } from '../store.ts'
-import { findItemEventAuthors } from './authors.ts'
+import { findItemEventAuthors, findOthersAdditions } from './authors.ts'
 import type { ChangeWithAuthor, HistoryChange } from './queries.ts'
 import { ITEM_SEARCH_LIMITS, visitChangesSince } from './scans.ts'
 import { canUndoChange, createUndoOperations, getAuthorNameUnlessSelf } from './undo.ts'
@@ -57,6 +57,13 @@ export function createHistoryService(store: ListStore) {
 
   return {
     ...createUndoOperations(store),
+
+    findOthersAdditions: (
+      db: DbSession,
+      access: ListAccess,
+      listId: number,
+      range: Parameters<typeof findOthersAdditions>[4]
+    ) => findOthersAdditions(store, db, access, listId, range),
 
     findItemEventAuthors: (db: DbSession, access: ListAccess, list: { id: number; version: number }, since: number) =>
       findItemEventAuthors(store, db, list, Math.max(since, access.historyStart)),

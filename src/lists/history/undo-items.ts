@@ -1,3 +1,4 @@
+import { hasSnoozes } from '../../model/items/timing.ts'
 import { MAX_ITEMS_AFTER_UNDO } from '../../model/limits.ts'
 import { decodeRow } from '../../model/row/columns.ts'
 import { divideRow, hasSameAmounts } from '../../model/row/rest.ts'
@@ -38,7 +39,7 @@ const dropsLaterDishes = (item: ItemContent, after: Partial<ItemContent> | null)
 /**
  * An undo acts on the items as its change left them. Their tick and their amounts belong together, although a change
  * records only one of them.
- * @throws `Rollback` if undoing these entries would put into the basket what nobody has bought, or alter a later purchase
+ * @throws `Rollback` if undoing these entries would hide a need that came later, or alter a later purchase
  */
 export async function assertUndoKeepsNeeds(
   tx: Db,
@@ -60,7 +61,10 @@ export async function assertUndoKeepsNeeds(
     const [wasTicked, isTicked, willBeTicked] = [seen, item, reverted].map(({ doneAt }) => doneAt !== null)
     if (changesAmounts && isTicked !== wasTicked) throw overtakenError()
     if (hasLeftBasket && (changesAmounts || willBeTicked !== isTicked)) throw overtakenError()
-    if (willBeTicked && !isTicked && divideRow(decodeRow(item), decodeRow(seen), 'needs').rest) throw overtakenError()
+    const willBeFolded = hasSnoozes(earlier.get(id) ?? {})
+    if (willBeFolded && item.urgentAt !== seen.urgentAt) throw overtakenError()
+    const willBeHidden = willBeFolded || (willBeTicked && !isTicked)
+    if (willBeHidden && divideRow(decodeRow(item), decodeRow(seen), 'needs').rest) throw overtakenError()
   }
 }
 

@@ -2,6 +2,7 @@ import { isValidQuantity, toUnitComparisonKey } from '../../model/amounts/quanti
 import { type Amount, areUnitsRelated } from '../../model/amounts/units.ts'
 import { applyStep, completeEdit } from '../../model/items/edits.ts'
 import type { EditableItem, ItemFieldKey, ItemFieldValue } from '../../model/items/fields.ts'
+import { findSnoozeEnd, type ItemTiming, isUrgent, setUrgency } from '../../model/items/timing.ts'
 import { findPriceBasis, hasBasisChoice, type PriceBasis } from '../../model/prices/basis.ts'
 import type { NoteAmountEdit } from '../../model/row/columns.ts'
 import { readEditedNote, splitSeenNote } from '../../model/row/columns.ts'
@@ -56,6 +57,8 @@ interface FieldEdit<V> {
 /** The fields of an item to set, and its ticked state. */
 export type ItemEdits = { [K in ItemFieldKey]?: FieldEdit<EditableItem[K]> } & {
   done?: FieldEdit<boolean>
+  urgent?: FieldEdit<boolean>
+  snoozedUntil?: FieldEdit<number | null>
   aisleId?: FieldEdit<string>
   /** The changes of the amounts below the item's name. */
   amounts?: FieldEdit<readonly NoteAmountEdit[]>
@@ -310,6 +313,16 @@ export async function rememberPriceBasis(
   return priceBasisQueries.set(tx, list, listPriceBasisKeys(after, list.language), basis)
 }
 
+/** A value that a client only sends back changes nothing. */
+function editTiming(before: ItemContent, { urgent, snoozedUntil }: ItemEdits, at: number): Partial<ItemTiming> {
+  const end = findSnoozeEnd(before, at)
+  const setsUrgency = urgent && (urgent.value !== isUrgent(before) || (urgent.value && end !== null && !snoozedUntil))
+  return {
+    ...(setsUrgency && setUrgency(before, urgent.value, at)),
+    ...(snoozedUntil && snoozedUntil.value !== end && { snoozedUntil: snoozedUntil.value, shopSnoozes: null })
+  }
+}
+
 /**
  * Applies edits to an item's content. Fields that another user has changed in the meantime keep their value and are
  * listed in `conflicts`.
@@ -319,8 +332,17 @@ function applyEdits(
   fields: ItemEdits,
   at: number
 ): { edited: ItemContent; sets: Record<'price' | 'pricePer', boolean>; conflicts: FieldEditConflict[] } {
-  const { done, aisleId: _aisleId, note: _note, amounts: _amounts, ownAmount: _ownAmount, ...valueEdits } = fields
-  const after = { ...before }
+  const {
+    done,
+    urgent: _urgent,
+    snoozedUntil: _snoozedUntil,
+    aisleId: _aisleId,
+    note: _note,
+    amounts: _amounts,
+    ownAmount: _ownAmount,
+    ...valueEdits
+  } = fields
+  const after = { ...before, ...editTiming(before, fields, at) }
   const conflicts: FieldEditConflict[] = []
   if (done) after.doneAt = done.value ? (before.doneAt ?? at) : null
   for (const [field, edit] of Object.entries(valueEdits) as [ItemFieldKey, FieldEdit<ItemFieldValue>][]) {
@@ -331,6 +353,7 @@ function applyEdits(
       Object.assign(after, { [field]: edit.value })
     else conflicts.push({ field, seen: edit.seen, theirs, yours: edit.value })
   }
+  if (after.shop !== before.shop) after.usualShop = null
   // A price means something only with the quantity that it buys, so a conflict in either holds back both.
   if (conflicts.some(({ field }) => field === 'price' || field === 'pricePer')) {
     for (const field of ['price', 'pricePer'] as const) {

@@ -1,3 +1,4 @@
+import { getUsualShop } from '../../model/items/timing.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess, ListId } from '../access.ts'
@@ -48,8 +49,13 @@ interface MoveReport extends NotedPricesReport {
 /** `strict` is set for a program, whose items share a row only if their quantities add up. */
 type CopyOptions = StrictBulkChangeOption & { merge?: boolean }
 
-/** A copy is unticked. If it has no price, it may get its last one. */
-const toCopy = ({ price, uid: _, ...item }: Item): NewItem => (price === null ? item : { ...item, price })
+/** A copy is unticked, and for today. If it has no price, it may get its last one. */
+const toCopy = ({ price, uid: _, ...item }: Item): NewItem => ({
+  ...item,
+  shop: getUsualShop(item),
+  snoozedUntil: null,
+  ...(price !== null && { price })
+})
 
 /** Creates the operations that move or copy items between lists that an account can access. */
 export function createItemMoveCopyOperations(store: ListStore) {

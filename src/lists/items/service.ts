@@ -11,6 +11,7 @@ import { createRowMergeOperations } from './merge-rows.ts'
 import { createItemMoveCopyOperations } from './move-copy.ts'
 import { createItemReadOperations } from './read.ts'
 import { createTickOperations } from './tick.ts'
+import { createTimingOperations } from './timing.ts'
 
 export type { Item } from '../changes/list-writer.ts'
 export type { ChangeApplied, ChangeRejected } from '../changes/results.ts'
@@ -38,6 +39,7 @@ export const createItemService = (store: ListStore) => ({
   ...createSingleItemOperations(store),
   ...createAddItemOperations(store),
   ...createTickOperations(store),
+  ...createTimingOperations(store),
   ...createBulkItemOperations(store),
   ...createAdditionButtonOperations(store),
   ...createAmountAndPriceButtonOperations(store),

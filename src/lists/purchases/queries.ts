@@ -1,5 +1,6 @@
 import { and, desc, eq, gt, inArray, lt, lte, sql } from 'drizzle-orm'
 import { withItemFieldDefaults } from '../../model/items/fields.ts'
+import { NO_TIMING } from '../../model/items/timing.ts'
 import { computeRowTotal } from '../../model/prices/price.ts'
 import { NO_FACTS } from '../../model/row/columns.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
@@ -60,13 +61,14 @@ export const toPastPurchase = (
 
 function toRow(listId: number, purchase: PastPurchase): typeof purchases.$inferInsert {
   const { id, itemId, doneAt: boughtAt, removedIn: version, name, thousandths, unit, shop, cost } = purchase
-  const details = JSON.stringify(
-    Object.fromEntries(DETAIL_KEYS.flatMap(key => (purchase[key] ? [[key, purchase[key]]] : [])))
-  )
+  const details = JSON.stringify({
+    ...Object.fromEntries(DETAIL_KEYS.flatMap(key => (purchase[key] ? [[key, purchase[key]]] : []))),
+    usualShop: purchase.usualShop ?? undefined
+  })
   return { listId, id, itemId, boughtAt, version, name, thousandths, unit, shop, cost, details }
 }
 
-const EMPTY_ITEM = { ...withItemFieldDefaults({ name: '' }), ...NO_FACTS, uid: null, pictures: null }
+const EMPTY_ITEM = { ...withItemFieldDefaults({ name: '' }), ...NO_FACTS, ...NO_TIMING, uid: null, pictures: null }
 
 const fromRow = ({
   listId: _,

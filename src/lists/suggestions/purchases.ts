@@ -5,6 +5,7 @@ import type { Language } from '../../i18n/index.ts'
 import { toNameKey } from '../../model/aisles/name-key.ts'
 import { toUnitComparisonKey } from '../../model/amounts/quantity.ts'
 import { convertQuantity } from '../../model/amounts/units.ts'
+import { getUsualShop } from '../../model/items/timing.ts'
 import { decodeRow, withRow } from '../../model/row/columns.ts'
 import { toHouseholdRow } from '../../model/row/dishes.ts'
 import { isRecentPurchase } from '../../model/row/recent-purchase.ts'
@@ -39,9 +40,10 @@ export type ScoredPurchase = Purchase & { score: number; boughtAt: number; isFor
 
 export const isPurchase = (item: Partial<ItemContent> | null): item is Purchase => Boolean(item?.doneAt)
 
-/** Leaves out the items that only dishes asked for, and gives the others what the household asked for. */
+/** Leaves out the items that only dishes asked for, and gives the others what the household asked for, and their usual shop. */
 export const omitIngredients = <I extends ItemContent>(items: readonly I[], language: Language = 'en'): I[] =>
-  items.flatMap(item => {
+  items.flatMap(listed => {
+    const item = { ...listed, shop: getUsualShop(listed) }
     if (!item.needs && !item.recipes) return item
     const row = toHouseholdRow(decodeRow(item))
     return row ? withRow(item, row, language) : []

@@ -1,4 +1,5 @@
 import type { Language } from '../../i18n/languages.ts'
+import { getUsualShop } from '../../model/items/timing.ts'
 import type { Db } from '../../store/db.ts'
 import type { ListAccess } from '../access.ts'
 import type { ListRow } from '../changes/list-writer.ts'
@@ -48,7 +49,7 @@ async function findReplacementShops(
   const record = needsPurchases ? await openPurchaseRecord(store, db, list, list) : undefined
   const past = (await record?.read({ limit: MAX_RANKED_PURCHASES })) ?? []
   const purchases = indexLatest(
-    past.map(purchase => ({ ...purchase, boughtAt: purchase.doneAt })),
+    past.map(purchase => ({ ...purchase, shop: getUsualShop(purchase), boughtAt: purchase.doneAt })),
     list.language
   )
   return new Map(foreign.map(({ key, shopHere }) => [key, shopHere ?? purchases.get(key)?.shop ?? '']))

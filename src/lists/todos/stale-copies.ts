@@ -1,6 +1,7 @@
 // Tells an app's edits from the outdated parts of its copy. Without `If-Match`, both arrive as differences from the item.
 // A value that the item had earlier may be either, so the item keeps its own, unless the app must have seen that.
 
+import { isUrgent } from '../../model/items/timing.ts'
 import type { AppWrite } from '../changes/diff.ts'
 import type { Item } from '../changes/list-writer.ts'
 import type { SeenState } from '../history/item-trace.ts'
@@ -17,6 +18,7 @@ import {
   toPartValues
 } from './copy-parts.ts'
 import { type EarlierState, listStatesSince, type TodoHistory } from './earlier-states.ts'
+import { splitUrgency } from './priority.ts'
 import {
   cleanDescription,
   formatSummary,
@@ -51,6 +53,8 @@ export interface TodoUpdate {
   summary: NewItem | undefined
   note: string
   isDone: boolean
+  /** Undefined unless the app's user has changed the priority. */
+  urgent: boolean | undefined
   extras: TodoExtras
   /** What was not applied as it was sent. Stored in the change. */
   ignored: string[]
@@ -134,14 +138,22 @@ export async function reconcileTodo(
   const description = isCut ? joinDescription(splitDescription(submitted.description)) : submitted.description
   const hasOtherSummary = summary !== '' && !isSameText(summary, current.summary)
   const changesTick = isDone !== (item.doneAt !== null)
-  const sentExtras = withRevision(submitted.extras, findRevision(current.extras))
+  const { extras: ownExtras, isUrgent: sentUrgency = isUrgent(item) } = splitUrgency(submitted.extras, current.extras)
+  const hasOtherUrgency = sentUrgency !== isUrgent(item)
+  const sentExtras = withRevision(ownExtras, findRevision(current.extras))
   // A retry has the revision from before its first attempt.
   const isRetry = findRevision(submitted.extras) !== findRevision(current.extras)
   const isMerged = app.copy === 'merged' && !isRetry
   const isCached = app.copy !== 'current' && !isMerged
 
   // The most common write, a tick of a current copy, needs no history. In Errands, it may be part of an edit.
-  const isPlain = isCached && !isRetry && !hasOtherSummary && !hasOtherNote && isSameExtras(sentExtras, current.extras)
+  const isPlain =
+    isCached &&
+    !isRetry &&
+    !hasOtherSummary &&
+    !hasOtherNote &&
+    !hasOtherUrgency &&
+    isSameExtras(sentExtras, current.extras)
   const history = app.copy === 'current' || (isPlain && app.rereads) ? { states: [] } : await readHistory()
   const states = history.states
     .filter(({ replacedAt }) => options.at - replacedAt < app.maxAgeMs)
@@ -161,7 +173,10 @@ export async function reconcileTodo(
   const now = toPartValues(item)
   const differing = PARTS.filter(part => sent[part] !== undefined && sent[part] !== now[part])
   const isNew = (part: Part) => states.every(({ parts }) => parts[part] !== sent[part])
-  const hasNews = differing.some(isNew) || !isSameExtras(extras, current.extras)
+  const isUrgencyStale =
+    isCached && ((mayOmit && !sentUrgency) || sinceFullWrite.some(({ content }) => isUrgent(content) === sentUrgency))
+  const urgent = hasOtherUrgency && !isUrgencyStale ? sentUrgency : undefined
+  const hasNews = differing.some(isNew) || urgent !== undefined || !isSameExtras(extras, current.extras)
 
   // Only a write without another purpose is a second attempt at what was ignored.
   const unseen = isCached && (hasNews || changesTick) ? sinceFullWrite : sinceReread
@@ -220,15 +235,20 @@ export async function reconcileTodo(
   const newSummary = parsed && !isSummaryStale ? toNewSummary(parsed, item, stale) : undefined
   const ignored: string[] = [...stale]
   if (hasStaleTick) ignored.push('tick')
+  // An untick brings an urgency back that the app's copy lacks.
+  const isRestored = changesTick && !isDone && !sentUrgency && item.urgentAt !== null
+  if ((hasOtherUrgency && isUrgencyStale) || isRestored) ignored.push('urgency')
   if (summary === '' || omitsNote || !isSameExtras(extras, sentExtras)) ignored.push('omission')
   return {
     summary: newSummary,
     note: omitsNote ? joinNotes(newSummary?.note ?? '', currentNote) : toNewNote(copy.note, currentNote, edited, stale),
     isDone: hasStaleTick ? !isDone : isDone,
+    urgent,
     extras,
     ignored,
     seen: findSeen(),
     editsAmounts,
-    isEdit: differing.some(isNew) || !isSameExtras(toUserExtras(extras), toUserExtras(current.extras))
+    isEdit:
+      differing.some(isNew) || urgent !== undefined || !isSameExtras(toUserExtras(extras), toUserExtras(current.extras))
   }
 }

@@ -2,6 +2,7 @@
 
 import { hash } from 'node:crypto'
 import type { Language } from '../../i18n/index.ts'
+import { isUrgent } from '../../model/items/timing.ts'
 import type { Item } from '../changes/list-writer.ts'
 import { NO_EXTRAS, type TodoExtras } from '../items/todo-extras.ts'
 import type { TodoIdentity } from './identity.ts'
@@ -48,6 +49,7 @@ export function withRevision(extras: TodoExtras, revision: unknown): TodoExtras 
 export interface Todo extends Omit<SubmittedTodo, 'isDone' | 'completedAt' | 'productId' | 'propertyNames'> {
   itemId: number
   doneAt: number | null
+  isUrgent?: true
   /**
    * A quoted digest of the other members. The item's version would also change with a price or an aisle, and some apps
    * discard their user's edit after a 412.
@@ -61,7 +63,16 @@ export function toTodo({ item, name, uid, extras: json }: StoredTodo, language: 
   const extras: TodoExtras = toItemNote(longNote) === item.note ? stored : withoutLongNote
   const description = extras.longNote ?? item.note
   const summary = formatSummary(item, language)
-  const content = { itemId: item.id, name, uid, summary, description, doneAt: item.doneAt, extras }
+  const content = {
+    itemId: item.id,
+    name,
+    uid,
+    summary,
+    description,
+    doneAt: item.doneAt,
+    extras,
+    ...(isUrgent(item) && { isUrgent: true as const })
+  }
   return { ...content, etag: `"${hash('sha256', JSON.stringify(content)).slice(0, 24)}"` }
 }
 

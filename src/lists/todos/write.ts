@@ -28,6 +28,7 @@ import type { ListStore } from '../store.ts'
 import type { EarlierState } from './earlier-states.ts'
 import { findClearedItem, listStatesSince, readTodoHistory } from './earlier-states.ts'
 import { generateIdentity, type TodoIdentity } from './identity.ts'
+import { splitUrgency } from './priority.ts'
 import { todoQueries } from './queries.ts'
 import { reconcileTodo, type TodoUpdate } from './stale-copies.ts'
 import {
@@ -115,14 +116,15 @@ export async function addTodo(
   app: TodoApp | undefined,
   context: TodoWriteContext
 ): Promise<ChangeDraft<unknown>> {
-  const { name, uid, summary, description, isDone, extras } = submitted
+  const { name, uid, summary, description, isDone } = submitted
+  const { extras, isUrgent: urgent = false } = splitUrgency(submitted.extras, NO_EXTRAS)
   const { at, language, localeCurrency } = context
   const whole = parseSummary(summary || getTranslatorForLanguage(language)('caldav.untitled'), context)
   const note = joinNotes(whole.note, description)
   const parsed = app ? await subtractClearedPurchase(tx, list, submitted, whole, context) : whole
   await releaseIdentity(tx, list, { name, uid }, at)
   const addition = {
-    items: [{ ...parsed, note: toItemNote(note), done: isDone, isNoteLiteral: true }],
+    items: [{ ...parsed, note: toItemNote(note), done: isDone, urgent, isNoteLiteral: true }],
     ifListed: 'separate'
   } as const
   const change = await addToLockedList(store, tx, list, addition, { ...context, assumedCurrency: localeCurrency })
@@ -154,10 +156,11 @@ async function applyUpdate(
   { item, current, update }: { item: Item; current: Todo; update: TodoUpdate },
   context: TodoWriteContext
 ): Promise<ChangeDraft<EditReport>> {
-  const { summary, note, isDone, seen, editsAmounts, ignored } = update
+  const { summary, note, isDone, urgent, seen, editsAmounts, ignored } = update
   const basis = summary && (await findChosenBasis(tx, list, summary))
   const edits = summary ? toSummaryEdits(summary, basis) : {}
   if (!isSameText(note, cleanDescription(current.description))) edits.note = { value: toItemNote(note) }
+  if (urgent !== undefined) edits.urgent = { value: urgent }
   const editContext = { ...context, currency: summary?.currency, isEntered: true }
   if (seen && editsAmounts) return editSeenItem(tx, list, item.id, edits, { ...editContext, seen })
 

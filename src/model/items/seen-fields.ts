@@ -3,6 +3,7 @@ import type { StoredNeeds } from '../row/stored-needs.ts'
 /** What a client says about the row that it showed. A page sends it as JSON in the field `seen`, and never with a note. */
 export interface SeenFields {
   name?: string
+  isUrgent?: boolean
   isTicked?: boolean
   thousandths?: number
   unit?: string

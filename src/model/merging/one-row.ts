@@ -4,6 +4,7 @@ import type { Language } from '../../i18n/languages.ts'
 import { inflectUnit } from '../amounts/quantity.ts'
 import { type Amounts, findRelated, subtractAmounts } from '../amounts/sums.ts'
 import { type Amount, areUnitsRelated, isOnePiece, type NamedAmount, toCanonicalUnit } from '../amounts/units.ts'
+import { mergeTiming } from '../items/timing.ts'
 import type { PriceBasis } from '../prices/basis.ts'
 import { decodeRow, fitsColumns, withRow } from '../row/columns.ts'
 import { setTotal } from '../row/edit.ts'
@@ -123,7 +124,12 @@ export function mergeIntoOneRow<C extends MergeableItem>(
   const isCorrection = isDuplicate || isOnePart || isRenewed || mode === 'sum' || isRestated
   if (listed.price && added.price && !isCorrection) priced.price = addPrices(listed, added, priced)
 
-  const content = { ...withRow(existing, priced, language), shop, doneAt: isRenewed ? null : existing.doneAt }
+  const content = {
+    ...withRow(existing, priced, language),
+    ...mergeTiming(existing, line.content),
+    shop,
+    doneAt: isRenewed ? null : existing.doneAt
+  }
   if (listed.price && added.price && !isCorrection && content.price === null) return undefined
   return { content: isRenewed ? { ...content, ...keepSpelling(existing, content) } : content, isDuplicate }
 }

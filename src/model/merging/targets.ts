@@ -1,6 +1,7 @@
 // Decides which row each item of an addition goes into.
 
 import { type Amounts, sumAmounts } from '../amounts/sums.ts'
+import { withoutTiming } from '../items/timing.ts'
 import { decodeRow } from '../row/columns.ts'
 import { isRecentPurchase } from '../row/recent-purchase.ts'
 import { type Dish, getTotal } from '../row/row.ts'
@@ -92,7 +93,8 @@ export function findMergeTargets<C extends MergeableItem, I extends C>(
     if (keepsOneRow) rows.sort((a, b) => Number(isOpen(b)) - Number(isOpen(a)))
     for (const row of rows) {
       if (isOpen(line) ? tickedRows.has(row) : isOpen(row)) continue
-      const merged = merge({ ...row, statedAmounts: statedAmounts.get(row) }, line)
+      const listedContent = isOpen(line) && !isOpen(row) ? withoutTiming(row.content) : row.content
+      const merged = merge({ ...row, content: listedContent, statedAmounts: statedAmounts.get(row) }, line)
       if (!merged) continue
       const content = clearsShop(row, line) ? { ...merged.content, shop: '' } : merged.content
       if (isOpen(line) && isRecentPurchase(row.content, now))

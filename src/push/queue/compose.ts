@@ -26,7 +26,7 @@ function formatNames(language: Language, names: readonly string[]): string {
 }
 
 /** Returns undefined if there are no additions. */
-function describeAdditions(language: Language, additions: readonly Addition[]): string | undefined {
+function describeAdditions(language: Language, additions: readonly Addition[], isUrgent: boolean): string | undefined {
   if (additions.length === 0) return undefined
   const t = getTranslatorForLanguage(language)
   const authors = [...new Map(additions.map(({ author }) => [author.accountId, author])).values()]
@@ -34,7 +34,7 @@ function describeAdditions(language: Language, additions: readonly Addition[]): 
   authors.sort((a, b) => Number(a.who !== null) - Number(b.who !== null))
   const authorNames = authors.map(author => formatAuthorName(t, author))
   const itemNames = additions.map(({ name }) => name)
-  return t('push.added', {
+  return t(isUrgent ? 'push.urgent' : 'push.added', {
     count: authors.length,
     who: formatNames(language, authorNames),
     names: formatNames(language, itemNames)
@@ -60,7 +60,11 @@ export async function composePayload(
   const t = getTranslatorForLanguage(language)
   let body: string | undefined
   if (message.kind === 'additions') {
-    body = describeAdditions(language, await findAdditions(store, db, { message, list, subscribedAt: createdAt }))
+    body = describeAdditions(
+      language,
+      await findAdditions(store, db, { message, list, subscribedAt: createdAt }),
+      message.isUrgent === 1
+    )
   } else {
     const sender =
       (await store.members.findAccess(db, listId, senderId)) && (await store.accounts.findIdentity(db, senderId))

@@ -7,7 +7,9 @@ import type { PushMessageRow } from './queries.ts'
 /** The longest `Topic` (RFC 8030). Apple decodes it as base64url, so not every shorter length would do. */
 const ID_LENGTH = 32
 
-type ListEvent = Pick<PushMessageRow, 'listId' | 'kind' | 'senderId' | 'afterVersion' | 'lastVersion' | 'at'>
+type ListEvent = Pick<PushMessageRow, 'listId' | 'kind' | 'senderId' | 'afterVersion' | 'lastVersion' | 'at'> & {
+  isUrgent?: 1
+}
 
 /** Returns the subscriptions of a list's users, except for the sender and those who muted the list. */
 export async function findRecipients(
@@ -28,6 +30,7 @@ export function enqueue(
   recipients: readonly SubscriptionRef[]
 ): Promise<void> {
   const messages = recipients.map(({ accountId, id: subscriptionId }) => ({
+    isUrgent: 0,
     ...event,
     id: computeSha256Digest(subscriptionId, JSON.stringify(event)).slice(0, ID_LENGTH),
     accountId,

@@ -20,7 +20,7 @@ import { parsePlainLine } from './plain-line.ts'
 import { EXPORT_WORDS } from './words.ts'
 
 export interface ItemToFormatAsText
-  extends Omit<ParsedLine, 'explicit' | 'line' | 'price' | 'pricePer' | 'shelfPrice'> {
+  extends Omit<ParsedLine, 'explicit' | 'line' | 'price' | 'pricePer' | 'shelfPrice' | 'urgent' | 'snoozedUntil'> {
   price?: number | null
   pricePer?: number | null
   shelfPrice?: number | null

@@ -36,6 +36,9 @@ export interface ParsedLine extends PriceFields {
   shop: string
   note: string
   done: boolean
+  urgent?: true
+  /** Only a table or a file has it. */
+  snoozedUntil?: number
   /** The aisle that a heading above the line names. */
   aisle?: string
   /** Which fields the user wrote. The others are defaults, and may be filled in from earlier purchases of the item. */

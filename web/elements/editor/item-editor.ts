@@ -1,4 +1,4 @@
-// The editors and the aisle picker, which open in a row's panel.
+// The editors and the shop picker, which open in a row's panel.
 
 import { SEEN_AISLE_ID_FIELD, toUnchangedAisleInput } from '../../../src/model/aisles/item-aisle.ts'
 import {
@@ -9,6 +9,7 @@ import {
 } from '../../../src/model/amounts/quantity.ts'
 import { parseUnitField } from '../../../src/model/amounts/standard-units.ts'
 import { readAmountEntries } from '../../../src/model/items/amount-fields.ts'
+import { findSnoozeEnd } from '../../../src/model/items/timing.ts'
 import { MAX_NOTE_LENGTH } from '../../../src/model/limits.ts'
 import type { EnteredPrice } from '../../../src/model/prices/entered-price.ts'
 import { buildPriceEditFields, PRICE_CHOICE_FIELD } from '../../../src/model/prices/form-fields.ts'
@@ -22,6 +23,7 @@ import { ACCEPTED_IMAGE_TYPES, downscaleImageBeforeUpload } from '../../shared/r
 import { getPageLanguage, type MessageKey, t } from '../../shared/texts.ts'
 import type { DisplayedItem } from '../list/item-rows.ts'
 import { listAisles } from '../list/list-aisles.ts'
+import { putOffUntil } from '../list/timing-actions.ts'
 import { keepAboveKeyboard, scrollIntoViewWithFocus } from './above-keyboard.ts'
 import { AmountEntries } from './amount-entries.ts'
 import { PriceEditor } from './price-editor.ts'
@@ -131,6 +133,12 @@ function createPageLinkOrPictureInput({ pageUrl, addPicture }: ItemEditorHost): 
   return label
 }
 
+/** Returns the day on which an item comes back from *Later*, as a date input has it, in the user's time zone. */
+function formatReturnDay(item: DisplayedItem): string {
+  const end = findSnoozeEnd({ ...item, doneAt: null }, Date.now())
+  return end === null ? '' : new Date(end - new Date(end).getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
+}
+
 /** Creates a control for each of an item's fields. The inputs for the price and for another shop start empty. */
 function createControls(item: DisplayedItem) {
   const createInput = (attributes: Record<string, string | number>) => setUpControl(createElement('input'), attributes)
@@ -162,6 +170,7 @@ class ItemEditor {
   private readonly shops: ShopEditor
   private readonly amounts: AmountEntries
   private readonly pageControl: HTMLElement
+  private readonly returnDay: HTMLInputElement
   private readonly summary = createElement('span')
   private readonly error = Object.assign(createElement('p', 'wrong'), { id: 'e-editor' })
 
@@ -172,6 +181,11 @@ class ItemEditor {
     this.shops = new ShopEditor(host.item.shop, this.controls.shop)
     this.amounts = new AmountEntries(decodeRow(host.item))
     this.pageControl = createPageLinkOrPictureInput(host)
+    this.returnDay = setUpControl(createElement('input'), {
+      type: 'date',
+      name: 'until',
+      value: formatReturnDay(host.item)
+    })
     this.error.setAttribute('role', 'alert')
     const actions = createParent(
       'div',
@@ -204,6 +218,7 @@ class ItemEditor {
       createParent('summary', '', t('list.js.details'), ' ', this.summary),
       this.shops.element,
       this.prices.element,
+      ...(this.host.item.isTicked ? [] : [createField('list.js.notBefore', this.returnDay)]),
       createParent(
         'div',
         'editor-actions',
@@ -266,7 +281,11 @@ class ItemEditor {
     else if (Array.from(texts.shop).length > MAX_TEXT_FIELD_LENGTH)
       this.reject(controls.shop, t('field.tooLong', { max: MAX_TEXT_FIELD_LENGTH }))
     else if (price.error) this.reject(controls.price, price.error)
-    else saveChanges(host, { ...host.item, ...texts, thousandths, unit }, price.entered, this.amounts.fields)
+    else {
+      saveChanges(host, { ...host.item, ...texts, thousandths, unit }, price.entered, this.amounts.fields)
+      const { value, defaultValue } = this.returnDay
+      if (value !== defaultValue) putOffUntil(host.item.id, Math.max(Date.parse(`${value}T00:00`), 0) || undefined)
+    }
   }
 
   private readonly onInput = ({ target }: Event): void => {
@@ -317,19 +336,27 @@ export const showEditor = (panel: Element, host: ItemEditorHost): void => showFi
 
 export const showPriceEditor = (panel: Element, host: ItemEditorHost): void => showFields(panel, host, true)
 
-/** Replaces a panel's buttons with one for each aisle, which saves at once. */
-export function showAislePicker(panel: Element, host: ItemEditorHost): void {
-  const picker = createElement('div', 'editor aisle-picker')
-  for (const { id: aisle, name, isNamedByUser } of listAisles()) {
-    const button = createNonSubmitButton('', name, () => saveChanges(host, { ...withWords(host.item), aisle }))
-    button.translate = !isNamedByUser
-    button.dataset.aisle = aisle
-    button.setAttribute('aria-pressed', String(aisle === host.item.aisle))
-    picker.append(button)
-  }
-  panel.replaceChildren(picker)
-  ;(picker.querySelector<HTMLElement>('[aria-pressed="true"]') ?? picker.querySelector('button'))?.focus({
-    preventScroll: true
+/** Replaces a panel's buttons with the item's shops. A tap on one saves it at once, as the only one. */
+export function showShopPicker(panel: Element, host: ItemEditorHost): void {
+  const input = setUpControl(createElement('input'), { maxlength: MAX_TEXT_FIELD_LENGTH, enterkeyhint: 'done' })
+  const save = (shop: string) => saveChanges(host, { ...withWords(host.item), shop })
+  const shops = new ShopEditor(host.item.shop, input, save)
+  const saveTyped = () => save(input.value.trim() || host.item.shop)
+  input.addEventListener('keydown', event => {
+    if (event.key !== 'Enter' || isImeComposing(event)) return
+    event.preventDefault()
+    saveTyped()
   })
+  const actions = createParent(
+    'div',
+    'editor-actions',
+    createNonSubmitButton('primary', t('item.save'), saveTyped),
+    createNonSubmitButton('', t('list.anywhere'), () => save(''))
+  )
+  const picker = createParent('div', 'editor shop-picker', shops.element, actions)
+  panel.replaceChildren(picker)
+  picker.querySelector<HTMLElement>('button, input')?.focus({ preventScroll: true })
   panel.scrollIntoView({ block: 'nearest' })
+  keepAboveKeyboard(picker)
+  void shops.loadOfferedShops()
 }

@@ -3,7 +3,6 @@ import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../.
 import { isImeComposing } from '../../shared/ime-composition.ts'
 import { t } from '../../shared/texts.ts'
 import {
-  type DisplayedItem,
   findEnclosingRowElement,
   findRowQuantityButton,
   ITEM_ROW_CSS_CLASSES,
@@ -13,19 +12,19 @@ import {
 
 const IDLE_EDITOR_MS = 30_000
 
-type EditorTool = 'showEditor' | 'showPriceEditor' | 'showAislePicker'
+export type EditorTool = 'showEditor' | 'showPriceEditor' | 'showShopPicker' | 'toggleUrgent' | 'toggleLater'
 
 interface ItemActions {
   /** Changes the quantity by `delta` thousandths, which may be negative. */
   adjustQuantity(id: string, delta: number): void
   remove(id: string): void
-  /** Opens an editor or the aisle picker in the panel. `pageUrl` is the item's own page. */
+  /** Runs a tool of the script that loads later, such as an editor in the panel. `pageUrl` is the item's own page. */
   edit(id: string, panel: Element, tool: EditorTool, pageUrl: string): Promise<void>
 }
 
 /**
- * The panel with an item's actions besides ticking: −, +, edit, price, aisle and delete. A list has one panel. It opens
- * under the row whose quantity was pressed and covers the next row, so that nothing moves.
+ * The panel with an item's actions besides ticking: −, +, edit, price, shop and delete, and when it is wanted. A list has one
+ * panel. It opens under the row whose quantity was pressed and covers the next rows, so that nothing moves.
  */
 export class ItemActionsPanel {
   private readonly list: Element
@@ -49,7 +48,7 @@ export class ItemActionsPanel {
     const wasOpenHere = this.row === row
     this.close()
     if (wasOpenHere) return
-    const panel = this.createPanel(readDisplayedItem(row))
+    const panel = this.createPanel(row)
     row.append(panel)
     this.panel = panel
     this.openedAt = Date.now()
@@ -57,7 +56,8 @@ export class ItemActionsPanel {
     panel.scrollIntoView({ block: 'nearest' })
   }
 
-  private createPanel({ id, name, aisle }: DisplayedItem): HTMLElement {
+  private createPanel(row: Element): HTMLElement {
+    const { id, name, urgentAt, isTicked } = readDisplayedItem(row)
     const { list, actions } = this
     const panel = createElement('div', 'panel')
     panel.setAttribute('role', 'group')
@@ -80,17 +80,27 @@ export class ItemActionsPanel {
     }
     const createTool = (className: string, text: string, tool: EditorTool) =>
       createNonSubmitButton(className, text, () => actions.edit(id, panel, tool, link.href))
-    const aisleButton = createTool('pick-aisle', t('label.aisle'), 'showAislePicker')
-    aisleButton.dataset.aisle = aisle
     panel.append(
       createStep(-1, '−', t('list.less')),
       createElement('span', ITEM_ROW_CSS_CLASSES.amount),
       createStep(1, '+', t('list.more')),
       link,
       createTool('set-price', t('file.column.price'), 'showPriceEditor'),
-      ...(list.hasAttribute('data-no-aisles') ? [] : [aisleButton]),
+      createTool('pick-shop', t('file.column.shop'), 'showShopPicker'),
       createNonSubmitButton('bad', t('list.remove'), () => actions.remove(id))
     )
+    if (isTicked) return panel
+    const isLater = row.matches('.later')
+    const urgentButton = createTool('set-urgent', t('list.js.urgent'), 'toggleUrgent')
+    urgentButton.setAttribute('aria-pressed', String(urgentAt !== null && !isLater))
+    const who = row.getAttribute('data-by') ?? document.querySelector('unseen-changes')?.addedBy.get(id)
+    panel
+      .appendChild(createElement('p', 'when'))
+      .append(
+        urgentButton,
+        createTool('set-later', t(isLater ? 'list.js.today' : 'list.js.notToday'), 'toggleLater'),
+        createElement('small', '', who ? t('list.js.from', { who }) : '')
+      )
     return panel
   }
 
@@ -135,7 +145,7 @@ export class ItemActionsPanel {
     return this.hasUnsavedText || (this.isEditing && Date.now() - this.openedAt < IDLE_EDITOR_MS)
   }
 
-  /** Whether the editor or the aisle picker is open. */
+  /** Whether an editor is open. */
   private get isEditing(): boolean {
     return Boolean(this.panel?.querySelector('.editor'))
   }

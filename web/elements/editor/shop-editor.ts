@@ -11,6 +11,8 @@ import { fetchOfferedShops } from '../entry/preview-request.ts'
 /** The list's shops as the server last sent them, which include those without an item at present. */
 let offeredShops: readonly string[] = []
 
+export const listKnownShops = (): string[] => [...readShopsOnPage(), ...offeredShops]
+
 export class ShopEditor {
   readonly element = createElement('fieldset', 'shop-choices')
   private readonly seenField: string
@@ -18,8 +20,14 @@ export class ShopEditor {
   /** The buttons by their shop's folded name. Checkboxes in a row would be taken for its tick. */
   private readonly buttons = new Map<string, HTMLButtonElement>()
 
-  /** @param input takes a shop that has no button */
-  constructor(seenField: string, input: HTMLInputElement) {
+  private readonly onPick: ((shop: string) => void) | undefined
+
+  /**
+   * @param input takes a shop that has no button
+   * @param onPick receives a pressed button's shop, instead of the button being toggled
+   */
+  constructor(seenField: string, input: HTMLInputElement, onPick?: (shop: string) => void) {
+    this.onPick = onPick
     this.seenField = seenField
     this.input = input
     this.element.append(createElement('legend', '', t('file.column.shop')), input)
@@ -42,7 +50,7 @@ export class ShopEditor {
 
   private addMissingButtons(): void {
     const own = splitShopNames(this.seenField)
-    for (const name of listShopChoices(this.seenField, [...readShopsOnPage(), ...offeredShops])) {
+    for (const name of listShopChoices(this.seenField, listKnownShops())) {
       const key = foldCaseAndAccents(name)
       if (this.buttons.has(key)) continue
       const button = this.createButton(name, own.includes(name))
@@ -55,6 +63,7 @@ export class ShopEditor {
 
   private createButton(name: string, isPressed: boolean): HTMLButtonElement {
     const button = createNonSubmitButton('', name, () => {
+      if (this.onPick) return this.onPick(name)
       button.setAttribute('aria-pressed', String(button.getAttribute('aria-pressed') !== 'true'))
       button.dispatchEvent(new Event('input', { bubbles: true }))
     })

@@ -23,4 +23,4 @@ function offerOnlyHere(entry: OutboxEntry): ToastAction[] {
   return [{ text, onClick: async () => void (await changes?.submit(createOutboxEntry({ account, list, ...content }))) }]
 }
 
-if (changes) changes.listWaitingActions = offerOnlyHere
+changes?.waitingActionSources?.push(offerOnlyHere)

@@ -76,7 +76,7 @@ export function planItems(items: readonly EnteredItem[], listed: readonly Listed
   const viewedShop = readViewedShop()
   const lines = items.map(item => ({
     content: withRowFacts(
-      normalizePrice({ ...DEFAULTS, ...item, doneAt: item.done ? 1 : null }),
+      normalizePrice({ ...DEFAULTS, ...item, doneAt: item.done ? 1 : null, urgentAt: item.urgent ? 1 : null }),
       { ...item, isCounted: item.explicit?.quantity },
       getPageLanguage()
     ),
@@ -102,7 +102,20 @@ export function toRowState(item: MergeableItem): ExpectedResult['after'] {
   const { name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit, doneAt } = item
   const prices = { price, pricePer, shelfPrice, shelfUnit }
   const facts = { needs: item.needs, amountFact: item.amountFact, priceFact: item.priceFact }
-  return { name, thousandths, unit, shop, note, ...prices, ...facts, isTicked: doneAt !== null }
+  const { urgentAt = null, snoozedUntil = null, shopSnoozes = null } = item
+  return {
+    name,
+    thousandths,
+    unit,
+    shop,
+    note,
+    ...prices,
+    ...facts,
+    urgentAt,
+    snoozedUntil,
+    shopSnoozes,
+    isTicked: doneAt !== null
+  }
 }
 
 /** Returns what the list shows for each item until the server has responded. */

@@ -44,7 +44,9 @@ function toChosenItem(entry: ParsedLine & { chosenBasis?: PriceBasis }, currency
   } = entry
   const members = [name, thousandths, unit, shop, note, aisle, done, price, pricePer, currency, isBasisAssumed] as const
   const isCounted = entry.explicit.quantity && isOnePiece(entry)
-  if (isOwnAisle(aisleId)) return [...members, shelfPrice, shelfUnit, isCounted, chosenBasis, aisleId]
+  const ownAisleId = isOwnAisle(aisleId) ? aisleId : null
+  if (entry.urgent) return [...members, shelfPrice, shelfUnit, isCounted, chosenBasis, ownAisleId, true]
+  if (ownAisleId) return [...members, shelfPrice, shelfUnit, isCounted, chosenBasis, ownAisleId]
   return shelfUnit || isCounted || chosenBasis
     ? [...members, shelfPrice, shelfUnit, isCounted, chosenBasis]
     : [...members]

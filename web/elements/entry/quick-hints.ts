@@ -128,12 +128,21 @@ class QuickHints extends HTMLElement {
       return [line, ...remarks]
     }
     const [entry] = parsed.entries
-    if (!entry || !(entry.explicit.quantity || entry.explicit.shop || entry.done || entry.note || total)) return remarks
+    if (
+      !entry ||
+      !(entry.explicit.quantity || entry.explicit.shop || entry.done || entry.note || entry.urgent || total)
+    )
+      return remarks
     const line = createElement('p', 'understood')
     line.setAttribute('translate', 'no')
     const amount = formatItemQuantityLabel(entry.thousandths, entry.unit, getInputLanguage())
     line.append(createElement('b', '', entry.name))
-    for (const part of [amount, entry.note && `${t('file.column.note')}: ${entry.note}`, total])
+    for (const part of [
+      amount,
+      entry.note && `${t('file.column.note')}: ${entry.note}`,
+      total,
+      entry.urgent && t('list.js.urgent')
+    ])
       if (part) line.append(' ', createElement('span', '', part))
     for (const part of [entry.shop, entry.done ? t('list.basket') : '']) {
       if (part) line.append(' ', createElement('span', 'at', part))

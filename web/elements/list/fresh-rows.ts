@@ -29,6 +29,7 @@ export function showFreshRows(
   const focusedRow = findEnclosingRowElement(focused)
   const nextOpen = focusedRow && !focusedRow.closest('.done') ? findNextOpenCheckbox(focusedRow) : null
   const wasAllDone = list.querySelector('.all-done') !== null
+  if (list.querySelector('#later [open]')) fresh.querySelector('#later details')?.setAttribute('open', '')
   const movedIds = keepRowsInPlace(list, () => {
     copyAttributes(list, fresh)
     replace()

@@ -16,6 +16,7 @@ import { applyOutboxEntriesToListDom, markRowsWithUnsentChanges } from './optimi
 import { PollingListElement, type RefreshResult } from './refreshing-list.ts'
 import { describeTick } from './seen-fields.ts'
 import { TAP_PAUSE_MS } from './tap-guard.ts'
+import { placeTimedRows, watchLaterRows } from './timed-rows.ts'
 
 const TIMEOUT_MS = 10_000
 /** How long an addition waits for a pending tick of the same item to be sent. */
@@ -53,6 +54,11 @@ class GuestList extends PollingListElement {
     onOutboxChange(() => this.showOutbox())
     void pruneCompletedOutboxEntries(this.copy)
     this.startPolling()
+    watchLaterRows(this, () => {
+      if (this.holdMs > 0) return
+      placeTimedRows(this)
+      this.showOutbox()
+    })
     followEventStream(`${this.basePath}/eventos`, {
       onUpdate: ({ version }) => {
         if (version !== this.copy.version) this.catchUp()
@@ -198,6 +204,7 @@ class GuestList extends PollingListElement {
   private show(fresh: Element, requestedAt: number): void {
     this.copy = this.toListCopy(fresh, requestedAt)
     this.applyOutbox(fresh)
+    placeTimedRows(fresh as HTMLElement)
     // A guest does not get the members' names. The guest's own ticks are already in the rows.
     const findAuthor = this.isPosting ? undefined : () => ''
     // Most polls change nothing, and then leave the elements alone.

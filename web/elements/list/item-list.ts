@@ -54,6 +54,9 @@ export class ItemListElement extends RefreshingListElement {
   /** offline-aisles.ts sets this. */
   moveRowsToTheirAisles?: (list: HTMLElement) => void
 
+  /** timing-actions.ts sets this. */
+  placeTimedRows?: (list: HTMLElement) => void
+
   readonly changes: ListUserActionHandler = new ListUserActionHandler(this)
   private readonly panel = new ItemActionsPanel(this, this.changes)
   /** The server's latest HTML, without local changes. */
@@ -185,6 +188,12 @@ export class ItemListElement extends RefreshingListElement {
     return this.refresh()
   }
 
+  /** Rebuilds the rows once the taps have stopped, with or without a connection. */
+  redrawWhenQuiet(): void {
+    this.needsRedraw = true
+    this.refreshWhenQuiet()
+  }
+
   dismissPanel(): void {
     this.panel.dismiss()
   }
@@ -199,6 +208,7 @@ export class ItemListElement extends RefreshingListElement {
     applyOutboxEntriesToListDom(fresh, entries)
     markRowsWithUnsentChanges(fresh, entries)
     if (entries.some(({ fields }) => fields.done ?? fields.was)) fresh.querySelector('#old-basket')?.remove()
+    this.placeTimedRows?.(fresh)
     if (this.isOffline) {
       this.moveRowsToTheirAisles?.(fresh)
       moveOfflineTickedRowsToBasket(fresh, entries)

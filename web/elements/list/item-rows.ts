@@ -9,6 +9,9 @@ import { getPageLanguage, t } from '../../shared/texts.ts'
 /** The classes of a row's parts. They cannot change: during an upgrade, scripts of one release get rows from another. */
 export const ITEM_ROW_CSS_CLASSES = { name: 'i', details: 'm', amount: 'n', price: 'price' } as const
 
+/** Leaves out the rows that are being deleted, and those that are folded away. */
+export const VISIBLE_ROWS = 'section > ul > li:not(.going), [open] > ul > li:not(.going)'
+
 export const readListVersion = (list: Element): number => Number(list.getAttribute('version'))
 
 /** Returns all rows of one item. An item with several shops has a row under each. */
@@ -75,6 +78,9 @@ export const readDisplayedItem = (row: Element): DisplayedItem => ({
   needs: row.getAttribute('data-needs') ?? '',
   amountFact: row.getAttribute('data-amount-fact') ?? '',
   priceFact: row.getAttribute('data-price-fact') ?? '',
+  urgentAt: readNumberAttribute(row, 'data-urgent'),
+  snoozedUntil: readNumberAttribute(row, 'data-snoozed-until'),
+  shopSnoozes: row.getAttribute('data-shop-snoozes'),
   isTicked: findItemRowCheckbox(row)?.checked ?? false
 })
 
@@ -124,14 +130,14 @@ export function toggleRowDeletedStyle(row: Element, isDeleted: boolean): void {
 
 /** Returns the next row's checkbox, or the previous row's at the end of the list. */
 export function findAdjacentRowCheckbox(row: Element): HTMLInputElement | null {
-  const rows = Array.from(row.closest('item-list')?.querySelectorAll('li:not(.going)') ?? [])
+  const rows = Array.from(row.closest('item-list')?.querySelectorAll(VISIBLE_ROWS) ?? [])
   const next = rows.find(other => row.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING)
   return findItemRowCheckbox(next ?? rows[rows.length - 1])
 }
 
 /** Returns the checkbox of the next item to buy, or of the previous one at the end of the list. */
 export function findNextOpenCheckbox(row: Element): HTMLInputElement | null {
-  const open = Array.from(row.closest('#list')?.querySelectorAll('li:not(.going)') ?? []).filter(
+  const open = Array.from(row.closest('#list')?.querySelectorAll(VISIBLE_ROWS) ?? []).filter(
     other => findItemRowCheckbox(other)?.checked === false && other !== row
   )
   const next = open.find(other => row.compareDocumentPosition(other) & Node.DOCUMENT_POSITION_FOLLOWING)
@@ -163,7 +169,7 @@ export function showBasketHeading(list: ParentNode, isAllDone: boolean): void {
 
 /** Returns the element to focus when the focused one has been removed from the list. */
 export const findFallbackFocusTarget = (list: Element): HTMLElement | null =>
-  list.querySelector<HTMLElement>('#empty, li:not(.going) input')
+  list.querySelector<HTMLElement>('#empty, li:not(.going):not(.later) input, summary')
 
 /** Restores the focus after the list was updated, because some browsers drop it when a row moves. */
 export function restoreRowFocus(list: Element, focused: HTMLElement | null): void {

@@ -1,6 +1,5 @@
-import { findEnclosingRowElement, findNextOpenCheckbox } from './item-rows.ts'
+import { findEnclosingRowElement, findItemRowCheckbox, findNextOpenCheckbox, VISIBLE_ROWS } from './item-rows.ts'
 
-const CHECKBOXES = 'li:not(.going) input[name="done"]'
 const ARROW_STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 }
 
 /** Lets the arrow keys move between a list's rows, and moves on to the next open item after a tick with the space bar. */
@@ -13,10 +12,10 @@ export function attachKeyboardNavigation(list: HTMLElement): void {
     const box = event.target as Element
     pressedBox = event.key === ' ' ? box : null
     const step = ARROW_STEPS[event.key]
-    if (!step || !box.matches(CHECKBOXES) || event.altKey || event.ctrlKey || event.metaKey) return
+    if (!step || !box.matches('[name="done"]') || event.altKey || event.ctrlKey || event.metaKey) return
     event.preventDefault()
-    const boxes = Array.from(list.querySelectorAll<HTMLElement>(CHECKBOXES))
-    boxes[boxes.indexOf(box as HTMLElement) + step]?.focus()
+    const boxes = Array.from(list.querySelectorAll(VISIBLE_ROWS), findItemRowCheckbox)
+    boxes[boxes.indexOf(box as HTMLInputElement) + step]?.focus()
   })
   list.addEventListener('change', ({ target }) => {
     const row = findEnclosingRowElement(target)

@@ -1,4 +1,5 @@
 import { MAX_QUANTITY, QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
+import type * as editor from '../../entries/hints.ts'
 import {
   createOutboxEntry,
   getOutboxEntryListVersion,
@@ -12,7 +13,7 @@ import { getOptimisticRowUpdates, getRowStatesToUndoEntry } from '../../outbox/o
 import { hasMemoryOnlyOutboxEntries, pageOutbox, pageOutboxStore } from '../../outbox/page-outbox.ts'
 import type { JsonObject } from '../../shared/request.ts'
 import { t } from '../../shared/texts.ts'
-import type * as editor from '../editor/item-editor.ts'
+import type { EditorTool } from '../editor/item-panel.ts'
 import { announce, showToast, type ToastAction } from '../messages/toast-region.ts'
 import {
   type DisplayedItem,
@@ -73,8 +74,8 @@ export class ListUserActionHandler {
   /** Loads the editor; app.ts sets this. */
   static loadEditor: () => Promise<Partial<typeof editor>> = async () => ({})
 
-  /** Returns the buttons for an entry that has to wait; only-here.ts sets this. */
-  listWaitingActions?: (entry: OutboxEntry) => ToastAction[]
+  /** Each returns buttons for an entry that has to wait. Scripts that load later add them. */
+  readonly waitingActionSources: ((entry: OutboxEntry) => ToastAction[])[] = []
 
   /** Returns what else a step changes in a row; row-edits.ts sets this. */
   predictStep?: (item: DisplayedItem, delta: number) => Partial<DisplayedItem>
@@ -148,7 +149,7 @@ export class ListUserActionHandler {
     if (row) (findAdjacentRowCheckbox(row) ?? findRowQuantityButton(row))?.focus({ preventScroll: true })
   }
 
-  async edit(id: string, panel: Element, tool: keyof typeof editor, pageUrl: string): Promise<void> {
+  async edit(id: string, panel: Element, tool: EditorTool, pageUrl: string): Promise<void> {
     const show = (await ListUserActionHandler.loadEditor())[tool]
     // The user may have closed the panel while the editor was loading.
     if (!panel.isConnected) return
@@ -166,7 +167,7 @@ export class ListUserActionHandler {
       seen,
       // An unsent item has no page yet.
       pageUrl: this.list.isOffline || !navigator.onLine || isTemporaryItemId(id) ? undefined : pageUrl,
-      hasAisles: panel.querySelector('.pick-aisle') !== null,
+      hasAisles: !this.list.hasAttribute('data-no-aisles'),
       save: (fields, effect) => sendEdit({ action: `artigo/${id}`, fields: { ...fields, ...seen }, after: [effect] }),
       addPicture: content => {
         if (!panel.querySelector('.dirty')) this.list.dismissPanel()
@@ -302,7 +303,12 @@ export class ListUserActionHandler {
     // The remarks on several items would fill the screen, and the user has seen them before adding.
     const [remark = ''] = entry.action === '' && entry.rows?.length === 1 ? listExpectedRemarks(entry.rows) : []
     const text = `${t(key, { type: entry.name })} ${remark}`.trim()
-    showToast(text, 'info', this.findUndo(entry), this.listWaitingActions?.(entry))
+    showToast(
+      text,
+      'info',
+      this.findUndo(entry),
+      this.waitingActionSources.flatMap(listActions => listActions(entry))
+    )
   }
 
   /** Shows a toast about the notice above the list, which may be out of sight. */
@@ -342,7 +348,7 @@ export class ListUserActionHandler {
   }
 
   /** Sends a change, and shows the server's message or else `text`. Returns true if it succeeded. */
-  private async sendAndReport(change: EntryDraft, text: (json: JsonObject) => string): Promise<boolean> {
+  async sendAndReport(change: EntryDraft, text: (json: JsonObject) => string): Promise<boolean> {
     const entry = await this.send(change)
     if (!entry?.outcome) return false
     const { json } = entry.outcome

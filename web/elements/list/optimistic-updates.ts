@@ -28,7 +28,7 @@ import {
 import { countItemsLeft } from './items-left.ts'
 
 /** Returns the parent of the list's sections, which for a viewer is a disabled fieldset. */
-const getSectionContainer = (list: ParentNode): ParentNode =>
+export const getSectionContainer = (list: ParentNode): ParentNode =>
   list.querySelector('section')?.parentElement ?? list.querySelector('#items') ?? list
 
 /** Inserts a row that the server's page lacks. It stays in a section at the top until a server sorts it by shop. */
@@ -73,6 +73,9 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
     updateAttribute(row, 'data-shelf-price', effect.shelfPrice)
     updateAttribute(row, 'data-shelf-unit', effect.shelfUnit)
     updateAttribute(row, 'data-price-fact', effect.priceFact)
+    updateAttribute(row, 'data-urgent', effect.urgentAt && 1)
+    updateAttribute(row, 'data-snoozed-until', effect.snoozedUntil)
+    updateAttribute(row, 'data-shop-snoozes', effect.shopSnoozes)
     const box = findItemRowCheckbox(row)
     if (box && isTicked !== undefined && isTicked !== box.defaultChecked) row.removeAttribute('data-ticked-at')
     if (box && isTicked !== undefined) box.checked = box.defaultChecked = isTicked

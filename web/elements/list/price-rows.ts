@@ -27,9 +27,10 @@ export const sumItems = (items: readonly DisplayedItem[], othersTicks = new Set<
     ({ id }) => othersTicks.has(id)
   )
 
-/** Sums the rows that are not being deleted. An item with a row under several shops counts once. */
+/** Sums the rows that are neither being deleted nor left for later. An item with a row under several shops counts once. */
 export function sumRows(list: ParentNode, othersTicks: Set<string>): PriceSum {
-  const items = Array.from(list.querySelectorAll('li[data-item]:not(.going)'), readDisplayedItem)
+  const rows = Array.from(list.querySelectorAll('li[data-item]:not(.going)'))
+  const items = rows.filter(row => !row.matches('.later') || row.querySelector(':checked')).map(readDisplayedItem)
   return sumItems(Array.from(new Map(items.map(item => [item.id, item])).values()), othersTicks)
 }
 

@@ -39,7 +39,9 @@ const EDITABLE_FIELDS = [
   'price',
   'pricePer',
   'shelfPrice',
-  'shelfUnit'
+  'shelfUnit',
+  'urgentAt',
+  'snoozedUntil'
 ] as const
 
 /**

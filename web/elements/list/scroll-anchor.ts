@@ -1,12 +1,13 @@
 /** A row that has shifted by less is still under the user's finger. */
 const MIN_MOVEMENT_PX = 4
 
-const isInBasket = (row: Element): boolean => row.closest('.done') !== null
+/** A row that moves into or out of one of these groups is no anchor. */
+const readGroup = (row: Element): number => ['.done', '#urgent', '#later'].findIndex(group => row.closest(group))
 
 const measureVisibleRows = (list: Element) =>
-  Array.from(list.querySelectorAll('li')).flatMap(row => {
+  Array.from(list.querySelectorAll('section > ul > li, [open] > ul > li')).flatMap(row => {
     const { top, bottom } = row.getBoundingClientRect()
-    return bottom > 0 && top < innerHeight ? { id: row.id, wasInBasket: isInBasket(row), top } : []
+    return bottom > 0 && top < innerHeight ? { id: row.id, group: readGroup(row), top } : []
   })
 
 /**
@@ -18,9 +19,9 @@ export function keepRowsInPlace(list: Element, change: () => void): string[] {
   const isAtTop = scrollY <= 0
   const rows = measureVisibleRows(list)
   change()
-  for (const { id, wasInBasket, top } of rows) {
+  for (const { id, group, top } of rows) {
     const row = document.getElementById(id)
-    if (!row || top < 0 || isInBasket(row) !== wasInBasket) continue
+    if (!row || top < 0 || readGroup(row) !== group) continue
     // A page that was at the top stays there, so that new rows are visible.
     scrollBy(0, isAtTop ? -scrollY : row.getBoundingClientRect().top - top)
     break

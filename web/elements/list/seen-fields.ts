@@ -11,11 +11,12 @@ import { readViewedShop } from './viewed-shop.ts'
 export function describeSeenRow(list: Element, row: Element, earlier?: DisplayedItem): Record<string, string> {
   const shown = String(readListVersion(list))
   if (!earlier && !row.hasAttribute('data-own')) return { shown }
-  const { name, thousandths, unit, amountFact, needs: json } = earlier ?? readDisplayedItem(row)
+  const { name, thousandths, unit, amountFact, needs: json, urgentAt } = earlier ?? readDisplayedItem(row)
   const stored = parseStoredNeeds(json)
   const seen: SeenFields = {
     name,
     isTicked: row.querySelector('input')?.defaultChecked === true,
+    ...(urgentAt && { isUrgent: true }),
     thousandths,
     unit,
     amountFact,

@@ -46,7 +46,7 @@ function mergeSections(list: Element, shop: string): void {
 
 function showNothingLeft(list: Element): void {
   showBasketHeading(list, true)
-  if (!list.querySelector('.basket')) list.querySelector('#items')?.replaceWith(createEmptyNotice())
+  if (!list.querySelector('.basket, #later')) list.querySelector('#items')?.replaceWith(createEmptyNotice())
 }
 
 function markChosenShop(page: Document, listUrl: string, shop: string): void {
@@ -61,9 +61,11 @@ export function filterByShop(html: string, shop: string): string {
   const page = parseHtmlPage(html)
   const list = querySelectorOrThrow(page, 'item-list')
   mergeSections(list, shop)
-  for (const row of page.querySelectorAll('.done li')) if (!isInShopView(readDisplayedItem(row), shop)) row.remove()
+  for (const row of page.querySelectorAll('.done li, #urgent li, #later li'))
+    if (!isInShopView(readDisplayedItem(row), shop)) row.remove()
+  for (const group of page.querySelectorAll('#urgent, #later')) if (!group.querySelector('li')) group.remove()
   if (!page.querySelector('.done li')) for (const part of page.querySelectorAll('.basket, #old-basket')) part.remove()
-  if (!list.querySelector('section[data-shop], .pages')) showNothingLeft(list)
+  if (!list.querySelector('section[data-shop], #urgent, .pages')) showNothingLeft(list)
 
   const withShop = (url: string | null) =>
     `${url}${url?.includes('?') ? '&' : '?'}${new URLSearchParams({ loja: shop })}`

@@ -24,7 +24,9 @@ function mayBeMore(item: DisplayedItem, earlier: DisplayedItem): boolean {
 
 /** Whether a change gives the shopper more to buy. */
 const needsAttention = ({ kind, item, earlier }: RemoteChange): boolean =>
-  kind === 'added' || kind === 'unticked' || (!item.isTicked && mayBeMore(item, earlier ?? item))
+  kind === 'added' ||
+  kind === 'unticked' ||
+  (!item.isTicked && (mayBeMore(item, earlier ?? item) || Boolean(item.urgentAt && !earlier?.urgentAt)))
 
 /** Returns an arrow towards a row that is out of sight, or an empty string. */
 function getArrowTowards(row: Element): string {
@@ -55,6 +57,8 @@ function summarize(changes: readonly RemoteChange[]): string {
  * while the page was open, and leads to the first.
  */
 class UnseenChanges extends HTMLElement {
+  /** Who added the items that arrived while the page was open. */
+  readonly addedBy = new Map<string, string>()
   private changes = new Map<string, RemoteChange>()
   /** The ids of the items that the line names. Dismissing it leaves their rows marked. */
   private readonly namedIds = new Set<string>()
@@ -80,6 +84,7 @@ class UnseenChanges extends HTMLElement {
       // The first change that the user missed has the amount that they know, and says whether the item is new to them.
       this.changes.set(id, { ...(this.changes.get(id) ?? change), item: change.item })
       this.namedIds.add(id)
+      if (change.kind === 'added') this.addedBy.set(id, change.who)
       this.stopTimer(id)
     }
     if (changes.length > 0) this.save()

@@ -3,6 +3,7 @@
 
 import type { FastifyContextConfig, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
+import { toShopQuery } from '../../../http/request/shop-query.ts'
 import { type Confirmation, sendConfirmation } from '../../../http/response/confirmation.ts'
 import type { ServiceRejectionReason } from '../../../http/response/error-map.ts'
 import { getRawFormIdempotencyKey, rejectAction } from '../../../http/response/form-actions.ts'
@@ -16,7 +17,7 @@ import type { KeptRecipeService } from '../../../lists/recipes/service.ts'
 import { badRequestError } from '../../../shared/errors.ts'
 import type { RawFormValues } from '../../../shared/form-schema.ts'
 import { saveTicksSentWithOtherAction } from '../forms/checkboxes.ts'
-import { buildListUrlWithDraft } from '../forms/filter.ts'
+import { buildListUrlWithDraft, parseViewedShop } from '../forms/filter.ts'
 import type { SubmittedTicks } from '../forms/row-forms.ts'
 import { itemRowButtonsForm } from '../forms/row-forms.ts'
 import type { LegacyListJsonPresenter } from '../presenters/legacy-list-json.ts'
@@ -87,7 +88,8 @@ export function registerListAction(scope: FastifyInstance, deps: ListActionDeps,
 /** Returns the URL of the page on which the button was pressed: the list with its filter, or the item's own page. */
 function getReturnUrl({ list, fields }: ActionContext): string {
   const itemId = parseNumericId(fields.artigo)
-  return itemId === undefined ? buildListUrlWithDraft(list, fields) : `${list.base}/artigo/${itemId}`
+  if (itemId === undefined) return buildListUrlWithDraft(list, fields)
+  return `${list.base}/artigo/${itemId}${toShopQuery(parseViewedShop(fields))}`
 }
 
 function respond(

@@ -6,11 +6,13 @@ import { quantityAction } from './quantity.ts'
 import { cookedAction, replaceRecipeAction, takeOffRecipeAction } from './recipes.ts'
 import { clearBasketAction, legacyRemoveAction, removeAction } from './remove.ts'
 import { tickAction } from './tick.ts'
+import { timingAction } from './timing.ts'
 import { undoAction } from './undo.ts'
 
 const LIST_ACTIONS = [
   tickAction,
   quantityAction,
+  timingAction,
   removeAction,
   clearBasketAction,
   undoAction,

@@ -23,7 +23,7 @@ import { encodePreLoginTicks } from './row-forms.ts'
  */
 export const addForm: AnyFormDefinition = {
   fields: { ...quickEntryForm.fields, ...itemFieldsForm.fields },
-  hidden: [...itemFieldsForm.hidden, 'merge', 'chosen', 'recipes', 'ask'],
+  hidden: [...itemFieldsForm.hidden, 'merge', 'chosen', 'recipes', 'ask', 'urgent'],
   repeated: ['boxes', 'was', 'done', 'loja', 'vista', SHOP_CHOICE_FIELD],
   afterLogin: raw => {
     const shop = raw.vista ?? raw.loja

@@ -25,7 +25,7 @@ function parseShelfPrice(shelfPrice: unknown, shelfUnit: unknown) {
 function parseChosenItem(raw: unknown): NewItem {
   if (!Array.isArray(raw)) throw badRequestError()
   const [name, thousandths, unit, shop, note, aisle, done, price, pricePer, currency, ...optional] = raw as unknown[]
-  const [isBasisAssumed = false, shelfPrice = null, shelfUnit, isCounted, chosenBasis, ownAisleId] = optional
+  const [isBasisAssumed = false, shelfPrice = null, shelfUnit, isCounted, chosenBasis, ownAisleId, urgent] = optional
   const checked = parseItemForm({
     product_type: name,
     quantity: '1',
@@ -39,6 +39,7 @@ function parseChosenItem(raw: unknown): NewItem {
     ...checked.value,
     thousandths,
     done,
+    ...(urgent === true && { urgent }),
     ...(isCounted === true && { isCounted }),
     ...(price !== null && parsePrice(price, pricePer, isBasisAssumed)),
     ...(shelfPrice !== null && parseShelfPrice(shelfPrice, shelfUnit))

@@ -34,7 +34,15 @@ export function parseNewItemForm({ fields, currency }: ItemFormValues): FormVali
   const isBasisOmitted = choice === 'all' || (choice === '' && !checked.value.pricePer)
   const { price = null, ...item } = { ...applyPriceChoice(checked.value, choice), isBasisOmitted, isNoteLiteral: true }
   // An empty price input means that the user gave no price, so the item may get its last one.
-  return { ok: true, value: { ...item, ...(price !== null && { price }), ...(currency && { currency }) } }
+  return {
+    ok: true,
+    value: {
+      ...item,
+      ...(price !== null && { price }),
+      ...(currency && { currency }),
+      ...(fields.urgent !== undefined && { urgent: true })
+    }
+  }
 }
 
 /**
@@ -43,7 +51,10 @@ export function parseNewItemForm({ fields, currency }: ItemFormValues): FormVali
  */
 export function toNewItemFormValues(line: ParsedLine, expected: string, language: Language): RawFormValues {
   const item = withItemFieldDefaults(line)
-  const values = buildRecordFromItemFields((key, { form }) => [form.field, toItemFormValue(key, item[key], language)])
+  const values = {
+    ...buildRecordFromItemFields((key, { form }) => [form.field, toItemFormValue(key, item[key], language)]),
+    ...(line.urgent && { urgent: '1' })
+  }
   if (!hasAnyPrice(item)) return values
   const shown = toPriceChoiceValues(item, language)
   const currency = resolveCurrency(line.currency ?? '', expected)

@@ -28,6 +28,7 @@ export const itemRowButtonsForm: AnyFormDefinition = {
     'was',
     'step',
     'step_unit',
+    'until',
     'version',
     'then_done',
     'then_open',

@@ -25,6 +25,7 @@ import {
 import { parsePictureHashes } from '../../../model/items/picture-hashes.ts'
 import { itemFieldsForm, readItemInputs } from '../../../model/items/schema.ts'
 import { resolveShopChoices } from '../../../model/items/shop-fields.ts'
+import { findSnoozeEnd, isUrgent } from '../../../model/items/timing.ts'
 import { decodeRow } from '../../../model/row/columns.ts'
 import { getShownQuantity } from '../../../model/row/labels.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
@@ -43,6 +44,7 @@ import {
   toSeenFields,
   withBothPriceFields
 } from '../forms/edit-form.ts'
+import { parsePageAndShopFilter } from '../forms/filter.ts'
 import { isNewRate, resolvePriceChoice } from '../forms/price-choice.ts'
 import { readItemFormValues } from '../forms/price-input.ts'
 import { readSeen } from '../forms/seen.ts'
@@ -119,7 +121,9 @@ export function registerEditItemRoutes(
     formErrors: FormErrors
   ) => {
     const writers = await findAuthors(request, item)
+    const { shop: viewedShop } = parsePageAndShopFilter(request.query)
     return reply.page('items/item', {
+      timing: { isUrgent: isUrgent(item), snoozeEnd: findSnoozeEnd(item, Date.now(), viewedShop), viewedShop },
       base: request.list.base,
       item,
       seen,

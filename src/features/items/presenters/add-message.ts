@@ -6,6 +6,7 @@ import { formatAmountLabel } from '../../../model/amounts/quantity.ts'
 import { formatAmounts } from '../../../model/amounts/sums.ts'
 import { type Amount, areUnitsRelated, convertQuantity, isOnePiece } from '../../../model/amounts/units.ts'
 import { hasEnteredAmount } from '../../../model/items/new-rows.ts'
+import { hasSnoozes } from '../../../model/items/timing.ts'
 import { decodeRow, listShownAmounts } from '../../../model/row/columns.ts'
 import { getTotal, hasOpenNeed, listDishNeeds } from '../../../model/row/row.ts'
 import { pickShopSpelling, toShopsComparisonKey } from '../../../model/shops/shop-names.ts'
@@ -78,7 +79,8 @@ export function buildItemsAddedMessage(
   messages.push(
     ...describeDroppedAmounts(duplicates, language),
     ...describeOtherShops(items),
-    ...describeLostShops(items)
+    ...describeLostShops(items),
+    ...describeTimings(items)
   )
   const note = isQuick && items.length === 1 && items[0]?.requested.note && items[0].change?.after?.note
   if (note) messages.push({ key: 'flash.note', params: { note: joinFirstFew(note.split('\n')) } })
@@ -156,6 +158,20 @@ function describeLostShops(items: readonly AddedItem[]): MessageDescriptor[] {
   const shops = listRowChanges(items).flatMap(({ before, after }) => (after?.shop === '' && before?.shop) || [])
   const params = { count: shops.length, shops: joinFirstShops(shops) }
   return shops.length > 0 ? [{ key: items.length > 1 ? 'flash.manyLostShop' : 'flash.lostShop', params }] : []
+}
+
+/** Names the items that are urgent now, and those that have come back from *Later*. */
+function describeTimings(items: readonly AddedItem[]): MessageDescriptor[] {
+  const describe = (key: 'flash.urgent' | 'flash.backFromLater', group: readonly AddedItem[]): MessageDescriptor[] =>
+    group.length > 0 ? [{ key, params: { names: joinFirstFew(group.map(({ completed }) => completed.name)) } }] : []
+  const returned = items.filter(({ change }) => change?.before && hasSnoozes(change.before) && !wasUnticked(change))
+  return [
+    ...describe(
+      'flash.urgent',
+      items.filter(({ requested }) => requested.urgent)
+    ),
+    ...describe('flash.backFromLater', returned)
+  ]
 }
 
 /** Builds the sentence for items that had no shop and have one now. */

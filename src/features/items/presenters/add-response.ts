@@ -6,6 +6,7 @@ import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
 import type { Addition } from '../../../lists/items/add/types.ts'
 import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import type { AcceptedAddition, AddedItem } from '../../../lists/items/service.ts'
+import { hasSnoozes, NO_SNOOZES } from '../../../model/items/timing.ts'
 import { MAX_RECIPES_PER_LIST } from '../../../model/limits.ts'
 import type { TextEntry } from '../../../text/reader.ts'
 import type { LineRemark } from '../../../text/remarks.ts'
@@ -39,7 +40,7 @@ function toRowJson(item: AddedItem) {
   const { completed, change, otherShop } = item
   const row = item.status === 'duplicate' ? item.listed : (change?.row ?? change?.after)
   const { name, thousandths, unit } = { ...completed, ...row }
-  const { price, pricePer, note, needs, amountFact, priceFact } = change?.after ?? {}
+  const { price, pricePer, note, needs, amountFact, priceFact, urgentAt } = change?.after ?? {}
   return {
     name,
     thousandths,
@@ -50,6 +51,8 @@ function toRowJson(item: AddedItem) {
     ...((change?.before ? needs !== undefined : needs) && { needs }),
     ...((change?.before ? amountFact !== undefined : amountFact) && { amountFact }),
     ...(priceFact && { priceFact }),
+    ...(urgentAt && { urgentAt }),
+    ...(change?.before && hasSnoozes(change.before) && NO_SNOOZES),
     isTicked: change?.row ? change.row.doneAt !== null : Boolean(completed.done),
     outcome: JSON_OUTCOMES[item.status]
   }

@@ -11,6 +11,7 @@ import type { ItemService } from '../../../lists/items/service.ts'
 import type { LastListService } from '../../../lists/last-used/service.ts'
 import type { SharingService } from '../../../lists/sharing/service.ts'
 import { quickEntryForm, readItemInputs } from '../../../model/items/schema.ts'
+import { findSnoozeEnd } from '../../../model/items/timing.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { notFoundError } from '../../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
@@ -22,6 +23,7 @@ import { presentListAisles } from './list-aisles.ts'
 import { presentListRows } from './list-rows.ts'
 import { buildListPageView, presentPriceSum } from './list-view.ts'
 import { presentMergeOffer } from './merge-offer.ts'
+import { findNewRows } from './new-rows.ts'
 
 /** The contents of the two forms that add items, and the idempotency key that both are submitted with. */
 export interface AddItemFormState {
@@ -33,7 +35,11 @@ export interface AddItemFormState {
 
 export function getAddItemFormState(raw: RawFormValues, isQuick: boolean): AddItemFormState {
   const operation = rawValue(raw, 'operation') || generateRandomId()
-  return { entry: rawValue(raw, 'entry'), form: { ...readItemInputs(raw), operation }, isQuick }
+  return {
+    entry: rawValue(raw, 'entry'),
+    form: { ...readItemInputs(raw), operation, urgent: rawValue(raw, 'urgent') },
+    isQuick
+  }
 }
 
 export interface ListPageRendererDeps {
@@ -92,6 +98,7 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       ...presentListRows(pageView, format, {
         member: { base, mayWrite },
         tickedBy,
+        addedBy: view.isShared ? await findNewRows(historyService, reply, view.list) : undefined,
         inputLanguage
       }),
       mergeOffer: mayWrite && presentMergeOffer(base, view.items, pageView, inputLanguage),
@@ -100,7 +107,7 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       ownTicks: filter.shop !== undefined && ownIds.length < done.length ? ownIds.join() : '',
       isBasketOld: ticked > 0 && pageView.items.every(({ doneAt }) => doneAt === null || doneAt < Date.now() - DAY_MS),
       hasItems: view.items.length > 0,
-      leftOnList: view.items.filter(({ doneAt }) => doneAt === null).length,
+      leftOnList: view.items.filter(item => item.doneAt === null && !findSnoozeEnd(item, Date.now())).length,
       ticked,
       pages: pageCount,
       operation: generateRandomId(),

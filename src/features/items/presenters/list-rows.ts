@@ -1,11 +1,13 @@
 import { toShopQuery } from '../../../http/request/shop-query.ts'
 import { getTranslatorForLanguage } from '../../../i18n/index.ts'
-import type { Language } from '../../../i18n/languages.ts'
+import { getLocale, type Language } from '../../../i18n/languages.ts'
 import type { Item } from '../../../lists/items/service.ts'
 import { findProductIcon } from '../../../model/aisles/icons.ts'
 import { type AisleNames, getAisleId } from '../../../model/aisles/item-aisle.ts'
 import { formatAisle } from '../../../model/aisles/labels.ts'
 import { splitIcon } from '../../../model/aisles/product-pictures.ts'
+import { findSnoozeEnd, SNOOZE_MS } from '../../../model/items/timing.ts'
+import { formatReturnDate } from '../../../model/items/timing-fields.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../model/prices/labels.ts'
 import { toDisplayedColumns } from '../../../model/row/columns.ts'
 import { formatRowNote, formatRowQuantityLabel, formatRowRecipes } from '../../../model/row/labels.ts'
@@ -18,8 +20,8 @@ import type { ListPageItemRow, ListPageView } from './list-view.ts'
 interface RowDetails {
   /** The row's `data-` attributes, by their names without that prefix. */
   data: Record<string, string | number>
-  /** In a shop's view, the mark of an item that is to be bought nowhere else. */
-  onlyHere: string
+  /** Small labels by their class: that the item is new, is to be bought only here, or where and from when. */
+  tags: Record<string, string | false>
   /** The recipes that the item is for, until it is bought. */
   recipes: string
   /** The item's note, or in the basket its shop. */
@@ -35,6 +37,7 @@ interface ItemView {
   id: number
   row: string
   isTicked: boolean
+  isLater: boolean
   name: string
   aisle: string
   /** The aisle's name if the row is the first of its aisle. */
@@ -61,6 +64,8 @@ interface ListRowsOptions {
   /** Omitted for a guest, whose rows lead to no other page. */
   member?: { base: string; mayWrite: boolean }
   tickedBy?: ReadonlyMap<number, string | null>
+  /** Who added the items that are new to the viewer. */
+  addedBy?: ReadonlyMap<number, string> | undefined
 }
 
 /** What the headings above a row say about it. */
@@ -69,6 +74,9 @@ interface RowContext {
   isByAisle: boolean
   isOneShop: boolean
   aisleNames?: AisleNames
+  /** Set for the rows under *Urgent* and *Later*, which have no heading for their shop. */
+  group?: 'urgent' | 'later'
+  viewedShop?: string | undefined
 }
 
 const BASKET: RowContext = { shop: '', isByAisle: false, isOneShop: false }
@@ -84,6 +92,9 @@ function listRowData(item: Item, context: RowContext): RowDetails['data'] {
     ...(item.needs !== '' && { needs: item.needs }),
     ...(item.amountFact !== '' && { 'amount-fact': item.amountFact }),
     ...(item.priceFact !== '' && { 'price-fact': item.priceFact }),
+    ...(item.urgentAt !== null && { urgent: 1 }),
+    ...(item.snoozedUntil !== null && { 'snoozed-until': item.snoozedUntil }),
+    ...(item.shopSnoozes !== null && { 'shop-snoozes': item.shopSnoozes }),
     ...(item.doneAt !== null && { version: item.version, 'ticked-at': item.doneAt, note: item.note })
   }
 }
@@ -92,17 +103,27 @@ function formatDetails(
   item: Item,
   context: RowContext,
   format: PriceFormat,
-  tickerName: string | null | undefined
+  { tickedBy, addedBy }: ListRowsOptions
 ): RowDetails | undefined {
   const t = getTranslatorForLanguage(format.language)
-  const data = listRowData(item, context)
+  const adderName = item.doneAt === null && addedBy?.get(item.id)
+  const data = { ...listRowData(item, context), ...(adderName && { by: adderName }) }
   const isOnlyHere = context.isOneShop && splitShopNames(item.shop).length === 1
   if (item.note === '' && !isOnlyHere && Object.keys(data).length === 0) return undefined
   const note = item.doneAt === null ? formatRowNote(item, format.language) : item.note
+  const tickerName = tickedBy?.get(item.id)
+  const snoozeEnd = context.group === 'later' && findSnoozeEnd(item, Date.now() + SNOOZE_MS, context.viewedShop)
   return {
     data: note === item.note ? data : { ...data, 'stored-note': item.note },
     recipes: item.doneAt === null ? formatRowRecipes(item.needs, t) : '',
-    onlyHere: isOnlyHere ? t('list.js.onlyHere') : '',
+    tags: {
+      'tag fresh': Boolean(adderName) && t('list.new'),
+      here: isOnlyHere && t('list.js.onlyHere'),
+      'tag at': context.group !== undefined && !context.isOneShop && item.shop,
+      'tag returns':
+        Boolean(snoozeEnd) &&
+        t('timing.returns', { date: formatReturnDate(Number(snoozeEnd), getLocale(format.language)) })
+    },
     remark: item.doneAt === null ? note : item.shop,
     tickedBy: tickerName === null ? t('history.guest') : getFirstName(tickerName ?? ''),
     price: formatItemPriceLabel(item, format)
@@ -113,8 +134,9 @@ function formatRow(
   { item: stored, row, startsAisle }: ListPageItemRow,
   context: RowContext,
   format: PriceFormat,
-  { member, tickedBy, inputLanguage }: ListRowsOptions
+  options: ListRowsOptions
 ): ItemView {
+  const { member, inputLanguage } = options
   const item = toDisplayedColumns(stored, format.language)
   const { id, name } = item
   const aisle = getAisleId(item.aisle)
@@ -127,6 +149,7 @@ function formatRow(
     id,
     row,
     isTicked: item.doneAt !== null,
+    isLater: context.group === 'later',
     name,
     aisle,
     heading: startsAisle ? formatAisle(aisle, language, context.aisleNames) : '',
@@ -141,19 +164,22 @@ function formatRow(
       member && item.pictures !== null
         ? { url: `${member.base}/artigo/${id}/fotografias`, label: `${t('pictures.link')}: ${name}` }
         : undefined,
-    details: formatDetails(item, context, format, tickedBy?.get(id))
+    details: formatDetails(item, context, format, options)
   }
 }
 
 /** Formats a page's rows for the templates of the list and of its guest page. */
 export function presentListRows(
-  { groups, done, left, leftElsewhere, isByAisle, isOneShop, aisleNames }: ListPageView,
+  { groups, urgent, later, viewedShop, done, left, leftElsewhere, isByAisle, isOneShop, aisleNames }: ListPageView,
   format: PriceFormat,
   options: ListRowsOptions
 ) {
   const present = (rows: readonly ListPageItemRow[], context: RowContext) =>
     rows.map(row => formatRow(row, context, format, options))
+  const ungrouped = { shop: '', isByAisle: false, isOneShop, viewedShop }
   return {
+    urgent: present(urgent, { ...ungrouped, group: 'urgent' }),
+    later: present(later, { ...ungrouped, group: 'later' }),
     groups: groups.map(({ shop, rows }, index) => {
       // Items for any shop need no heading at the top, and a shop's view has its name in the row of shops.
       const isNamed = !isOneShop && (shop !== '' || index > 0)
@@ -167,7 +193,7 @@ export function presentListRows(
     }),
     basket: present(done, BASKET),
     was: done.map(({ item }) => `${item.id}:${item.version}`).join(),
-    hasRows: groups.length > 0 || done.length > 0,
+    hasRows: groups.length + urgent.length + later.length + done.length > 0,
     left,
     leftElsewhere
   }

@@ -2,6 +2,7 @@ import type { Item, ListInfo } from '../../../lists/items/service.ts'
 import { arrangeOpenItems, arrangeWalkThroughShop, type OrderedItems } from '../../../lists/shops/sections.ts'
 import { showsAisles } from '../../../model/aisles/groups.ts'
 import { type AisleNames, getAisleId } from '../../../model/aisles/item-aisle.ts'
+import { findSnoozeEnd, isUrgent } from '../../../model/items/timing.ts'
 import { listShopsWithOrder } from '../../../model/layout/layout.ts'
 import { formatPriceSum, type PriceFormat } from '../../../model/prices/labels.ts'
 import { hasAnyPrice } from '../../../model/prices/price.ts'
@@ -22,11 +23,15 @@ export interface ListPageItemRow {
 }
 
 export interface ListPageView {
-  /** The items that the shop filter lets through, on all pages. */
+  /** The items that the shop filter lets through, on all pages, apart from those under *Later*. */
   items: Item[]
   shops: string[]
   aisleNames: AisleNames
   groups: { shop: string; rows: ListPageItemRow[] }[]
+  urgent: ListPageItemRow[]
+  later: ListPageItemRow[]
+  /** The shop whose view this is. */
+  viewedShop: string | undefined
   isByAisle: boolean
   isOneShop: boolean
   /** The number of unticked items on all pages, and on the other pages alone. */
@@ -46,13 +51,13 @@ export interface ListPageView {
  */
 export function presentPriceSum(
   { list, items }: { list: Pick<ListInfo, 'currency'>; items: readonly Item[] },
-  { groups, done, items: inView }: ListPageView,
+  { groups, urgent, done, items: inView }: ListPageView,
   format: PriceFormat,
   othersTicks: ReadonlyMap<number, unknown> = new Map()
 ) {
   const isOthers = ({ id }: Item) => othersTicks.has(id)
   const sumItems = (part: readonly Item[]) => sumPrices(part, ({ doneAt }) => doneAt !== null, isOthers)
-  const shown = new Set(done.map(({ item }) => item))
+  const shown = new Set([...urgent, ...done].map(({ item }) => item))
   for (const { rows } of groups) for (const { item } of rows) shown.add(item)
   const sum = sumItems(inView)
   return {
@@ -76,7 +81,7 @@ function listShops({ items, layout, ordering }: OrderedItems, chosen = ''): stri
 }
 
 /**
- * Builds one page of a list: unticked items grouped by shop and aisle, then ticked items.
+ * Builds one page of a list: urgent items, the others to buy by shop and aisle, those for later, and ticked ones.
  * With a shop filter, that shop's items and those without a shop make one group.
  */
 export function buildListPageView(
@@ -86,12 +91,22 @@ export function buildListPageView(
   const { list, items, layout } = view
   const byAisle = showsAisles(list, items)
   const { shop } = filter
-  const groups = shop === undefined ? arrangeOpenItems(view, byAisle) : arrangeWalkThroughShop(view, byAisle, shop)
-  const inView = items.filter(item => isInShopView(item, shop))
+  const sections = shop === undefined ? arrangeOpenItems(view, byAisle) : arrangeWalkThroughShop(view, byAisle, shop)
+  const now = Date.now()
+  const isLater = (item: Item) => findSnoozeEnd(item, now, shop) !== null
+  const pick = (matches: (item: Item) => boolean) => [
+    ...new Set(sections.flatMap(({ items }) => items.filter(matches)))
+  ]
+  const [urgent, later] = [pick(item => isUrgent(item) && !isLater(item)), pick(isLater)]
+  const groups = sections.map(section => ({
+    ...section,
+    items: section.items.filter(item => !isUrgent(item) && !isLater(item))
+  }))
+  const inView = items.filter(item => isInShopView(item, shop) && !isLater(item))
   const done = inView.filter(item => item.doneAt !== null)
 
   // Every page shows some ticked items; otherwise they could be cleared from the last page only.
-  const rowCount = groups.reduce((sum, group) => sum + group.items.length, 0)
+  const rowCount = groups.reduce((sum, group) => sum + group.items.length, urgent.length + later.length)
   const basketPages = Math.max(1, Math.ceil(done.length / TICKED_ROWS_PER_PAGE))
   const pages = Math.max(1, Math.ceil(rowCount / UNTICKED_ROWS_PER_PAGE), basketPages)
   const page = Math.min(Math.max(filter.page, 1), pages)
@@ -99,28 +114,37 @@ export function buildListPageView(
   let skip = (page - 1) * UNTICKED_ROWS_PER_PAGE
   let remaining = UNTICKED_ROWS_PER_PAGE
   const renderedIds = new Set<number>()
-  const take = (groupItems: readonly Item[], groupIndex: number): ListPageItemRow[] => {
+  const take = (groupItems: readonly Item[], groupIndex = 0, hasHeadings = false): ListPageItemRow[] => {
     const part = groupItems.slice(skip, skip + remaining)
     skip = Math.max(0, skip - groupItems.length)
     remaining -= part.length
     return part.map((item, index) => {
       const row = renderedIds.has(item.id) ? `item-${item.id}-${groupIndex}` : `item-${item.id}`
       renderedIds.add(item.id)
-      return { row, item, startsAisle: byAisle && getAisleId(item.aisle) !== getAisleId(part[index - 1]?.aisle ?? '') }
+      return {
+        row,
+        item,
+        startsAisle: hasHeadings && getAisleId(item.aisle) !== getAisleId(part[index - 1]?.aisle ?? '')
+      }
     })
   }
   const inBasket = done.slice(basketStart, basketStart + TICKED_ROWS_PER_PAGE)
-  const pageGroups = groups.map((group, index) => ({ shop: group.shop, rows: take(group.items, index) }))
+  const urgentRows = take(urgent)
+  const pageGroups = groups.map((group, index) => ({ shop: group.shop, rows: take(group.items, index, byAisle) }))
   const left = inView.length - done.length
+  const leftElsewhere = left - renderedIds.size
   return {
     items: inView,
     shops: listShops(view, shop),
     aisleNames: layout.names,
     groups: pageGroups.filter(({ rows }) => rows.length > 0),
+    urgent: urgentRows,
+    later: take(later),
+    viewedShop: shop,
     isByAisle: byAisle,
     isOneShop: shop !== undefined,
     left,
-    leftElsewhere: left - renderedIds.size,
+    leftElsewhere,
     done: inBasket.map(item => ({ row: `item-${item.id}`, item, startsAisle: false })),
     ticked: done.length,
     page,

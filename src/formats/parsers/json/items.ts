@@ -1,5 +1,6 @@
 import { isAisle } from '../../../model/aisles/aisle.ts'
 import { getRowQuantityInThousandths, QUANTITY_SCALE, toThousandths } from '../../../model/amounts/quantity.ts'
+import { parseIsoTime } from '../../../model/items/timing-json.ts'
 import { resolveCurrency } from '../../../model/prices/currency.ts'
 import { getDefaultPricePer, parsePriceField, SHELF_UNITS } from '../../../model/prices/price.ts'
 import type { FieldError } from '../../../shared/field-error.ts'
@@ -118,9 +119,11 @@ export function collectJsonItem(collector: ImportCollector, list: ListData, valu
   const ownAisleId = list.layout?.aisles.find(({ id }) => id === object.aisleId && !isAisle(id))?.id
   if (list.layout && object.aisleId && !ownAisleId && object.aisleId !== aisle)
     reportDoubt({ key: 'file.unknownAisle' })
+  const snoozedUntil = parseIsoTime(object.snoozedUntil)
+  const timing = { ...(object.urgent === true && { urgent: true as const }), ...(snoozedUntil && { snoozedUntil }) }
   collector.addItem(
     list,
-    { currency, ...item, ...price, ...(aisle && { aisle }), ownAisleId, shop, note, done },
+    { currency, ...item, ...price, ...timing, ...(aisle && { aisle }), ownAisleId, shop, note, done },
     text,
     { readFacts: imported => parseRowJson(object, imported) }
   )

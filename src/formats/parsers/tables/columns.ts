@@ -5,6 +5,7 @@ import { findAisleByHeading } from '../../../text/outline/aisle-names.ts'
 import { classifyPlace, type KnownPlaces } from '../../../text/outline/headings.ts'
 import { isCapitalised } from '../../../text/outline/line-roles.ts'
 import { FIELD_WORDS } from '../../../text/words/index.ts'
+import { TIMING_COLUMNS } from '../../column-titles.ts'
 import { isUnitWord } from '../cells/amounts.ts'
 import { isBoughtCell, parseBoughtCell } from '../cells/bought.ts'
 import { splitPriceCell } from '../cells/prices.ts'
@@ -23,6 +24,7 @@ const UNCHECKED_KINDS = [
   'number',
   'unsure',
   'nothing',
+  ...TIMING_COLUMNS,
   ...POST_V1_ITEM_FIELD_KEYS.filter(key => !['aisle', 'price', 'pricePer'].includes(key))
 ] as const
 

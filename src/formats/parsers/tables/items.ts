@@ -1,6 +1,7 @@
 /** Converts a table's rows into items. */
 
 import { getItemFieldSpec, POST_V1_ITEM_FIELD_KEYS } from '../../../model/items/fields.ts'
+import { parseIsoTime } from '../../../model/items/timing-json.ts'
 import { joinShopNames } from '../../../model/shops/shop-names.ts'
 import type { FieldError } from '../../../shared/field-error.ts'
 import { AISLES_BY_NAME } from '../../../text/exports/marks.ts'
@@ -82,6 +83,9 @@ export function createItemReader(
       warn('file.tick')
       unused.push('done')
     }
+    const [urgent, snoozedUntil] = [parseBoughtCell(getCell('urgent')), parseIsoTime(getCell('snoozedUntil'))]
+    if (urgent === undefined) unused.push('urgent')
+    if (snoozedUntil === undefined) unused.push('snoozedUntil')
     const isExported = isLiteral && AISLES_BY_NAME.has(getCell('aisle'))
     const { aisle, label } = interpretCategory(getCell('aisle'), isExported ? undefined : places)
     if (label) {
@@ -94,6 +98,8 @@ export function createItemReader(
         ...item,
         ...price,
         ...(aisle && { aisle }),
+        ...(urgent && { urgent }),
+        ...(snoozedUntil && { snoozedUntil }),
         shop,
         note: cleanNote(joinItemNotes(item.note ?? '', ...listNotes(row, unused))),
         done: Boolean(done || item.done || stripped?.done),

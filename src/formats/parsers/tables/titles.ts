@@ -4,7 +4,7 @@ import { findUnitByAlias } from '../../../text/amounts/units.ts'
 import { getCurrenciesByName } from '../../../text/prices/money.ts'
 import { FIELD_WORDS } from '../../../text/words/index.ts'
 import { cacheByVocabulary } from '../../../text/words/vocabulary.ts'
-import { COLUMN_TITLES } from '../../column-titles.ts'
+import { COLUMN_TITLES, TIMING_COLUMNS } from '../../column-titles.ts'
 import { isUnitWord } from '../cells/amounts.ts'
 import { findCurrencyInTitle } from './prices.ts'
 import type { ColumnTitle, ImportColumnKind } from './types.ts'
@@ -54,7 +54,7 @@ const getKindsByPhrase = cacheByVocabulary(
         ['item uncertain', 'unsure'] as const,
         ['list icon', 'nothing'] as const,
         ...Object.values(COLUMN_TITLES).flatMap(titles =>
-          (['list', 'template', 'number', ...POST_V1_ITEM_FIELD_KEYS] as const).map(
+          (['list', 'template', 'number', ...TIMING_COLUMNS, ...POST_V1_ITEM_FIELD_KEYS] as const).map(
             column => [titles[column], column] as const
           )
         )

@@ -1,8 +1,8 @@
-import type { ItemFieldKey } from '../../../model/items/fields.ts'
+import type { CsvColumn } from '../../column-titles.ts'
 import type { ColumnRole } from '../../types.ts'
 
 /** The meaning of a column in an imported table. The cells of `other` go into the note, with the column's title. */
-export type ImportColumnKind = ColumnRole | ItemFieldKey | 'currency' | 'template' | 'number' | 'unsure' | 'other'
+export type ImportColumnKind = ColumnRole | CsvColumn | 'unsure' | 'other'
 
 export interface ColumnTitle {
   /** The last four depend on the cells and on the other columns. */

@@ -21,6 +21,14 @@ import {
 } from '../../../model/items/fields.ts'
 import { type NeedJson, toNeedsJson } from '../../../model/items/needs-json.ts'
 import { itemFieldsForm } from '../../../model/items/schema.ts'
+import { findSnoozeEnd, isUrgent } from '../../../model/items/timing.ts'
+import {
+  formatIsoTime,
+  optionalTimingSchemas,
+  parseIsoTime,
+  type RequestedTiming,
+  timingSchemas
+} from '../../../model/items/timing-json.ts'
 import { centsToJson, computeRowTotal } from '../../../model/prices/price.ts'
 import { decodeNeeds } from '../../../model/row/columns.ts'
 import { logSecurityEvent } from '../../logging/security-log.ts'
@@ -93,6 +101,7 @@ export const itemJsonSchema = Type.Object(
     ...itemFieldSchemas,
     aisleId: itemAisleIdSchema,
     needs: needsSchema,
+    ...timingSchemas,
     total: Type.Unsafe<number | null>({
       type: ['number', 'null'],
       description: '`price` × `quantity` ÷ `pricePer`, rounded half up to two decimals; null without a price.'
@@ -112,6 +121,8 @@ export const itemJsonSchema = Type.Object(
         ...OPENAPI_EXAMPLE_ITEM,
         aisleId: 'produce',
         needs: [{ recipe: null, amounts: [{ quantity: 1.5, unit: 'kg' }] }],
+        urgent: false,
+        snoozedUntil: null,
         total: 2.99,
         done: false,
         doneAt: null,
@@ -131,6 +142,7 @@ export const newItemBodySchema = Type.Object(
       })
     ),
     ...optionalFieldSchemas,
+    ...optionalTimingSchemas,
     aisleId: Type.Optional(itemAisleIdSchema),
     name: itemFieldSchemas.name,
     quantity: Type.Optional({
@@ -144,6 +156,7 @@ export const newItemBodySchema = Type.Object(
 export const itemPatchBodySchema = Type.Object(
   {
     ...optionalFieldSchemas,
+    ...optionalTimingSchemas,
     aisleId: Type.Optional(itemAisleIdSchema),
     done: Type.Optional(
       Type.Boolean({ description: 'Whether the item is ticked off. Sets the state; does not toggle it.' })
@@ -199,6 +212,8 @@ export const toItemJson = (item: Omit<Item, 'quantity'>, list: ListId): ItemJson
   ...itemFieldsToApiJson(withGuessedAisle(item)),
   aisleId: getAisleId(withGuessedAisle(item).aisle),
   needs: toNeedsJson(decodeNeeds(item)),
+  urgent: isUrgent(item),
+  snoozedUntil: formatIsoTime(findSnoozeEnd(item, Date.now())),
   total: centsToJson(computeRowTotal(item)),
   done: item.doneAt !== null,
   doneAt: item.doneAt === null ? null : new Date(item.doneAt).toISOString(),
@@ -206,9 +221,24 @@ export const toItemJson = (item: Omit<Item, 'quantity'>, list: ListId): ItemJson
   version: item.version
 })
 
+/** @throws ApiProblem invalid */
+function parseTiming({ urgent, snoozedUntil: text }: ItemPatchBody, pointer = ''): RequestedTiming {
+  const snoozedUntil = typeof text === 'string' ? parseIsoTime(text) : text
+  if (snoozedUntil === undefined && text !== undefined) {
+    const field = 'snoozedUntil'
+    throw createInvalidFieldsProblem({
+      field,
+      in: 'body',
+      pointer: `${pointer}/${field}`,
+      error: { key: 'field.time' }
+    })
+  }
+  return { ...(urgent !== undefined && { urgent }), ...(snoozedUntil !== undefined && { snoozedUntil }) }
+}
+
 /** Validates a request body, and converts it to the edits that the item service takes. */
 export function parseItemPatchBody({ done, aisleId, ...body }: ItemPatchBody): ItemEdits {
-  const values = Object.entries({ ...parseApiItemFields(body), done, aisleId })
+  const values = Object.entries({ ...parseApiItemFields(body), done, aisleId, ...parseTiming(body) })
   return Object.fromEntries(values.flatMap(([key, value]) => (value === undefined ? [] : [[key, { value }]])))
 }
 
@@ -265,6 +295,7 @@ export const parseNewItemBody = ({ id, aisleId, ...body }: NewItemBody, pointer?
   ...({ ...V1_DEFAULTS, ...parseApiItemFields(body, pointer) } as SubmittedItemFields),
   ...(aisleId !== undefined && { aisle: withAisleId(body.aisle ?? '', aisleId) }),
   ...(id !== undefined && { uid: id }),
+  ...parseTiming(body, pointer),
   // With a shelf price, the item waits for its weight.
   isCounted: body.quantity !== undefined && !body.shelfPrice,
   isNoteLiteral: true,

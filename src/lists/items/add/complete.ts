@@ -4,6 +4,7 @@ import type { Language } from '../../../i18n/languages.ts'
 import { toNameKey } from '../../../model/aisles/name-key.ts'
 import { withItemFieldDefaults } from '../../../model/items/fields.ts'
 import { withRowFacts } from '../../../model/items/new-rows.ts'
+import { NO_TIMING } from '../../../model/items/timing.ts'
 import { normalizePrice } from '../../../model/prices/conversion.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
@@ -15,14 +16,17 @@ import { type Addition, type AdditionContext, isEntered, type ListState, type Ne
 
 type KnownItems = Pick<ListState, 'listed' | 'replaced'> & Pick<AdditionContext, 'language'>
 
-/** Completes an item with the defaults. `at` is the time of the tick, if the item is ticked. */
+/** Completes an item with the defaults. `at` is the time of the change. */
 export const toContent = (item: NewItem, at = 0, language?: Language): ItemContent =>
   withRowFacts(
     normalizePrice({
       uid: item.uid ?? null,
       ...withItemFieldDefaults(item),
       doneAt: item.done ? at : null,
-      pictures: item.pictures ?? null
+      pictures: item.pictures ?? null,
+      ...NO_TIMING,
+      urgentAt: item.urgent ? at : null,
+      snoozedUntil: item.snoozedUntil ?? null
     }),
     item,
     language

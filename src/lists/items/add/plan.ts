@@ -66,7 +66,12 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
     applyChoices(item, addition, state, context.language)
   )
   const { at, language = 'en' } = context
-  const lines = items.map(item => ({ ...item, content: toContent(item, at, language) }))
+  // Another reading of an urgent line is as urgent, and is no new request.
+  const urgentAt = state.replaced.find(item => item.urgentAt)?.urgentAt
+  const lines = items.map(item => ({
+    ...item,
+    content: { ...toContent(item, at, language), ...(urgentAt && { urgentAt }) }
+  }))
   const findPriceBasis: PriceBasisFinder = isFromApiFields(addition)
     ? () => 'each'
     : item => findPriceBasisChoice(state.priceBases, item, language) ?? guessPriceBasis(item)

@@ -43,6 +43,9 @@ function toChangeRequest(list: ListAccess, addition: Addition, request: Addition
   const { items, ifListed, insteadOf = [] } = addition
   const uids = items.flatMap(({ uid }) => uid ?? [])
   const tickedIndexes = items.flatMap(({ done }, index) => (done ? [index] : []))
+  const timings = items.flatMap(({ urgent, snoozedUntil }, index) =>
+    urgent || snoozedUntil ? `${index} ${urgent} ${snoozedUntil}` : []
+  )
   const changeRequest = createChangeRequest(
     list.actorId,
     request.key,
@@ -52,9 +55,11 @@ function toChangeRequest(list: ListAccess, addition: Addition, request: Addition
     uids.join(),
     ...toAddItemsDigestInput(items),
     ...(tickedIndexes.length > 0 ? ['ticked', tickedIndexes.join()] : []),
-    ...(insteadOf.length > 0 ? ['instead of', insteadOf.join()] : [])
+    ...(insteadOf.length > 0 ? ['instead of', insteadOf.join()] : []),
+    ...timings
   )
-  const legacyDigest = uids.length + insteadOf.length === 0 && list.id === 'first' && computeLegacyAddDigest(items)
+  const legacyDigest =
+    uids.length + insteadOf.length + timings.length === 0 && list.id === 'first' && computeLegacyAddDigest(items)
   const textDigest = request.typed ? computeTextDigest(list, request.typed) : request.textDigest
   return { ...changeRequest, ...(legacyDigest && { digest: legacyDigest }), ...(textDigest && { textDigest }) }
 }

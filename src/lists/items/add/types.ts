@@ -2,6 +2,7 @@ import type { Language } from '../../../i18n/index.ts'
 import type { AisleNames } from '../../../model/aisles/item-aisle.ts'
 import type { SubmittedItemFields } from '../../../model/items/fields.ts'
 import type { LineDetails } from '../../../model/items/new-rows.ts'
+import type { RequestedTiming } from '../../../model/items/timing-json.ts'
 import type { OneRowOptions } from '../../../model/merging/one-row.ts'
 import type { IncomingItem } from '../../../model/merging/targets.ts'
 import type { PriceBasis } from '../../../model/prices/basis.ts'
@@ -16,6 +17,7 @@ import type { RememberedName } from '../../suggestions/remembered-names.ts'
 export type NewItem = SubmittedItemFields &
   Partial<Pick<ItemContent, 'uid' | 'pictures'>> &
   LineDetails &
+  RequestedTiming &
   Pick<IncomingItem, 'addsUp'> & {
     /** Adds the item already ticked. */
     done?: boolean

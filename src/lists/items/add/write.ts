@@ -2,6 +2,7 @@
 
 import { findRelated } from '../../../model/amounts/sums.ts'
 import { areUnitsRelated } from '../../../model/amounts/units.ts'
+import { getUsualShop } from '../../../model/items/timing.ts'
 import { decodeRow } from '../../../model/row/columns.ts'
 import { getOwnAmounts, listDishNeeds, sumNeeds } from '../../../model/row/row.ts'
 import type { Db } from '../../../store/db.ts'
@@ -87,7 +88,7 @@ export async function writeAddition(
     sideEffects,
     // Without its row's shop, a merged item would make suggestions forget the usual one.
     added: lines.flatMap(({ content, row, isDuplicate }) =>
-      isDuplicate ? [] : { ...content, shop: content.shop || row.content.shop }
+      isDuplicate ? [] : { ...content, shop: content.shop || getUsualShop(row.content) }
     ),
     report: {
       completed: lines.map(({ content }) => content),

@@ -14,7 +14,7 @@ export interface ButtonPress {
   shownVersion?: number | undefined
 }
 
-type OutdatedReason = 'item' | 'amount' | 'shop' | 'price' | 'removed' | 'recipe' | 'dish' | 'tooOld'
+type OutdatedReason = 'item' | 'amount' | 'shop' | 'price' | 'removed' | 'recipe' | 'dish' | 'tooOld' | 'wanted'
 /** The rejection of a button that would overwrite a later change. `name` is that of the item. */
 export type ButtonConflict = { status: 'outdated'; reason: OutdatedReason; name: string }
 

@@ -1,5 +1,6 @@
 // Writes the rows of one change step by step, and collects what the change has to record.
 
+import { NO_SNOOZES } from '../../../model/items/timing.ts'
 import { decodeRow, withRow } from '../../../model/row/columns.ts'
 import { isSharedPrice } from '../../../model/row/pricing.ts'
 import { isRecentPurchase } from '../../../model/row/recent-purchase.ts'
@@ -70,7 +71,7 @@ export class RowWriter {
   async addToBuy(fromId: number, need: ItemContent): Promise<Item> {
     const { tx, list } = this
     assertCapacity(await listWriter.count(tx, list), 1)
-    const content = { ...need, uid: null, doneAt: null }
+    const content = { ...need, ...NO_SNOOZES, uid: null, doneAt: null }
     const [id] = (await listWriter.add(tx, list, [content])) as [number]
     this.entries.push({ id, before: null, after: content })
     this.#needMoves.push([fromId, id])

@@ -4,6 +4,7 @@ import type { ItemContent } from '../../../../src/lists/changes/diff.ts'
 import { mergeAdditions } from '../../../../src/lists/items/merge.ts'
 import { formatQuantityWithUnit, inflectUnit, toUnitComparisonKey } from '../../../../src/model/amounts/quantity.ts'
 import { withItemFieldDefaults } from '../../../../src/model/items/fields.ts'
+import { NO_TIMING } from '../../../../src/model/items/timing.ts'
 import { computeRowTotal } from '../../../../src/model/prices/price.ts'
 import { NO_FACTS } from '../../../../src/model/row/columns.ts'
 import { parseQuickEntryText } from '../../../../src/text/entries.ts'
@@ -14,6 +15,7 @@ const item = (name: string, overrides: Partial<ItemContent> = {}): ItemContent =
   ...withItemFieldDefaults({ name }),
   doneAt: null,
   pictures: null,
+  ...NO_TIMING,
   ...NO_FACTS,
   ...overrides
 })

@@ -1,0 +1,103 @@
+// Makes an item urgent, puts it off, or sends it to another shop.
+
+import { addSnooze, getUsualShop, NO_SNOOZES, SNOOZE_MS, setUrgency } from '../../model/items/timing.ts'
+import { decodeRow } from '../../model/row/columns.ts'
+import { divideRow } from '../../model/row/rest.ts'
+import type { Db, DbSession } from '../../store/db-session.ts'
+import { Rollback } from '../../store/errors.ts'
+import type { ListAccess } from '../access.ts'
+import { createChangeRequest } from '../changes/change-log.ts'
+import type { ItemContent } from '../changes/diff.ts'
+import { getChangedItemId } from '../changes/diff.ts'
+import type { ItemNotFound } from '../changes/item-change.ts'
+import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import { toChangeResult } from '../changes/results.ts'
+import { readChangesSince } from '../history/changes-since.ts'
+import { type ItemTrace, type SeenState, traceItem } from '../history/item-trace.ts'
+import type { ListStore } from '../store.ts'
+import { type ButtonConflict, outdatedError } from './buttons/guard.ts'
+import { isOtherProduct } from './seen/rule.ts'
+
+export type TimingWish =
+  | { kind: 'urgent' | 'notUrgent' | 'today' }
+  // `tappedAt` is by the clock of a device, whose change may have waited. `shop` is the view that it was made in.
+  | { kind: 'notToday'; tappedAt: number | undefined; shop: string | undefined }
+  | { kind: 'until'; until: number }
+  | { kind: 'tryAt'; shop: string }
+
+type AlreadyBought = { status: 'bought'; name: string }
+
+function applyWish(item: Item, wish: TimingWish, at: number): Partial<ItemContent> {
+  switch (wish.kind) {
+    case 'urgent':
+    case 'notUrgent':
+      return setUrgency(item, wish.kind === 'urgent', at)
+    case 'today':
+      return NO_SNOOZES
+    case 'notToday': {
+      const until = Math.min(wish.tappedAt ?? at, at) + SNOOZE_MS
+      // A partner may have chosen a later date meanwhile.
+      return until < (item.snoozedUntil ?? 0) ? {} : addSnooze(item, until, at, wish.shop)
+    }
+    case 'until':
+      return addSnooze(item, wish.until, at)
+    case 'tryAt':
+      return { ...NO_SNOOZES, shop: wish.shop, usualShop: getUsualShop(item) }
+  }
+}
+
+/** Whether a row has an urgency that the author has neither seen nor given it. */
+const hasUnseenUrgency = ({ seen, atVersion }: ItemTrace, { urgentAt }: Item): boolean =>
+  urgentAt !== null && (seen.urgentAt === null || (atVersion.urgentAt ?? urgentAt) !== urgentAt)
+
+const hasUnseenNeed = (list: LockedList, { seen, purchases }: ItemTrace, item: Item): boolean =>
+  purchases.length > 0 ||
+  isOtherProduct(list, seen, item) ||
+  divideRow(decodeRow(item), decodeRow(seen), 'needs').rest !== undefined
+
+/** Whether another user has added an item's product since a version, which need not have changed its row. */
+async function wasAskedFor(tx: Db, list: LockedList, id: number, actorId: number, version: number): Promise<boolean> {
+  if (version >= list.version - 1) return false
+  const { changes } = await readChangesSince(tx, list, version)
+  return changes.some(
+    ({ kind, accountId, undoneBy, detail: { items, present = [] } }) =>
+      kind === 'add' &&
+      accountId !== actorId &&
+      undoneBy === null &&
+      [...items, ...present.map(({ item }) => item)].some(item => item.id === id)
+  )
+}
+
+export function createTimingOperations({ changes }: ListStore) {
+  return {
+    /** Applies a wish to the row that is to buy, unless that would hide what its author has not seen. */
+    async setTiming(
+      db: DbSession,
+      access: ListAccess,
+      id: number,
+      wish: TimingWish,
+      key: string | undefined,
+      seen: SeenState
+    ) {
+      const request = createChangeRequest(access.actorId, key, 'timing', access.id, id, JSON.stringify(wish))
+      type Rejection = ItemNotFound | AlreadyBought | ButtonConflict
+      const outcome = await changes.applyToList<Rejection>(db, request, access, async (tx, list) => {
+        const listed = (await listWriter.findByIds(tx, list, [id])).get(id)
+        const trace = await traceItem(tx, list, id, listed, seen)
+        const item = trace?.toBuy ?? listed ?? trace?.purchases[0]
+        if (!item) throw new Rollback<Rejection>({ status: 'notFound' })
+        if (item.doneAt !== null) throw new Rollback<Rejection>({ status: 'bought', name: item.name })
+        const row = item as Item
+        const folds = wish.kind === 'notToday' || wish.kind === 'until'
+        const isOutdated =
+          (trace && (folds || wish.kind === 'notUrgent') && hasUnseenUrgency(trace, row)) ||
+          (trace && folds && hasUnseenNeed(list, trace, row)) ||
+          (folds && (await wasAskedFor(tx, list, row.id, access.actorId, seen.version ?? Infinity)))
+        if (isOutdated) throw outdatedError('wanted', row.name)
+        const content = { ...toItemContent(row), ...applyWish(row, wish, request.at) }
+        return { kind: 'edit', detail: { items: [await listWriter.replace(tx, list, row, content)] } }
+      })
+      return toChangeResult(outcome, change => ({ id: getChangedItemId(change) }))
+    }
+  }
+}

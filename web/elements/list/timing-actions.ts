@@ -1,0 +1,86 @@
+// Sends *Urgent*, *Not today*, a later date and another shop through the outbox (src/features/items/actions/timing.ts).
+
+import { addSnooze, findSnoozeEnd, NO_SNOOZES, SNOOZE_MS, setUrgency } from '../../../src/model/items/timing.ts'
+import { listOtherShops, TIMING_ACTION } from '../../../src/model/items/timing-fields.ts'
+import { splitShopNames } from '../../../src/model/shops/shop-names.ts'
+import type { OutboxEntry } from '../../outbox/entry.ts'
+import { t } from '../../shared/texts.ts'
+import { listKnownShops } from '../editor/shop-editor.ts'
+import type { ToastAction } from '../messages/toast-region.ts'
+import {
+  type DisplayedItem,
+  findItemRowElements,
+  findNextOpenCheckbox,
+  findRowQuantityButton,
+  readDisplayedItem
+} from './item-rows.ts'
+import { describeSeenRow } from './seen-fields.ts'
+import { placeTimedRows, watchLaterRows } from './timed-rows.ts'
+import { readViewedShop } from './viewed-shop.ts'
+
+const MAX_SHOP_OFFERS = 3
+
+const list = document.querySelector('item-list')
+
+function sendWish(id: string, wish: string, getEffect: (item: DisplayedItem) => Partial<DisplayedItem>): void {
+  const [row] = list ? findItemRowElements(list, id) : []
+  if (!list || !row) return
+  const item = readDisplayedItem(row)
+  const { name, shop, urgentAt, snoozedUntil, shopSnoozes } = item
+  const [vista, effect] = [readViewedShop(), getEffect(item)]
+  const fields = {
+    [TIMING_ACTION.field]: `${id}:${wish}`,
+    ...describeSeenRow(list, row),
+    ...(vista !== undefined && { vista })
+  }
+  const before = [{ id, name, shop, urgentAt, snoozedUntil, shopSnoozes }]
+  void list.changes.sendAndReport(
+    { action: TIMING_ACTION.path, fields, name, item, before, after: [{ ...effect, id }] },
+    () => name
+  )
+  list.dismissPanel()
+  const isFolded = findSnoozeEnd({ ...item, ...effect, doneAt: null }, Date.now(), vista) !== null
+  const next = isFolded && findNextOpenCheckbox(row)
+  list.withStableScroll(() => placeTimedRows(list))
+  list.showOutbox()
+  ;(isFolded ? next || list.querySelector<HTMLElement>('#later summary') : findRowQuantityButton(row))?.focus({
+    preventScroll: true
+  })
+}
+
+export function toggleUrgent(panel: Element, { item: { id } }: { item: DisplayedItem }): void {
+  const isOn = panel.querySelector('.set-urgent[aria-pressed="true"]') !== null
+  sendWish(id, isOn ? 'notUrgent' : 'urgent', item => setUrgency(item, !isOn, 1))
+}
+
+export function toggleLater(panel: Element, { item: { id } }: { item: DisplayedItem }): void {
+  const now = Date.now()
+  if (panel.closest('.later')) putOffUntil(id, undefined)
+  else sendWish(id, `notToday:${now}`, item => addSnooze(item, now + SNOOZE_MS, now, readViewedShop()))
+}
+
+/** Without a time, brings the item back. */
+export function putOffUntil(id: string, until: number | undefined): void {
+  if (until) sendWish(id, `until:${until}`, item => addSnooze(item, until, Date.now()))
+  else sendWish(id, 'today', () => NO_SNOOZES)
+}
+
+/** Offers the other shops for a *Not today* that is still waiting. */
+function offerOtherShops({ fields, item }: OutboxEntry): ToastAction[] {
+  const [id = '', kind] = fields[TIMING_ACTION.field]?.split(':') ?? []
+  if (kind !== 'notToday') return []
+  return listOtherShops(splitShopNames(listKnownShops().join()), { shop: item?.shop ?? '' }, fields.vista)
+    .slice(0, MAX_SHOP_OFFERS)
+    .map(shop => ({
+      text: t('offer.tryAt', { shop }),
+      onClick: async () => sendWish(id, `tryAt:${shop}`, () => ({ ...NO_SNOOZES, shop }))
+    }))
+}
+
+if (list) {
+  list.placeTimedRows = placeTimedRows
+  list.changes.waitingActionSources?.push(offerOtherShops)
+  placeTimedRows(list)
+  list.showOutbox()
+  watchLaterRows(list, () => list.redrawWhenQuiet())
+}
