@@ -25,7 +25,7 @@ import { findOwnLayout } from './outline/own-layouts.ts'
 import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from './prices/doubts.ts'
 import { extractPrice } from './prices/prices.ts'
 import { moveMeasuresToNote } from './recipes/bracketed-measures.ts'
-import { dropSettledAmountDoubts, readAsIngredients } from './recipes/ingredient-entries.ts'
+import { dropSettledAmountDoubts, readAsIngredients, withoutForeignPrice } from './recipes/ingredient-entries.ts'
 import { looksLikeRecipe, moveRecipeSizesToNotes } from './recipes/sizes.ts'
 import { isInRecipe, readPossibleTitle, splitByRecipe, type TextRecipe } from './recipes/splitting.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
@@ -197,9 +197,10 @@ export function readText(
     isFile || text === '' || (ownLayout && !hasInlineNotes && text.endsWith(entry.name))
   const isIngredient = (entry: ParsedLine) => recipes.some(recipe => isInRecipe(entry, recipe))
   const entries = moveRecipeSizesToNotes(reading, lines, ownLayout !== undefined).map((entry, index) => {
+    if (isIngredient(entry)) return withoutForeignPrice(entry, options.expectedCurrency)
     const text = reading.texts[index] ?? ''
     // Outside a recipe, `6 yoghurts (125 g)` gives a size.
-    const isMeasured = isDivisible(entry.unit) && !isIngredient(entry) && !isSettled(entry, text)
+    const isMeasured = isDivisible(entry.unit) && !isSettled(entry, text)
     return isMeasured ? moveMeasuresToNote(entry, text, language) : entry
   })
   const items = readAsIngredients(

@@ -4,7 +4,7 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import { isEveryWordDescriptor } from '../items/descriptions.ts'
 import { isListed } from '../product-names.ts'
 
-const CHOICE = /^(.*?[^\s/-])( (?:or|ou|o|oder) | ?\/ ?)(\S.*)$/
+const CHOICE = /^(.*?[^\s/-])( (?:or|ou|o|oder) | ?\/ ?)(?![^(]*\))(\S.*)$/
 
 /** Splits `butter or ghee`, `olive oil or corn oil` and `olive or corn oil`. In doubt, both stay in the name. */
 export function splitOffAlternative(name: string): { name: string; alternative: string } | undefined {

@@ -34,10 +34,11 @@ const restatesAmount = (item: Item, written: string): boolean =>
   (isDivisible(item.unit) ||
     !(isInContainer({ ...item, name: item.name.replace(BRACKET, '') }) || SIZE_OF_EACH.test(written)))
 
-/** In `2 l milk (1 l)`, the bracket is a size. Recipes round by less than a quarter. */
+/** In `2 l milk (1 l)`, the bracket is a size. Recipes round by less than a quarter, or by a few grams. */
 function contradicts(measure: Amount, { thousandths, unit }: Amount): boolean {
   const converted = isWeightOrVolume(unit) && convertQuantity(measure.thousandths, measure.unit, unit)
-  return Boolean(converted && Math.abs(converted - thousandths) > thousandths / 4)
+  const tolerance = Math.max(thousandths / 4, unit === 'g' || unit === 'ml' ? 5 * QUANTITY_SCALE : 0)
+  return Boolean(converted && Math.abs(converted - thousandths) > tolerance)
 }
 
 /** Turns `milk (240 ml)` into milk with a restated amount, and `flour (plus 2 tbsp)` into flour with a further one. */

@@ -63,7 +63,8 @@ function toIngredient(entry: ParsedLine, written: string[], language: Language):
   const plain = formatItemAsQuickEntry({ ...entry, done: false }, language)
   const readsBack = (line: string) => {
     const [item, second] = readIngredients([line], language).entries
-    return !second && item?.name === entry.name && item.thousandths === entry.thousandths && item.unit === entry.unit
+    const isSame = item?.name === entry.name && item.thousandths === entry.thousandths && item.unit === entry.unit
+    return !second && isSame && (entry.price !== undefined || item.price === undefined)
   }
   return written.map(line => line.replace(/\s+/g, ' ')).find(readsBack) ?? plain
 }
