@@ -85,7 +85,7 @@ describe('cooking a recipe again', BROWSER_SUITE_OPTIONS, () => {
       '300 g flour',
       '500 g beef mince'
     ])
-    await expectText(locateRow(anaPage, 'butter').locator('.for'), 'for Sunday pancakes · Family lasagne')
+    await expectText(locateRow(anaPage, 'butter').locator('.for'), 'for 2 recipes')
 
     for (const { name } of await rui.getItems()) {
       await waitUntilTappable(ruiPage)
@@ -177,7 +177,7 @@ describe('cooking a recipe again', BROWSER_SUITE_OPTIONS, () => {
 
     await locateField(page).fill('tac')
     await page.getByRole('button', { name: 'Taco night Recipe' }).click()
-    await expectFocus(locatePreview(page).getByRole('heading'))
+    await expectFocus(locatePreview(page).getByRole('heading', { level: 2 }))
     await locateIngredient(page, 'tortillas Already on the list').waitFor()
     await pressAdd(page, 3)
     await expectRows(list, ['1 tortillas', '1000 g chicken', '4 onions (≈ 600 g)'])

@@ -31,7 +31,7 @@ describe('a recipe from a link', BROWSER_SUITE_OPTIONS, () => {
     await locateOffer(page).click()
     await expectStatus(page, translateToPortuguese('recipe.ready'))
     const preview = page.locator('entry-preview')
-    await expectFocus(preview.getByRole('heading'))
+    await expectFocus(preview.getByRole('heading', { level: 2 }))
     await preview.getByText('Arroz doce').waitFor()
     await preview.getByRole('checkbox', { name: 'água' }).uncheck()
     await preview.getByRole('button', { name: 'Mais: Doses: 5' }).press('Enter')
@@ -63,7 +63,7 @@ describe('a recipe from a link', BROWSER_SUITE_OPTIONS, () => {
     await locateQuickEntryField(page).fill(recipeSite.serveRecipe())
     await locateOffer(page).waitFor()
     await locateQuickEntryField(page).press('Enter')
-    await expectFocus(page.locator('entry-preview').getByRole('heading'))
+    await expectFocus(page.locator('entry-preview').getByRole('heading', { level: 2 }))
     await expectListRows(page, [])
   })
 
