@@ -124,6 +124,7 @@ export const API_OPERATION_IDS_BY_TEST_FILE = {
   members: ['listMembers', 'removeMember', 'inviteMember', 'makeGuestLink', 'acceptInvitation'],
   recipes: ['readRecipe'],
   keptRecipes: ['listRecipes', 'keepRecipe', 'removeRecipe'],
+  dishes: ['listDishes'],
   push: ['getPushKey', 'subscribeToPush', 'unsubscribeFromPush', 'announce'],
   changes: ['listChanges', 'listHistory', 'undoChange', 'undoSince']
 } as const

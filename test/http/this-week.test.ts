@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
 import { MAX_METHOD_LENGTH } from '../../src/model/limits.ts'
 import { DAY_MS } from '../../src/shared/time.ts'
+import { testResponseCoverage } from '../helper/openapi.ts'
 import {
   cook,
   cookNew,
@@ -125,6 +126,7 @@ forEachEngine('this week’s dinners', engine => {
     await submitPreview(list, await paste(list, SOUP + STEPS), { keep: [] })
     assert.deepEqual(await readWeek(list), ['Soup toBuy unkept'])
     await tickAll(list)
+    assert.equal((await site.users.rui.api.get(`${list.apiPath}/dishes`)).status, 404)
     await shareListViaApi(site.users.ana, list.id, site.users.rui)
     const rui = new TestList(site.users.rui, list.id)
     assert.deepEqual(await readWeek(rui), [])
@@ -185,4 +187,6 @@ forEachEngine('this week’s dinners', engine => {
     await undoLatest(ana)
     assert.deepEqual(await readPicked(), ['1', '2', '4'])
   })
+
+  testResponseCoverage(site, 'dishes')
 })

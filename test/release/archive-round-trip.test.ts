@@ -3,11 +3,13 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { TestTaskApp } from '../helper/caldav.ts'
+import { cook, keepRecipe } from '../helper/recipes.ts'
 import {
   acceptInvitationViaForm,
   buildAddItemFormFields,
   createInvitationLinkViaForm,
   createSignedInClient,
+  createTestList,
   createTestUser,
   extractVisibleText,
   forEachEngine,
@@ -80,6 +82,13 @@ forEachEngine(
       const push = await createPushData(unavailablePushService, members)
       const aisles = await createAisleData(owner)
       const recipes = await createRecipeData(owner)
+      const dinners = await createTestList(owner)
+      const dressing = await keepRecipe(dinners, {
+        title: 'Molho',
+        ingredients: ['1 limão', 'azeite'],
+        method: 'Mexa.'
+      })
+      await cook(dinners, dressing.id, { picked: ['0'] })
       const taskApp = await createTaskAppData(owner)
       const rowFacts = await createRowFactData(owner)
       const household = await createHouseholdData(home, { ...members, leaver: await signUp() })
