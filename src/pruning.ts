@@ -39,6 +39,7 @@ export const getPruneCutoffs = (now: number): Record<PrunableTableName, number> 
   historyUsage: now - HISTORY_QUOTA_WINDOW_MS,
   hiddenSuggestions: now - CHANGE_RETENTION_MS,
   purchases: now - CHANGE_RETENTION_MS,
+  tripPayments: now - CHANGE_RETENTION_MS,
   lists: now - CHANGE_RETENTION_MS,
   invitations: now - CHANGE_RETENTION_MS,
   directInvitations: now,

@@ -15,6 +15,7 @@ import { registerServerInfoPage, registerWhoamiRoute } from './features/cluster/
 import { registerHistoryApiRoutes } from './features/history/api.ts'
 import { registerHistoryRoutes } from './features/history/pages.ts'
 import { registerPurchaseRoutes } from './features/history/purchases.ts'
+import { registerTripApiRoutes } from './features/history/trips-api.ts'
 import { registerHomeRoutes } from './features/home/pages.ts'
 import { registerImportExportApiRoutes } from './features/import-export/api.ts'
 import { registerAllListsExportRoute, registerListExportRoute } from './features/import-export/export-pages.ts'
@@ -54,7 +55,7 @@ import {
 import { registerInvitationRoutes } from './features/sharing/invitation-page.ts'
 import { registerSharingRoutes } from './features/sharing/pages.ts'
 import { registerShopApiRoutes } from './features/shops/api.ts'
-import { registerSuggestionApiRoute } from './features/suggestions/api.ts'
+import { registerSuggestionApiRoutes } from './features/suggestions/api.ts'
 import { registerListSuggestionRoute } from './features/suggestions/pages.ts'
 import { registerUsualItemsRoutes } from './features/suggestions/usual-page.ts'
 import { registerCurrentAccountApiRoute } from './features/tokens/api.ts'
@@ -85,7 +86,8 @@ export function registerApiRoutes(scope: FastifyInstance, services: Services): v
   registerAisleApiRoutes(scope, services)
   registerShopApiRoutes(scope, services)
   registerHistoryApiRoutes(scope, services)
-  registerSuggestionApiRoute(scope, services)
+  registerTripApiRoutes(scope, services)
+  registerSuggestionApiRoutes(scope, services)
   registerKeptRecipeApiRoutes(scope, services)
   if (services.config.recipeLinks) registerRecipeReadApiRoute(scope, services)
 }

@@ -26,6 +26,7 @@ import { getChangeTopics } from './lists/live/topics.ts'
 import { createListVersionWatcher } from './lists/live/watcher.ts'
 import { createPictureService } from './lists/pictures/service.ts'
 import { createPurchaseService } from './lists/purchases/service.ts'
+import { createTripService } from './lists/purchases/trip-service.ts'
 import { createKeptRecipeService } from './lists/recipes/service.ts'
 import { createSearchService } from './lists/search/service.ts'
 import { createListService } from './lists/service.ts'
@@ -125,13 +126,14 @@ export async function createServices(
     listSuggestionService: createListSuggestionService(store, suggestionService, summarizePurchases),
     tileService: createTileService(store, suggestionService, summarizePurchases),
     purchaseService: createPurchaseService(store),
+    tripService: createTripService(store),
     historyService: createHistoryService(store),
     importService: createImportService(store, listService),
     pictureService: createPictureService(store, files),
     recipeService: createRecipeService(outboundClient, config),
     keptRecipeService: createKeptRecipeService(store),
     todoService: createTodoService(store, { itemService, shopService }),
-    searchService: createSearchService(store),
+    searchService: createSearchService(store, summarizePurchases),
     sharingService: createSharingService(store, config.sessionSecrets),
     outboundClient,
     pushSubscriptionService: createPushSubscriptionService(store),

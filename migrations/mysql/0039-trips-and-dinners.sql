@@ -5,7 +5,10 @@ create table if not exists trip_payments (
   id varchar(140) character set utf8mb4 collate utf8mb4_bin not null,
   paid bigint not null,
   version bigint not null,
-  primary key (list_id, id)
+  bought_at bigint not null,
+  shop text not null,
+  primary key (list_id, id),
+  key trip_payments_bought_at (bought_at)
 ) engine = InnoDB default charset = utf8mb4 collate = utf8mb4_unicode_ci;
 
 create table if not exists cooked_dishes (

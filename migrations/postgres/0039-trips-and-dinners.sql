@@ -5,8 +5,11 @@ create table if not exists trip_payments (
   id varchar(140) collate "C" not null,
   paid bigint not null,
   version bigint not null,
+  bought_at bigint not null,
+  shop text not null,
   constraint trip_payments_one primary key (list_id, id)
 );
+create index if not exists trip_payments_bought_at on trip_payments (bought_at);
 
 create table if not exists cooked_dishes (
   list_id integer not null,

@@ -5,8 +5,11 @@ create table if not exists trip_payments (
   id text not null,
   paid integer not null,
   version integer not null,
+  bought_at integer not null,
+  shop text not null,
   primary key (list_id, id)
 ) without rowid;
+create index if not exists trip_payments_bought_at on trip_payments (bought_at);
 
 create table if not exists cooked_dishes (
   list_id integer not null,

@@ -58,7 +58,16 @@ const TYPED_TEXT_PREFIXES = [
 
 /** The key prefixes of each script, in the order of building. Those of `hints` load later than the first page. */
 const PREFIXES_BY_SCRIPT = {
-  hints: ['recipe.', ...TYPED_TEXT_PREFIXES, 'flash.added', 'offer.tryAt', 'timing.later', 'timing.returns'],
+  hints: [
+    'recipe.',
+    ...TYPED_TEXT_PREFIXES,
+    'flash.added',
+    'trips.js.',
+    'trips.paid',
+    'offer.tryAt',
+    'timing.later',
+    'timing.returns'
+  ],
   // The sheet brings its own texts, but the script needs the input language's words to tell products apart.
   tiles: [],
   app: LIST_PAGE_PREFIXES

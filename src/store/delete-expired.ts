@@ -43,6 +43,7 @@ const PRUNABLE_TABLES = {
   historyUsage: { table: historyUsage, column: historyUsage.at },
   hiddenSuggestions: { table: hiddenSuggestions, column: hiddenSuggestions.boughtAt },
   purchases: { table: purchases, column: purchases.boughtAt },
+  tripPayments: { table: tripPayments, column: tripPayments.boughtAt },
   lists: { table: lists, column: lists.removedAt },
   invitations: { table: invitations, column: invitations.expiresAt },
   directInvitations: { table: directInvitations, column: directInvitations.expiresAt },

@@ -225,7 +225,10 @@ export const tripPayments = table('trip_payments', {
   /** In cents. */
   paid: number('paid').notNull(),
   /** The list version that stored the payment. */
-  version: number('version').notNull()
+  version: number('version').notNull(),
+  /** The time of the trip's last tick, and its shop. They tie the payment to the trip. */
+  boughtAt: number('bought_at').notNull(),
+  shop: text('shop').notNull()
 })
 
 /** Whether each dish of a list was last added, cooked or taken off. */

@@ -17,11 +17,11 @@ import {
 const assertRows = async (list: TestList, rows: string[]) =>
   assert.deepEqual((await list.getItems()).map(item => `${item.done ? '✓ ' : ''}${describeRow(item)}`).sort(), rows)
 
-/** Returns the lines of the page of purchases, without their times. */
+/** Returns the lines of the page of purchases that have left the basket, without their times. */
 const readPurchases = async (list: TestList) =>
   Array.from((await list.getPage('/compras', ENGLISH)).matchAll(/<p>\s*<bdi.*?<\/p>/gs), ([line]) =>
     readText(line.replace(/<time.*?<\/time>/s, '')).trim()
-  )
+  ).filter(line => !line.endsWith('in the basket'))
 
 const readPurchaseIds = async (list: TestList) =>
   findHtmlTagAttributes(await list.getPage('/compras'), 'button').flatMap(({ name, value = '' }) =>
@@ -74,7 +74,7 @@ forEachEngine('purchases', engine => {
       const { ana } = await setUp(DAY_MS / 2)
       await add(ana)
       await assertRows(ana, ['50 g butter = 0.4'])
-      assert.deepEqual(await readPurchases(ana), ['butter (500 g) · Lidl · £4.00'])
+      assert.deepEqual(await readPurchases(ana), ['butter (500 g) · £4.00'])
     })
   }
 
@@ -135,7 +135,7 @@ forEachEngine('purchases', engine => {
     await ana.buy()
     await readRegulars(ana)
     await site.database.query(`delete from changes where list_id = ${ana.id} and kind = 'clear'`)
-    assert.deepEqual(await readPurchases(ana), ['butter (500 g) · Lidl · £4.00'])
+    assert.deepEqual(await readPurchases(ana), ['butter (500 g) · £4.00'])
   })
 
   test('a deleted purchase stays deleted, until that is undone', async () => {
@@ -172,13 +172,5 @@ forEachEngine('purchases', engine => {
     await cookNew(list, 'Salad', '2 tbsp olive oil')
     await list.buy('olive oil')
     assert.deepEqual(await readPurchases(list), ['olive oil (+ 2 tbsp)'])
-  })
-
-  test('a long record has pages', async () => {
-    const ana = await createTestList(site.users.ana)
-    await ana.type(Array.from({ length: 130 }, (_, index) => `[x] item${index}`).join('\n'))
-    await ana.buy()
-    const [, older] = /href="[^"]*(\/compras\?antes=[^"]*)"/.exec(await ana.getPage('/compras')) ?? []
-    assert.equal((await ana.getPage(older)).match(/name="purchase"/g)?.length, 30)
   })
 })

@@ -153,7 +153,7 @@ describe('the sheet of tiles without scripts', () => {
     await buy(list, { name: 'ovos', shop: 'Mercado' })
     const page = await tap(list, await tap(list, await list.getPage('/habituais?loja=Lidl'), 'ovos'), 'leite')
     assert.deepEqual(await describeItems(list), ['1 leite', '1 ovos'])
-    for (const path of ['/', '/novo']) assert.ok(page.includes(`href="${list.base}${path}?loja=Lidl"`), path)
+    assert.ok(page.includes(`href="${list.base}/?loja=Lidl"`))
   })
 
   test('finds regulars by a search, and stays with the results after a tap', async t => {

@@ -6,6 +6,7 @@ import {
   type ItemContent,
   invertItemChanges,
   isEffectiveChange,
+  type PaymentDetail,
   type RecipeChange
 } from '../../lists/changes/diff.ts'
 import type { ChangeWithUndoFlag } from '../../lists/history/service.ts'
@@ -21,6 +22,7 @@ import {
 } from '../../model/items/fields.ts'
 import { hasSnoozes } from '../../model/items/timing.ts'
 import { invertLayoutChange } from '../../model/layout/layout.ts'
+import { formatMoney } from '../../model/prices/currency.ts'
 import { getPricePer } from '../../model/prices/price.ts'
 import { listStoredDishes } from '../../model/row/columns.ts'
 import { formatDishTitles } from '../../model/row/stored-needs.ts'
@@ -32,6 +34,7 @@ import { describeLayoutChange } from './describe-layout.ts'
 export interface HistoryDescriptionContext {
   t: TranslateFunction
   lang: Language
+  moneyLocale: string
   findItem(id: number): Partial<ItemContent> | undefined
   /** Returns a list's name; undefined if the list no longer exists. */
   findListName(id: number): string | undefined
@@ -68,6 +71,10 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
 
   if (entry.detail.deletedPurchase)
     return t(entry.kind === 'undo' && !isRedo ? 'history.purchaseRestored' : 'history.purchaseDeleted')
+  if (entry.detail.payment) {
+    const what = describePayment(entry.detail.payment, context)
+    return entry.kind === 'undo' ? t(isRedo ? 'history.again' : 'history.undid', { what }) : what
+  }
   if (entry.detail.cooked) {
     const { title } = entry.detail.cooked
     const what = t(title ? 'history.cooked' : 'history.cookedDish', { title })
@@ -146,6 +153,14 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
   for (const change of edited.slice(0, MAX_NAMED_ITEMS)) sentences.push(describeEdit(change, context))
   if (edited.length > MAX_NAMED_ITEMS) sentences.push(t('history.andMore', { count: edited.length - MAX_NAMED_ITEMS }))
   return sentences.join(' ')
+}
+
+function describePayment(
+  { shop, paid, currency }: PaymentDetail,
+  { t, moneyLocale }: HistoryDescriptionContext
+): string {
+  if (paid === null) return t('history.paidRemoved')
+  return t(shop ? 'history.paidAt' : 'history.paid', { shop, paid: formatMoney(paid, { currency, moneyLocale }) })
 }
 
 function describeRecipeChange({ before, after }: RecipeChange, { t }: HistoryDescriptionContext): string {

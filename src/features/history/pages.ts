@@ -1,7 +1,12 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { listDisplayName } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
-import { getRequestLanguage, getRequestTranslator, wantsJson } from '../../http/request/language.ts'
+import {
+  getRequestLanguage,
+  getRequestMoneyLocale,
+  getRequestTranslator,
+  wantsJson
+} from '../../http/request/language.ts'
 import { formIdempotencyKey, rejectAction } from '../../http/response/form-actions.ts'
 import { getPriceFormat } from '../../http/response/price-format.ts'
 import { sendPage, sendRedirect } from '../../http/response/respond.ts'
@@ -16,6 +21,7 @@ import { mergeReturnedRows } from '../../lists/items/merge-rows.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import type { PictureService } from '../../lists/pictures/service.ts'
 import { getPictureStorageMessageKey } from '../../lists/pictures/storage-errors.ts'
+import type { TripService } from '../../lists/purchases/trip-service.ts'
 import { listActionForm } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
 import { formatItemQuantityLabel } from '../../model/amounts/quantity.ts'
@@ -27,21 +33,25 @@ import { notFoundError } from '../../shared/errors.ts'
 import type { RawFormValues } from '../../shared/form-schema.ts'
 import { describeHistoryEntry, type HistoryDescriptionContext } from './describe-change.ts'
 import { groupConsecutiveTicks, type HistoryEntryGroup } from './group-changes.ts'
+import { presentMonths } from './trips-html.ts'
 
 /** How many changes back history entries show the item names of their time. Older entries use the current names. */
 const MAX_REPLAY_DISTANCE = 3000
+/** More trips would push the changes out of sight. The page of purchases has all. */
+const SHOWN_TRIPS = 2
 
 interface HistoryRoutesDeps {
   historyService: HistoryService
   itemService: ItemService
   listService: ListService
   pictureService: PictureService
+  tripService: TripService
 }
 
 /** Registers a list's history page, the snapshots of its earlier versions, and the undo actions. */
 export function registerHistoryRoutes(
   scope: FastifyInstance,
-  { historyService, itemService, listService, pictureService }: HistoryRoutesDeps
+  { historyService, itemService, listService, pictureService, tripService }: HistoryRoutesDeps
 ): void {
   const loadList = async (request: FastifyRequest) => {
     const { actorId, id: listRef } = request.list
@@ -79,6 +89,7 @@ export function registerHistoryRoutes(
     const context: HistoryDescriptionContext = {
       t,
       lang,
+      moneyLocale: getRequestMoneyLocale(request),
       aisleNames: await itemService.getAisleNames(request.db, request.list),
       findItem: id => itemStates.get(id),
       findListName(id) {
@@ -128,7 +139,10 @@ export function registerHistoryRoutes(
           const presentEntry = await createEntryPresenter(request, loaded, groups)
           const lang = getRequestLanguage(request)
           const formatDay = (group?: HistoryEntryGroup) => group && formatLongDate(lang, new Date(group.at))
+          const trips = before === undefined && (await tripService.getPage(request.db, request.list))
           return reply.page('lists/history', {
+            months: trips ? presentMonths(request, trips, SHOWN_TRIPS) : [],
+            mayWrite: hasRole(request.list.role, 'writer'),
             base,
             name: loaded.name,
             lines: groups.map((group, index) => ({
@@ -161,15 +175,22 @@ export function registerHistoryRoutes(
     // The order of shops has no history, so the old list is shown in today's order.
     const view = wantsJson(request) ? undefined : await itemService.findListView(request.db, request.list)
     const format = getPriceFormat(request, view?.list ?? { currency: '' })
-    const priceLabels = new Map(snapshot.items.map(item => [item.id, formatItemPriceLabel(item, format)]))
-    const rows = snapshot.items.map(({ id, name, thousandths, unit, shop, note, doneAt }) => ({
+    const [change] = entries
+    const cleared = (
+      change?.kind === 'clear' && change.version === snapshot.version ? change.detail.items : []
+    ).flatMap(({ id, before, after }) => (after === null ? { ...(before as ItemContent), id } : []))
+    const priceLabels = new Map(
+      [...snapshot.items, ...cleared].map(item => [item.id, formatItemPriceLabel(item, format)])
+    )
+    const toRow = ({ id, name, thousandths, unit, shop, note, doneAt }: ItemContent & { id: number }) => ({
       id,
       name,
       shop,
       note,
       amount: formatItemQuantityLabel(thousandths, unit, lang),
       isDone: doneAt !== null
-    }))
+    })
+    const rows = snapshot.items.map(toRow)
     const hashesByItem = new Map(snapshot.items.map(item => [item.id, pictureService.getHashes(item)]))
     const allHashes = [...new Set([...hashesByItem.values()].flat())]
     const hadPictures = allHashes.length > 0
@@ -196,7 +217,8 @@ export function registerHistoryRoutes(
           version: snapshot.version,
           shown: loaded.list.version,
           priceLabels,
-          at: entries[0]?.at ?? null,
+          at: change?.at ?? null,
+          cleared: cleared.map(toRow),
           groups: groupItemsByShop(
             rows.filter(({ isDone }) => !isDone).map(withPictures),
             view?.ordering ?? EMPTY_SHOP_ORDERING

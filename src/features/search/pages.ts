@@ -4,10 +4,14 @@ import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getInputLanguage, getRequestLanguage } from '../../http/request/language.ts'
 import { getSearchText, searchForm } from '../../http/request/search-form.ts'
 import { sendPage } from '../../http/response/respond.ts'
+import { formatTimeAgo } from '../../i18n/time-ago.ts'
 import { listBasePath } from '../../lists/ids.ts'
+import type { PurchaseSearchHit } from '../../lists/search/purchases.ts'
 import type { SearchService } from '../../lists/search/service.ts'
 import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { generateRandomId } from '../../shared/crypto.ts'
 import type { RawFormValues } from '../../shared/form-schema.ts'
+import { formatItemAsQuickEntry } from '../../text/exports/format.ts'
 
 /** Registers the search for items across all of an account's lists. */
 export function registerSearchRoute(app: FastifyInstance, { searchService }: { searchService: SearchService }): void {
@@ -19,13 +23,13 @@ export function registerSearchRoute(app: FastifyInstance, { searchService }: { s
       query,
       getInputLanguage(request)
     )
-    const results = found.map(item => ({
+    const present = <Hit extends Pick<PurchaseSearchHit, 'thousandths' | 'unit' | 'list'>>(item: Hit) => ({
       ...item,
       amount: formatItemQuantityLabel(item.thousandths, item.unit, getRequestLanguage(request)),
-      isDone: item.doneAt !== null,
       base: listBasePath(item.list.id),
       listName: listDisplayName(request, { ...item.list, isFirst: item.list.id === 'first' })
-    }))
+    })
+    const results = found.map(item => ({ ...present(item), isDone: item.doneAt !== null }))
     return sendPage(reply, {
       json: () => ({
         more,
@@ -40,7 +44,28 @@ export function registerSearchRoute(app: FastifyInstance, { searchService }: { s
           list: { id: list.id, name: list.name }
         }))
       }),
-      page: () => reply.page('items/search', { search: searchForm.fields, query, found: results, more })
+      async page() {
+        const language = getInputLanguage(request)
+        const { past, lastBoughtAt } = await searchService.findPurchases(
+          request.db,
+          getSignedInAccount(request).id,
+          query,
+          language
+        )
+        const formatAgo = (at: number | undefined) => at && formatTimeAgo(getRequestLanguage(request), at)
+        return reply.page('items/search', {
+          search: searchForm.fields,
+          query,
+          found: results.map(item => ({ ...item, ago: formatAgo(lastBoughtAt.get(item.id)) })),
+          more,
+          past: past.map(item => ({
+            ...present(item),
+            ago: formatAgo(item.boughtAt),
+            entry: formatItemAsQuickEntry({ ...item, note: '', done: false }, language),
+            operation: generateRandomId()
+          }))
+        })
+      }
     })
   })
 }

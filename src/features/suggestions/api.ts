@@ -7,7 +7,11 @@ import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { checkListAccess, parseListId } from '../../http/auth/list-access.ts'
 import { getInputLanguage, getRequestLanguage } from '../../http/request/language.ts'
 import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
-import { DEFAULT_SUGGESTION_COUNT, type SuggestionService } from '../../lists/suggestions/service.ts'
+import {
+  DEFAULT_SUGGESTION_COUNT,
+  type ItemSuggestion,
+  type SuggestionService
+} from '../../lists/suggestions/service.ts'
 import { completeProductName } from '../../model/aisles/completions.ts'
 import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
@@ -66,7 +70,33 @@ const querySchema = Type.Object(
   { additionalProperties: false }
 )
 
-export function registerSuggestionApiRoute(
+const { boughtAt: _boughtAt, ...productProperties } = suggestionSchema.properties
+const listSuggestionsSchema = Type.Object(
+  {
+    suggestions: Type.Array(
+      Type.Object({
+        ...productProperties,
+        lastBoughtAt: Type.Unsafe({
+          type: ['string', 'null'],
+          format: 'date-time',
+          description: 'When it was last ticked on this list; null if it was not in the last year.'
+        })
+      }),
+      { description: 'The likeliest first. With `q`, those that were bought only for a recipe follow.' }
+    )
+  },
+  { $id: 'ListSuggestions', description: 'What a list suggests.' }
+)
+const listQuerySchema = Type.Omit(querySchema, ['list'], { additionalProperties: false })
+
+const toProductJson = ({ name, thousandths, unit, shop }: ItemSuggestion) => ({
+  name,
+  quantity: thousandths / QUANTITY_SCALE,
+  unit,
+  shop
+})
+
+export function registerSuggestionApiRoutes(
   api: FastifyInstance,
   {
     suggestionService,
@@ -83,6 +113,7 @@ export function registerSuggestionApiRoute(
 
   api.addSchema(suggestionSchema)
   api.addSchema(suggestionsSchema)
+  api.addSchema(listSuggestionsSchema)
   const operations = createOperationGroup(api, 'suggestions')
   operations.get<{ Querystring: Static<typeof querySchema> }>(
     '/suggestions',
@@ -106,14 +137,28 @@ export function registerSuggestionApiRoute(
             )
           : await suggestForList(request, list, q, limit)
       return {
-        suggestions: found.map(({ name, thousandths, unit, shop, boughtAt }) => ({
-          name,
-          quantity: thousandths / QUANTITY_SCALE,
-          unit,
-          shop,
-          boughtAt: new Date(boughtAt).toISOString()
-        })),
+        suggestions: found.map(item => ({ ...toProductJson(item), boughtAt: new Date(item.boughtAt).toISOString() })),
         completions: completeProductName(q, getRequestLanguage(request), limit, found)
+      }
+    }
+  )
+
+  operations.get<{ Querystring: Static<typeof listQuerySchema> }>(
+    '/lists/:list/suggestions',
+    {
+      operationId: 'listSuggestionsOfList',
+      summary: 'What a list suggests, and when it was last bought',
+      querystring: listQuerySchema,
+      success: { description: 'Suggestions.', body: createSchemaRef('ListSuggestions') }
+    },
+    async ({ db, list, query: { q = '', limit = DEFAULT_SUGGESTION_COUNT } }) => {
+      const found = await listSuggestionService.suggest(db, list, q, limit, q !== '')
+      if (!found) throw new ApiProblem('not_found')
+      return {
+        suggestions: found.map(({ lastBoughtAt, ...item }) => ({
+          ...toProductJson(item),
+          lastBoughtAt: lastBoughtAt === undefined ? null : new Date(lastBoughtAt).toISOString()
+        }))
       }
     }
   )

@@ -4,8 +4,8 @@ import { getSearchText } from '../../http/request/search-form.ts'
 import { sendPage } from '../../http/response/respond.ts'
 import type { Language } from '../../i18n/index.ts'
 import type { KeptRecipeService } from '../../lists/recipes/service.ts'
-import type { ListSuggestionService } from '../../lists/suggestions/list-service.ts'
-import { DEFAULT_SUGGESTION_COUNT, type ItemSuggestion } from '../../lists/suggestions/service.ts'
+import type { ListSuggestion, ListSuggestionService } from '../../lists/suggestions/list-service.ts'
+import { DEFAULT_SUGGESTION_COUNT } from '../../lists/suggestions/service.ts'
 import { completeProductName } from '../../model/aisles/completions.ts'
 import { formatQuantityWithUnit, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import { notFoundError } from '../../shared/errors.ts'
@@ -37,11 +37,15 @@ export function registerListSuggestionRoute(
   })
 }
 
-const toSuggestionJson = ({ name, shop, unit, thousandths, boughtAt }: ItemSuggestion, language: Language) => ({
+const toSuggestionJson = (
+  { name, shop, unit, thousandths, boughtAt, lastBoughtAt }: ListSuggestion,
+  language: Language
+) => ({
   name,
   quantity: thousandths / QUANTITY_SCALE,
   unit,
   shop,
   amount: formatQuantityWithUnit(thousandths, unit, language),
-  boughtAt
+  boughtAt,
+  lastBoughtAt
 })

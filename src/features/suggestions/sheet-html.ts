@@ -6,9 +6,11 @@ import { toShopQuery } from '../../http/request/shop-query.ts'
 import type { FormErrors } from '../../http/response/respond.ts'
 import { presentThisWeek, toRecipeJson } from '../../http/response/this-week.ts'
 import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
+import { formatTimeAgo } from '../../i18n/time-ago.ts'
 import type { ItemService } from '../../lists/items/service.ts'
 import { getProductKey } from '../../lists/product-key.ts'
 import type { KeptRecipeService } from '../../lists/recipes/service.ts'
+import { findLastBoughtAt, selectFirstPurchases } from '../../lists/suggestions/bought-products.ts'
 import { toOfferKey } from '../../lists/suggestions/offers.ts'
 import type { TripPurchase } from '../../lists/suggestions/purchases.ts'
 import { filterByNamePrefix, type PurchasedItem } from '../../lists/suggestions/service.ts'
@@ -22,6 +24,7 @@ import { splitIcon } from '../../model/aisles/product-pictures.ts'
 import { formatItemQuantityLabel } from '../../model/amounts/quantity.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
+import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { groupBy } from '../../shared/group-by.ts'
 import { formatItemAsQuickEntry } from '../../text/exports/format.ts'
 import { buildSheetUrl, type SheetState, toSheetFields, toTileId } from './sheet-state.ts'
@@ -61,6 +64,7 @@ function presentTile(product: TileProduct, repeat: number, sheet: TileSheet, lan
   const { listedKeys, undoableVersions } = sheet
   const { name, shop, thousandths, unit } = product
   const key = toOfferKey(product, language)
+  const boughtAt = findLastBoughtAt(sheet.bought, product, language)
   return {
     id: toTileId(name, repeat),
     query: new URLSearchParams({
@@ -72,6 +76,7 @@ function presentTile(product: TileProduct, repeat: number, sheet: TileSheet, lan
     shop,
     amount: formatItemQuantityLabel(thousandths, unit, language),
     entry: toEntry(product, language),
+    bought: boughtAt && { at: new Date(boughtAt).toISOString(), ago: formatTimeAgo(language, boughtAt) },
     ...splitIcon(findProductIcon(product, language)),
     aisle: getBuiltInAisle(product.aisle),
     isListed: listedKeys.has(key),
@@ -102,6 +107,7 @@ export async function renderTileSheet(
   const language = getInputLanguage(request)
   const sheet = await tileService.buildSheet(db, list, view, { ...state, language })
   const { regulars } = sheet
+  const firstPurchases = selectFirstPurchases(sheet.lastTrip, sheet.bought, language)
   const tileCounts = new Map<string, number>()
   const countEarlierTiles = ({ name }: TileProduct) => {
     const count = tileCounts.get(toNameKey(name)) ?? 0
@@ -137,7 +143,11 @@ export async function renderTileSheet(
       ([name, [first]]) => ({ name, entry: toEntry(first as PurchasedItem, language) })
     ).sort((a, b) => a.name.localeCompare(b.name, language)),
     seen: Math.max(0, ...regulars.map(({ boughtAt }) => boughtAt)),
-    lastTrip: sheet.lastTrip.map(purchase => presentPurchase(purchase, sheet, language)),
+    lastTrip: sheet.lastTrip.map(purchase => ({
+      ...presentPurchase(purchase, sheet, language),
+      isFirst: firstPurchases.has(purchase)
+    })),
+    selection: rawValue(request.query as RawFormValues, 'select'),
     search: searchForm.fields,
     query: state.query,
     shopQuery: toShopQuery(state.shop),

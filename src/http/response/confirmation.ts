@@ -22,6 +22,8 @@ export interface Confirmation {
   buttons?: readonly (FlashActionButton | undefined)[]
   /** The version of the buttons' list. The default is `undoVersion`. */
   offeredVersion?: number | undefined
+  /** Set if the message has a field for what was paid. */
+  payment?: FlashMessage['payment']
   /** The default is the page of the request's list. */
   redirectTo?: string
   /** Builds the JSON response from the translated message. Without it, JSON clients are redirected too. */
@@ -45,7 +47,8 @@ export function sendConfirmation(reply: FastifyReply, confirmation: Confirmation
         undo: { path: `${undoBase ?? request.list.base}/anular`, version: undoVersion, fields: undoFields }
       }),
       ...(action && { action, shown: confirmation.offeredVersion ?? undoVersion }),
-      ...(moreActions.length > 0 && { moreActions })
+      ...(moreActions.length > 0 && { moreActions }),
+      ...(confirmation.payment && { payment: confirmation.payment })
     },
     status: isCreated ? 201 : 200,
     json: json?.(translateMessage(getRequestTranslator(request), message))

@@ -134,6 +134,7 @@ export const ERROR_MAP = {
     params: { max: MAX_RECIPES_PER_LIST }
   },
   recipeLinkTaken: { problem: 'recipe_link_taken', error: 'recipe_link_taken', key: 'problem.recipe_link_taken.text' },
+  tripNotFound: { problem: 'not_found', error: 'trip_not_found', key: 'trips.notFound' },
   recipeNotFound: { problem: 'not_found', error: 'recipe_not_found', key: 'recipes.notFound' },
   recipeChanged: { problem: 'precondition_failed', error: 'conflict', key: 'recipes.changed' },
   tooManyRecipes: { problem: 'recipe_limit', error: 'recipe_limit', key: 'problem.recipe_limit.text' },

@@ -47,6 +47,8 @@ export interface FlashMessage extends MessageDescriptor {
   moreActions?: FlashActionButton[]
   /** The list's version when these were offered, which they post too. JSON responses carry it as `shown`. */
   shown?: number | undefined
+  /** After a Clear, its version and the path that takes what was paid. */
+  payment?: { path: string; version: number }
 }
 
 /** Sets up flash messages. They travel in a signed cookie, because any web server may render the next page. */

@@ -175,6 +175,7 @@ function toFlashView(flash: FlashMessage, t: TranslateFunction) {
     text: translateMessage(t, flash),
     actions,
     shown: flash.shown,
+    payment: flash.payment,
     undoFields: undo?.fields ?? {},
     operation: generateRandomId()
   }

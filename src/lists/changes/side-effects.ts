@@ -3,6 +3,7 @@
 import type { CupboardChoice } from '../../model/recipes/recipe.ts'
 import type { lastPrices } from '../../store/tables.ts'
 import type { ChoiceChange } from '../product-choices.ts'
+import type { PaymentChange } from '../purchases/payments.ts'
 import type { DishMark } from '../recipes/dish-marks.ts'
 
 export type LastPriceRow = Omit<typeof lastPrices.$inferSelect, 'listId'>
@@ -23,6 +24,7 @@ export interface SideEffects {
   priceBases?: ChoiceChange<'each' | 'all'>[]
   dishMarks?: ChoiceChange<DishMark>[]
   cupboard?: ChoiceChange<CupboardChoice>[]
+  payments?: PaymentChange[]
 }
 
 export function toSideEffectColumns({ currencyBefore, ...effects }: SideEffects = {}) {

@@ -1,4 +1,4 @@
-// Takes back what undone changes did to a list's last prices, price bases, currency, dish marks and cupboard.
+// Takes back what undone changes did to a list's last prices, price bases, currency, payments, dish marks and cupboard.
 
 import { and, asc, between, desc, eq, isNotNull, isNull, or } from 'drizzle-orm'
 import { hasAnyPrice } from '../../model/prices/price.ts'
@@ -11,6 +11,7 @@ import type { LastPriceChange, SideEffects } from '../changes/side-effects.ts'
 import { priceBasisQueries } from '../prices/basis-choices.ts'
 import { hasLastPrices, revertLastPrices } from '../prices/last-price-queries.ts'
 import { writeListCurrency } from '../prices/list-currency.ts'
+import { paymentQueries } from '../purchases/payments.ts'
 import { cupboardQueries } from '../recipes/cupboard.ts'
 import { dishMarkQueries } from '../recipes/dish-marks.ts'
 
@@ -66,7 +67,7 @@ async function isCurrencyUndone(tx: Db, list: LockedList): Promise<boolean> {
     .limit(1)
   // A redo stays unmarked when the change that it brought back is undone again.
   if (!latest?.undoneBy && latest?.kind !== 'undo') return false
-  return !(await listWriter.findAll(tx, list)).some(hasAnyPrice)
+  return !(await paymentQueries.hasAny(tx, list.id)) && !(await listWriter.findAll(tx, list)).some(hasAnyPrice)
 }
 
 /**
@@ -101,9 +102,11 @@ export async function revertSideEffects(
   const basisChanges = []
   const markChanges = []
   const cupboardChanges = []
+  const paymentChanges = []
   for await (const { lastPrices = [], ...effects } of iterateSideEffects(tx, list, undone)) {
     basisChanges.push(...(effects.priceBases ?? []))
     markChanges.push(...(effects.dishMarks ?? []))
+    paymentChanges.push(...(effects.payments ?? []))
     cupboardChanges.push(...(effects.cupboard ?? []))
     for (const change of lastPrices)
       priceChanges.set(change.itemKey, { ...(priceChanges.get(change.itemKey) ?? change), before: change.before })
@@ -111,9 +114,11 @@ export async function revertSideEffects(
   const lastPrices = await revertLastPrices(tx, list, [...priceChanges.values()])
   const priceBases = await priceBasisQueries.revert(tx, list, basisChanges)
   const dishMarks = await dishMarkQueries.revert(tx, list, markChanges)
+  const payments = await paymentQueries.revert(tx, list.id, paymentChanges)
   const cupboard = await cupboardQueries.revert(tx, list, cupboardChanges)
 
-  const restoresPrices = items.some(({ after }) => after && hasAnyPrice(after)) || lastPrices.some(({ after }) => after)
+  const restoresPrices =
+    items.some(({ after }) => after && hasAnyPrice(after)) || [...lastPrices, ...payments].some(({ after }) => after)
   const currency = await chooseCurrency(tx, list, undone, restoresPrices)
-  return { lastPrices, priceBases, dishMarks, cupboard, ...(await writeListCurrency(tx, list, currency)) }
+  return { lastPrices, priceBases, dishMarks, cupboard, payments, ...(await writeListCurrency(tx, list, currency)) }
 }

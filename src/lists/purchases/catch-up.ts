@@ -105,7 +105,7 @@ export async function openPurchaseRecord(
       await session.transaction(tx => store.purchases.advance(tx, list.id, cursor, to, update)).catch(() => {})
     },
     async read(range) {
-      const { upTo = Infinity, beforeId, limit } = range
+      const { upTo = Infinity, beforeId, since = 0, limit } = range
       const replaced = new Set([...deletedIds, ...purchases.map(({ id }) => id)])
       const storedRange = {
         ...range,
@@ -114,7 +114,8 @@ export async function openPurchaseRecord(
       }
       const stored = await store.purchases.findLatest(db, list.id, storedRange)
       const recent = purchases.filter(
-        ({ id, removedIn }) => removedIn > access.historyStart && removedIn <= upTo && !(beforeId && id >= beforeId)
+        ({ id, removedIn, doneAt }) =>
+          doneAt >= since && removedIn > access.historyStart && removedIn <= upTo && !(beforeId && id >= beforeId)
       )
       return [...recent, ...stored.filter(({ id }) => !replaced.has(id))]
         .sort((a, b) => (a.id < b.id ? 1 : -1))

@@ -37,10 +37,12 @@ export interface PurchaseRange {
   /** The last version in which they may have left the basket. */
   upTo?: number
   beforeId?: string | undefined
+  /** The earliest time at which they may have been ticked. */
+  since?: number
   limit: number
 }
 
-const toTimePrefix = (time: number): string => String(time).padStart(14, '0')
+export const toTimePrefix = (time: number): string => String(time).padStart(14, '0')
 
 export const toPurchaseId = (itemId: number, doneAt: number): string => `${toTimePrefix(doneAt)}-${itemId}`
 
@@ -96,14 +98,19 @@ export const purchaseQueries = {
   },
 
   /** Returns the latest first. */
-  async findLatest(db: Db, listId: number, { after, upTo, beforeId, limit }: PurchaseRange): Promise<PastPurchase[]> {
+  async findLatest(
+    db: Db,
+    listId: number,
+    { after, upTo, beforeId, since, limit }: PurchaseRange
+  ): Promise<PastPurchase[]> {
     // The sum keeps the database on the primary key, which has the order.
     const version = sql`${purchases.version} + 0`
     const isWanted = and(
       eq(purchases.listId, listId),
       gt(version, after),
       upTo === undefined ? undefined : lte(version, upTo),
-      beforeId === undefined ? undefined : lt(purchases.id, beforeId)
+      beforeId === undefined ? undefined : lt(purchases.id, beforeId),
+      since ? gt(purchases.id, toTimePrefix(since)) : undefined
     )
     return (await db.select().from(purchases).where(isWanted).orderBy(desc(purchases.id)).limit(limit)).map(fromRow)
   },

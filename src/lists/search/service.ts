@@ -6,6 +6,8 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListStore } from '../store.ts'
 import { listFoldedForms } from '../suggestions/products.ts'
+import { createPurchaseSummarizer } from '../suggestions/purchase-summaries.ts'
+import { type PurchaseSearchResult, searchPurchases } from './purchases.ts'
 import type { SearchItemRow, SearchListRow } from './queries.ts'
 
 const MAX_RESULTS = 100
@@ -26,17 +28,39 @@ interface SearchResult {
 
 const FIRST_LIST = { id: 'first', name: '', putAwayAt: null } as const
 
+const splitWords = (query: string): string[] => foldCaseAndAccents(query).split(' ').filter(Boolean)
+
 export type SearchService = ReturnType<typeof createSearchService>
 
-export function createSearchService({ search }: ListStore) {
+export function createSearchService(store: ListStore, summarize = createPurchaseSummarizer(store)) {
+  const { search } = store
   return {
+    /** Finds what was bought, by the same rule as `find`. */
+    async findPurchases(
+      db: DbSession,
+      accountId: number,
+      query: string,
+      language?: Language
+    ): Promise<PurchaseSearchResult> {
+      const words = splitWords(query)
+      if (words.length === 0) return { past: [], lastBoughtAt: new Map() }
+      const namesProduct = createProductCheck(query, language)
+      return searchPurchases(
+        store,
+        summarize,
+        db,
+        { accountId, language },
+        item => matchesAllWords(words, item) || namesProduct(item.name)
+      )
+    },
+
     /**
      * Finds the items on all of an account's lists that contain every word of the query in their name, shop or note,
      * ignoring accents and case, and those that are its product. Matching is done here rather than in SQL, because each database has its own collation
      * rules and wildcards.
      */
     async find(db: DbSession, accountId: number, query: string, language?: Language): Promise<SearchResult> {
-      const words = foldCaseAndAccents(query).split(' ').filter(Boolean)
+      const words = splitWords(query)
       if (words.length === 0) return { found: [], more: false }
       const namesProduct = createProductCheck(query, language)
       const rows = await search.findOwnLists(db, accountId)

@@ -4,11 +4,13 @@ import { groupBy } from '../../shared/group-by.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
-import { type ListRow, listWriter } from '../changes/list-writer.ts'
+import { type Item, type ListRow, listWriter } from '../changes/list-writer.ts'
 import { MAX_DATABASE_ID } from '../ids.ts'
 import { listStoredKeys } from '../product-key.ts'
 import { catchUpPurchases } from '../purchases/catch-up.ts'
+import { listBasket } from '../purchases/trip-reader.ts'
 import type { ListStore } from '../store.ts'
+import { findLastBoughtAt, indexBoughtProducts, withIngredients } from './bought-products.ts'
 import { toRememberedKey } from './products.ts'
 import type { PurchaseSummarizer } from './purchase-summaries.ts'
 import { MAX_RANKED_PURCHASES } from './purchase-summaries.ts'
@@ -28,6 +30,11 @@ import { filterByNamePrefix, type ItemSuggestion, type SuggestionService, toSugg
 
 /** How many of a shared list's newest items are searched for ticked ones, which count as bought. */
 const MAX_CURRENT_ITEMS = 500
+
+export interface ListSuggestion extends ItemSuggestion {
+  /** When its product was last ticked on this list. */
+  lastBoughtAt: number | undefined
+}
 
 export type ListSuggestionService = ReturnType<typeof createListSuggestionService>
 
@@ -56,7 +63,7 @@ export function createListSuggestionService(
 ) {
   const { items, members, hiddenSuggestions } = store
 
-  const findBasket = async (db: DbSession, list: ListAccess): Promise<Purchase[]> => {
+  const findBasket = async (db: DbSession, list: ListAccess): Promise<(Item & Purchase)[]> => {
     const current = await items.findPage(db, list, { before: MAX_DATABASE_ID, limit: MAX_CURRENT_ITEMS })
     return (current?.items ?? []).flatMap(item => (isPurchase(item) ? item : []))
   }
@@ -70,15 +77,29 @@ export function createListSuggestionService(
     /**
      * Completes the beginning of a name, or of a word in it. An empty text returns the most bought items. Returns
      * undefined if the list does not exist.
+     * @param findsIngredients adds what was bought only for dishes
      */
-    async suggest(db: DbSession, list: ListAccess, text: string, limit: number): Promise<ItemSuggestion[] | undefined> {
+    async suggest(
+      db: DbSession,
+      list: ListAccess,
+      text: string,
+      limit: number,
+      findsIngredients = false
+    ): Promise<ListSuggestion[] | undefined> {
       const row = await items.findList(db, list)
       if (!row) return undefined
-      if (!(await members.isVisibleToOthers(db, row, list.actorId)))
-        return accountSuggestions.suggest(db, list.actorId, text, limit, list.language)
-      return filterByNamePrefix(await findRegulars(db, list, row), text)
+      const { language } = list
+      const [summary, basket] = [await summarize(db, list, row), await findBasket(db, list)]
+      const products = indexBoughtProducts(listBasket(basket, list), language, summary.products)
+      const regulars = (await members.isVisibleToOthers(db, row, list.actorId))
+        ? filterByNamePrefix(
+            await findSharedRegulars(store, db, row.id, [...basket, ...summary.condensed], language),
+            text
+          )
+        : await accountSuggestions.suggest(db, list.actorId, text, limit, language)
+      return (findsIngredients ? withIngredients(regulars, products, text, language) : regulars)
         .slice(0, limit)
-        .map(toSuggestion)
+        .map(found => ({ ...toSuggestion(found), lastBoughtAt: findLastBoughtAt(products, found, language) }))
     },
 
     /**

@@ -5,6 +5,7 @@ import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import { catchUpPurchases } from '../purchases/catch-up.ts'
 import type { ListStore } from '../store.ts'
+import { type BoughtProducts, indexBoughtProducts } from './bought-products.ts'
 import { condensePurchases, type Purchase, selectLatest, withAdditionVersions } from './purchases.ts'
 
 /** More than a year of a family's weekly trips. */
@@ -16,6 +17,7 @@ export interface PurchaseSummary {
   /** @see condensePurchases */
   condensed: Purchase[]
   lastWeek: Purchase[]
+  products: BoughtProducts
 }
 
 export type PurchaseSummarizer = (
@@ -37,13 +39,17 @@ export function createPurchaseSummarizer(store: ListStore): PurchaseSummarizer {
     if (cached) return cached
     const found = await record.read({ limit: MAX_RANKED_PURCHASES })
     const purchases = await withAdditionVersions(store, db, list.id, found, language)
-    const summary = { condensed: condensePurchases(purchases), lastWeek: selectLatest(purchases) }
+    const summary = {
+      condensed: condensePurchases(purchases),
+      lastWeek: selectLatest(purchases),
+      products: indexBoughtProducts(found, language)
+    }
     if (size > MAX_CACHED_PURCHASES) {
       cache.clear()
       size = 0
     }
     cache.set(key, summary)
-    size += 1 + summary.condensed.length + summary.lastWeek.length
+    size += 1 + summary.condensed.length + summary.lastWeek.length + summary.products.size
     return summary
   }
 }

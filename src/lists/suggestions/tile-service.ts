@@ -9,7 +9,9 @@ import { type ItemContent, revertChanges } from '../changes/diff.ts'
 import { type Item, indexItemContentsById } from '../changes/list-writer.ts'
 import type { HistoryChange } from '../history/queries.ts'
 import { getProductKey } from '../product-key.ts'
+import { listBasket } from '../purchases/trip-reader.ts'
 import type { ListStore } from '../store.ts'
+import { type BoughtProducts, indexBoughtProducts, withIngredients } from './bought-products.ts'
 import { findSharedRegulars } from './list-service.ts'
 import { listOfferKeys } from './offers.ts'
 import { toAccountOffers } from './products.ts'
@@ -52,6 +54,7 @@ export interface TileSheet {
   sections: TileSection[]
   regulars: ItemSuggestion[]
   lastTrip: TripPurchase[]
+  bought: BoughtProducts
   /** The keys of the offers that the household has listed, and that are still to buy. */
   listedKeys: Set<string>
   /** By the same key, the versions of the tiles' additions whose items are unchanged, and can be undone. */
@@ -145,9 +148,10 @@ export function createTileService(
       const snapshot = indexItemContentsById(items)
       for (const { detail } of inEffect) revertChanges(snapshot, detail.items)
       const itemsBefore = [...snapshot.values()]
-      const { condensed, lastWeek } = await summarize(db, { ...access, language }, list)
+      const { condensed, lastWeek, products } = await summarize(db, { ...access, language }, list)
       // A purchase whose item a tile has returned to the list is already among the past ones.
       const inBasket = items.filter(item => item.doneAt !== null) as Purchase[]
+      const bought = indexBoughtProducts(listBasket(items, access), language, products)
       const findRegulars = () =>
         isVisibleToOthers
           ? findListRegulars(db, list.id, [...inBasket, ...condensed], language)
@@ -170,9 +174,11 @@ export function createTileService(
         const found: ItemSuggestion[] = isVisibleToOthers
           ? filterByNamePrefix(await findRegulars(), query).slice(0, MAX_SHOWN_REGULARS)
           : await accountSuggestions.suggest(db, actorId, query, MAX_SHOWN_REGULARS, language)
-        const byName = found.toSorted((a, b) => a.name.localeCompare(b.name, language))
-        const regulars = await withAisles(db, view, byName, language)
-        return { regulars, sections: regulars.length > 0 ? [{ key: 'found' as const, products: regulars }] : [] }
+        const byName = withIngredients(found, bought, query, language)
+          .slice(0, MAX_SHOWN_REGULARS)
+          .sort((a, b) => a.name.localeCompare(b.name, language))
+        const tiles = await withAisles(db, view, byName, language)
+        return { regulars: found, sections: tiles.length > 0 ? [{ key: 'found' as const, products: tiles }] : [] }
       }
 
       const listKeys = (item: Item) => listOfferKeys(item, language)
@@ -181,6 +187,7 @@ export function createTileService(
       return {
         ...(await (query === '' ? browse() : search())),
         isVisibleToOthers,
+        bought,
         lastTrip: selectLastTrip([...listOldBasket(inBasket), ...lastWeek], language),
         listedKeys: new Set(
           items.filter(item => item.doneAt === null && listOwnNeeds(decodeNeeds(item)).length > 0).flatMap(listKeys)

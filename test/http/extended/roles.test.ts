@@ -120,6 +120,8 @@ const ROUTES_BY_ACCESS = {
     GET /api/v1/lists/:list/recipes
     GET /api/v1/lists/:list/dishes
     GET /api/v1/lists/:list/shops
+    GET /api/v1/lists/:list/suggestions
+    GET /api/v1/lists/:list/trips
     GET /listas/:list/
     GET /listas/:list/artigo/:item
     GET /listas/:list/artigo/:item/fotografias
@@ -178,6 +180,8 @@ const ROUTES_BY_ACCESS = {
     POST /listas/:list/habituais/esquecer
     POST /listas/:list/habituais/repetir
     POST /listas/:list/compras/apagar
+    POST /listas/:list/compras/pago
+    PATCH /api/v1/lists/:list/trips/:trip
     POST /listas/:list/historico/:version/anular
     POST /listas/:list/historico/:version/repor
     POST /listas/:list/juntar

@@ -1,3 +1,4 @@
+import { formatTimeAgo } from '../../../src/i18n/time-ago.ts'
 import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
 import { hasBasisChoice } from '../../../src/model/prices/basis.ts'
 import type { KeptRecipe } from '../../../src/model/recipes/recipe.ts'
@@ -9,7 +10,7 @@ import { type EnteredNameAndAmount, listExpectedRemarks } from '../../outbox/ent
 import { readAccountIdFromPage } from '../../shared/account.ts'
 import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../../shared/dom.ts'
 import { fetchOwnAppResponse, parseOwnAppJsonResponse } from '../../shared/request.ts'
-import { getInputLanguage, t } from '../../shared/texts.ts'
+import { getInputLanguage, getPageLanguage, t } from '../../shared/texts.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'
 import { findCachedRecipes } from './cached-recipes.ts'
 import { isShownAtEntryField, onEntryErrorChange } from './entry-error.ts'
@@ -28,6 +29,7 @@ interface Suggestion {
   shop: string
   quantity: number
   unit: string
+  lastBoughtAt?: number
 }
 
 interface SuggestionResponse {
@@ -197,7 +199,7 @@ class QuickHints extends HTMLElement {
    * suggested name.
    */
   private createChip(
-    { name, shop: usualShop, quantity, unit }: Suggestion,
+    { name, shop: usualShop, quantity, unit, lastBoughtAt }: Suggestion,
     { explicit, ...entered }: ParsedLine,
     text: string
   ): HTMLLIElement {
@@ -210,7 +212,9 @@ class QuickHints extends HTMLElement {
     const amount = formatItemQuantityLabel(item.thousandths, item.unit, getInputLanguage())
     const button = createNonSubmitButton('chip', name, () => this.applySuggestion(button.value))
     button.value = formatItemWithNote(item)
-    const details = [amount, shop].filter(Boolean).join(' · ')
+    const details = [amount, shop, lastBoughtAt && formatTimeAgo(getPageLanguage(), lastBoughtAt)]
+      .filter(Boolean)
+      .join(' · ')
     if (details) button.append(' ', createElement('small', '', details))
     const row = createElement('li')
     row.append(button)

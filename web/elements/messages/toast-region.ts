@@ -88,7 +88,7 @@ class ToastRegion extends HTMLElement {
   private readonly onUserAction = ({ type, target }: Event): void => {
     if (type === 'visibilitychange' && !document.hidden) return
     const element = target as Element
-    if (this.contains(element) ? !element.closest('button') : !this.querySelector('.error')) this.hide()
+    if (this.contains(element) ? !element.closest('button, input') : !this.querySelector('.error')) this.hide()
   }
 
   /** A phone's keyboard covers the page, and would hide anything fixed to the bottom edge. */

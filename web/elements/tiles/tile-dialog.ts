@@ -10,6 +10,7 @@ import { listEntriesAfter } from '../list/later-entries.ts'
 import type { TileSheetCopy } from './sheet-copy.ts'
 import type { TileAdditions, TileProduct } from './tile-additions.ts'
 import type { TileSheetSource } from './tile-sheet-source.ts'
+import { updateTimesAgo } from './times-ago.ts'
 import { enhanceTripPreview, readTripFields } from './trip-preview.ts'
 
 /** A section is the current one from this distance below the top. */
@@ -84,7 +85,8 @@ export class TileDialog {
     const done = querySelectorOrThrow(sheet, '.tile-foot a')
     done.replaceWith(createElement('button', 'tile-done', done.textContent ?? ''))
     const tripPreview = sheet.querySelector('.last-trip')
-    if (tripPreview) enhanceTripPreview(tripPreview, this.deps.copy)
+    if (tripPreview) enhanceTripPreview(tripPreview)
+    updateTimesAgo(sheet)
     this.status.className = ''
     this.say('tiles.hint')
     const token = querySelectorOrThrow<HTMLInputElement>(document, '[name="csrf_token"]').value
@@ -94,7 +96,6 @@ export class TileDialog {
     for (const { parentElement: details } of sheet.querySelectorAll('.tile-shop'))
       details?.replaceChildren(...details.querySelectorAll('.tile-amount'))
     for (const label of sheet.querySelectorAll('.trip-shop')) label.remove()
-    querySelectorOrThrow<HTMLAnchorElement>(sheet, '.tile-note').search = String(new URLSearchParams({ loja: shop }))
     for (const form of sheet.querySelectorAll('form'))
       form.append(Object.assign(createElement('input'), { type: 'hidden', name: 'loja', value: shop }))
   }

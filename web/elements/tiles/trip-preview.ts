@@ -1,27 +1,25 @@
 // The preview of "Same as last time" in the sheet of tiles.
 
-import { createElement, querySelectorOrThrow } from '../../shared/dom.ts'
-import type { TileSheetCopy } from './sheet-copy.ts'
+import { createNonSubmitButton, querySelectorOrThrow } from '../../shared/dom.ts'
 
-/** Adds a button that selects all items or none, and shows their number on the Add button. */
-export function enhanceTripPreview(preview: Element, { texts }: TileSheetCopy): void {
+/** Turns the links that select all items or none into buttons, and shows the number of selected ones on the Add button. */
+export function enhanceTripPreview(preview: Element): void {
   const boxes = Array.from(preview.querySelectorAll<HTMLInputElement>('[name="picked"]'))
   const addButton = querySelectorOrThrow<HTMLButtonElement>(preview, 'button')
   const addLabel = addButton.textContent
-  const toggleButton = Object.assign(createElement('button', 'second'), { type: 'button' })
   const showSelection = (): void => {
     const count = boxes.filter(box => box.checked).length
     addButton.textContent = `${addLabel} (${count})`
     addButton.disabled = count === 0
-    toggleButton.textContent = texts[count < boxes.length ? 'preview.js.all' : 'preview.js.none'] ?? ''
   }
-  toggleButton.addEventListener('click', () => {
-    const isComplete = boxes.every(box => box.checked)
-    for (const box of boxes) box.checked = !isComplete
-    showSelection()
-  })
+  for (const link of preview.querySelectorAll<HTMLAnchorElement>('.trip-select a')) {
+    const select = (): void => {
+      for (const box of boxes) box.checked = link.search.endsWith('=all')
+      showSelection()
+    }
+    link.replaceWith(createNonSubmitButton('second', link.textContent ?? '', select))
+  }
   preview.addEventListener('change', showSelection)
-  querySelectorOrThrow(preview, 'legend').after(toggleButton)
   showSelection()
 }
 

@@ -93,6 +93,7 @@ export const clearBasketAction = defineListAction({
     return {
       ...result,
       message: { key: 'flash.cleared', params: { count: removed.length } },
+      payment: { path: `${list.base}/compras/pago`, version },
       json: () => ({ status, removed, kept, version })
     }
   }
