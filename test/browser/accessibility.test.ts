@@ -300,8 +300,8 @@ const createSharedListStates = (rui: Awaited<ReturnType<typeof openFamilyList>>[
     async open(page) {
       await page.reload()
       await locateQuantityButton(page, 'arroz').click()
-      await page.locator('.pick-aisle').click()
-      await page.locator('.aisle-picker').waitFor()
+      await page.locator('.pick-shop').click()
+      await page.locator('.shop-picker').waitFor()
     }
   },
   {

@@ -14,7 +14,7 @@ import {
   scrollToCentre,
   WEEKLY_LIST
 } from './family.ts'
-import { locateItemCheckbox, locateQuantityButton, locateQuickEntryField } from './list-page.ts'
+import { chooseAisle, locateItemCheckbox, locateQuantityButton, locateQuickEntryField } from './list-page.ts'
 
 const expectUnderHeading = (page: Page, aisle: string, name: string): Promise<void> =>
   page.locator(`h3[data-aisle="${aisle}"] + ul`).getByText(name, { exact: true }).waitFor()
@@ -79,22 +79,20 @@ describe('aisles on the list page', BROWSER_SUITE_OPTIONS, () => {
     assert.ok((await readTop(box)) > 100, `the row is at ${await readTop(box)}`)
   })
 
-  test('a correction takes three taps, and can be undone', async t => {
+  test('the editor corrects an aisle, which can be undone', async t => {
     const { page } = await openFamilyList(t, site, SHORT_LIST)
-    await locateQuantityButton(page, 'arroz').tap()
-    await page.getByRole('button', { name: translateToPortuguese('label.aisle'), exact: true }).tap()
-    await page.getByRole('button', { name: translateToPortuguese('aisle.baby') }).tap()
+    await chooseAisle(page, 'arroz', 'baby')
     await expectUnderHeading(page, 'baby', 'arroz')
     await locateUndoButton(page).tap()
     await expectUnderHeading(page, 'pantry', 'arroz')
   })
 
-  test('the panel with the aisle button covers only one row on a phone', async t => {
+  test('the panel has at most two lines on a phone', async t => {
     const { page } = await openFamilyList(t, site, ['1,5 kg batatas'])
     await locateQuantityButton(page, 'batatas').tap()
     for (const width of [320, 360, 390, 412]) {
       await page.setViewportSize({ width, height: 740 })
-      assert.ok(Number((await page.locator('.panel').boundingBox())?.height) < 60, `${width} pixels wide`)
+      assert.ok(Number((await page.locator('.panel').boundingBox())?.height) < 110, `${width} pixels wide`)
     }
   })
 
@@ -135,8 +133,8 @@ describe('aisles on the list page', BROWSER_SUITE_OPTIONS, () => {
     await refreshListNow(page)
     assert.equal(await readTop(row), top)
     await page.mouse.up()
-    await page.locator('.pick-aisle').tap()
-    await page.locator('.aisle-picker').waitFor()
+    await page.locator('.pick-shop').tap()
+    await page.locator('.shop-picker').waitFor()
     top = await readTop(row)
     await refreshListNow(page)
     assert.equal(await locateRow(page, 'bacalhau').count(), 0)

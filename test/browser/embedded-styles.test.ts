@@ -23,9 +23,9 @@ const findMissingRules = (page: Page) =>
 /** By the selector of what each opens. */
 const OPENERS: Record<string, (page: Page) => Promise<unknown>> = {
   '.editor': page => openRowEditor(page, 'arroz'),
-  '.aisle-picker': async page => {
+  '.shop-picker': async page => {
     await locateQuantityButton(page, 'arroz').click()
-    await page.locator('.pick-aisle').click()
+    await page.locator('.pick-shop').click()
   },
   '.switcher ul': page => page.locator('.bar h1 a').click(),
   '#tiles': page => page.locator('.open-tiles').click(),

@@ -94,7 +94,7 @@ describe('a phone with 200% text size', BROWSER_SUITE_OPTIONS, () => {
       await page.locator('.menu summary').click()
       await check('menu')
       await visit(String(await page.locator('#ways a').nth(1).getAttribute('href')))
-      for (const [state, opener] of Object.entries({ editor: 'a', aisles: '.pick-aisle', price: '.set-price' })) {
+      for (const [state, opener] of Object.entries({ editor: 'a', shops: '.pick-shop', price: '.set-price' })) {
         await page.goto('/carrinho/')
         await page.locator('#list button.n').first().press('Enter')
         await check('panel', '.panel')

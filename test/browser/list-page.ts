@@ -62,6 +62,14 @@ export async function openRowEditor(page: Page, type: string): Promise<Locator> 
   return page.locator('.editor')
 }
 
+/** @param aisle its id or its name */
+export async function chooseAisle(page: Page, type: string, aisle: string): Promise<void> {
+  const editor = await openRowEditor(page, type)
+  await editor.locator('summary').click()
+  await editor.locator('select').selectOption(aisle)
+  await editor.locator('.primary').click()
+}
+
 export const clickRemoveItem = (page: Page, type: string): Promise<void> => clickItemAction(page, type, 'list.remove')
 
 /** Opens the page with the detailed add-item form, unless it is already open. */

@@ -20,6 +20,8 @@ export interface ItemResponseBody {
   pricePer: number
   shelfPrice?: number | null
   needs: { recipe: { id: string | null; title: string } | null; amounts: { quantity: number; unit: string }[] }[]
+  urgent: boolean
+  snoozedUntil: string | null
   total: number | null
   done: boolean
   doneAt: string | null

@@ -138,6 +138,11 @@ async function renameToTwin({ add, post }: ButtonList) {
   return post(`artigo/${id}`, { product_type: 'coffee', quantity: '1', local: 'Lidl' })
 }
 
+async function putOff({ add, post }: ButtonList) {
+  await add({ name: 'tea', shop: 'Aldi' })
+  return post('quando', { when: `${await add({ name: 'coffee', shop: 'Lidl' })}:notToday` })
+}
+
 const typeOnce = (entry: string) => (list: ButtonList) => list.type(entry)
 
 /** Each list has its own heading, because one that has become a shop is known from then on. */
@@ -151,6 +156,7 @@ const OFFERS = {
   'offer.isOne': ['It’s one item', typeOnce('coffee, tea')],
   'offer.shop': ['Make it a shop', typeBelowHeading],
   'offer.onlyHere': ['Only here', (list: ButtonList) => list.post('', { entry: 'coffee', loja: '', vista: 'Lidl' })],
+  'offer.tryAt': ['Try Aldi', putOff],
   'offer.one': ['One more', typeAgain('coffee')],
   'offer.each': ['More of each', typeAgain('coffee\ntea')],
   'offer.amount': ['2 more', typeAgain('2 coffee')],

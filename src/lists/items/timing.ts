@@ -14,6 +14,7 @@ import { type Item, type LockedList, listWriter, toItemContent } from '../change
 import { toChangeResult } from '../changes/results.ts'
 import { readChangesSince } from '../history/changes-since.ts'
 import { type ItemTrace, type SeenState, traceItem } from '../history/item-trace.ts'
+import type { HistoryChange } from '../history/queries.ts'
 import type { ListStore } from '../store.ts'
 import { type ButtonConflict, outdatedError } from './buttons/guard.ts'
 import { isOtherProduct } from './seen/rule.ts'
@@ -55,17 +56,39 @@ const hasUnseenNeed = (list: LockedList, { seen, purchases }: ItemTrace, item: I
   isOtherProduct(list, seen, item) ||
   divideRow(decodeRow(item), decodeRow(seen), 'needs').rest !== undefined
 
-/** Whether another user has added an item's product since a version, which need not have changed its row. */
-async function wasAskedFor(tx: Db, list: LockedList, id: number, actorId: number, version: number): Promise<boolean> {
-  if (version >= list.version - 1) return false
+/** Returns what other users have done since a version, unless it was undone. */
+async function readOthersChanges(
+  tx: Db,
+  list: LockedList,
+  actorId: number,
+  version = Infinity
+): Promise<HistoryChange[]> {
+  if (version >= list.version - 1) return []
   const { changes } = await readChangesSince(tx, list, version)
-  return changes.some(
-    ({ kind, accountId, undoneBy, detail: { items, present = [] } }) =>
-      kind === 'add' &&
-      accountId !== actorId &&
-      undoneBy === null &&
-      [...items, ...present.map(({ item }) => item)].some(item => item.id === id)
-  )
+  return changes.filter(({ accountId, undoneBy }) => accountId !== actorId && undoneBy === null)
+}
+
+/** An addition asks for a product even if its row stays as it is. */
+const asksFor = ({ kind, detail: { items, present = [] } }: HistoryChange, id: number): boolean =>
+  kind === 'add' && [...items, ...present.map(({ item }) => item)].some(item => item.id === id)
+
+const changesShop = ({ detail }: HistoryChange, id: number): boolean =>
+  detail.items.some(item => item.id === id && item.before?.shop !== undefined)
+
+/** @throws `Rollback` with status `outdated` if the wish would hide or overwrite what its author has not seen */
+function assertSeen(
+  list: LockedList,
+  item: Item,
+  { kind }: TimingWish,
+  trace: ItemTrace | undefined,
+  others: HistoryChange[]
+): void {
+  if (kind === 'tryAt' && others.some(change => changesShop(change, item.id))) throw outdatedError('shop', item.name)
+  const folds = kind === 'notToday' || kind === 'until'
+  const hidesUrgency = (folds || kind === 'notUrgent') && trace && hasUnseenUrgency(trace, item)
+  const hidesNeed =
+    folds && ((trace && hasUnseenNeed(list, trace, item)) || others.some(change => asksFor(change, item.id)))
+  if (hidesUrgency || hidesNeed) throw outdatedError('wanted', item.name)
 }
 
 export function createTimingOperations({ changes }: ListStore) {
@@ -88,12 +111,7 @@ export function createTimingOperations({ changes }: ListStore) {
         if (!item) throw new Rollback<Rejection>({ status: 'notFound' })
         if (item.doneAt !== null) throw new Rollback<Rejection>({ status: 'bought', name: item.name })
         const row = item as Item
-        const folds = wish.kind === 'notToday' || wish.kind === 'until'
-        const isOutdated =
-          (trace && (folds || wish.kind === 'notUrgent') && hasUnseenUrgency(trace, row)) ||
-          (trace && folds && hasUnseenNeed(list, trace, row)) ||
-          (folds && (await wasAskedFor(tx, list, row.id, access.actorId, seen.version ?? Infinity)))
-        if (isOutdated) throw outdatedError('wanted', row.name)
+        assertSeen(list, row, wish, trace, await readOthersChanges(tx, list, access.actorId, seen.version))
         const content = { ...toItemContent(row), ...applyWish(row, wish, request.at) }
         return { kind: 'edit', detail: { items: [await listWriter.replace(tx, list, row, content)] } }
       })

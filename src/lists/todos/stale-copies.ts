@@ -173,13 +173,16 @@ export async function reconcileTodo(
   const now = toPartValues(item)
   const differing = PARTS.filter(part => sent[part] !== undefined && sent[part] !== now[part])
   const isNew = (part: Part) => states.every(({ parts }) => parts[part] !== sent[part])
-  const isUrgencyStale =
-    isCached && ((mayOmit && !sentUrgency) || sinceFullWrite.some(({ content }) => isUrgent(content) === sentUrgency))
-  const urgent = hasOtherUrgency && !isUrgencyStale ? sentUrgency : undefined
-  const hasNews = differing.some(isNew) || urgent !== undefined || !isSameExtras(extras, current.extras)
+  const hasNews = differing.some(isNew) || !isSameExtras(extras, current.extras)
 
   // Only a write without another purpose is a second attempt at what was ignored.
   const unseen = isCached && (hasNews || changesTick) ? sinceFullWrite : sinceReread
+  const urgentWrite = states.find(({ content }) => content.urgentAt === null)?.app
+  // Errands sends a priority of 0 with every write, so that ends only an urgency of its own.
+  const mayLackPriority = mayOmit || (!app.rereads && !(urgentWrite && isOwn(urgentWrite)))
+  const isUrgencyStale =
+    isCached && ((mayLackPriority && !sentUrgency) || unseen.some(({ content }) => isUrgent(content) === sentUrgency))
+  const urgent = hasOtherUrgency && !isUrgencyStale ? sentUrgency : undefined
   const findSource = (part: Part) =>
     unseen.find(state => state.parts[part] === sent[part] && (!isMerged || survivesMerge(part, differing, sent, state)))
   const stale = differing.filter(findSource)

@@ -191,6 +191,7 @@ const ROUTES_BY_ACCESS = {
     GET POST /listas/:list/mover
     GET /listas/:list/novo
     POST /listas/:list/preco
+    POST /listas/:list/quando
     POST /listas/:list/quantidade
     POST /listas/:list/rever
     POST /listas/:list/receita

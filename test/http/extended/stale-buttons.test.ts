@@ -138,6 +138,7 @@ const EXPECTATIONS: Record<ConfirmationButtonKey, Expectation> = {
     refusedAfter: ['tick', ...SHOP, ...REMOVAL],
     change: (_, { isItem }) => isItem && { shop: 'Lidl' }
   },
+  'offer.tryAt': { refusedAfter: ['tick', ...SHOP, ...REMOVAL], change: (_, { isItem }) => isItem && { shop: 'Aldi' } },
   'offer.one': adds(1),
   'offer.each': adds(1, 1),
   'offer.amount': adds(2),

@@ -3,6 +3,7 @@
 import { findSnoozeEnd, SNOOZE_MS } from '../../../src/model/items/timing.ts'
 import { formatReturnDate } from '../../../src/model/items/timing-fields.ts'
 import { splitShopNames } from '../../../src/model/shops/shop-names.ts'
+import { isInShopView } from '../../../src/model/shops/shop-view.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import { createElement, querySelectorOrThrow } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
@@ -62,7 +63,11 @@ export function placeTimedRows(list: HTMLElement): void {
   const rows = Array.from(list.querySelectorAll(selector)).filter(
     row => !row.closest('.done') && !row.querySelector(':checked')
   )
-  let hasMoved = false
+  // A row that was sent to another shop leaves this one's view.
+  const changed = Array.from(list.querySelectorAll('section:not(.unsent):not(.basket) [data-own][data-shops]'))
+  const departed = changed.filter(row => !isInShopView(readDisplayedItem(row), shop))
+  for (const row of departed) row.remove()
+  let hasMoved = departed.length > 0
   for (const row of rows) {
     if (!list.contains(row)) continue
     const item = readDisplayedItem(row)

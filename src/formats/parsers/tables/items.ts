@@ -51,6 +51,7 @@ export function createItemReader(
   )
   const notation = detectDecimalNotation(amounts, delimiter, options)
   const isTicked = createBoughtColumnParser(rows.map(({ getCell }) => getCell('done')))
+  const isUrgent = createBoughtColumnParser(rows.map(({ getCell }) => getCell('urgent')))
   const parsePrice = createRowPriceParser(rows, options.expectedCurrency)
   const isNumbered = areLinesNumbered(rows.flatMap(({ getCell, isBare }) => (isBare ? [] : getCell('name'))))
   const reported = new Set<string>()
@@ -83,7 +84,7 @@ export function createItemReader(
       warn('file.tick')
       unused.push('done')
     }
-    const [urgent, snoozedUntil] = [parseBoughtCell(getCell('urgent')), parseIsoTime(getCell('snoozedUntil'))]
+    const [urgent, snoozedUntil] = [isUrgent(getCell('urgent')), parseIsoTime(getCell('snoozedUntil'))]
     if (urgent === undefined) unused.push('urgent')
     if (snoozedUntil === undefined) unused.push('snoozedUntil')
     const isExported = isLiteral && AISLES_BY_NAME.has(getCell('aisle'))
