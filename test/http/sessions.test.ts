@@ -16,8 +16,28 @@ import {
   TestClient
 } from '../helper.ts'
 
+const DAY_MS = 86_400_000
+
 forEachEngine('sessions', engine => {
   const site = setUpSuiteSite(engine)
+
+  test('a personal device stays signed in over five weeks of holiday, also months after its login', async t => {
+    const client = await createSignedInClient(t, site.server)
+    const [session] = await site.database.query('select id_hash from sessions order by created_at desc limit 1')
+    const where = `where id_hash = '${session?.id_hash}'`
+    const letPass = (days: number) => {
+      const columns = ['created_at', 'last_seen_at', 'expires_at'].map(name => `${name} = ${name} - ${days * DAY_MS}`)
+      return site.database.query(`update sessions set ${columns.join()} ${where}`)
+    }
+    for (let holiday = 1; holiday <= 6; holiday++) {
+      await letPass(35)
+      assert.ok(await client.isSignedIn(), `holiday ${holiday}`)
+      await eventually(async () => {
+        const [row] = await site.database.query(`select last_seen_at from sessions ${where}`)
+        assert.ok(Number(row?.last_seen_at) > Date.now() - DAY_MS)
+      })
+    }
+  })
 
   test('logout requires a confirmation, and invalidates the session cookie', async t => {
     const client = await createSignedInClient(t, site.server)
