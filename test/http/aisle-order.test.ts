@@ -82,11 +82,25 @@ forEachEngine("a list's order of aisles", engine => {
   test("is learned for the shop whose view is cleared, from that user's ticks", async t => {
     const { ana, rui } = await createHousehold(t)
     await tickInOrder(rui, ['champô', 'cerveja'])
-    await tickInOrder(ana, ['leite', 'pão', 'bananas'])
+    await ana.add('iogurte', 'maçãs')
+    await tickInOrder(ana, ['leite', 'iogurte', 'pão', 'bananas', 'maçãs'])
     await rui.edit('leite', { price: 1 })
     await clearAndRefill(ana, 'Lidl')
     assert.deepEqual(await readWalk(rui, 'Lidl'), ['dairy', 'bakery', 'produce', 'drinks', 'personal-care'])
     assert.deepEqual([await readWalk(ana), await readWalk(rui)], [USUAL, USUAL])
+  })
+
+  test('is not changed by a few ticks, however often, and is still learned from a whole trip', async t => {
+    const { ana, rui } = await createHousehold(t)
+    const few = ['pão', 'bananas', 'leite']
+    for (let trip = 0; trip < 3; trip++) {
+      await ana.buy(...few)
+      await ana.add(...few)
+    }
+    assert.deepEqual([await readWalk(ana), await readWalk(rui)], [USUAL, USUAL])
+    await ana.buy(...BACKWARDS)
+    await ana.add(...FIVE_PRODUCTS)
+    assert.deepEqual(await readWalk(rui), USUAL.toReversed())
   })
 
   for (const shop of ['', 'Lidl']) {

@@ -275,9 +275,11 @@ forEachEngine('the page of shops and aisles', engine => {
     await client.postJson('/apagar_artigo', { id: candles?.id })
     await pressButton(client, PAGE, 'Subir: Lidl')
 
+    for (const tipo of ['Mel', 'Chá']) await client.addItem({ tipo, local: 'Lidl' })
+    const trip = ['Leite', 'Sal', 'Pão', 'Mel', 'Chá']
     const idsByName = new Map((await client.items()).map(({ id, tipo }) => [tipo, id]))
     const done: [string, string][] = []
-    for (const name of ['Leite', 'Sal', 'Pão']) {
+    for (const name of trip) {
       await client.get('/carrinho/')
       done.push(['done', String(idsByName.get(name))])
       const fields = ['csrf_token', 'operation', 'boxes', 'was'].map(
@@ -292,7 +294,7 @@ forEachEngine('the page of shops and aisles', engine => {
     )
     assert.equal((await client.postRaw('/carrinho/limpar', [...fields, ...done])).status, 303)
     assert.deepEqual(await client.items(), [])
-    await eventually(async () => assert.deepEqual(await getItemOrder(client, 'Lidl'), ['Leite', 'Sal', 'Pão']))
+    await eventually(async () => assert.deepEqual(await getItemOrder(client, 'Lidl'), trip))
 
     await addItems()
     assert.deepEqual(await getSections(), [

@@ -23,8 +23,8 @@ export async function createAisleData(owner: TestUser): Promise<DumpedAisles> {
   parseSuccessJson(await owner.api.patch(`${list.apiPath}/aisles/dairy`, { name: 'Frescos' }))
   await setAisleOrder(list, [ownAisle, 'frozen'], 'Lidl')
 
-  await list.add('cerveja', 'manteiga', 'cenouras')
-  await list.buy('cerveja', 'manteiga', 'cenouras')
+  await list.add('cerveja', 'vinho', 'manteiga', 'cenouras', 'alface')
+  await list.buy('cerveja', 'vinho', 'manteiga', 'cenouras', 'alface')
   const learned = await getAisleIds(list)
   assert.ok(learned.indexOf('drinks') < learned.indexOf('produce'), `no order was learned: ${learned}`)
 

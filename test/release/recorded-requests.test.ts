@@ -43,6 +43,12 @@ const correctMerge = (stored: StoredData): StoredData => ({
   )
 })
 
+/** Release 1.4 learned an order from these two ticks. */
+const omitShortTrip = (stored: StoredData): StoredData => ({
+  ...stored,
+  shop_orders: (stored.shop_orders ?? []).filter(row => row.ordered !== '{"shop":"lidl","names":["tremoços","Nozes"]}')
+})
+
 async function assertExchangesRepeat(t: TestContext, kind: string) {
   const { database, server } = await startServerOnRecordedDump(t, version, 'before')
   await forEachExchange(kind, async exchange => {
@@ -55,7 +61,9 @@ async function assertExchangesRepeat(t: TestContext, kind: string) {
     assert.equal(first.replayed, undefined)
     // A shop's order is learned after the response.
     if (stored)
-      await eventually(async () => assertMatchesRecording(await readStoredData(database), correctMerge(stored)))
+      await eventually(async () =>
+        assertMatchesRecording(await readStoredData(database), omitShortTrip(correctMerge(stored)))
+      )
     if (!retry) return
     const data = await readStoredData(database)
     const second = summarizeResponse(await sendRecordedRequest(server, request))

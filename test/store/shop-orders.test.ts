@@ -160,24 +160,24 @@ forEachEngine('stored shop order', engine => {
 
   test('is learned when ticked items are cleared, and not before', async () => {
     const account = await site.addAccount()
-    await add(account, 'pao leite ovos', 'Lidl')
+    await add(account, 'pao leite ovos sal mel', 'Lidl')
     const where = createOwnerListAccess(account)
     const idsByName = new Map(
       (await itemService.findListView(store.createSession(), where))?.items.map(({ id, name }) => [name, id])
     )
-    for (const type of ['ovos', 'pao', 'leite']) {
+    for (const type of ['ovos', 'pao', 'leite', 'sal', 'mel']) {
       await itemService.tick(store.createSession(), where, { done: [idsByName.get(type) ?? 0] })
       // Ticks in the same millisecond have no order.
       for (const at = Date.now(); Date.now() === at; ) await new Promise(resolve => setImmediate(resolve))
     }
     await shops.whenIdle()
-    assert.equal(await getItemOrder(account, 'Lidl'), 'leite ovos pao')
+    assert.equal(await getItemOrder(account, 'Lidl'), 'leite mel ovos pao sal')
     const tickedItems = (await itemService.findListView(store.createSession(), where))?.items ?? []
     await itemService.clear(store.createSession(), where, tickedItems, 'a-key')
     await itemService.clear(store.createSession(), where, tickedItems, 'a-key')
     await shops.whenIdle()
     assert.deepEqual(failures, [])
-    assert.equal(await getItemOrder(account, 'Lidl'), 'ovos pao leite')
+    assert.equal(await getItemOrder(account, 'Lidl'), 'ovos pao leite sal mel')
   })
 
   test('set manually is changed by no trip, until all its places are forgotten', async () => {

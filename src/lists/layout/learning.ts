@@ -10,6 +10,7 @@ import { MAX_SHOPS_WITH_AISLE_ORDER } from '../../model/limits.ts'
 import {
   groupTicksIntoTrips,
   learnItemOrderFromTrips,
+  omitShortTrips,
   type ShoppingTrip
 } from '../../model/shops/item-order-from-trips.ts'
 import { ANY_SHOP_ROW_KEY, ORDER_OF_SHOPS_ROW_KEY } from '../../model/shops/sort-order-format.ts'
@@ -62,7 +63,7 @@ function keepMedianStops(trip: ShoppingTrip): ShoppingTrip {
 }
 
 function toAisleTrips(ticked: readonly Item[], shopKey: string, names: AisleNames): ShoppingTrip[] {
-  const ticks = ticked.map(({ aisle, doneAt }) => ({
+  const ticks = omitShortTrips(ticked).map(({ aisle, doneAt }) => ({
     name: getAisleId(toExistingAisle(aisle, names)),
     shops: [shopKey],
     at: doneAt as number

@@ -3,6 +3,7 @@ import { MAX_SHOPS_WITH_SORT_ORDER } from '../../model/limits.ts'
 import {
   groupTicksIntoTrips,
   learnItemOrderFromTrips,
+  omitShortTrips,
   type ShoppingTrip
 } from '../../model/shops/item-order-from-trips.ts'
 import { splitShopNames } from '../../model/shops/shop-names.ts'
@@ -126,10 +127,7 @@ export function createShopOrderLearner(store: ListStore, onError: (error: unknow
      */
     listen({ actorId, kind, detail }: ListChangeEvent): void {
       if (kind !== 'clear') return
-      enqueueTicks(
-        actorId,
-        detail.items.map(({ before }) => before ?? {})
-      )
+      enqueueTicks(actorId, omitShortTrips<TickedItem>(detail.items.map(({ before }) => before ?? {})))
     },
 
     /** Resolves when the queued learning has finished. */

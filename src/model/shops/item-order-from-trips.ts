@@ -21,6 +21,8 @@ export interface ShoppingTrip {
 const HOUR_MS = 3_600_000
 /** The longest gap between two ticks of one trip. A longer gap starts a new trip. */
 const TRIP_GAP_MS = 3 * HOUR_MS
+/** The fewest ticks that show a walk through a shop. Somebody who needs less goes straight to each thing. */
+const MIN_TICKS_PER_WALK = 5
 /** The maximum time between two ticks for an item with several shops to be assigned to the other tick's shop. */
 const NEARBY_TICK_MS = HOUR_MS / 2
 /** The time after which a trip's weight has halved. */
@@ -58,6 +60,19 @@ export function groupTicksIntoTrips(ticks: readonly Tick[]): ShoppingTrip[] {
     }
   }
   return allTrips.filter(({ stops }) => stops.length > 1)
+}
+
+/** Returns the ticked items without those of short trips, from which no order is learned. */
+export function omitShortTrips<T extends { doneAt?: number | null }>(ticked: readonly T[]): T[] {
+  const trips: T[][] = []
+  let previousAt = Number.NEGATIVE_INFINITY
+  for (const item of ticked.toSorted((a, b) => (a.doneAt ?? 0) - (b.doneAt ?? 0))) {
+    if (!item.doneAt) continue
+    if (item.doneAt - previousAt > TRIP_GAP_MS) trips.push([])
+    trips.at(-1)?.push(item)
+    previousAt = item.doneAt
+  }
+  return trips.filter(trip => trip.length >= MIN_TICKS_PER_WALK).flat()
 }
 
 /** Returns, for each tick, the latest one up to it whose only shop is among its own. */
