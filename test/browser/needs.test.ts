@@ -99,6 +99,41 @@ describe('who needs how much, in a browser', BROWSER_SUITE_OPTIONS, () => {
     ])
   })
 
+  test('the offline page and the server show the same fractions and whole pieces', async t => {
+    const { ana, page } = await open(t, async list => {
+      await list.type('lemons\n1 can beans')
+      await cookNew(list, 'Soup', '½ lemon', '⅓ cup cream', '¼ leek')
+      await cookNew(list, 'Pie', '¼ leek')
+    })
+    await submitQuickEntry(page, '½ melon')
+    await expectOutboxDrained(page)
+    await goOffline(page)
+    for (const name of ['leek', 'beans']) {
+      await clickButton(await openPanel(page, name), 'More')
+      await page.keyboard.press('Escape')
+    }
+    for (const [name, label, value] of [
+      ['cream', 'Quantity', '⅔'],
+      ['lemons', 'Note', 'unwaxed']
+    ] as const) {
+      const panel = await openPanel(page, name)
+      await panel.getByRole('link', { name: 'Edit' }).click()
+      await panel.getByLabel(label).fill(value)
+      await clickButton(panel, 'Save')
+    }
+    await expectAgreement(page, [
+      'beans 2 cans',
+      'cream ⅔ cup for Soup',
+      'leek 2 for 2 recipes',
+      'lemons unwaxed + 1 for Soup',
+      'melon ½'
+    ])
+    assert.deepEqual(
+      [(await ana.getItem('leek')).quantity, (await ana.getItem('lemons')).note],
+      [1.5, 'unwaxed\n+ 0.5']
+    )
+  })
+
   test('the editor keeps further amounts apart from the note, and every row has Price', async t => {
     const { page } = await open(t, async list => {
       await list.type('250 g butter')

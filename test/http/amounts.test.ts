@@ -111,7 +111,7 @@ forEachEngine('amounts', engine => {
 
     test('make one cup of three thirds', async () => {
       const list = await createListWith('⅓ cup sugar')
-      for (const label of [/^Mais 0,333 cup$/, /^Somar: 1 cup$/]) {
+      for (const label of [/^Mais ⅓ cup$/, /^Somar: 1 cup$/]) {
         await list.type('⅓ cup sugar')
         await list.pressMessageButton(label)
       }

@@ -112,7 +112,7 @@ forEachEngine('the recipes that a list keeps', engine => {
       '95 g butter'
     ])
     await ana.edit('flour', { done: true })
-    const both = 'for Sunday pancakes · Family lasagne'
+    const both = 'for 2 recipes'
     const rows = { milk: both, butter: both, salt: both, eggs: 'for Sunday pancakes' }
     const ofLasagne = { 'beef mince': 'for Family lasagne', 'dried oregano': 'for Family lasagne' }
     assert.deepEqual(readRowRecipes(await ana.getPage('/', ENGLISH)), { ...rows, ...ofLasagne })
@@ -333,7 +333,7 @@ forEachEngine('the recipes that a list keeps', engine => {
     const guestPath = `/p/${await createShareTokenViaApi(ana, list.id, { may: 'write' }, 'guest-links')}`
     const { text } = await guest.get(guestPath)
     assert.deepEqual(readRowRecipes(text), { flour: 'para Sunday pancakes' })
-    assert.doesNotMatch(readText(text) + text, /a\.example|receitas|eggs/)
+    assert.doesNotMatch(readText(text) + text, /a\.example|\/receitas|eggs/)
     assert.equal((await guest.get(`${guestPath}/receitas/${id}`)).status, 404)
   })
 

@@ -42,12 +42,29 @@ describe('the list page', () => {
       assert.equal(getShopLinks((await client.get(`/carrinho/${query}`)).text), 'Todas as lojas Aldi Lidl Mercado')
   })
 
-  test('shows the total once half of the items have a price', async t => {
+  test('gives the total as a minimum until half of the items have a price', async t => {
     const client = await createList(t, 'leite 0,89€\npão\nsal')
     const readSum = async () => /<price-sum>(.*?)</.exec((await client.get('/carrinho/')).text)?.[1]
-    assert.equal(await readSum(), '')
+    assert.match((await readSum()) ?? '', /de .?pelo menos .?0,89/)
     await client.post('/carrinho/', { entry: 'mel 3€' })
-    assert.match((await readSum()) ?? '', /3,89/)
+    assert.match((await readSum()) ?? '', /de .?3,89.*2.? sem preço/)
+  })
+
+  test('shares its bar and menu with Recipes, History and All lists, which lead back to it', async t => {
+    const client = await createList(t, 'sal')
+    const readBarLinks = async (path: string) => {
+      const [bar = ''] = /<div class="bar">.*?<\/details>/s.exec((await client.get(path)).text) ?? []
+      return findHtmlTagAttributes(bar, 'a').map(({ href }) => href)
+    }
+    const menu = (await readBarLinks('/carrinho/')).slice(2, -1)
+    for (const page of ['receitas', 'historico', 'historico/1', 'compras'])
+      assert.deepEqual(await readBarLinks(`/carrinho/${page}`), ['/carrinho/', ...menu, '/listas/', '/conta'], page)
+    assert.equal((await readBarLinks('/listas/'))[0], '/listas/ultima')
+  })
+
+  test('leads to the notifications through Share', async t => {
+    const client = await createList(t, 'sal')
+    assert.match((await client.get('/carrinho/partilhar')).text, /href="\/carrinho\/notificacoes"/)
   })
 
   test('has at most eight menu entries, and its options link to the other pages', async t => {

@@ -194,12 +194,12 @@ forEachEngine('lists', engine => {
       ['/conta', undefined]
     ])
     assert.deepEqual(await getNavLinks('/listas/'), [
-      ['/listas/ultima', undefined],
       ['/listas/', 'page'],
       ['/conta', undefined]
     ])
-    for (const page of ['opcoes', 'historico', 'texto', 'partilhar', 'mover', 'imprimir']) {
-      assert.deepEqual((await getNavLinks(`/listas/${id}/${page}`))[1], ['/listas/', undefined], page)
+    for (const page of ['opcoes', 'texto', 'partilhar', 'mover', 'imprimir']) {
+      const [last, all] = await getNavLinks(`/listas/${id}/${page}`)
+      assert.deepEqual([last, all].flat(), ['/listas/ultima', undefined, '/listas/', undefined], page)
     }
   })
 

@@ -213,7 +213,7 @@ forEachEngine('taking a dish off the list', engine => {
       ingredients: '2 onions'
     })
     assert.deepEqual(readRowRecipes(await list.getPage('/', ENGLISH)), {
-      onions: 'for Leek soup · Soup',
+      onions: 'for 2 recipes',
       leek: 'for Leek soup'
     })
     await takeOff(list, second)

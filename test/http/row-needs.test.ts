@@ -153,8 +153,8 @@ forEachEngine('the needs of a row', engine => {
   })
 
   test('are shown with the reader’s decimal separator', async () => {
-    const list = await start('200 g rice', '1,5 cups rice')
-    assert.match(await readListText(list), /\+ 1\.5 cups/)
+    const list = await start('200 g rice', '1,2 cups rice')
+    assert.match(await readListText(list), /\+ 1\.2 cups/)
   })
 
   test('are remembered when the total is lowered', async () => {

@@ -55,7 +55,7 @@ const SAMPLES: Record<ItemFieldKey, Sample> = {
   },
   thousandths: {
     values: [
-      { text: '2,5', json: 2.5 },
+      { text: '2,5', json: 2.5, label: '2½' },
       { text: '7', json: 7 }
     ],
     invalid: { text: '0,0001', json: 0.0001 },
