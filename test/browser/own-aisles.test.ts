@@ -6,6 +6,7 @@ import { setUpSuiteSite } from '../helper.ts'
 import { expectFocus } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS } from './browser.ts'
 import { expectText, goOffline, locateRow, openFamilyList, scrollToCentre } from './family.ts'
+import { chooseAisle } from './list-page.ts'
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 const expectPlace = (page: Page, index: number, name: string) =>
@@ -93,16 +94,14 @@ describe('arranging aisles', BROWSER_SUITE_OPTIONS, () => {
     await expectPlace(page, 6, 'Bebidas')
   })
 
-  test("a partner's aisles and order arrive live, and the picker has them offline", async t => {
+  test("a partner's aisles and order arrive live, and the editor has them offline", async t => {
     const { page, rui } = await openFamilyList(t, site, FIVE_PRODUCTS)
     const headings = page.locator('#list h3')
     await rui.post('corredores/nome', { name: 'Farmácia' })
     await rui.post('corredores/mover', { name: 'bakery', before: 'produce' })
     await expectText(headings.first(), 'Padaria')
     await goOffline(page)
-    await locateRow(page, 'champô').getByRole('button').click()
-    await press(page, 'Corredor')
-    await press(page, 'Farmácia')
+    await chooseAisle(page, 'champô', 'Farmácia')
     await expectText(headings.last(), 'Farmácia')
     await page.context().setOffline(false)
     await page.getByText('Fica assim para a próxima').waitFor()

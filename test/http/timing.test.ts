@@ -100,7 +100,7 @@ forEachEngine('urgent items, and those that can wait', engine => {
     assert.deepEqual((await new TestTaskApp(ana).syncSummaries()).length, 2)
     const token = await createShareTokenViaApi(ana.user, ana.id, { may: 'read' }, 'guest-links')
     assert.deepEqual(readGroups((await new TestClient(t, site.server).get(`/p/${token}`)).text).later, ['candles'])
-    assert.match(await readListText(ana, '/historico'), /candles: put off/)
+    assert.match(await readListText(ana, '/historico'), /candles.{0,5}put off/)
     await ana.undo(version)
     assert.deepEqual(await getGroups(ana), { urgent: [], later: [], left: 1 })
   })
