@@ -5,7 +5,7 @@ import { FIVE_PRODUCTS } from '../helper/aisles.ts'
 import { setUpSuiteSite } from '../helper.ts'
 import { expectFocus } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS } from './browser.ts'
-import { expectText, goOffline, locateRow, openFamilyList, scrollToCentre } from './family.ts'
+import { expectText, goOffline, openFamilyList, scrollToCentre } from './family.ts'
 import { chooseAisle } from './list-page.ts'
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
