@@ -15,6 +15,7 @@ import { updateLayout } from '../../src/lists/layout/queries.ts'
 import { findReadableVersions } from '../../src/lists/live/queries.ts'
 import { priceBasisQueries } from '../../src/lists/prices/basis-choices.ts'
 import { hasLastPrices, readLastPrices, storeLastPrices } from '../../src/lists/prices/last-price-queries.ts'
+import { paymentQueries } from '../../src/lists/purchases/payments.ts'
 import { toPastPurchase } from '../../src/lists/purchases/queries.ts'
 import { recipeQueries } from '../../src/lists/recipes/queries.ts'
 import { todoQueries } from '../../src/lists/todos/queries.ts'
@@ -186,6 +187,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   const remembered = trackCalls('remembered', store.suggestions)
   const hiddenSuggestions = trackCalls('hiddenSuggestions', store.hiddenSuggestions)
   const purchases = trackCalls('purchases', store.purchases)
+  const payments = trackCalls('payments', paymentQueries)
   const aisleCorrections = trackCalls('aisleCorrections', aisleCorrectionQueries)
   const recipes = trackCalls('recipes', recipeQueries)
   const todos = trackCalls('todos', todoQueries)
@@ -350,6 +352,11 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await db.transaction(tx => purchases.advance(tx, id, cursor, { version: cursor.version + 1, changedIn: 1 }, update))
   await purchases.findLatest(db, id, { after: 0, upTo: 10, beforeId: purchase.id, limit: 10 })
   await purchases.findVersion(db, id, purchase.id)
+  await payments.findBetween(db, id, 0, 1, 2)
+  await payments.find(db, id, 't')
+  await payments.hasAny(db, id)
+  await payments.write(db, id, { id: 't', before: null, after: null })
+  await payments.revert(db, id, [])
   await aisleCorrections.findByStems(db, id, ['leite'])
 
   const order = { name: '', ordered: '[]', byHand: 0, trips: '[]', learns: 1, version: 1 }
