@@ -98,7 +98,7 @@ describe('a quiet list', BROWSER_SUITE_OPTIONS, () => {
     await expectItemsOnServer(ana, ['✓ 1 leite', '1 pão'])
   })
 
-  test('a row’s note and recipes share one line, and only the titles are cut', async t => {
+  test('a row’s note and recipes share one line', async t => {
     const recipe = (title: string, line: string) => `${title}\nIngredientes para 4 pessoas\n${line}\n200 g arroz`
     const { page, ana, rui } = await openFamilyList(t, site, ['sal'], { viewport: { width: 360, height: 740 } })
     await rui.type(recipe('Bacalhau com natas da avó', '2 cebolas'))
@@ -106,9 +106,7 @@ describe('a quiet list', BROWSER_SUITE_OPTIONS, () => {
     await ana.addItem({ tipo: 'mel', local: '' }, { note: 'sem\nnozes' })
     await page.reload()
     const readHeight = async (name: string) => (await locateRow(page, name).boundingBox())?.height
-    await locateRow(page, 'cebolas')
-      .getByText(/Bacalhau.*Frango/)
-      .waitFor()
+    await locateRow(page, 'cebolas').getByText('para 2 receitas').waitFor()
     assert.deepEqual([await readHeight('cebolas'), await readHeight('mel')], [44, 44])
     await expectText(locateRow(page, 'mel').locator('.m'), 'sem\nnozes')
   })

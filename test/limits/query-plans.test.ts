@@ -504,7 +504,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
     await rows.tickAll(tx, list, [item], { done: [item.id], at: now })
     await rows.setAisles(tx, list, [{ id: item.id, before: {}, after: { aisle: 'dairy' } }])
     await updateLayout(tx, list, ({ names }) => names.set('dairy', 'Frio'))
-    const ticked = [now - 1, now].map(doneAt => ({ ...item, doneAt }))
+    const ticked = [4, 3, 2, 1, 0].map(ageMs => ({ ...item, doneAt: now - ageMs }))
     await learnAisleOrder(tx, list, ticked, { actorId: id, shop: 'Lidl' })
     const choices = { chosenServings: null, unchecked: [] }
     const recipe = { id: 'soup', title: 'Sopa', url: '', servings: 4, ingredients: ['sal'], ...choices }
