@@ -125,6 +125,7 @@ export const API_OPERATION_IDS_BY_TEST_FILE = {
   recipes: ['readRecipe'],
   keptRecipes: ['listRecipes', 'keepRecipe', 'removeRecipe'],
   dishes: ['listDishes'],
+  trips: ['listTrips', 'updateTrip', 'listSuggestionsOfList'],
   push: ['getPushKey', 'subscribeToPush', 'unsubscribeFromPush', 'announce'],
   changes: ['listChanges', 'listHistory', 'undoChange', 'undoSince']
 } as const

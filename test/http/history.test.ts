@@ -127,7 +127,8 @@ describe('the history page', () => {
     assert.match(button?.['aria-label'] ?? '', /^Anular: .*4 artigos/, 'the label names the change')
     assert.doesNotMatch(extractVisibleText(text), /altera[^ ]+ \d/i, 'no version numbers')
     assert.equal(
-      findHtmlTagAttributes(text, 'h2').filter(({ hidden }) => hidden === undefined).length,
+      findHtmlTagAttributes(text, 'h2').filter(heading => heading.class === 'day' && heading.hidden === undefined)
+        .length,
       1,
       'one heading per day'
     )

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { DAY_MS } from '../../src/shared/time.ts'
+import { testResponseCoverage } from '../helper/openapi.ts'
 import { cookNew, ENGLISH, readMessage, readText } from '../helper/recipes.ts'
 import { shareListViaApi } from '../helper/sharing.ts'
 import { readTiles } from '../helper/tiles.ts'
@@ -241,4 +242,26 @@ forEachEngine('trips and last purchases', engine => {
       [130, 1]
     )
   })
+
+  test('a payment outlasts its items, and restoring an earlier version takes it back', async () => {
+    const list = await createTestList(site.users.ana)
+    await list.add('salt')
+    const ticked = await list.edit('salt', { done: true })
+    await pay(list, 3)
+    await list.edit('salt', { done: false })
+    assert.deepEqual(await readTrips(list), [':  null 3'])
+    const restored = await list.post('/undo', { since: ticked })
+    assert.deepEqual(await readTrips(list), [': salt null null'])
+    await list.undo(restored)
+    assert.equal((await pay(list, null)).status, 204)
+    assert.deepEqual(await readTrips(list), [])
+  })
+
+  test('another account finds neither trips nor suggestions', async () => {
+    const { apiPath } = await createTestList(site.users.ana)
+    for (const path of ['/trips', '/suggestions'])
+      assert.equal((await site.users.rui.api.get(apiPath + path)).status, 404)
+  })
+
+  testResponseCoverage(site, 'trips')
 })

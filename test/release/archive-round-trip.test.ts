@@ -91,9 +91,10 @@ forEachEngine(
       await cook(dinners, dressing.id, { picked: ['0'] })
       const taskApp = await createTaskAppData(owner)
       const rowFacts = await createRowFactData(owner)
-      const { trips } = (await owner.api.get('/lists/first/trips')).json() as { trips: { id: string }[] }
-      await owner.api.patch(`/lists/first/trips/${trips[0]?.id}`, { paid: 54.2 })
       const household = await createHouseholdData(home, { ...members, leaver: await signUp() })
+      const tripsPath = `/lists/${household.sharedList}/trips`
+      const { trips } = (await owner.api.get(tripsPath)).json() as { trips: { id: string }[] }
+      assert.equal((await owner.api.patch(`${tripsPath}/${trips[0]?.id}`, { paid: 54.2 })).status, 200)
       assert.equal(await server.stop(), 0)
       await runCliSuccessfully(['user', 'reset-link', partner.account.email], home.env)
       for (const statement of listInsertsOfOtherServices(owner.id)) await home.query(statement)
