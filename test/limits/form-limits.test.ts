@@ -43,7 +43,7 @@ const ASTRAL_LETTER = '𝒳'
 const PRICE_BASIS_FIELDS = ['price_per', 'shelf_price', 'shelf_unit']
 
 /** The fields whose limit is not simply a length. Their features' tests cover them. */
-const FIELDS_WITH_OWN_LIMITS = ['entry', 'q', 'ingredients', 'servings', 'url']
+const FIELDS_WITH_OWN_LIMITS = ['entry', 'q', 'ingredients', 'method', 'servings', 'url']
 
 type FormResponse = Pick<TestResponse, 'status' | 'text'>
 
