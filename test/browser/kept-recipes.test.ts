@@ -107,10 +107,10 @@ describe('cooking a recipe again', BROWSER_SUITE_OPTIONS, () => {
     await ruiPage.clock.setSystemTime(Date.now() + WEEK_MS)
     await ruiPage.reload()
     await ruiPage.getByRole('link', { name: 'Pick', exact: true }).click()
-    await ruiPage.getByRole('link', { name: PANCAKES.title }).waitFor()
+    await ruiPage.getByRole('link', { name: PANCAKES.title, exact: true }).waitFor()
     assert.deepEqual(await ruiPage.locator('#tiles-regulars .tile-name').allTextContents(), ['oranges'])
     await expectAccessible(ruiPage)
-    await ruiPage.getByRole('link', { name: PANCAKES.title }).click()
+    await ruiPage.getByRole('link', { name: PANCAKES.title, exact: true }).click()
     await pressAdd(ruiPage, 4)
     await expectText(locateRow(ruiPage, 'flour').locator('.for'), 'for Sunday pancakes')
 
