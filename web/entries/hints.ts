@@ -3,7 +3,7 @@
 
 import '../shared/bundled-texts.ts'
 // This comes before price-sum.ts, which draws the unsent changes again.
-import '../elements/list/unit-forms.ts'
+import '../elements/list/amount-labels.ts'
 import '../elements/entry/entry-preview.ts'
 import '../elements/entry/only-here.ts'
 import '../elements/list/offline-aisles.ts'

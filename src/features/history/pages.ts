@@ -24,8 +24,8 @@ import { getPictureStorageMessageKey } from '../../lists/pictures/storage-errors
 import type { TripService } from '../../lists/purchases/trip-service.ts'
 import { listActionForm } from '../../lists/schema.ts'
 import type { ListService } from '../../lists/service.ts'
-import { formatItemQuantityLabel } from '../../model/amounts/quantity.ts'
 import { formatItemPriceLabel } from '../../model/prices/labels.ts'
+import { formatRowQuantityLabel } from '../../model/row/labels.ts'
 import { groupItemsByShop } from '../../model/shops/groups.ts'
 import { EMPTY_SHOP_ORDERING } from '../../model/shops/sort-order-format.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
@@ -182,12 +182,12 @@ export function registerHistoryRoutes(
     const priceLabels = new Map(
       [...snapshot.items, ...cleared].map(item => [item.id, formatItemPriceLabel(item, format)])
     )
-    const toRow = ({ id, name, thousandths, unit, shop, note, doneAt }: ItemContent & { id: number }) => ({
+    const toRow = ({ id, name, shop, note, doneAt, ...item }: ItemContent & { id: number }) => ({
       id,
       name,
       shop,
       note,
-      amount: formatItemQuantityLabel(thousandths, unit, lang),
+      amount: formatRowQuantityLabel(item, lang),
       isDone: doneAt !== null
     })
     const rows = snapshot.items.map(toRow)

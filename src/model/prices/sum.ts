@@ -1,6 +1,6 @@
 /** The sum of a list's prices. */
 
-import { getShownQuantity } from '../row/labels.ts'
+import { getShownQuantity } from '../amounts/whole-pieces.ts'
 import { computeRowTotal, type PricedAmount } from './price.ts'
 
 /** Returns an item with the quantity that pages show and charge for. A price for the whole row stays one. */

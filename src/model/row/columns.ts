@@ -8,6 +8,7 @@ import type { Language } from '../../i18n/languages.ts'
 import { hasMoreCodePointsThan } from '../../shared/text.ts'
 import {
   formatQuantity,
+  formatQuantityLabel,
   formatQuantityWithUnit,
   hasUnitForms,
   isValidQuantity,
@@ -23,6 +24,7 @@ import {
   sumAmounts
 } from '../amounts/sums.ts'
 import { type Amount, areUnitsRelated, findDimension, isCountUnit, isOnePiece, ONE_PIECE } from '../amounts/units.ts'
+import { roundUpPieces } from '../amounts/whole-pieces.ts'
 import { MAX_FURTHER_AMOUNTS, MAX_NEEDS_PER_ROW, MAX_NOTE_LENGTH, MAX_RENDERED_NOTE_LENGTH } from '../limits.ts'
 import { toPricePer } from '../prices/basis.ts'
 import {
@@ -156,6 +158,19 @@ const toSplitNote = (row: Row): SplitNote => ({
 
 /** Returns the amounts that a row shows below its name. */
 export const listNoteAmounts = (row: Row): NoteAmount[] => toNoteAmounts(toSplitNote(row))
+
+/** Returns a note as pages show it: its amounts are written like the row's quantity, as in `+ ¼ cup`. */
+export function formatRowNote({ note, needs }: { note: string; needs?: string }, language: Language): string {
+  const stored = HAS_LINE.test(note) && parseStoredNeeds(needs)
+  if (!stored) return note
+  const formatNumber = (line: string) => {
+    const amount = !stored.literal?.includes(line) && parseLine(line)
+    return amount
+      ? line.replace(/[\d.,]+/, formatQuantityLabel(roundUpPieces(amount, stored.needs), amount.unit, language))
+      : line
+  }
+  return note.split('\n').map(formatNumber).join('\n')
+}
 
 /** Only words count towards the length of a note. */
 export const isNoteTooLong = (note: string): boolean =>

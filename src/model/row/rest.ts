@@ -9,9 +9,9 @@ import {
   sumAmounts
 } from '../amounts/sums.ts'
 import { ONE_PIECE } from '../amounts/units.ts'
+import { roundUpPieces } from '../amounts/whole-pieces.ts'
 import { keepWords } from './dishes.ts'
 import { withTotal } from './edit.ts'
-import { roundUpPieces } from './labels.ts'
 import { dividePrice } from './pricing.ts'
 import {
   getQuantity,

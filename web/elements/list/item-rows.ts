@@ -1,6 +1,6 @@
 // Reads and changes the rows that views/partials/rows.njk renders.
 
-import { formatRowNote, formatRowQuantity, formatRowRecipes } from '../../../src/model/row/labels.ts'
+import { formatRowQuantity, formatRowRecipes } from '../../../src/model/row/labels.ts'
 import type { ItemRowTargetState } from '../../outbox/entry.ts'
 import { parseQuantityLabel } from '../../outbox/optimistic-row-states.ts'
 import { createElement, updateAttribute } from '../../shared/dom.ts'
@@ -88,11 +88,13 @@ export const readDisplayedItem = (row: Element): DisplayedItem => ({
 export const hasListPrices = (): boolean =>
   document.querySelector('[data-priced], [data-price], [data-shelf-price]') !== null
 
+const findLabels = () => document.querySelector('item-list')?.changes.labels
+
 export function setDisplayedNote(row: Element, note: string): void {
   if (showsNote(row)) {
     findRowDetails(row)?.remove()
     const details = createElement('span', ITEM_ROW_CSS_CLASSES.details)
-    const text = formatRowNote({ note, needs: readDisplayedItem(row).needs }, getPageLanguage())
+    const text = findLabels()?.formatRowNote({ note, needs: readDisplayedItem(row).needs }, getPageLanguage()) ?? note
     updateAttribute(row, 'data-stored-note', text === note ? null : note)
     details.append(...text.split(/(\n+)/).map((part, index) => (index % 2 ? createElement('span', '', part) : part)))
     if (note) row.querySelector('label')?.insertBefore(details, row.querySelector('.for'))
@@ -108,8 +110,7 @@ export function setDisplayedNeeds(row: Element, needs: string): void {
 
 export function setDisplayedQuantity(row: Element, thousandths: number, unit = readDisplayedQuantity(row).unit): void {
   const number = formatRowQuantity({ ...readDisplayedItem(row), thousandths, unit }, getPageLanguage())
-  const amount =
-    number + (unit && ` ${document.querySelector('item-list')?.changes.inflectUnit?.(thousandths, unit) ?? unit}`)
+  const amount = number + (unit && ` ${findLabels()?.inflectUnit(thousandths, unit) ?? unit}`)
   const label = amount ? `${readItemNameFromRow(row)}, ${amount}` : readItemNameFromRow(row)
   const button = findRowQuantityButton(row)
   if (!button) return

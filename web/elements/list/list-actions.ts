@@ -1,4 +1,5 @@
-import { MAX_QUANTITY, QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
+import { type inflectUnit, MAX_QUANTITY, QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
+import type { formatRowNote } from '../../../src/model/row/columns.ts'
 import type * as editor from '../../entries/hints.ts'
 import {
   createOutboxEntry,
@@ -80,8 +81,8 @@ export class ListUserActionHandler {
   /** Returns what else a step changes in a row; row-edits.ts sets this. */
   predictStep?: (item: DisplayedItem, delta: number) => Partial<DisplayedItem>
 
-  /** Returns a unit in the singular or the plural; unit-forms.ts sets this. */
-  inflectUnit?: (thousandths: number, unit: string) => string
+  /** Writes a row's unit and note as the server does; amount-labels.ts sets this. */
+  labels?: { inflectUnit: typeof inflectUnit; formatRowNote: typeof formatRowNote }
 
   /** Returns the rows before and after an untick that joins two; planned-rows.ts sets this. */
   predictUntick?: (id: string) => Pick<OutboxEntry, 'before' | 'after'> | undefined
