@@ -10,8 +10,8 @@ import {
   POST_V1_ITEM_FIELD_KEYS,
   type SubmittedItemFields
 } from '../model/items/fields.ts'
-import { type ItemTiming, NO_TIMING } from '../model/items/timing.ts'
 import { NO_FACTS, type RowFacts } from '../model/row/columns.ts'
+import { type ItemTiming, NO_TIMING } from '../model/row/timing.ts'
 import { computeSha256Digest } from '../shared/crypto.ts'
 import type { ChangeDetail, ItemChange, ItemContent } from './changes/diff.ts'
 

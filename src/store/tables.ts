@@ -60,7 +60,7 @@ export const items = table('compras', {
   doneAt: number('done_at'),
   /** The hashes of the item's pictures, separated by spaces; null if it has none. */
   pictures: text('pictures'),
-  /** These four are described in src/model/items/timing.ts. */
+  /** These four are described in src/model/row/timing.ts. */
   urgentAt: number('urgent_at'),
   snoozedUntil: number('snoozed_until'),
   shopSnoozes: text('shop_snoozes'),

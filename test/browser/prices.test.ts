@@ -81,7 +81,7 @@ describe('prices', BROWSER_SUITE_OPTIONS, () => {
     await expectSum(page, 'Cesto 5,49 € de 8,79 €, 1 sem preço')
     await clickItemAction(page, 'iogurtes', 'list.more')
     await expectText(locateRow(page, 'iogurtes').locator('.price'), '1,40 € · 0,35 € cada')
-    assert.ok(Number((await page.locator('.panel').boundingBox())?.height) < 60, 'the panel has two lines')
+    assert.ok(Number((await page.locator('.panel').boundingBox())?.height) < 110, 'the panel has three lines')
     await page.keyboard.press('Escape')
     await clickRemoveItem(page, 'pão')
     await expectSum(page, 'Cesto 5,49 € de 9,14 €')

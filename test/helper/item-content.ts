@@ -1,7 +1,7 @@
 import type { ItemContent } from '../../src/lists/changes/diff.ts'
 import { withItemFieldDefaults } from '../../src/model/items/fields.ts'
-import { NO_TIMING } from '../../src/model/items/timing.ts'
 import { NO_FACTS } from '../../src/model/row/columns.ts'
+import { NO_TIMING } from '../../src/model/row/timing.ts'
 
 /** Builds an item's content, with defaults for the fields that are not given. */
 export const buildTestItemContent = (overrides: Partial<ItemContent> = {}): ItemContent => ({

@@ -1,5 +1,5 @@
-import type { ItemTiming } from '../../src/model/items/timing.ts'
 import type { RowFacts } from '../../src/model/row/columns.ts'
+import type { ItemTiming } from '../../src/model/row/timing.ts'
 import { generateIdempotencyKey } from '../shared/idempotency-key.ts'
 import type { JsonObject } from '../shared/request.ts'
 

@@ -20,12 +20,12 @@ import {
   ITEM_FIELD_KEYS,
   type ItemFieldValue
 } from '../../model/items/fields.ts'
-import { hasSnoozes } from '../../model/items/timing.ts'
 import { invertLayoutChange } from '../../model/layout/layout.ts'
 import { formatMoney } from '../../model/prices/currency.ts'
 import { getPricePer } from '../../model/prices/price.ts'
 import { listStoredDishes } from '../../model/row/columns.ts'
 import { formatDishTitles } from '../../model/row/stored-needs.ts'
+import { hasSnoozes } from '../../model/row/timing.ts'
 import { isolateBidi } from '../../shared/text.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
 import { describeLayoutChange } from './describe-layout.ts'

@@ -1,8 +1,8 @@
-import { hasSnoozes } from '../../model/items/timing.ts'
 import { MAX_ITEMS_AFTER_UNDO } from '../../model/limits.ts'
 import { decodeRow } from '../../model/row/columns.ts'
 import { divideRow, hasSameAmounts } from '../../model/row/rest.ts'
 import { listDishNeeds } from '../../model/row/row.ts'
+import { hasSnoozes } from '../../model/row/timing.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import {

@@ -1,4 +1,4 @@
-import { getUsualShop } from '../../model/items/timing.ts'
+import { getUsualShop } from '../../model/row/timing.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess, ListId } from '../access.ts'

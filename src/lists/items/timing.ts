@@ -1,8 +1,8 @@
 // Makes an item urgent, puts it off, or sends it to another shop.
 
-import { addSnooze, getUsualShop, NO_SNOOZES, SNOOZE_MS, setUrgency } from '../../model/items/timing.ts'
 import { decodeRow } from '../../model/row/columns.ts'
 import { divideRow } from '../../model/row/rest.ts'
+import { addSnooze, getUsualShop, NO_SNOOZES, SNOOZE_MS, setUrgency } from '../../model/row/timing.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
@@ -83,7 +83,12 @@ function assertSeen(
   trace: ItemTrace | undefined,
   others: HistoryChange[]
 ): void {
-  if (kind === 'tryAt' && others.some(change => changesShop(change, item.id))) throw outdatedError('shop', item.name)
+  // The author's own unsent edit may have changed the shop.
+  const hasOtherShop =
+    trace &&
+    trace.seen.shop !== item.shop &&
+    (trace.seen === trace.atVersion || others.some(change => changesShop(change, item.id)))
+  if (kind === 'tryAt' && hasOtherShop) throw outdatedError('shop', item.name)
   const folds = kind === 'notToday' || kind === 'until'
   const hidesUrgency = (folds || kind === 'notUrgent') && trace && hasUnseenUrgency(trace, item)
   const hidesNeed =

@@ -1,5 +1,5 @@
 import type { Language } from '../../i18n/languages.ts'
-import { getUsualShop } from '../../model/items/timing.ts'
+import { getUsualShop } from '../../model/row/timing.ts'
 import type { Db } from '../../store/db.ts'
 import type { ListAccess } from '../access.ts'
 import type { ListRow } from '../changes/list-writer.ts'

@@ -1,7 +1,7 @@
 // Tells an app's edits from the outdated parts of its copy. Without `If-Match`, both arrive as differences from the item.
 // A value that the item had earlier may be either, so the item keeps its own, unless the app must have seen that.
 
-import { isUrgent } from '../../model/items/timing.ts'
+import { isUrgent } from '../../model/row/timing.ts'
 import type { AppWrite } from '../changes/diff.ts'
 import type { Item } from '../changes/list-writer.ts'
 import type { SeenState } from '../history/item-trace.ts'

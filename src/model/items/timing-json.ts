@@ -2,7 +2,7 @@
 
 import Type from 'typebox'
 import { IsDateTime } from 'typebox/format'
-import { findSnoozeEnd, type ItemTiming, isUrgent } from './timing.ts'
+import { findSnoozeEnd, type ItemTiming, isUrgent } from '../row/timing.ts'
 
 export const timingSchemas = {
   urgent: Type.Boolean({

@@ -1,8 +1,8 @@
 // How each field of an item is combined when an addition is merged into an existing item.
 
 import { withAisleId } from '../aisles/item-aisle.ts'
-import type { ItemTiming } from '../items/timing.ts'
 import type { RowColumns } from '../row/columns.ts'
+import type { ItemTiming } from '../row/timing.ts'
 import { toShopsComparisonKey } from '../shops/shop-names.ts'
 
 /** The fields of an item that both the server and a page know. */

@@ -1,10 +1,10 @@
 // Decides which row each item of an addition goes into.
 
 import { type Amounts, sumAmounts } from '../amounts/sums.ts'
-import { withoutTiming } from '../items/timing.ts'
 import { decodeRow } from '../row/columns.ts'
 import { isRecentPurchase } from '../row/recent-purchase.ts'
 import { type Dish, getTotal } from '../row/row.ts'
+import { withoutTiming } from '../row/timing.ts'
 import { isInShopView } from '../shops/shop-view.ts'
 import { createMergeCandidates } from './candidates.ts'
 import { type MergeableItem, mergeShops } from './field-rules.ts'

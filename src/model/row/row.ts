@@ -7,6 +7,7 @@
 //   rest.ts     only a part was bought or deleted
 //   cost.ts     what a row costs
 //   pricing.ts  which price a row has
+//   timing.ts   whether a row is urgent, or can wait
 //   labels.ts   how pages show it
 //
 // columns.ts converts a row from and to what is stored. No rule depends on it.

@@ -275,7 +275,7 @@ forEachEngine('CalDAV: writing to-dos', engine => {
     const own = ['DUE;TZID=Europe/Lisbon:20270105T100000', 'X-APPLE-SORT-ORDER:7', ...ALARM]
     await app.send('PUT', 'a.ics', buildCalendar(...zone, 'BEGIN:VTODO', 'UID:a', 'SUMMARY:milk', ...own, 'END:VTODO'))
     const ruisApp = new TestTaskApp(rui)
-    const seen = await ruisApp.update(await ruisApp.find('milk'), { SUMMARY: '2 milk', PRIORITY: '1' })
+    const seen = await ruisApp.update(await ruisApp.find('milk'), { SUMMARY: '2 milk', PRIORITY: '3' })
     assert.doesNotMatch(seen.data, /Lisbon|APPLE|VALARM/)
     assert.match((await ana.user.get('/conta/copia.json')).text, /Lisbon/)
     assert.doesNotMatch((await ana.user.get('/conta/copia.json')).text, /priority/i)

@@ -43,10 +43,10 @@ forEachEngine('CalDAV: what a write leaves behind', engine => {
     assert.equal(parseSyncToken(list, 'urn:carrinho:sync:0f8cda553f7928d1:12'), 12)
     const { ana } = await createHousehold(t)
     const longNote = 'x'.repeat(501)
-    await new TestTaskApp(ana).create('a', 'SUMMARY:milk', 'PRIORITY:1', `DESCRIPTION:${longNote}`)
+    await new TestTaskApp(ana).create('a', 'SUMMARY:milk', 'PRIORITY:3', `DESCRIPTION:${longNote}`)
     const [row] = await selectRows('todo_extras', ana)
     assert.deepEqual(JSON.parse(String(row?.extras)), {
-      properties: [['priority', {}, 'integer', 1]],
+      properties: [['priority', {}, 'integer', 3]],
       components: [],
       timeZones: [],
       longNote
@@ -70,7 +70,7 @@ forEachEngine('CalDAV: what a write leaves behind', engine => {
 
   test('a deleted account’s extras are deleted, and the heir’s app keeps syncing', async t => {
     const { ana, rui } = await createHousehold(t)
-    await new TestTaskApp(ana).create('a', 'SUMMARY:milk', 'PRIORITY:1')
+    await new TestTaskApp(ana).create('a', 'SUMMARY:milk', 'PRIORITY:3')
     const app = new TestTaskApp(rui)
     const todo = await app.find('milk')
     await deleteAccountViaForm(ana.user)
@@ -81,7 +81,7 @@ forEachEngine('CalDAV: what a write leaves behind', engine => {
   test('pruning keeps a removed to-do’s rows while a sync can report it, and a listed one’s for ever', async t => {
     const { ana } = await createHousehold(t)
     const app = new TestTaskApp(ana)
-    for (const name of ['milk', 'tea']) await app.create(name, `SUMMARY:${name}`, 'PRIORITY:1')
+    for (const name of ['milk', 'tea']) await app.create(name, `SUMMARY:${name}`, 'PRIORITY:3')
     await app.sync()
     await ana.buy('tea')
     await pruneExpiredData(parts.store, Date.now() + 100 * DAY_MS)

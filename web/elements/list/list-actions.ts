@@ -1,6 +1,5 @@
 import { type inflectUnit, MAX_QUANTITY, QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
 import type { formatRowNote } from '../../../src/model/row/columns.ts'
-import type * as editor from '../../entries/hints.ts'
 import {
   createOutboxEntry,
   getOutboxEntryListVersion,
@@ -14,6 +13,7 @@ import { getOptimisticRowUpdates, getRowStatesToUndoEntry } from '../../outbox/o
 import { hasMemoryOnlyOutboxEntries, pageOutbox, pageOutboxStore } from '../../outbox/page-outbox.ts'
 import type { JsonObject } from '../../shared/request.ts'
 import { t } from '../../shared/texts.ts'
+import type { ItemEditorHost } from '../editor/item-editor.ts'
 import type { EditorTool } from '../editor/item-panel.ts'
 import { announce, showToast, type ToastAction } from '../messages/toast-region.ts'
 import {
@@ -73,7 +73,8 @@ export const isAmidBacklog = ({ hasWaited }: OutboxEntry): boolean =>
 /** The user's actions on a list. Each is shown at once, goes through the outbox, and is confirmed. */
 export class ListUserActionHandler {
   /** Loads the editor; app.ts sets this. */
-  static loadEditor: () => Promise<Partial<typeof editor>> = async () => ({})
+  static loadEditor: () => Promise<Partial<Record<EditorTool, (panel: Element, host: ItemEditorHost) => void>>> =
+    async () => ({})
 
   /** Each returns buttons for an entry that has to wait. Scripts that load later add them. */
   readonly waitingActionSources: ((entry: OutboxEntry) => ToastAction[])[] = []

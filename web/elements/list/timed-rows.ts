@@ -1,7 +1,7 @@
 // Keeps rows under *Urgent*, under *Later* or in their own place, as the server does (src/features/items/presenters/list-view.ts).
 
-import { findSnoozeEnd, SNOOZE_MS } from '../../../src/model/items/timing.ts'
 import { formatReturnDate } from '../../../src/model/items/timing-fields.ts'
+import { findSnoozeEnd, SNOOZE_MS } from '../../../src/model/row/timing.ts'
 import { splitShopNames } from '../../../src/model/shops/shop-names.ts'
 import { isInShopView } from '../../../src/model/shops/shop-view.ts'
 import { foldCaseAndAccents } from '../../../src/shared/text.ts'

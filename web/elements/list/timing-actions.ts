@@ -1,7 +1,7 @@
 // Sends *Urgent*, *Not today*, a later date and another shop through the outbox (src/features/items/actions/timing.ts).
 
-import { addSnooze, findSnoozeEnd, NO_SNOOZES, SNOOZE_MS, setUrgency } from '../../../src/model/items/timing.ts'
 import { listOtherShops, TIMING_ACTION } from '../../../src/model/items/timing-fields.ts'
+import { addSnooze, findSnoozeEnd, NO_SNOOZES, SNOOZE_MS, setUrgency } from '../../../src/model/row/timing.ts'
 import { splitShopNames } from '../../../src/model/shops/shop-names.ts'
 import type { OutboxEntry } from '../../outbox/entry.ts'
 import { t } from '../../shared/texts.ts'

@@ -21,7 +21,6 @@ import {
 } from '../../../model/items/fields.ts'
 import { type NeedJson, toNeedsJson } from '../../../model/items/needs-json.ts'
 import { itemFieldsForm } from '../../../model/items/schema.ts'
-import { findSnoozeEnd, isUrgent } from '../../../model/items/timing.ts'
 import {
   formatIsoTime,
   optionalTimingSchemas,
@@ -31,6 +30,7 @@ import {
 } from '../../../model/items/timing-json.ts'
 import { centsToJson, computeRowTotal } from '../../../model/prices/price.ts'
 import { decodeNeeds } from '../../../model/row/columns.ts'
+import { findSnoozeEnd, isUrgent } from '../../../model/row/timing.ts'
 import { logSecurityEvent } from '../../logging/security-log.ts'
 import { ApiProblem, createInvalidFieldsProblem } from '../problem.ts'
 import { picturesFieldSchema, toPictureJsonArray } from './picture.ts'

@@ -2,9 +2,9 @@
 
 import { findRelated } from '../../../model/amounts/sums.ts'
 import { areUnitsRelated } from '../../../model/amounts/units.ts'
-import { getUsualShop } from '../../../model/items/timing.ts'
 import { decodeRow } from '../../../model/row/columns.ts'
 import { getOwnAmounts, listDishNeeds, sumNeeds } from '../../../model/row/row.ts'
+import { getUsualShop } from '../../../model/row/timing.ts'
 import type { Db } from '../../../store/db.ts'
 import type { ChangeDraft } from '../../changes/change-log.ts'
 import { type AlreadyListedItem, diffItemContent, type ItemChange } from '../../changes/diff.ts'

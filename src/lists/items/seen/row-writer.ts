@@ -1,10 +1,10 @@
 // Writes the rows of one change step by step, and collects what the change has to record.
 
-import { NO_SNOOZES } from '../../../model/items/timing.ts'
 import { decodeRow, withRow } from '../../../model/row/columns.ts'
 import { isSharedPrice } from '../../../model/row/pricing.ts'
 import { isRecentPurchase } from '../../../model/row/recent-purchase.ts'
 import type { Row } from '../../../model/row/row.ts'
+import { NO_SNOOZES } from '../../../model/row/timing.ts'
 import type { Db } from '../../../store/db.ts'
 import {
   type ChangeDetail,
