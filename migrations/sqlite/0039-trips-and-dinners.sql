@@ -8,7 +8,7 @@ create table if not exists trip_payments (
   bought_at integer not null,
   shop text not null,
   primary key (list_id, id)
-) without rowid;
+);
 create index if not exists trip_payments_bought_at on trip_payments (bought_at);
 
 create table if not exists cooked_dishes (
