@@ -17,7 +17,7 @@ create table if not exists cooked_dishes (
   mark text not null,
   version integer not null,
   primary key (list_id, stem)
-) without rowid;
+);
 
 create table if not exists cupboard_choices (
   list_id integer not null,
@@ -25,6 +25,6 @@ create table if not exists cupboard_choices (
   choice text not null,
   version integer not null,
   primary key (list_id, stem)
-) without rowid;
+);
 
 alter table recipes add column method text not null default '';

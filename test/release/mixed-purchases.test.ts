@@ -32,7 +32,7 @@ describe('purchases beside a server of release 1.4', { skip: skipWithoutCommit(R
       list.user.moveTo(current)
       return extractVisibleText(await list.getPage('/compras')).match(/\w+ \(\d\)/g)
     }
-    assert.deepEqual(await readPurchases(), ['tea (2)', 'eggs (6)'])
+    assert.deepEqual(await readPurchases(), ['eggs (6)', 'tea (2)'])
 
     const done = (await list.getItem('tea')).id
     const { version } = (await list.user.postJson(`${list.base}/marcar`, { done, saw: '3000 ' })).json() as {
