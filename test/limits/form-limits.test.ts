@@ -169,7 +169,7 @@ function findForms(html: string, action: string): HtmlAttributes[][] {
 const findTextFields = (html: string): HtmlAttributes[] => [
   ...findHtmlTagAttributes(html, 'input').filter(
     ({ type = 'text', name, hidden }) =>
-      name !== undefined && hidden === undefined && !['hidden', 'checkbox', 'radio', 'file'].includes(type)
+      name !== undefined && hidden === undefined && !['hidden', 'checkbox', 'radio', 'file', 'date'].includes(type)
   ),
   ...findHtmlTagAttributes(html, 'textarea').filter(({ name }) => name !== undefined)
 ]
