@@ -30,7 +30,9 @@ describe('purchases beside a server of release 1.4', { skip: skipWithoutCommit(R
     await list.type('5 tea')
     const readPurchases = async () => {
       list.user.moveTo(current)
-      return extractVisibleText(await list.getPage('/compras')).match(/\w+ \(\d\)/g)
+      const lines = (await list.getPage('/compras')).match(/<li>.*?<\/li>/gs) ?? []
+      // Only what has left the basket is on record, and can be deleted.
+      return extractVisibleText(lines.filter(line => line.includes('name="purchase"')).join()).match(/\w+ \(\d\)/g)
     }
     assert.deepEqual(await readPurchases(), ['eggs (6)', 'tea (2)'])
 
