@@ -1,7 +1,6 @@
-import { DAY_MS } from '../shared/time.ts'
+import { DAY_MS, HOUR_MS } from '../shared/time.ts'
 import { cacheByLanguage, getLocale, type Language } from './languages.ts'
 
-const HOUR_MS = DAY_MS / 24
 /** Each unit with its length, and the age from which it is used. */
 const UNITS = [
   ['month', 30 * DAY_MS, 60 * DAY_MS],

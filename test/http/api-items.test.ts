@@ -44,6 +44,8 @@ forEachEngine('API: items', engine => {
       needs: [{ recipe: null, amounts: [{ quantity: 1.5, unit: 'kg' }] }],
       price: null,
       pricePer: 1,
+      urgent: false,
+      snoozedUntil: null,
       total: null,
       done: false,
       doneAt: null,

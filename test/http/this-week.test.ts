@@ -100,6 +100,16 @@ forEachEngine('this week’s dinners', engine => {
     assert.deepEqual(await readWeek(list), [])
   })
 
+  test('a cooked dish that is added again and deleted does not count as bought', async () => {
+    const list = await createList()
+    const id = await cookNew(list, 'Soup', '2 leeks')
+    await list.buy('leeks')
+    await pressCooked(list, await list.getPage('/receitas'))
+    await cook(list, id)
+    await list.user.api.delete(`${list.apiPath}/items/${(await list.getItem('leeks')).id}`)
+    assert.deepEqual(await readWeek(list), [])
+  })
+
   test('a stale Cooked leaves a dish that a partner has added again', async () => {
     const { ana, rui } = await createSharedTestList(site.users)
     const id = await cookNew(ana, 'Cake', '2 eggs')

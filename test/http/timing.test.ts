@@ -159,6 +159,7 @@ forEachEngine('urgent items, and those that can wait', engine => {
   for (const [title, bringBack] of Object.entries({
     'adding its product': (list: TestList) => list.type('candles'),
     'adding it in the API': (list: TestList) => list.post('/add', { text: 'candles' }),
+    'its tile': (list: TestList) => list.user.post(`${list.base}/habituais`, { entry: 'candles' }),
     'the Urgent button': (list: TestList) => wish(list, 'candles', 'urgent'),
     'urgent in the API': (list: TestList) => list.edit('candles', { urgent: true }),
     'a null in the API': (list: TestList) => list.edit('candles', { snoozedUntil: null })
@@ -187,6 +188,24 @@ forEachEngine('urgent items, and those that can wait', engine => {
       assert.deepEqual([status, (await getGroups(ana)).left], isHidden ? [200, 0] : [409, 1])
     })
   }
+
+  test('a late + brings back a row that its author has not seen put off, and any other leaves it', async () => {
+    const { ana, rui } = await setUp('2 milk')
+    const [{ id }, shown] = [await ana.getItem('milk'), await getVersion(ana)]
+    await wish(ana, 'milk', 'notToday')
+    await send(ana, 'quantidade', { step: `${id}:1000` })
+    assert.equal((await getGroups(ana)).left, 0)
+    await send(rui, 'quantidade', { step: `${id}:1000`, shown })
+    assert.deepEqual([(await getGroups(ana)).left, (await ana.getItem('milk')).quantity], [1, 4])
+  })
+
+  test('the item’s page puts off a row whose product was added again before it was opened', async () => {
+    const { ana, rui } = await setUp('milk')
+    await rui.type('milk\neggs')
+    const { id } = await ana.getItem('milk')
+    await ana.submit(`/artigo/${id}`, '/quando', { when: `${id}:notToday` })
+    assert.deepEqual((await getGroups(ana)).later, ['milk'])
+  })
 
   test('an urgency that the author has seen or set can wait, and an undo hides no later one', async () => {
     const { ana, rui } = await setUp('milk')

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
 import { DAY_MS } from '../../src/shared/time.ts'
 import { testResponseCoverage } from '../helper/openapi.ts'
 import { cookNew, ENGLISH, readMessage, readText } from '../helper/recipes.ts'
@@ -255,6 +256,55 @@ forEachEngine('trips and last purchases', engine => {
     await list.undo(restored)
     assert.equal((await pay(list, null)).status, 204)
     assert.deepEqual(await readTrips(list), [])
+  })
+
+  test('a payment that a page has not shown is not overwritten', async () => {
+    const { ana, rui } = await createSharedTestList(site.users)
+    await ana.type('milk @Lidl')
+    await ana.buy('milk')
+    const form = getHtmlFormByAction(await ana.getPage('/compras'), `${ana.base}/compras/pago`).buildSubmission()
+    await pay(rui, 54.2)
+    const { status, text } = await ana.user.postRaw(form.path, { ...(form.form as Record<string, string>), paid: '3' })
+    assert.deepEqual([status, await readTrips(ana)], [409, ['Lidl: milk null 54.2']])
+    assert.match(text, /value="3".*54,20/s)
+  })
+
+  test('a new member neither overwrites nor sees what was paid for purchases before they joined', async () => {
+    const ana = await createTestList(site.users.ana)
+    await ana.type('pills @Pharmacy\nmilk @Lidl')
+    await buyDaysAgo(ana, 1, 'pills')
+    await ana.buy('milk')
+    await pay(ana, 50)
+    const rui = new TestList(site.users.rui, await shareListViaApi(ana.user, ana.id, site.users.rui))
+    await pay(ana, 7, 1)
+    await rui.type('tea @Lidl')
+    await rui.buy('tea')
+    assert.equal((await pay(rui, 2)).status, 409)
+    assert.deepEqual(await readTrips(ana), ['Lidl: milk,tea null 50', 'Pharmacy: pills null 7'])
+    assert.deepEqual(await readTrips(rui), ['Lidl: tea null null'])
+    assert.doesNotMatch(await rui.getPage('/historico'), /Pharmacy/)
+  })
+
+  test('a basket that is cleared twice is paid once, and a restore of corrected payments can be undone', async () => {
+    const list = await createTestList(site.users.ana)
+    await list.type('milk @Lidl')
+    const ticked = await list.edit('milk', { done: true })
+    await clearAndPay(list, '10')
+    await list.undo(ticked + 1)
+    await clearAndPay(list, '20')
+    assert.deepEqual(await readTrips(list), ['Lidl: milk null 20'])
+    await list.submit(`/historico/${ticked}`, `/historico/${ticked}/repor`)
+    assert.deepEqual(await readTrips(list), ['Lidl: milk null null'])
+    await list.undo((await getList(list)).version)
+    assert.deepEqual(await readTrips(list), ['Lidl: milk null 20'])
+  })
+
+  test('a trip costs what the basket showed for a whole piece', async () => {
+    const list = await createTestList(site.users.ana)
+    await cookNew(list, 'Slaw', '¼ cabbage')
+    await list.edit('cabbage', { price: 2, pricePer: 1 })
+    await list.buy('cabbage')
+    assert.deepEqual(await readTrips(list), [': cabbage 2 null'])
   })
 
   test('another account finds neither trips nor suggestions', async () => {

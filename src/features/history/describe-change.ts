@@ -35,6 +35,8 @@ export interface HistoryDescriptionContext {
   t: TranslateFunction
   lang: Language
   moneyLocale: string
+  /** False for a member who must not see the list's past. */
+  seesPast: boolean
   findItem(id: number): Partial<ItemContent> | undefined
   /** Returns a list's name; undefined if the list no longer exists. */
   findListName(id: number): string | undefined
@@ -157,9 +159,10 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
 
 function describePayment(
   { shop, paid, currency }: PaymentDetail,
-  { t, moneyLocale }: HistoryDescriptionContext
+  { t, moneyLocale, seesPast }: HistoryDescriptionContext
 ): string {
   if (paid === null) return t('history.paidRemoved')
+  if (!seesPast) return t('history.paidForTrip')
   return t(shop ? 'history.paidAt' : 'history.paid', { shop, paid: formatMoney(paid, { currency, moneyLocale }) })
 }
 

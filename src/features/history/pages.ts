@@ -90,6 +90,7 @@ export function registerHistoryRoutes(
       t,
       lang,
       moneyLocale: getRequestMoneyLocale(request),
+      seesPast: request.list.historyStart === 0,
       aisleNames: await itemService.getAisleNames(request.db, request.list),
       findItem: id => itemStates.get(id),
       findListName(id) {

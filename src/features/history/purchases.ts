@@ -38,7 +38,7 @@ const PATH = '/compras'
 /** `antes` selects the page, and `trip` is a trip's id. In its place, `cleared` is the version that cleared a basket. */
 const purchasesForm: AnyFormDefinition = {
   fields: {},
-  hidden: ['operation', 'purchase', 'antes', 'trip', 'cleared', 'paid', 'vista']
+  hidden: ['operation', 'purchase', 'antes', 'trip', 'cleared', 'paid', 'vista', 'listed']
 }
 
 interface PurchaseRoutesDeps {
@@ -136,7 +136,13 @@ export function registerPurchaseRoutes(
       const key = isFromBrowserOutbox(request)
         ? getRawFormIdempotencyKey(request)
         : formIdempotencyKey(fields, 'pay', ref, fields.paid)
-      const result = await tripService.pay(db, list, ref, amount, key)
+      const result = await tripService.pay(
+        db,
+        list,
+        ref,
+        { ...amount, shownVersion: parseListVersion(fields.listed) },
+        key
+      )
       const hasView = typeof fields.vista === 'string' && !hasMoreCodePointsThan(fields.vista, MAX_TEXT_FIELD_LENGTH)
       const redirectTo =
         typeof ref === 'number'
@@ -147,6 +153,7 @@ export function registerPurchaseRoutes(
         const params = { currency: result.currency }
         return rejectForm(reply, result.status, { page, field: 'paid', key: 'currency.otherThan', params })
       }
+      if (result.status === 'paymentChanged') return rejectForm(reply, result.status, { page, field: 'paid' })
       if (!isSuccess(result)) return rejectAction(reply, result.status, { redirectTo })
       const { status, version, payment, hasOtherTrips } = result
       const message = describePayment(payment, amount.cents, getPriceFormat(request, payment))

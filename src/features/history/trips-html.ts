@@ -67,7 +67,7 @@ export function presentMonths(request: FastifyRequest, { list, trips }: TripPage
     return {
       name,
       sum: formatSum(amounts, isComplete, format),
-      trips: shownTrips.map(trip => presentTrip(trip, format))
+      trips: shownTrips.map(trip => ({ ...presentTrip(trip, format), listed: list.version }))
     }
   })
 }

@@ -24,6 +24,7 @@ import { parseEpochMs } from '../../lists/suggestions/schema.ts'
 import { MAX_SHOWN_REGULARS } from '../../lists/suggestions/tiles.ts'
 import { decodeRow, toDisplayedColumns } from '../../model/row/columns.ts'
 import { getOwnAmounts, listDishNeeds } from '../../model/row/row.ts'
+import { findSnoozeEnd } from '../../model/row/timing.ts'
 import { isInShopView } from '../../model/shops/shop-view.ts'
 import { badRequestError, nothingToUndoError } from '../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
@@ -131,7 +132,11 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const language = getInputLanguage(request)
     const key = toOfferKey({ ...item, isForShop: 'shop' in (request.query as RawFormValues) }, language)
     const isListed = listed.some(
-      row => row.doneAt === null && listOfferKeys(row, language).includes(key) && !lacksOwnAmount(row)
+      row =>
+        row.doneAt === null &&
+        !findSnoozeEnd(row, Date.now(), state.shop) &&
+        listOfferKeys(row, language).includes(key) &&
+        !lacksOwnAmount(row)
     )
     const { shop = '' } = state
     const shops = getFormBody(request).vista === undefined ? { shop } : { viewedShop: shop }

@@ -134,6 +134,8 @@ export const ERROR_MAP = {
     params: { max: MAX_RECIPES_PER_LIST }
   },
   recipeLinkTaken: { problem: 'recipe_link_taken', error: 'recipe_link_taken', key: 'problem.recipe_link_taken.text' },
+  paymentChanged: { problem: 'overtaken', error: 'conflict', key: 'trips.changed' },
+  paymentHidden: { problem: 'overtaken', error: 'overtaken', key: 'trips.hidden' },
   tripNotFound: { problem: 'not_found', error: 'trip_not_found', key: 'trips.notFound' },
   recipeNotFound: { problem: 'not_found', error: 'recipe_not_found', key: 'recipes.notFound' },
   recipeChanged: { problem: 'precondition_failed', error: 'conflict', key: 'recipes.changed' },

@@ -40,11 +40,12 @@ export interface ItemTrace {
 }
 
 function applySeenFields(content: ItemContent, fields: SeenFields, { language = 'en' }: LockedList): ItemContent {
-  const { needs, isTicked = content.doneAt !== null, isUrgent, ...columns } = fields
+  const { needs, isTicked = content.doneAt !== null, isUrgent, isPutOff, ...columns } = fields
   const seen = {
     ...content,
     doneAt: isTicked ? (content.doneAt ?? 1) : null,
-    ...(isUrgent && { urgentAt: content.urgentAt ?? 1 })
+    ...(isUrgent && { urgentAt: content.urgentAt ?? 1 }),
+    ...(isPutOff && { snoozedUntil: Number.MAX_SAFE_INTEGER })
   }
   const row = decodeRow(content)
   if (columns.note !== undefined) {

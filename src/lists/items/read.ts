@@ -153,6 +153,9 @@ export function createItemReadOperations(store: ListStore) {
     getCurrency: async (db: DbSession, list: ListAccess): Promise<string> =>
       (await items.findList(db, list))?.currency ?? '',
 
+    getVersion: async (db: DbSession, list: ListAccess): Promise<number> =>
+      (await items.findList(db, list))?.version ?? 0,
+
     getAisleNames: async (db: DbSession, list: ListAccess): Promise<AisleNames> => (await readLayout(db, list)).names,
 
     findShopNames: async (db: DbSession, list: ListAccess): Promise<string[]> =>

@@ -43,8 +43,8 @@ export const paymentQueries = {
   },
 
   /**
-   * Reverts changes, given latest first, and returns those of the undo. A payment returns with its old version, so that
-   * a member who joined after it still does not see it.
+   * Reverts changes, given latest first, and returns those of the undo in that order. A payment returns with its old
+   * version, so that a member who joined after it still does not see it.
    * @throws `Rollback` if a payment was changed since
    */
   async revert(tx: Db, listId: number, changes: readonly PaymentChange[]): Promise<PaymentChange[]> {
@@ -54,7 +54,7 @@ export const paymentQueries = {
       if (current?.version !== change.after?.version) throw new Rollback({ status: 'overtaken' })
       const inverse = { id: change.id, before: current, after: change.before }
       await paymentQueries.write(tx, listId, inverse)
-      reverted.push(inverse)
+      reverted.unshift(inverse)
     }
     return reverted
   }

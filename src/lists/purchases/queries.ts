@@ -1,6 +1,7 @@
 import { and, desc, eq, gt, inArray, lt, lte, sql } from 'drizzle-orm'
 import { withItemFieldDefaults } from '../../model/items/fields.ts'
 import { computeRowTotal } from '../../model/prices/price.ts'
+import { withShownQuantity } from '../../model/prices/sum.ts'
 import { NO_FACTS } from '../../model/row/columns.ts'
 import { NO_TIMING } from '../../model/row/timing.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
@@ -58,7 +59,7 @@ export const toPastPurchase = (
   id: toPurchaseId(itemId, item.doneAt),
   itemId,
   removedIn,
-  cost: computeRowTotal(item)
+  cost: computeRowTotal(withShownQuantity(item))
 })
 
 function toRow(listId: number, purchase: PastPurchase): typeof purchases.$inferInsert {

@@ -71,6 +71,9 @@ export async function openTrips(store: ListStore, db: DbSession, access: ListAcc
   const basket = listBasket(found.items, access).map(
     (item): BoughtItem => ({ ...toPastPurchase(item.id, item, 0), removedIn: undefined })
   )
+  const joinedAt = access.historyStart > 0 ? ((await store.history.findTime(db, list.id, access.historyStart)) ?? 0) : 0
+  // A payment may have been entered later than the actor joined, for a trip before that.
+  const isVisible = ({ at, items }: Trip) => items.length > 0 || at >= joinedAt
   const readBefore = (time: number, limit: number, since = 0) =>
     record.read({ beforeId: toTimePrefix(time), since, limit })
 
@@ -87,7 +90,7 @@ export async function openTrips(store: ListStore, db: DbSession, access: ListAcc
       await findViewedShops(db, list.id, access.historyStart, times)
     )
     const reached = Math.max(from, Math.min(past[MAX_READ_PURCHASES - 1]?.doneAt ?? 0, before - MARGIN_MS))
-    return { from: reached, trips: trips.filter(({ at }) => at >= reached && at < before) }
+    return { from: reached, trips: trips.filter(trip => trip.at >= reached && trip.at < before && isVisible(trip)) }
   }
 
   return {

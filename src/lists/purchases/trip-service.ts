@@ -18,14 +18,22 @@ export type TripRef = string | number
 export interface PaidAmount {
   cents: number | null
   currency?: string | undefined
+  /** The version of the list that its form showed. A payment that was changed since is not overwritten. */
+  shownVersion?: number | undefined
 }
 
-type PaymentRejection = { status: 'tripNotFound' | 'nothingToDo' } | OtherCurrencyRejection
+type PaymentRejection =
+  | { status: 'tripNotFound' | 'nothingToDo' | 'paymentChanged' | 'paymentHidden' }
+  | OtherCurrencyRejection
 
 export type PaymentResult =
   | ChangeApplied<{ payment: PaymentDetail; hasOtherTrips: boolean }>
   | ChangeRejected
   | PaymentRejection
+
+/** Returns the time of a trip's last tick, or of the last one that a change has cleared. It is 0 if there is none. */
+const findLastTick = ({ items }: Trip, ref: TripRef): number =>
+  items.findLast(({ removedIn }) => typeof ref === 'string' || removedIn === ref)?.doneAt ?? 0
 
 export type TripService = ReturnType<typeof createTripService>
 
@@ -36,8 +44,8 @@ export function createTripService(store: ListStore) {
     const reader = await openTrips(store, db, access)
     if (!reader) return []
     if (typeof ref === 'number') {
-      const findLastTick = ({ items }: Trip) => items.findLast(({ removedIn }) => removedIn === ref)?.doneAt ?? 0
-      return (await reader.readPage()).trips.filter(findLastTick).sort((a, b) => findLastTick(b) - findLastTick(a))
+      const trips = (await reader.readPage()).trips.filter(trip => findLastTick(trip, ref))
+      return trips.sort((a, b) => findLastTick(b, ref) - findLastTick(a, ref))
     }
     const time = parseTripTime(ref)
     const trips = time === undefined ? [] : await reader.readPeriod(time - MAX_TRIP_MS, time + 2 * MAX_TRIP_MS)
@@ -64,18 +72,25 @@ export function createTripService(store: ListStore) {
       key?: string
     ): Promise<PaymentResult> {
       const [trip, otherTrip] = await find(db, access, ref)
-      const { cents, currency: sign } = amount
+      const { cents, currency: sign, shownVersion = Infinity } = amount
       const request = createChangeRequest(access.actorId, key, 'pay', access.id, ref, cents ?? '', sign ?? '')
       const outcome = await store.changes.applyToList<PaymentRejection>(db, request, access, async (tx, list) => {
         if (!trip) throw new Rollback<PaymentRejection>({ status: 'tripNotFound' })
         const { id, shop } = trip
         const currency = chooseListCurrency(list.currency, [{ price: cents, currency: sign }], access.localeCurrency)
         const before = await paymentQueries.find(tx, list.id, id)
-        const known = before && before.version > list.historyStart ? before.paid : null
-        const sum = Math.min((known ?? 0) + (cents ?? 0), MAX_PRICE * CENTS_PER_UNIT)
+        if (before && before.version <= list.historyStart)
+          throw new Rollback<PaymentRejection>({ status: 'paymentHidden' })
+        const known = before?.paid ?? null
+        const boughtAt = findLastTick(trip, ref) || trip.at
+        // A basket that was restored and cleared again has the same receipt.
+        const sum = Math.min(
+          (before && before.boughtAt !== boughtAt ? before.paid : 0) + (cents ?? 0),
+          MAX_PRICE * CENTS_PER_UNIT
+        )
         const paid = typeof ref === 'number' ? (cents === null ? known : sum) : cents
         if (paid === known) throw new Rollback<PaymentRejection>({ status: 'nothingToDo' })
-        const boughtAt = trip.items.at(-1)?.doneAt ?? trip.at
+        if (before && before.version > shownVersion) throw new Rollback<PaymentRejection>({ status: 'paymentChanged' })
         const change = { id, before, after: paid === null ? null : { id, paid, version: list.version, boughtAt, shop } }
         await paymentQueries.write(tx, list.id, change)
         return {

@@ -4,10 +4,10 @@ import { hash } from 'node:crypto'
 import { splitShopNames } from '../../model/shops/shop-names.ts'
 import { groupBy } from '../../shared/group-by.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
+import { HOUR_MS } from '../../shared/time.ts'
 import type { TripPayment } from './payments.ts'
 import type { PastPurchase } from './queries.ts'
 
-const HOUR_MS = 60 * 60_000
 const NIGHT_MS = 10 * HOUR_MS
 /** Ends the trip of a list on which somebody ticks day and night. */
 export const MAX_TRIP_MS = 20 * HOUR_MS

@@ -7,8 +7,7 @@ import type { Db, DbSession } from '../../store/db-session.ts'
 import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import { createChangeRequest } from '../changes/change-log.ts'
-import type { ItemContent } from '../changes/diff.ts'
-import { listWriter } from '../changes/list-writer.ts'
+import { type Item, listWriter } from '../changes/list-writer.ts'
 import { type NothingToDoResult, toChangeResult } from '../changes/results.ts'
 import type { ButtonConflict, ButtonPress } from '../items/buttons/guard.ts'
 import { catchUpPurchases, openPurchaseRecord, type PurchaseRecord } from '../purchases/catch-up.ts'
@@ -17,7 +16,6 @@ import { dishMarkQueries, findAddedVersion, listTitledDishes, markDishes, toDish
 import { type RecipeSummary, recipeQueries } from './queries.ts'
 
 const WEEK_MS = 7 * DAY_MS
-const PURCHASE_BATCH_SIZE = 200
 const MAX_PURCHASES = 2000
 
 export interface WeekDish {
@@ -33,17 +31,7 @@ export interface WeekDish {
 
 interface ListContents {
   list: { id: number }
-  items: readonly ItemContent[]
-}
-
-/** Returns the latest first. */
-async function readPurchasesSince(record: PurchaseRecord, since: number): Promise<ItemContent[]> {
-  const found = await record.read({ limit: PURCHASE_BATCH_SIZE })
-  for (let count = PURCHASE_BATCH_SIZE; found.length === count && count < MAX_PURCHASES; count += PURCHASE_BATCH_SIZE) {
-    const { id, doneAt = 0 } = found.at(-1) ?? {}
-    if (doneAt >= since) found.push(...(await record.read({ beforeId: id, limit: PURCHASE_BATCH_SIZE })))
-  }
-  return found
+  items: readonly Item[]
 }
 
 export function createThisWeekOperations(store: ListStore) {
@@ -51,9 +39,12 @@ export function createThisWeekOperations(store: ListStore) {
   async function derive(db: Db, access: ListAccess, { list, items }: ListContents, record: PurchaseRecord) {
     const joinedAt = access.historyStart > 0 ? await store.history.findTime(db, list.id, access.historyStart) : 0
     const since = Math.max(Date.now() - WEEK_MS, joinedAt ?? 0)
-    const rows = [...items, ...(await readPurchasesSince(record, since))]
+    const purchases = await record.read({ since, limit: MAX_PURCHASES })
+    const rows = [...items, ...purchases.map(purchase => ({ ...purchase, version: purchase.removedIn }))]
     const needs = rows.flatMap(({ doneAt, ...row }) =>
-      doneAt === null || doneAt >= since ? listTitledDishes(row).map(dish => ({ dish, isOpen: doneAt === null })) : []
+      doneAt === null || doneAt >= since
+        ? listTitledDishes(row).map(dish => ({ dish, isOpen: doneAt === null, version: row.version }))
+        : []
     )
     if (needs.length === 0) return []
     const needsByKey = groupBy(needs, ({ dish }) => toDishKey(dish))
@@ -62,7 +53,8 @@ export function createThisWeekOperations(store: ListStore) {
     const dishes = new Map<RecipeSummary | string, WeekDish>()
     for (const [key, group] of needsByKey) {
       const [dish, addedIn] = [group[0]?.dish, findAddedVersion(marks.get(key))]
-      if (!dish || addedIn === undefined) continue
+      // What was bought for an earlier meal does not count.
+      if (!dish || addedIn === undefined || !group.some(({ isOpen, version }) => isOpen || version >= addedIn)) continue
       const recipe = recipes.find(({ id }) => id === dish.id) ?? recipes.find(({ title }) => title === dish.title)
       const same = dishes.get(recipe ?? dish.title)
       dishes.set(recipe ?? dish.title, {

@@ -2,6 +2,7 @@ import type { Language } from '../../i18n/index.ts'
 import { type AisleNames, withExistingAisle } from '../../model/aisles/item-aisle.ts'
 import { decodeNeeds } from '../../model/row/columns.ts'
 import { listOwnNeeds } from '../../model/row/row.ts'
+import { findSnoozeEnd } from '../../model/row/timing.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import { applyAisleCorrections, withGuessedAisle } from '../aisles/assign.ts'
@@ -41,6 +42,8 @@ interface ListView {
 }
 
 interface TileSheetRequest {
+  /** The shop in whose view the sheet was opened. */
+  shop?: string | undefined
   language: Language
   /** If it is not empty, the sheet has only the regulars that begin with it. */
   query: string
@@ -55,7 +58,7 @@ export interface TileSheet {
   regulars: ItemSuggestion[]
   lastTrip: TripPurchase[]
   bought: BoughtProducts
-  /** The keys of the offers that the household has listed, and that are still to buy. */
+  /** The keys of the offers that the household has listed, and that are to buy today. */
   listedKeys: Set<string>
   /** By the same key, the versions of the tiles' additions whose items are unchanged, and can be undone. */
   undoableVersions: Map<string, number>
@@ -138,7 +141,7 @@ export function createTileService(
       db: DbSession,
       access: ListAccess,
       view: ListView,
-      { language, query, addedVersions }: TileSheetRequest
+      { language, query, addedVersions, shop }: TileSheetRequest
     ): Promise<TileSheet> {
       const { list, items } = view
       const { ownerId, actorId } = access
@@ -190,7 +193,14 @@ export function createTileService(
         bought,
         lastTrip: selectLastTrip([...listOldBasket(inBasket), ...lastWeek], language),
         listedKeys: new Set(
-          items.filter(item => item.doneAt === null && listOwnNeeds(decodeNeeds(item)).length > 0).flatMap(listKeys)
+          items
+            .filter(
+              item =>
+                item.doneAt === null &&
+                !findSnoozeEnd(item, Date.now(), shop) &&
+                listOwnNeeds(decodeNeeds(item)).length > 0
+            )
+            .flatMap(listKeys)
         ),
         undoableVersions: new Map(added.flatMap(item => listKeys(item).map(key => [key, item.version] as const)))
       }

@@ -4,6 +4,8 @@ import type { StoredNeeds } from '../row/stored-needs.ts'
 export interface SeenFields {
   name?: string
   isUrgent?: boolean
+  /** Set if it was put off, in any view. */
+  isPutOff?: boolean
   isTicked?: boolean
   thousandths?: number
   unit?: string

@@ -30,6 +30,9 @@ export const hasSnoozes = ({ snoozedUntil, shopSnoozes }: Partial<Snoozes>): boo
 
 const parseShopSnoozes = (json: string | null): Map<string, number> => new Map(Object.entries(JSON.parse(json ?? '{}')))
 
+export const isSnoozedAnywhere = ({ snoozedUntil, shopSnoozes = null }: Partial<Snoozes>, now: number): boolean =>
+  Math.max(snoozedUntil ?? 0, ...parseShopSnoozes(shopSnoozes).values()) > now
+
 /** Returns when an item comes back into a view, or null if it is not under *Later* there. */
 export function findSnoozeEnd(item: Snoozes & Pick<TimedItem, 'doneAt'>, now: number, shop?: string): number | null {
   const inShop = shop && item.shopSnoozes && parseShopSnoozes(item.shopSnoozes).get(foldCaseAndAccents(shop))

@@ -1,3 +1,5 @@
+import { HOUR_MS } from '../../shared/time.ts'
+
 /** Learns a shop's item order from the order in which items were ticked there. All item and shop names are folded. */
 
 interface Tick {
@@ -18,7 +20,6 @@ export interface ShoppingTrip {
   stops: readonly (readonly string[])[]
 }
 
-const HOUR_MS = 3_600_000
 /** The longest gap between two ticks of one trip. A longer gap starts a new trip. */
 const TRIP_GAP_MS = 3 * HOUR_MS
 /** The fewest ticks that show a walk through a shop. Somebody who needs less goes straight to each thing. */

@@ -16,6 +16,7 @@ export function describeSeenRow(list: Element, row: Element, earlier?: Displayed
   const seen: SeenFields = {
     name,
     isTicked: row.querySelector('input')?.defaultChecked === true,
+    ...(row.matches('[data-snoozed-until], [data-shop-snoozes]') && { isPutOff: true }),
     ...(urgentAt && { isUrgent: true }),
     thousandths,
     unit,

@@ -98,7 +98,8 @@ export class TileAdditions {
       const item = readDisplayedItem(row)
       for (const key of [toItemKey(item), toItemKey(item) + toShopSuffix(item.shop)]) {
         this.elsewhere.delete(key)
-        if (!item.isTicked && !row.matches('.going')) this.openRows.set(key, [...(this.openRows.get(key) ?? []), item])
+        if (!item.isTicked && !row.matches('.going, .later'))
+          this.openRows.set(key, [...(this.openRows.get(key) ?? []), item])
       }
     }
     const knownVersion = this.isListPartial ? this.elsewhereVersion : readListVersion(this.list)

@@ -28,6 +28,7 @@ const seenSchema = Type.Partial(
     name: Type.String({ maxLength: MAX_TEXT_FIELD_LENGTH }),
     isTicked: Type.Boolean(),
     isUrgent: Type.Boolean(),
+    isPutOff: Type.Boolean(),
     amountFact: Type.String(),
     needs: Type.Object({
       needs: Type.Array(needSchema, { minItems: 1, maxItems: MAX_NEEDS_PER_ROW }),

@@ -123,7 +123,12 @@ export function registerEditItemRoutes(
     const writers = await findAuthors(request, item)
     const { shop: viewedShop } = parsePageAndShopFilter(request.query)
     return reply.page('items/item', {
-      timing: { isUrgent: isUrgent(item), snoozeEnd: findSnoozeEnd(item, Date.now(), viewedShop), viewedShop },
+      timing: {
+        shown: await itemService.getVersion(request.db, request.list),
+        isUrgent: isUrgent(item),
+        snoozeEnd: findSnoozeEnd(item, Date.now(), viewedShop),
+        viewedShop
+      },
       base: request.list.base,
       item,
       seen,

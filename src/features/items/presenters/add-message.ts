@@ -8,7 +8,7 @@ import { type Amount, areUnitsRelated, convertQuantity, isOnePiece } from '../..
 import { hasEnteredAmount } from '../../../model/items/new-rows.ts'
 import { decodeRow, listShownAmounts } from '../../../model/row/columns.ts'
 import { getTotal, hasOpenNeed, listDishNeeds } from '../../../model/row/row.ts'
-import { hasSnoozes } from '../../../model/row/timing.ts'
+import { isSnoozedAnywhere } from '../../../model/row/timing.ts'
 import { pickShopSpelling, toShopsComparisonKey } from '../../../model/shops/shop-names.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { isolateBidi, truncate } from '../../../shared/text.ts'
@@ -164,7 +164,9 @@ function describeLostShops(items: readonly AddedItem[]): MessageDescriptor[] {
 function describeTimings(items: readonly AddedItem[]): MessageDescriptor[] {
   const describe = (key: 'flash.urgent' | 'flash.backFromLater', group: readonly AddedItem[]): MessageDescriptor[] =>
     group.length > 0 ? [{ key, params: { names: joinFirstFew(group.map(({ completed }) => completed.name)) } }] : []
-  const returned = items.filter(({ change }) => change?.before && hasSnoozes(change.before) && !wasUnticked(change))
+  const returned = items.filter(
+    ({ change }) => change?.before && isSnoozedAnywhere(change.before, Date.now()) && !wasUnticked(change)
+  )
   return [
     ...describe(
       'flash.urgent',

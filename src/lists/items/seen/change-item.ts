@@ -1,5 +1,6 @@
 // Decides which row an edit or a step goes to, by the rule in rule.ts.
 
+import { isSnoozedAnywhere, NO_SNOOZES } from '../../../model/row/timing.ts'
 import type { Db } from '../../../store/db.ts'
 import { Rollback } from '../../../store/errors.ts'
 import type { ChangeDraft } from '../../changes/change-log.ts'
@@ -72,6 +73,9 @@ export async function changeSeenItem<Report>(
       (sawPurchase ? item : (trace.toBuy ?? item)) ?? (change.restores ? await restore(writer, trace) : undefined)
     if (!sawPurchase && target && target === trace.toBuy && edited && isOtherProduct(list, trace.seen, edited))
       target = await splitBeforeRename(writer, trace, target)
+    // A need must not vanish under a *Later* that its author has not seen.
+    if (target && isAboutNeed && isSnoozedAnywhere(target, change.at) && !isSnoozedAnywhere(trace.seen, change.at))
+      target = await writer.update(target, { ...target, ...NO_SNOOZES })
   }
   if (!target) throw new Rollback<ItemNotFound>({ status: 'notFound' })
   return withWrittenRows(writer, await change.apply(target))
