@@ -50,10 +50,11 @@ forEachEngine('two users on one list', engine => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     assert.match(await getHeading(ines, '/carrinho/'), /^A minha lista/)
     assert.match(await getHeading(rui, '/carrinho/'), /^A minha lista/)
-    for (const page of ['/', '/historico', '/partilhar', '/imprimir', '/texto']) {
+    for (const page of ['/', '/partilhar', '/imprimir', '/texto']) {
       assert.match(await getHeading(rui, base + page), /Compras · Inês/, page)
     }
-    assert.match(await getPageText(rui, '/procurar?q=leite'), /Compras · Inês/)
+    for (const path of [`${base}/historico`, '/procurar?q=leite'])
+      assert.match(await getPageText(rui, path), /Compras · Inês/, path)
     assert.match(await getHeading(rui, await createInvitationLinkViaForm(ines)), /Compras · Inês/)
     await rui.get(`${base}/mover`)
     await submit(rui, `${base}/mover`, { id, to: 'first', do: 'copiar' })

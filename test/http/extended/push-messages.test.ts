@@ -170,7 +170,7 @@ forEachEngine('notifications', engine => {
       assert.equal((await ana.submit('/', '/avisar')).status, 303)
       return extractVisibleText(await ana.getPage('/', { 'accept-language': 'en' }))
     }
-    for (const _ of [1, 2]) assert.match(await press(), /Nobody else has notifications on.*options.*“Notifications”/)
+    for (const _ of [1, 2]) assert.match(await press(), /Nobody else has notifications on.*Share.*“Notifications”/)
     const device = await parts.service.subscribe(rui.user)
     assert.match(await press(), /Telling 1 person/)
     assert.match(await press(), /You can do so again in/)
