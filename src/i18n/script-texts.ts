@@ -66,6 +66,7 @@ const PREFIXES_BY_SCRIPT = {
     'trips.paid',
     'offer.tryAt',
     'timing.later',
+    'timing.notAt',
     'timing.returns'
   ],
   // The sheet brings its own texts, but the script needs the input language's words to tell products apart.

@@ -42,7 +42,7 @@ describe('a page that the browser translates', BROWSER_SUITE_OPTIONS, () => {
     // Locate the field by id, because its label is now translated.
     const entry = page.locator('#f-entry')
     assert.equal(await page.locator('.quick button').textContent(), `fr:${translateToPortuguese('quick.add')}`)
-    await expectListRows(page, ['2,5 Arroz Mercado'])
+    await expectListRows(page, ['2½ Arroz Mercado'])
 
     await page.locator('#items li > button').click()
     await page.locator('.panel button').nth(1).click()

@@ -37,7 +37,7 @@ export const locateQuantityButton = (page: Page, type: string) =>
 /** A message isolates a right-to-left name. */
 const nameWithQuantityPattern = (name: string, prefix = ''): RegExp =>
   new RegExp(
-    `^${prefix}\u2068?${name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+')}(, [\\d.,]+( .*)?)?\u2069?$`
+    `^${prefix}\u2068?${name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, '\\s+')}(, [\\d.,¼-¾⅓⅔]+( .*)?)?\u2069?$`
   )
 
 /**

@@ -284,7 +284,9 @@ describe('ticking in a browser', BROWSER_SUITE_OPTIONS, () => {
 
   test('a tap on a row closes an open panel or menu, and ticks only when none is open', async t => {
     const phone = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true }
-    const { page } = await signUpAndOpenListPage(t, site, { items, ...phone })
+    // The panel covers the two rows below its own.
+    const spaced = ['Sal', 'Pão', 'Mel', 'Chá', 'Leite'].map(tipo => ({ tipo }))
+    const { page } = await signUpAndOpenListPage(t, site, { items: spaced, ...phone })
     const salt = page.locator('#items li', { hasText: 'Sal' }).locator('.i')
     for (const [opener, opened] of [
       [locateQuantityButton(page, 'Leite'), page.locator('.panel')],

@@ -27,6 +27,11 @@ describe('trips and last purchases', BROWSER_SUITE_OPTIONS, () => {
       if (isOffline) await goOffline(page)
       await clickButton(page.locator('main'), 'Clear bought items')
       const field = page.getByLabel('Paid (optional)')
+      const [ink, paper] = await field.evaluate(input => {
+        const { color, backgroundColor } = input.ownerDocument.defaultView.getComputedStyle(input)
+        return [color, backgroundColor]
+      })
+      assert.notEqual(ink, paper)
       await field.click()
       await field.pressSequentially('lots\n')
       assert.deepEqual(await findAxeViolations(page), [])

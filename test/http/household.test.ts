@@ -80,7 +80,9 @@ forEachEngine('a household', engine => {
         return Number(/(\d+) round trips/.exec(String(headers['server-timing']))?.[1] ?? assert.fail('no count'))
       }
       await countRoundTrips('/habituais')
-      assert.ok((await countRoundTrips('/habituais')) <= (await countRoundTrips('/sugestoes')) + 1)
+      const [tiles, suggestions] = [await countRoundTrips('/habituais'), await countRoundTrips('/sugestoes')]
+      // Pick also reads the recipes, the cupboard, and this week's purchases with their cursor.
+      assert.ok(tiles <= suggestions + 4, `${tiles} and ${suggestions}`)
     })
 
     test('are not found by anybody else', async () => {

@@ -49,7 +49,7 @@ forEachEngine('the pages with an item’s fields', engine => {
     const [main = '', details = ''] = html.split('<details class="item-details">')
     const findIds = (part: string) => Array.from(part.matchAll(/ id="f-(\w+)"/g), ([, name]) => name)
     assert.deepEqual(findIds(main), ['product_type', 'quantity', 'unit', 'note'])
-    assert.deepEqual(findIds(details), ['local', 'price', 'aisle'])
+    assert.deepEqual(findIds(details), ['local', 'price', 'aisle', 'until'])
     assert.match(extractVisibleText(details), /Detalhes\s+Lidl · 2,50\s€ por kg · Charcutaria/)
     assert.deepEqual(readShopButtons(html), ['Aldi', '[Lidl]'])
   })

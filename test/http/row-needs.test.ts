@@ -28,7 +28,8 @@ async function editOnPage(list: TestList, name: string, values: Record<string, s
 async function takeOffByTitle(list: TestList, title: string) {
   const action = `${list.base}/retirar-receita`
   const html = await list.getPage('/receitas')
-  const form = getHtmlFormByAction(html.slice(html.lastIndexOf('<h2')), action)
+  const own = html.slice(html.lastIndexOf('<form', html.indexOf(`value="=${title}"`)))
+  const form = getHtmlFormByAction(own, /action="(.*?)"/.exec(own)?.[1] ?? action)
   const button = form.findButton(action, `=${title}`) ?? assert.fail(`${title} cannot be taken off`)
   assert.equal((await postSubmission(list.user, form.buildSubmission({}, button))).status, 303)
 }

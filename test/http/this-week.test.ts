@@ -169,6 +169,27 @@ forEachEngine('this week’s dinners', engine => {
     assert.doesNotMatch(await list.getPage('/habituais'), /Simmer/)
   })
 
+  test('steps without a full stop, and the notes after them, are part of the method', async () => {
+    const list = await createList()
+    const method =
+      'Melt the butter\n\nStir in the oats\n\nBake 20 min\n\nCut into squares\n\nNotes\nFreezes well\n\n' +
+      'Nutrition\nProtein: 18g\n\nRecipe from a magazine, May 2019'
+    const text = `Flapjacks\nIngredients\n250g oats\n125g butter\nMethod\n${method}\n\nKitchen roll\nmilk`
+    await submitPreview(list, await paste(list, text))
+    assert.deepEqual((await list.getItems()).map(({ name }) => name).sort(), ['Kitchen roll', 'butter', 'milk', 'oats'])
+    assert.equal((await getRecipes(list))[0]?.method, method)
+  })
+
+  test('the method has the amounts for the servings that were shopped for', async () => {
+    const list = await createList()
+    const recipe = { title: 'Curry', servings: 4, ingredients: ['300 g rice, rinsed', 'salt'], method: 'Boil it.' }
+    await cook(list, (await keepRecipe(list, recipe)).id, { servings: '6' })
+    assert.match(
+      await readListText(list, '/receitas'),
+      /Servings: 6 450 g rice 300 g rice, rinsed salt .*written for 4/
+    )
+  })
+
   test('a method that is too long is cut with a remark, and the ingredients are added', async () => {
     const list = await createList()
     const page = await paste(list, SOUP + `${'Stir it well. '.repeat(60)}\n`.repeat(12))

@@ -123,6 +123,12 @@ forEachEngine('urgent items, and those that can wait', engine => {
       assert.deepEqual(await getGroups(ana, shop), { urgent: ['plasters'], later: [], left: 1 })
   })
 
+  test('the whole list says that an item’s own shop lacked it', async () => {
+    const { ana, rui } = await setUp('coffee @Tesco')
+    await wish(ana, 'coffee', 'notToday', { vista: 'Tesco' })
+    assert.match(await readListText(rui), /coffee new not at Tesco today/)
+  })
+
   test('without scripts, Not today offers another shop, which does not become the usual one', async () => {
     const { ana } = await setUp('tahini @Lidl\nbread @Aldi')
     const { id } = await ana.getItem('tahini')

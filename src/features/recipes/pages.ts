@@ -91,7 +91,11 @@ export function registerRecipePageRoutes(scope: FastifyInstance, deps: RecipePag
     if (!view) throw notFoundError()
     const recipes = await keptRecipeService.findAll(db, list)
     const listed = findListedDishes(recipes, view.items)
-    const { week, others } = presentThisWeek(await keptRecipeService.findThisWeek(db, list, view), recipes)
+    const { week, others } = presentThisWeek(
+      await keptRecipeService.findThisWeek(db, list, view),
+      recipes,
+      getInputLanguage(request)
+    )
     const rows = []
     for (const recipe of others) {
       rows.push({ ...recipe, products: summarizeIngredients(recipe, getInputLanguage(request)) })

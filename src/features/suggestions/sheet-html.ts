@@ -115,7 +115,7 @@ export async function renderTileSheet(
     return count
   }
   const dishes = state.query ? [] : await keptRecipeService.findThisWeek(db, list, view)
-  const { week, others } = presentThisWeek(dishes, await keptRecipeService.findAll(db, list))
+  const { week, others } = presentThisWeek(dishes, await keptRecipeService.findAll(db, list), language)
   const recipes = others.map(recipe => ({ id: recipe.id, name: recipe.title, json: toRecipeJson(recipe) }))
   const matching = filterByNamePrefix(recipes, state.query)
   return reply.page('items/suggestions', {

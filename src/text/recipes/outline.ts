@@ -101,11 +101,23 @@ function classifyIntroduction(lines: Lines, start: number, places: KnownPlaces):
   }
 }
 
-/** Marks the steps below a method's heading. They end at a heading or paragraph that has none. */
+/** Whether a line below a method is a step without a full stop, such as `Cut into squares`, rather than a product or a title. */
+const isShortStep = (line: ClassifiedLine, next: string): boolean =>
+  isPlainLine(line) &&
+  /^\p{Lu}\p{Ll}+ [\p{Ll}\d]\S* [^@]+$/u.test(line.content) &&
+  !(hasAmount(next) || isRecipeFact(next) || isIngredientsHeading(toHeadingWords(next)))
+
+/** Marks the steps below a method's heading, and the notes after them. They end at a heading or paragraph that has none. */
 function classifySteps(lines: Lines, start: number): void {
+  let isInEnding = false
   for (let index = start; index < lines.length; index += 1) {
     const line = lines[index] as ClassifiedLine
     const next = lines[index + 1]?.content ?? ''
+    isInEnding = OUTLINE_WORDS.methodEndings.has(toHeadingWords(line.content)) || (isInEnding && !line.startsParagraph)
+    if (!line.item && (isInEnding || isShortStep(line, next))) {
+      markAsStep(line)
+      continue
+    }
     const startsOther = line.heading ? line.heading.kind !== 'section' : line.startsParagraph && index > start
     // After a full stop, a step would be a sentence.
     const isTyped = /[.!]$/.test(lines[index - 1]?.content ?? '') && /^\p{Ll}|^\p{L}+(?: \p{L}+)?$/u.test(line.content)

@@ -166,6 +166,7 @@ export const outlineWords = {
   ingredients: 'zutaten, zutatenliste, du brauchst, sie brauchen, das brauchst du, man nehme',
   method: `zubereitung, anleitung, arbeitsschritte, so gehts, so wirds gemacht, und so gehts, und so wirds gemacht,
     nahrwerte, nahrwerte pro portion`,
+  methodEndings: 'tipp, tipps, hinweis, hinweise, notizen, anmerkungen, varianten',
   step: 'schritt',
   forThe: 'fur den, fur die, fur das',
   recipeParts: 'teig, belag, fullung, sosse, guss, glasur, streusel, boden, creme',

@@ -301,6 +301,9 @@ export const outlineWords = {
 
   ingredients: `ingredients, ingredient list, you will need, youll need, you need, what you need, what youll need`,
   method: 'method, instructions, directions, preparation, steps',
+  /** The headings of what follows a method, and is kept with it. */
+  methodEndings: `notes, note, recipe notes, cooks notes, tips, tip, cooks tips, top tips, storage, variations, nutrition,
+    nutrition facts, nutrition per serving, nutritional information`,
   /** The word before a step's number. */
   step: 'step',
   /** What leads to a part of a recipe: `For the sauce`. */

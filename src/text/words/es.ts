@@ -122,6 +122,7 @@ export const outlineWords = {
 
   ingredients: 'ingredientes, necesitas, necesitaras, vas a necesitar',
   method: 'preparacion, modo de preparacion, elaboracion, instrucciones, procedimiento, pasos, paso a paso',
+  methodEndings: 'notas, nota, consejos, consejo, trucos, informacion nutricional',
   step: 'paso',
   forThe: 'para el, para la, para los, para las',
   recipeParts: `crema, almibar, sofrito, adobo, aderezo, vinagreta, guarnicion, bizcocho, salsa, relleno, masa, glaseado,

@@ -141,6 +141,7 @@ export const outlineWords = {
   ingredients: 'ingredientes, lista de ingredientes, vai precisar de, vais precisar de, voce vai precisar de',
   method: `preparacao, preparo, modo de preparacao, modo de preparo, modo de fazer, como fazer, confecao, confeccao,
     instrucoes, passo a passo`,
+  methodEndings: 'notas, nota, dicas, dica, sugestoes, sugestao, informacao nutricional',
   step: 'passo',
   forThe: 'para o, para a, para os, para as',
   recipeParts: `molho, creme, caramelo, merengue, refogado, montagem, finalizacao, guarnicao, acompanhamento,

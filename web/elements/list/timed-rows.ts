@@ -1,6 +1,6 @@
 // Keeps rows under *Urgent*, under *Later* or in their own place, as the server does (src/features/items/presenters/list-view.ts).
 
-import { formatReturnDate } from '../../../src/model/items/timing-fields.ts'
+import { formatReturnDate, listLackingShops } from '../../../src/model/items/timing-fields.ts'
 import { findSnoozeEnd, SNOOZE_MS } from '../../../src/model/row/timing.ts'
 import { splitShopNames } from '../../../src/model/shops/shop-names.ts'
 import { isInShopView } from '../../../src/model/shops/shop-view.ts'
@@ -51,7 +51,7 @@ function getHome(list: Element, row: Element, viewedShop: string | undefined): E
   return section.querySelector(`h3[data-aisle="${aisle}"] + ul`) ?? (section.lastElementChild as Element)
 }
 
-function setTag(row: Element, name: 'at' | 'returns', text: string | false): void {
+function setTag(row: Element, name: 'at' | 'lacks' | 'returns', text: string | false): void {
   row.querySelector(`.tag.${name}`)?.remove()
   if (text) row.querySelector('.i')?.after(createElement('span', `tag ${name}`, text))
 }
@@ -78,6 +78,8 @@ export function placeTimedRows(list: HTMLElement): void {
       'returns',
       date !== null && t('timing.returns', { date: formatReturnDate(date, document.documentElement.lang) })
     )
+    const shops = group === 'later' ? '' : listLackingShops(item, Date.now()).join(', ')
+    setTag(row, 'lacks', shops !== '' && t('timing.notAt', { shops }))
     setTag(row, 'at', group !== undefined && shop === undefined && item.shop)
     if (row.closest('#urgent, #later')?.id === group) continue
     hasMoved = true

@@ -6,7 +6,7 @@ import { findProductIcon } from '../../../model/aisles/icons.ts'
 import { type AisleNames, getAisleId } from '../../../model/aisles/item-aisle.ts'
 import { formatAisle } from '../../../model/aisles/labels.ts'
 import { splitIcon } from '../../../model/aisles/product-pictures.ts'
-import { formatReturnDate } from '../../../model/items/timing-fields.ts'
+import { formatReturnDate, listLackingShops } from '../../../model/items/timing-fields.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../model/prices/labels.ts'
 import { formatRowNote, toDisplayedColumns } from '../../../model/row/columns.ts'
 import { formatRowQuantityLabel, formatRowRecipes } from '../../../model/row/labels.ts'
@@ -111,6 +111,7 @@ function formatDetails(
   const isOnlyHere = context.isOneShop && splitShopNames(item.shop).length === 1
   if (item.note === '' && !isOnlyHere && Object.keys(data).length === 0) return undefined
   const note = item.doneAt === null ? formatRowNote(item, format.language) : item.note
+  const shops = item.doneAt === null && context.group !== 'later' ? listLackingShops(item, Date.now()).join(', ') : ''
   const tickerName = tickedBy?.get(item.id)
   const snoozeEnd = context.group === 'later' && findSnoozeEnd(item, Date.now() + SNOOZE_MS, context.viewedShop)
   return {
@@ -120,6 +121,7 @@ function formatDetails(
       'tag fresh': Boolean(adderName) && t('list.new'),
       here: isOnlyHere && t('list.js.onlyHere'),
       'tag at': context.group !== undefined && !context.isOneShop && item.shop,
+      'tag lacks': shops !== '' && t('timing.notAt', { shops }),
       'tag returns':
         Boolean(snoozeEnd) &&
         t('timing.returns', { date: formatReturnDate(Number(snoozeEnd), getLocale(format.language)) })

@@ -133,7 +133,7 @@ test('a scaled amount is rounded to whole grams and pieces, unless the recipe us
     ['⅓ cup oil', 3, '1 cup'],
     ['3 eggs', 0.75, '3'],
     ['3 cloves garlic, crushed', 0.5, '2 cloves'],
-    ['½ lemon', 0.5, '0.25'],
+    ['½ lemon', 0.5, '¼'],
     ['½ lemon', 3, '2']
   ] as const) {
     const [entry = assert.fail(line)] = readIngredients([line], 'en').entries

@@ -94,7 +94,7 @@ describe('table columns', () => {
   test('go into the note if their cells contradict the title', () =>
     assertReads([
       ['Produto;Estado\nfigos;maduro', '1 figos (Estado: maduro)'],
-      ['Item,In stock,Urgent\nrice,4,yes', '1 rice (In stock: 4\nUrgent: yes)']
+      ['Item,In stock,Urgent\nrice,4,very', '1 rice (In stock: 4\nUrgent: very)']
     ]))
 
   test('hold aisles, and an unknown category is reported once', () =>
