@@ -74,7 +74,13 @@ describe('a clone with other files in locales/', BROWSER_SUITE_OPTIONS, () => {
 
   async function createList(t: TestContext) {
     const list = await createTestList(await createTestUser(t, { ...site, server }))
-    await list.add('apples', 'bread', 'milk', 'rice', { name: 'tea', quantity: 1.5, price: 2.5, aisle: 'frozen' })
+    await list.add('apples', 'bread', 'milk', 'rice', {
+      name: 'tea',
+      quantity: 1.5,
+      unit: 'kg',
+      price: 2.5,
+      aisle: 'frozen'
+    })
     return list
   }
 
