@@ -105,8 +105,11 @@ export function watchLaterRows(list: Element, onDue: () => void): void {
     )
     if (rows.some(row => readSnoozeEnd(row, readViewedShop()) === null)) onDue()
   }
-  setInterval(check, POLL_INTERVAL_MS)
+  const poll = () => {
+    check()
+    setTimeout(poll, POLL_INTERVAL_MS)
+  }
   document.addEventListener('visibilitychange', check)
   addEventListener('beforeprint', () => list.querySelector('#later details')?.setAttribute('open', ''))
-  check()
+  poll()
 }
