@@ -183,6 +183,7 @@ forEachEngine('urgent items, and those that can wait', engine => {
     ['a larger amount', false, (list: TestList) => list.edit('milk', { quantity: 5 })],
     ['an urgency', false, (list: TestList) => wish(list, 'milk', 'urgent')],
     ['the same product', false, (list: TestList) => list.post('/add', { text: 'milk' })],
+    ['the same product, typed without scripts', false, (list: TestList) => list.type('milk')],
     ['another product', false, (list: TestList) => list.edit('milk', { name: 'Calpol' })],
     ['a note', true, (list: TestList) => list.edit('milk', { note: 'whole' })]
   ] as const) {

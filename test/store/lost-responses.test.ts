@@ -88,12 +88,7 @@ forEachEngine(
       store.changes.listen(({ added }) => notifiedNames.push(...added.map(({ name }) => name)), assert.ifError)
       key = 'lost-entry-key'
       losesCommit = true
-      await itemService.add(
-        db(),
-        where,
-        { items: [buildItem('Mel')], ifListed: 'report' },
-        { key, recordsEmptyChange: true }
-      )
+      await itemService.add(db(), where, { items: [buildItem('Mel')], ifListed: 'report' }, { key })
       assert.deepEqual(notifiedNames, ['Mel'], 'listeners get the attempt that was committed, not its retry')
 
       let count = 1

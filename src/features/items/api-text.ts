@@ -43,7 +43,7 @@ export async function addItemsFromText(
         db,
         list,
         { items: quickEntryToNewItems(parsed), ifListed, renewsBasket: merge },
-        { key, typed, recordsEmptyChange: true }
+        { key, typed }
       )
     : await itemService.replayTypedAddition(db, list, key, typed)
   if (!result) {
@@ -51,8 +51,7 @@ export async function addItemsFromText(
     const error = quickEntryErrorsToFieldError(parsed.ok ? [] : parsed.errors, t)
     throw createInvalidFieldsProblem({ field: 'text', in: 'body', pointer: '/text', error })
   }
-  // With `recordsEmptyChange`, an addition of nothing but duplicates is recorded too.
-  const change = result.status === 'allDuplicates' ? (result.emptyChange as ChangeApplied<AddItemsResult>) : result
+  const change = result.status === 'allDuplicates' ? result.emptyChange : result
   if (!isSuccess(change)) throw problemForReason(change.status)
   const [ignored, doubts] = parsed.ok ? [parsed.ignored, listOpenDoubts(change.items, parsed)] : [[], []]
   return { change, remarks: { ignored, doubts: toRemarkListJson(request, doubts) } }

@@ -3,7 +3,7 @@ import { getFormBody } from '../../../http/request/body-parser.ts'
 import { hasJsonBody, wantsJson } from '../../../http/request/language.ts'
 import { sendConfirmation } from '../../../http/response/confirmation.ts'
 import type { FlashActionButton } from '../../../http/response/flash.ts'
-import { getRawFormIdempotencyKey, isFromBrowserOutbox, rejectForm } from '../../../http/response/form-actions.ts'
+import { getRawFormIdempotencyKey, rejectForm } from '../../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRejection } from '../../../http/response/respond.ts'
 import { appendMessages, type MessageDescriptor } from '../../../i18n/index.ts'
 import { isSuccess } from '../../../lists/changes/results.ts'
@@ -59,9 +59,6 @@ async function add(request: FastifyRequest, deps: AddItemDeps, form: ParsedAddFo
   const { items, merge, recipes, typed } = form
   // Pages and their outbox post forms, and are told of a duplicate. Other programs send JSON, which adds it up.
   const ifListed = !merge ? 'separate' : hasJsonBody(request) ? 'sum' : 'report'
-  // An addition of only duplicates normally records no change. The outbox needs one, so that its late retries are
-  // recognised.
-  const recordsEmptyChange = isFromBrowserOutbox(request)
   const addition = {
     items,
     ifListed,
@@ -69,7 +66,7 @@ async function add(request: FastifyRequest, deps: AddItemDeps, form: ParsedAddFo
     recipes,
     ...getShops(request)
   } as const
-  return deps.itemService.add(request.db, request.list, addition, { key, typed, recordsEmptyChange })
+  return deps.itemService.add(request.db, request.list, addition, { key, typed })
 }
 
 function respond(

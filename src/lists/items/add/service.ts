@@ -14,7 +14,7 @@ import { storeRecipeUses } from '../../recipes/keeping.ts'
 import type { ListStore } from '../../store.ts'
 import { planAddition } from './plan.ts'
 import { readListState } from './read.ts'
-import { type AddItemsResult, toAddItemsResult } from './result.ts'
+import type { AddItemsResult } from './result.ts'
 import { type AdditionRequest, createRetryRecognizer, type TypedRequest } from './retries.ts'
 import type { Addition, AdditionContext, AdditionReport, NewItem } from './types.ts'
 import { writeAddition } from './write.ts'
@@ -28,21 +28,13 @@ export const toNewItem = ({
   ...item
 }: TextEntry): NewItem => (explicit.quantity && isOnePiece(item) ? { ...item, isCounted: true } : item)
 
-interface EnteredRequest extends AdditionRequest {
-  /**
-   * Records an empty change if everything is already on the list. Otherwise the idempotency key stays unused, and a
-   * late duplicate of the request would untick an item that the user has ticked since.
-   */
-  recordsEmptyChange?: boolean
-}
-
 export type AddRejection = { status: 'full' | 'uidTaken' | 'duplicateUid' | 'outOfBounds' } | OtherCurrencyRejection
 type AddOutcome = ChangeApplied<AddItemsResult> | ChangeRejected | AddRejection
-/** Every requested item is already on the list and unticked. `emptyChange` is what `recordsEmptyChange` recorded. */
+/** Every requested item is already on the list and unticked. `emptyChange` is the record of the request. */
 type AllDuplicates = AddItemsResult & {
   status: 'allDuplicates'
   listVersion: number
-  emptyChange?: ChangeApplied<AddItemsResult>
+  emptyChange: ChangeApplied<AddItemsResult>
 }
 /** The result of an addition whose items are all on the list afterwards. */
 export type AcceptedAddition = ChangeApplied<AddItemsResult> | AllDuplicates
@@ -75,16 +67,19 @@ async function assertUidsAreFree(tx: Db, list: LockedList, items: readonly NewIt
 export function createAddItemOperations(store: ListStore) {
   const { addOnce, findTextRetry } = createRetryRecognizer(store)
 
-  /** Adds items atomically, as one change. */
+  /**
+   * Adds items atomically, as one change. It is recorded even if every item is already listed, so that a late copy of
+   * the request unticks nothing, and a late *Not today* does not hide what it asked for.
+   */
   async function add(
     db: DbSession,
     list: ListAccess,
     addition: Addition,
-    request: EnteredRequest
+    request: AdditionRequest
   ): Promise<AddOutcome | AllDuplicates> {
     if (!addition.items.every(({ thousandths }) => isValidQuantity(thousandths))) return { status: 'outOfBounds' }
     const { actorId, language, localeCurrency: assumedCurrency } = list
-    const result = await addOnce<AddRejection | AllDuplicates>(db, list, addition, request, async (tx, locked, at) => {
+    const result = await addOnce<AddRejection>(db, list, addition, request, async (tx, locked, at) => {
       await assertUidsAreFree(tx, locked, addition.items)
       const { recipes = [] } = addition
       const { dishes, detail } = await storeRecipeUses(tx, locked, recipes)
@@ -93,10 +88,7 @@ export function createAddItemOperations(store: ListStore) {
       const context = { actorId, at, language, assumedCurrency }
       const change = await addToLockedList(store, tx, locked, { ...addition, items }, context)
       const sideEffects = { ...change.sideEffects, cupboard: await storeCupboardChoices(tx, locked, recipes) }
-      if (change.detail.items.length > 0 || recipes.length > 0 || request.recordsEmptyChange)
-        return { ...change, detail: { ...change.detail, ...detail }, sideEffects }
-      const result = toAddItemsResult(change, addition.items)
-      throw new Rollback<AllDuplicates>({ status: 'allDuplicates', listVersion: locked.version - 1, ...result })
+      return { ...change, detail: { ...change.detail, ...detail }, sideEffects }
     })
     return isSuccess(result) ? reportAllDuplicates(result) : result
   }
