@@ -16,9 +16,9 @@ describe('the amounts that pages show', () => {
   }
 
   test('are fractions for pieces, cups and spoons, and decimals for weights and volumes', async () => {
-    const list = await start('½ watermelon\n1.5 kg potatoes\n0.5 lb ham\n0.75 l milk', '⅓ cup cream', '1½ tbsp oil')
+    const list = await start('½ watermelon\n1.5 kg potatoes\n0.5 lb ham\n0.75 l milk', '⅓ cup cream', '1⅜ tbsp oil')
     const text = await readListText(list)
-    for (const row of ['watermelon ½', 'potatoes 1.5 kg', 'ham 0.5 lb', 'milk 0.75 l', '⅓ cup', '1½ tbsp'])
+    for (const row of ['watermelon ½', 'potatoes 1.5 kg', 'ham 0.5 lb', 'milk 0.75 l', '⅓ cup', '1⅜ tbsp'])
       assert.ok(text.includes(row), `${row} in ${text}`)
     assert.equal((await list.getItem('cream')).quantity, 0.333)
     assert.match(await list.getPage('/ficheiro.md'), /0[.,]333 cup/)

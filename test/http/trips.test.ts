@@ -299,11 +299,13 @@ forEachEngine('trips and last purchases', engine => {
     assert.deepEqual(await readTrips(list), ['Lidl: milk null 20'])
   })
 
-  test('a trip costs what the basket showed for a whole piece', async () => {
+  test('search and a trip have the whole piece that the list showed, and its cost', async () => {
     const list = await createTestList(site.users.ana)
     await cookNew(list, 'Slaw', '¼ cabbage')
     await list.edit('cabbage', { price: 2, pricePer: 1 })
+    assert.doesNotMatch((await list.user.get('/procurar?q=cabbage')).text, /¼/)
     await list.buy('cabbage')
+    assert.match(readText(await list.getPage('/compras', ENGLISH)), /cabbage \(1\)/)
     assert.deepEqual(await readTrips(list), [': cabbage 2 null'])
   })
 

@@ -8,14 +8,14 @@ import { formatMoney } from '../../model/prices/currency.ts'
 import { formatPriceInput } from '../../model/prices/form-fields.ts'
 import type { PriceFormat } from '../../model/prices/labels.ts'
 import { decodeNeeds } from '../../model/row/columns.ts'
-import { getTotal, hasOpenNeed, type Row } from '../../model/row/row.ts'
+import { getShownTotal, hasOpenNeed, type Row } from '../../model/row/row.ts'
 import { groupBy } from '../../shared/group-by.ts'
 
 type Presented = Record<string, unknown>
 
 /** Beside an open need, the amounts are only those of dishes, and have a plus sign as on the list. */
 function formatBoughtAmounts(row: Row, language: Language): string {
-  const text = formatAmounts(getTotal(row), language)
+  const text = formatAmounts(getShownTotal(row), language)
   return text && hasOpenNeed(row) ? `+ ${text}` : text
 }
 

@@ -9,6 +9,7 @@ import { listBasePath } from '../../lists/ids.ts'
 import type { PurchaseSearchHit } from '../../lists/search/purchases.ts'
 import type { SearchService } from '../../lists/search/service.ts'
 import { formatItemQuantityLabel, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { getShownQuantity } from '../../model/amounts/whole-pieces.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import type { RawFormValues } from '../../shared/form-schema.ts'
 import { formatItemAsQuickEntry } from '../../text/exports/format.ts'
@@ -25,7 +26,7 @@ export function registerSearchRoute(app: FastifyInstance, { searchService }: { s
     )
     const present = <Hit extends Pick<PurchaseSearchHit, 'thousandths' | 'unit' | 'list'>>(item: Hit) => ({
       ...item,
-      amount: formatItemQuantityLabel(item.thousandths, item.unit, getRequestLanguage(request)),
+      amount: formatItemQuantityLabel(getShownQuantity(item), item.unit, getRequestLanguage(request)),
       base: listBasePath(item.list.id),
       listName: listDisplayName(request, { ...item.list, isFirst: item.list.id === 'first' })
     })

@@ -10,6 +10,7 @@ const itemColumns = {
   name: items.name,
   quantity: items.quantity,
   thousandths: items.thousandths,
+  needs: items.needs,
   unit: items.unit,
   shop: items.shop,
   note: items.note,

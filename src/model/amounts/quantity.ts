@@ -29,7 +29,7 @@ export const VULGAR_FRACTIONS: Readonly<Record<string, number>> = {
 const FRACTIONS: Readonly<Record<string, number>> = { ...VULGAR_FRACTIONS, '⅓': 333, '⅔': 667 }
 
 /** The fractions that pages write. */
-const SHOWN_FRACTIONS = ['½', '¼', '¾', '⅓', '⅔', '⅛']
+const SHOWN_FRACTIONS = ['½', '¼', '¾', '⅓', '⅔', '⅛', '⅜', '⅝', '⅞']
 
 /** The weights and volumes of units.ts, which the script of a first visit does not have. */
 const DECIMAL_UNIT = /^(?:k?g|dag|[mcd]?l|(?:fl )?oz|(?:lb|pound|libra|ounce|onza|pfund|pint|quart|qt|gal|gallon)s?)$/i

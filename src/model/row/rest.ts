@@ -9,12 +9,12 @@ import {
   sumAmounts
 } from '../amounts/sums.ts'
 import { ONE_PIECE } from '../amounts/units.ts'
-import { roundUpPieces } from '../amounts/whole-pieces.ts'
 import { keepWords } from './dishes.ts'
 import { withTotal } from './edit.ts'
 import { dividePrice } from './pricing.ts'
 import {
   getQuantity,
+  getShownTotal,
   getTotal,
   hasOpenNeed,
   isOpenNeed,
@@ -57,7 +57,7 @@ function listIncreases(seen: Row, row: Row): Amounts {
   // A shopper who saw no amount has bought one piece.
   const known = !earlier && quantity?.unit === '' ? [ONE_PIECE] : []
   // One who saw a dish's quarter has bought a whole piece, which may cover what was added since.
-  const shown = getTotal(seen).map(amount => ({ ...amount, thousandths: roundUpPieces(amount, seen.needs) }))
+  const shown = getShownTotal(seen)
   const uncovered = total
     .slice(hasOtherUnit(seen, row) ? 1 : 0)
     .filter(amount => subtractAmounts([amount], shown).length > 0)

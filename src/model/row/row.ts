@@ -14,6 +14,7 @@
 
 import { type Amounts, leadWith, restateAmount, sumAmounts } from '../amounts/sums.ts'
 import type { Amount } from '../amounts/units.ts'
+import { roundUpPieces } from '../amounts/whole-pieces.ts'
 
 // Needs are stored as JSON, so the members of `Dish` and `Need` must never be renamed.
 
@@ -84,6 +85,10 @@ export const getOwnAmounts = (row: Row): Amount[] => sumNeeds(listOwnNeeds(row))
 
 /** Returns what is to buy, apart from an open need. The household's unit comes first. */
 export const getTotal = (row: Row): Amounts => row.editedTotal ?? leadWith(sumNeeds(row.needs), getOwnAmounts(row)[0])
+
+/** Returns the total as pages show it, with whole pieces for its dishes. */
+export const getShownTotal = (row: Row): Amounts =>
+  getTotal(row).map(amount => ({ ...amount, thousandths: roundUpPieces(amount, row.needs) }))
 
 /** Returns the amount beside the row's name. A row with an open need has none, whatever its dishes need. */
 export const getQuantity = (row: Row): Amount | undefined => (hasOpenNeed(row) ? undefined : getTotal(row)[0])
