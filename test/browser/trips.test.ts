@@ -43,6 +43,24 @@ describe('trips and last purchases', BROWSER_SUITE_OPTIONS, () => {
     })
   }
 
+  test('the field for what was paid waits until the next tap', async t => {
+    const list = await createTestList(site.users.ana)
+    await list.type('salt')
+    const page = await openIsolatedPage(t, site, { ...options, as: list.user })
+    await page.clock.install()
+    await openListAndAwaitEventStream(page, `${list.base}/`)
+    await locateRow(page, 'salt').locator('input').click()
+    await clickButton(page.locator('main'), 'Clear bought items')
+    await expectOutboxDrained(page)
+    const field = page.getByLabel('Paid (optional)')
+    await field.waitFor()
+    await page.mouse.move(0, 0)
+    await page.clock.fastForward('01:00')
+    assert.equal(await field.isVisible(), true)
+    await page.locator('#quick textarea').click()
+    await field.waitFor({ state: 'detached' })
+  })
+
   test('an old copy of the tiles counts the time since a purchase anew', async t => {
     const list = await createTestList(site.users.ana)
     await list.add('milk')

@@ -65,7 +65,9 @@ class ToastRegion extends HTMLElement {
     // Outside a list, information may say why the page has opened, perhaps in the background.
     const isExplanation = !document.getElementById('list') && this.querySelector('.info > p:only-child')
     if (!length || isExplanation || this.querySelector('.error')) return
-    const isInUse = () => this.matches(':focus-within') || (this.matches(':hover') && !this.isTouch)
+    // Finding a receipt takes longer than reading.
+    const isInUse = () =>
+      this.querySelector('.paid') || this.matches(':focus-within') || (this.matches(':hover') && !this.isTouch)
     this.timer = setTimeout(() => (isInUse() ? this.hideLater() : this.hide()), BASE_VISIBLE_MS + length * CHARACTER_MS)
   }
 
