@@ -45,7 +45,7 @@ async function logInAsDemoOwner(site: ScreenshotSite): Promise<Page> {
 
 async function addDemoRecipe(page: Page): Promise<void> {
   await page.goto('/carrinho/receitas')
-  await page.locator('.row-link', { hasText: DEMO_RECIPE.title }).click()
+  await page.locator('.dish-name', { hasText: DEMO_RECIPE.title }).click()
   await page.locator('button.wide').click()
   await page.locator('#quick').waitFor()
 }

@@ -39,6 +39,9 @@ describe('this week’s dinners', BROWSER_SUITE_OPTIONS, () => {
     await eventually(async () => assert.equal((await getRecipes(ana))[0]?.method, METHOD))
     await anaPage.goto(`${ana.base}/receitas`)
     await expectAccessible(anaPage)
+    await anaPage.locator('#this-week summary').press('Enter')
+    await anaPage.getByText('Salad').waitFor({ state: 'hidden' })
+    await expectAccessible(anaPage)
 
     const proxy = await startInterceptingHttpProxy(t, site.server.port)
     const offline = { baseURL: proxy.url, serviceWorkers: 'allow', allowsNetworkErrors: true } as const
@@ -53,6 +56,7 @@ describe('this week’s dinners', BROWSER_SUITE_OPTIONS, () => {
     await openPick(page)
     await page.locator('#this-week summary').click()
     await page.getByText('Simmer them for 20 minutes.').waitFor()
+    assert.equal(await page.locator('.tile:visible').count(), 0, 'the dish has the sheet to itself')
     await expectAccessible(page)
     await clickButton(page.locator('#this-week'), 'Cooked: Leek soup')
 

@@ -7,8 +7,8 @@ import type { KeptRecipe } from '../../model/recipes/recipe.ts'
 import { readIngredients } from '../../text/recipes/ingredients.ts'
 import { scaleIngredient } from '../../text/recipes/scaling.ts'
 
-/** The sheet of tiles is cached with these methods. A further one is on its recipe's page. */
-const MAX_SHOWN_METHODS = 14
+/** The sheet of tiles is cached with the ingredients and methods of this many dishes. The others have a link to them. */
+const MAX_WHOLE_DISHES = 14
 
 /** Returns what a tile needs to open a recipe's preview. */
 export const toRecipeJson = ({ method: _, ...recipe }: KeptRecipe): string => JSON.stringify(recipe)
@@ -31,15 +31,15 @@ function presentIngredients({ ingredients, servings, chosenServings }: KeptRecip
 export function presentThisWeek(dishes: readonly WeekDish[], recipes: readonly KeptRecipe[], language: Language) {
   const week = dishes.map(({ title, state, recipe: summary }, index) => {
     const recipe = recipes.find(({ id }) => id === summary?.id)
-    const showsMethod = recipe?.method !== undefined && dishes.length - index <= MAX_SHOWN_METHODS
+    const isWhole = recipe !== undefined && dishes.length - index <= MAX_WHOLE_DISHES
     return {
       title,
       state,
       recipe: recipe ?? null,
       value: recipe?.id ?? `=${title}`,
       json: recipe ? toRecipeJson(recipe) : '',
-      showsMethod,
-      ingredients: showsMethod ? presentIngredients(recipe, language) : []
+      isWhole,
+      ingredients: isWhole ? presentIngredients(recipe, language) : []
     }
   })
   return { week, others: recipes.filter(recipe => !week.some(dish => dish.recipe === recipe)) }

@@ -139,10 +139,10 @@ export class TileDialog {
 
   private onClick(event: MouseEvent): void {
     const control = (event.target as Element).closest<HTMLElement>(
-      '.tile, .tile-done, .trip-actions a, .tile-note, .recipe-tile, a[href^="#"]'
+      '.tile, .tile-done, .trip-actions a, .tile-note, [data-recipe], a[href^="#"]'
     )
     if (!control) return
-    if (control.matches('.recipe-tile')) {
+    if (control.matches('[data-recipe]')) {
       this.openRecipe(event, control)
       return
     }
@@ -194,6 +194,8 @@ export class TileDialog {
   private markCurrentSection(): void {
     const { sheet } = this
     const nav = querySelectorOrThrow(sheet, '.tile-nav')
+    // A dish or a preview has the sheet to itself.
+    if (!nav.offsetParent) return
     const body = querySelectorOrThrow(sheet, '.tile-body')
     const links = Array.from(nav.querySelectorAll('a'))
     const isAtEnd = body.scrollTop > 0 && body.scrollTop + body.clientHeight >= body.scrollHeight - 1
