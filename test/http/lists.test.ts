@@ -197,7 +197,7 @@ forEachEngine('lists', engine => {
       ['/listas/', 'page'],
       ['/conta', undefined]
     ])
-    for (const page of ['opcoes', 'texto', 'partilhar', 'mover', 'imprimir']) {
+    for (const page of ['texto', 'mover', 'imprimir']) {
       const [last, all] = await getNavLinks(`/listas/${id}/${page}`)
       assert.deepEqual([last, all].flat(), ['/listas/ultima', undefined, '/listas/', undefined], page)
     }

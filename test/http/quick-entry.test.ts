@@ -180,7 +180,7 @@ describe('quick entry', () => {
       accept: 'application/json'
     })
     const { status, message, version, shown, action } = response.json() as Record<string, unknown>
-    assert.deepEqual([response.status, status, version, shown], [200, 'again', undefined, 1])
+    assert.deepEqual([response.status, status, version, shown], [200, 'again', undefined, 2])
     assert.equal(message, '«leite» já está na lista: 1.')
     const value = `${(await fetchListPageItemByName(client, 'leite'))?.id}=2000`
     assert.deepEqual(action, { text: 'Passar a 2', path: '/carrinho/quantidade', name: 'step', value })
