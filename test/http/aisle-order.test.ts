@@ -103,6 +103,14 @@ forEachEngine("a list's order of aisles", engine => {
     assert.deepEqual(await readWalk(rui), USUAL.toReversed())
   })
 
+  test('is not changed by the ticks of urgent items', async t => {
+    const { ana } = await createHousehold(t)
+    for (const name of BACKWARDS.slice(0, 2)) await ana.edit(name, { urgent: true })
+    await ana.buy(...BACKWARDS)
+    await ana.add(...FIVE_PRODUCTS)
+    assert.deepEqual(await readWalk(ana), USUAL)
+  })
+
   for (const shop of ['', 'Lidl']) {
     test(`is not changed by trips once it was set for ${shop || 'all shops'}`, async t => {
       const { ana } = await createHousehold(t)

@@ -10,8 +10,8 @@ import { MAX_SHOPS_WITH_AISLE_ORDER } from '../../model/limits.ts'
 import {
   groupTicksIntoTrips,
   learnItemOrderFromTrips,
-  omitShortTrips,
-  type ShoppingTrip
+  type ShoppingTrip,
+  selectWalkedItems
 } from '../../model/shops/item-order-from-trips.ts'
 import { ANY_SHOP_ROW_KEY, ORDER_OF_SHOPS_ROW_KEY } from '../../model/shops/sort-order-format.ts'
 import { groupBy } from '../../shared/group-by.ts'
@@ -63,7 +63,7 @@ function keepMedianStops(trip: ShoppingTrip): ShoppingTrip {
 }
 
 function toAisleTrips(ticked: readonly Item[], shopKey: string, names: AisleNames): ShoppingTrip[] {
-  const ticks = omitShortTrips(ticked).map(({ aisle, doneAt }) => ({
+  const ticks = selectWalkedItems(ticked).map(({ aisle, doneAt }) => ({
     name: getAisleId(toExistingAisle(aisle, names)),
     shops: [shopKey],
     at: doneAt as number

@@ -3,8 +3,8 @@ import { MAX_SHOPS_WITH_SORT_ORDER } from '../../model/limits.ts'
 import {
   groupTicksIntoTrips,
   learnItemOrderFromTrips,
-  omitShortTrips,
-  type ShoppingTrip
+  type ShoppingTrip,
+  selectWalkedItems
 } from '../../model/shops/item-order-from-trips.ts'
 import { splitShopNames } from '../../model/shops/shop-names.ts'
 import {
@@ -42,6 +42,7 @@ interface TickedItem {
   name?: string
   shop?: string
   doneAt?: number | null
+  urgentAt?: number | null
 }
 
 function truncateStops(stops: readonly (readonly string[])[]): string[][] {
@@ -127,7 +128,7 @@ export function createShopOrderLearner(store: ListStore, onError: (error: unknow
      */
     listen({ actorId, kind, detail }: ListChangeEvent): void {
       if (kind !== 'clear') return
-      enqueueTicks(actorId, omitShortTrips<TickedItem>(detail.items.map(({ before }) => before ?? {})))
+      enqueueTicks(actorId, selectWalkedItems<TickedItem>(detail.items.map(({ before }) => before ?? {})))
     },
 
     /** Resolves when the queued learning has finished. */

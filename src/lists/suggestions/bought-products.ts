@@ -8,8 +8,8 @@ import { getProductKey } from '../product-key.ts'
 import { omitIngredients, type Purchase } from './purchases.ts'
 import { filterByNamePrefix, type ItemSuggestion, toSuggestion } from './service.ts'
 
-/** Before a list has purchases of this age, most of its regulars have been bought only once. */
-const MIN_RECORD_MS = 21 * DAY_MS
+/** Before a list has purchases of this age, most of its regulars have been bought only once. It is three weeks to the nearest day. */
+const MIN_RECORD_MS = 20.5 * DAY_MS
 
 interface BoughtProduct {
   firstAt: number

@@ -63,12 +63,14 @@ export function groupTicksIntoTrips(ticks: readonly Tick[]): ShoppingTrip[] {
   return allTrips.filter(({ stops }) => stops.length > 1)
 }
 
-/** Returns the ticked items without those of short trips, from which no order is learned. */
-export function omitShortTrips<T extends { doneAt?: number | null }>(ticked: readonly T[]): T[] {
+/** Returns the ticked items that show a walk: not those of short trips, nor urgent ones, which are fetched first. */
+export function selectWalkedItems<T extends { doneAt?: number | null; urgentAt?: number | null }>(
+  ticked: readonly T[]
+): T[] {
   const trips: T[][] = []
   let previousAt = Number.NEGATIVE_INFINITY
   for (const item of ticked.toSorted((a, b) => (a.doneAt ?? 0) - (b.doneAt ?? 0))) {
-    if (!item.doneAt) continue
+    if (!item.doneAt || item.urgentAt) continue
     if (item.doneAt - previousAt > TRIP_GAP_MS) trips.push([])
     trips.at(-1)?.push(item)
     previousAt = item.doneAt
