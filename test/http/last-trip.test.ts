@@ -45,7 +45,7 @@ describe('POST /habituais/repetir', () => {
     assert.deepEqual(await getOpenNames(), ['arroz'])
   })
 
-  test('covers six days, with the household’s largest share of each product, and nothing of a recipe', async t => {
+  test('covers a Saturday morning up to Friday evening, with the household’s largest share of each product, and nothing of a recipe', async t => {
     const list = await createTestList(await createTestUser(t, site))
     const start = Date.now() - 8 * DAY_MS
     const buyAll = async (day: number) => {
@@ -58,7 +58,7 @@ describe('POST /habituais/repetir', () => {
     await buyAll(0)
     await list.type('12 eggs\n2 l milk\npotatoes\n1 cabbage')
     await cookNew(list, 'Soup', '2 eggs', '300 g potatoes, peeled', '25 g butter', '200 g cabbage')
-    await buyAll(6)
+    await buyAll(0.625)
     await list.type('500 ml milk\neggs\nbread')
     await buyAll(7)
     await list.submit('/habituais', '/habituais/repetir')

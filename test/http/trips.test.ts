@@ -207,7 +207,7 @@ forEachEngine('trips and last purchases', engine => {
 
   for (const [days, checked] of [
     [14, [true, true]],
-    [22, [true, false]]
+    [20.75, [true, false]]
   ] as const) {
     test(`after ${days} days, Same as last time ${checked[1] ? 'selects' : 'leaves out'} a first purchase`, async () => {
       const list = await createTestList(site.users.ana)

@@ -6,8 +6,8 @@ import { groupBy } from '../../shared/group-by.ts'
 import { DAY_MS } from '../../shared/time.ts'
 import { getProductKey } from '../product-key.ts'
 
-/** A week's shopping, with its top-ups but without the same weekday of the week before. */
-export const WEEK_MS = 6 * DAY_MS
+/** A week's shopping, with its top-ups but without the same weekday of the week before, whatever the hours. */
+export const WEEK_MS = 6.5 * DAY_MS
 
 interface Use {
   name: string

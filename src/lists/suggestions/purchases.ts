@@ -125,7 +125,7 @@ export const listOldBasket = (items: readonly ItemContent[]): Purchase[] =>
 /** `id` identifies it within its trip. Its position would not do: undoing a clear changes the trip. */
 export type TripPurchase = Purchase & { id: string; isForShop: boolean }
 
-/** Returns what the household needed in the six days up to its latest trip, each offer with its largest amount. */
+/** Returns what the household needed in the week up to its latest trip, each offer with its largest amount. */
 export function selectLastTrip(purchases: readonly Purchase[], language?: Language): TripPurchase[] {
   const nameKeys = new Set<string>()
   return groupPurchases(omitIngredients(selectLatest(purchases), language), language).map(({ uses, isForShop }) => {
