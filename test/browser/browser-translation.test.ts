@@ -46,7 +46,7 @@ describe('a page that the browser translates', BROWSER_SUITE_OPTIONS, () => {
 
     await page.locator('#items li > button').click()
     await page.locator('.panel button').nth(1).click()
-    await expectListRows(page, ['3,5 Arroz Mercado'])
+    await expectListRows(page, ['3½ Arroz Mercado'])
     await entry.fill('2,5 kg peras')
     await page.locator('.understood').getByText('2,5 kg').waitFor()
     await entry.fill('laran')

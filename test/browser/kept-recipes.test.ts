@@ -18,6 +18,7 @@ import { expectFocus, findAxeViolations, findOverflowingElements, findSmallTapTa
 import { BROWSER_SUITE_OPTIONS, openIsolatedPage, openListAndAwaitEventStream } from './browser.ts'
 import { expectText, locateRow, refreshListNow } from './family.ts'
 import { clickButton, dropAllRequests, expectOutboxDrained, waitUntilTappable } from './outbox.ts'
+import { openPick, pickRecipe } from './pick.ts'
 
 const PHONE = { viewport: { width: 320, height: 640 }, locale: 'en-GB' }
 const WEEK_MS = 7 * 24 * 60 * 60_000
@@ -106,11 +107,11 @@ describe('cooking a recipe again', BROWSER_SUITE_OPTIONS, () => {
     dropAllRequests(proxy)
     await ruiPage.clock.setSystemTime(Date.now() + WEEK_MS)
     await ruiPage.reload()
-    await ruiPage.getByRole('link', { name: 'Pick', exact: true }).click()
-    await ruiPage.getByRole('link', { name: PANCAKES.title, exact: true }).waitFor()
+    await openPick(ruiPage)
+    await ruiPage.locator('#tiles').getByText(PANCAKES.title, { exact: true }).waitFor()
     assert.deepEqual(await ruiPage.locator('#tiles-regulars .tile-name').allTextContents(), ['oranges'])
     await expectAccessible(ruiPage)
-    await ruiPage.getByRole('link', { name: PANCAKES.title, exact: true }).click()
+    await pickRecipe(ruiPage, PANCAKES.title)
     await pressAdd(ruiPage, 4)
     await expectText(locateRow(ruiPage, 'flour').locator('.for'), 'for Sunday pancakes')
 
@@ -132,8 +133,8 @@ describe('cooking a recipe again', BROWSER_SUITE_OPTIONS, () => {
     const list = await createTestList(await createTestUser(t, site))
     await cook(list, (await keepRecipe(list)).id)
     const page = await openList(t, list, { allowsNetworkErrors: true })
-    await page.getByRole('link', { name: 'Pick', exact: true }).click()
-    await page.getByRole('link', { name: PANCAKES.title }).click()
+    await openPick(page)
+    await pickRecipe(page, PANCAKES.title)
     await locateIngredient(page, 'flour Already on the list').waitFor()
     await page.context().setOffline(true)
     await pressAdd(page, 5)
@@ -225,8 +226,8 @@ describe('cooking a recipe again', BROWSER_SUITE_OPTIONS, () => {
     const { id } = await keepRecipe(list, { ...PANCAKES, url: 'https://a.example/pancakes' })
     const page = await openIsolatedPage(t, site, { as: list.user, ...PHONE, javaScriptEnabled: false })
     await page.goto(`${list.base}/`)
-    await page.getByRole('link', { name: 'Pick', exact: true }).click()
-    await page.getByRole('link', { name: PANCAKES.title }).click()
+    await openPick(page)
+    await pickRecipe(page, PANCAKES.title)
     await page.getByRole('button', { name: 'Add', exact: true }).click()
     await page.getByText('Added 5 items for Sunday pancakes.').waitFor()
 

@@ -7,6 +7,7 @@ import { findAxeViolations, findOverflowingElements, findSmallTapTargets } from 
 import { BROWSER_SUITE_OPTIONS, openIsolatedPage, openListAndAwaitEventStream } from './browser.ts'
 import { goOffline, locateRow } from './family.ts'
 import { clickButton, expectOutboxDrained, locateNoticeByText, waitUntilTappable } from './outbox.ts'
+import { openPick, pickRecipe } from './pick.ts'
 
 const readRows = (page: Page) =>
   page.locator('#list li:not(.going)').evaluateAll(rows =>
@@ -28,8 +29,8 @@ async function submitQuickEntry(page: Page, text: string): Promise<void> {
 }
 
 async function openRecipe(page: Page, title: string): Promise<void> {
-  await page.getByRole('link', { name: 'Pick', exact: true }).click()
-  await page.getByRole('link', { name: title }).click()
+  await openPick(page)
+  await pickRecipe(page, title)
   await locatePreview(page).getByRole('checkbox').first().waitFor()
 }
 
@@ -204,7 +205,7 @@ describe('who needs how much, in a browser', BROWSER_SUITE_OPTIONS, () => {
 
   test('a tile adds the household’s need to a recipe’s row, and a second tap takes only that back', async t => {
     const { ana, page } = await open(t, list => cookNew(list, 'Soup', '300 g potatoes'))
-    await page.getByRole('link', { name: 'Pick', exact: true }).click()
+    await openPick(page)
     const tile = page.locator('.tile', { hasText: /^\W*potatoes/u }).first()
     await tile.click()
     await expectStored(ana, ['1 potatoes (+ 300 g)'])

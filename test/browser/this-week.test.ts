@@ -1,13 +1,15 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
+import { DAY_MS } from '../../src/shared/time.ts'
 import { startInterceptingHttpProxy } from '../helper/http-proxy.ts'
-import { describeRows, getRecipes, keepRecipe } from '../helper/recipes.ts'
+import { cookNew, describeRows, getRecipes, keepRecipe } from '../helper/recipes.ts'
 import { createSharedTestList, createTestHousehold, eventually, setUpSuiteSite } from '../helper.ts'
 import { findAxeViolations, findOverflowingElements, findSmallTapTargets } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS, openIsolatedPage, openListAndAwaitEventStream } from './browser.ts'
 import { expectText } from './family.ts'
 import { clickButton, dropAllRequests, expectOutboxDrained } from './outbox.ts'
+import { openPick } from './pick.ts'
 
 const PHONE = { viewport: { width: 320, height: 640 }, locale: 'en-GB' }
 const METHOD = '1. Slice the leeks.\n2. Simmer them for 20 minutes.'
@@ -15,7 +17,6 @@ const SOUP = `Leek soup\nServes 4\n\nIngredients\n2 tbsp olive oil\n1 tsp cumin\
 
 const locatePreview = (page: Page) => page.locator('entry-preview')
 const locateIngredient = (page: Page, name: string) => locatePreview(page).getByRole('checkbox', { name })
-const openPick = (page: Page) => page.getByRole('link', { name: 'Pick', exact: true }).click()
 
 async function expectAccessible(page: Page): Promise<void> {
   for (const find of [findAxeViolations, findSmallTapTargets, findOverflowingElements])
@@ -24,6 +25,39 @@ async function expectAccessible(page: Page): Promise<void> {
 
 describe('this week’s dinners', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
+
+  test('an open list fetches a partner’s new dish at once, for a moment without a connection', async t => {
+    const { ana, rui } = await createSharedTestList(await createTestHousehold(t, site))
+    const page = await openIsolatedPage(t, site, { as: rui.user, ...PHONE, allowsNetworkErrors: true })
+    await openListAndAwaitEventStream(page, `${rui.base}/`)
+    await openPick(page)
+    await page.locator('.tile-done').click()
+    // Any other change would be fetched after 30 seconds.
+    const fetching = page.waitForResponse(/\/habituais$/, { timeout: 25_000 })
+    await cookNew(ana, 'Slaw', '1 cabbage')
+    await (await fetching).finished()
+    await page.context().setOffline(true)
+    await openPick(page)
+    await page.locator('#this-week').getByText('Slaw').waitFor()
+  })
+
+  test('a page that has been open for a week no longer shows what was bought before', async t => {
+    const { ana } = await createSharedTestList(await createTestHousehold(t, site))
+    await cookNew(ana, 'Slaw', '1 cabbage')
+    await ana.edit('cabbage', { done: true })
+    const page = await openIsolatedPage(t, site, { as: ana.user, ...PHONE })
+    await openListAndAwaitEventStream(page, `${ana.base}/`)
+    await openPick(page)
+    await page.locator('#this-week').getByText('Slaw').waitFor()
+    await site.database.query(`update compras set done_at = done_at - ${8 * DAY_MS} where list_id = ${ana.id}`)
+    await page.clock.setFixedTime(Date.now() + 8 * DAY_MS)
+    await eventually(async () => {
+      await page.locator('.tile-done').click()
+      await openPick(page)
+      await page.locator('.tile').first().waitFor()
+      assert.equal(await page.locator('#this-week').count(), 0)
+    })
+  })
 
   test('a partner cooks from a pasted method offline, with the cupboard as the household left it', async t => {
     const { ana, rui } = await createSharedTestList(await createTestHousehold(t, site))

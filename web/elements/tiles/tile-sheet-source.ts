@@ -1,5 +1,6 @@
 // Fetches a list's sheet of tiles, and holds a copy of it. The service worker caches what is fetched here.
 
+import { HOUR_MS } from '../../../src/shared/time.ts'
 import { withDeadline } from '../../shared/deadline.ts'
 import { createElement } from '../../shared/dom.ts'
 import { fetchOwnAppResponse, sleep } from '../../shared/request.ts'
@@ -17,8 +18,7 @@ const hasBasket = (list: Element): boolean => list.querySelector('input[name="do
 
 /** Returns a number that grows when a recipe is added. Only the server's rows count, because only it keeps a recipe. */
 const measureRecipeMarks = (list: Element): number =>
-  Array.from(list.querySelectorAll('[id^="item-"][data-recipes]'), row => row.getAttribute('data-recipes')).join()
-    .length
+  Array.from(list.querySelectorAll('[id^="item-"][data-needs]'), row => row.getAttribute('data-needs')).join().length
 
 /** Adds a stylesheet to the page. Returns false if it cannot be loaded. */
 async function loadStylesheet(href: string): Promise<boolean> {
@@ -38,6 +38,7 @@ export class TileSheetSource {
   private readonly path: string
   private copy: TileSheetCopy | undefined
   private fetching: Promise<void> | undefined
+  private fetchedAt = 0
   private timer?: number
   private hadBasket: boolean
   private recipeMarks: number
@@ -56,10 +57,15 @@ export class TileSheetSource {
     return this.copy !== undefined && this.copy.version >= readListVersion(this.list)
   }
 
+  /** This week's dishes and the first selection of the last trip also change with time. */
+  private get isDue(): boolean {
+    return !this.isFresh || Date.now() - this.fetchedAt > HOUR_MS
+  }
+
   /** Returns the best copy that is available soon, with its styles loaded. Undefined if there is none. */
   async load(): Promise<TileSheetCopy | undefined> {
     const refreshing = this.refresh()
-    if (!this.isFresh) {
+    if (this.isDue) {
       const [cached] = await Promise.all([
         this.copy ?? findCachedSheet(this.list, this.path),
         Promise.race([refreshing, sleep(FRESH_COPY_WAIT_MS)])
@@ -72,11 +78,11 @@ export class TileSheetSource {
     return copy && (await loadStylesheet(copy.stylesheetUrl)) ? copy : undefined
   }
 
-  /** Fetches the sheet, unless the copy is as new as the list. Returns the copy if it then is. */
+  /** Fetches the sheet if that is due. Returns the copy if it is then as new as the list. */
   async refresh(): Promise<TileSheetCopy | undefined> {
     // A request that is under way may be older than the list.
     if (this.fetching) await this.fetching
-    if (!this.isFresh) {
+    if (this.isDue) {
       this.fetching ??= this.fetchCopy()
       await this.fetching
     }
@@ -88,7 +94,8 @@ export class TileSheetSource {
     // With `purpose`, the server leaves a flash message for the next page.
     const headers = { accept: 'text/html', purpose: 'prefetch' }
     const response = await fetchOwnAppResponse(this.path, { headers, timeoutMs: TIMEOUT_MS })
-    this.copy = (response?.ok && parseSheetCopy(this.list, response.text)) || this.copy
+    const copy = response?.ok && parseSheetCopy(this.list, response.text)
+    if (copy) [this.copy, this.fetchedAt] = [copy, Date.now()]
     this.fetching = undefined
   }
 
