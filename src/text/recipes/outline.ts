@@ -12,7 +12,7 @@ import {
   isPlainLine,
   markAsAside
 } from '../outline/line-roles.ts'
-import { hasCapitalisedNouns, OUTLINE_WORDS, toPattern } from '../words/index.ts'
+import { getFirstWord, getLastWord, hasCapitalisedNouns, OUTLINE_WORDS, toPattern } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { findServings } from './servings.ts'
 
@@ -77,11 +77,37 @@ function getSectionWords(line: ClassifiedLine): string {
 /** How many lines above a recipe's ingredients are searched for its title. */
 const MAX_INTRODUCTION_LINES = 20
 
+const isIngredient = (line: ClassifiedLine) =>
+  line.item || isListEntry(line) || hasAmount(line.content) || line.content.includes('@')
+
+/** Whether a line is a web page's rating or button, such as `5 from 32 votes`, `4.6`, `Print Recipe` or `1x2x3x`. */
+function isPageLine({ content, item }: ClassifiedLine): boolean {
+  const words = foldCaseAndAccents(content.replace(/\dx/g, '')).match(/\p{L}+/gu) ?? []
+  const rest = words.filter(word => !OUTLINE_WORDS.pageFillers.has(word))
+  if (item || words.length === 0) return !item && /[★☆(]|\d[.,x]\s?\d/.test(content)
+  return rest.length > 0 && rest.every(word => OUTLINE_WORDS.pageWords.has(word))
+}
+
+/** Marks the ratings and buttons above the heading of the ingredients, and the labels that such a page has after its facts. */
+function classifyPageHeader(lines: Lines, heading: number): void {
+  const header: ClassifiedLine[] = []
+  for (const line of lines.slice(Math.max(0, heading - MAX_INTRODUCTION_LINES), heading).reverse()) {
+    if (isIngredient(line) && !isPageLine(line) && !isRecipeFact(line.content)) break
+    header.unshift(line)
+  }
+  if (!header.some(isPageLine)) return
+  let followsFact = false
+  for (const line of header) {
+    followsFact = isRecipeFact(line.content) || (followsFact && !line.startsParagraph)
+    if (followsFact || isPageLine(line)) markAsAside(line)
+  }
+}
+
+const BYLINE = /^(?:(?:recipe |submitted )?by|por) | team$/i
+
 /** Marks a recipe's title, and what stands between it and `start`. Other short lines may be the items of a list. */
 function classifyIntroduction(lines: Lines, start: number, places: KnownPlaces): void {
   const above = lines.slice(Math.max(0, start - MAX_INTRODUCTION_LINES), start)
-  const isIngredient = (line: ClassifiedLine) =>
-    line.item || isListEntry(line) || hasAmount(line.content) || line.content.includes('@')
   const doubtful: ClassifiedLine[] = []
   const hasFacts = above.some(({ isAside }) => isAside)
   for (let line = above.pop(); line; line = above.pop()) {
@@ -91,7 +117,7 @@ function classifyIntroduction(lines: Lines, start: number, places: KnownPlaces):
       line.heading = toTitle(heading)
     if (heading || (isIngredient(line) && !(hasFacts && above.length === 0 && lines[start]?.heading))) return
     const followsFact = !startsParagraph && above[above.length - 1]?.isAside
-    if (above.length > 0 && (followsFact || isSentence(content) || /^(?:by|por) /i.test(content))) markAsAside(line)
+    if (above.length > 0 && (followsFact || isSentence(content) || BYLINE.test(content))) markAsAside(line)
     else doubtful.push(Object.assign(line, { mayBeHeading: true }))
     if (line.isAside || !startsParagraph) continue
     const isWrittenAlike = isCapitalised(content) || !isCapitalised(lines[start]?.content ?? '')
@@ -101,10 +127,13 @@ function classifyIntroduction(lines: Lines, start: number, places: KnownPlaces):
   }
 }
 
+const hasStepVerb = (text: string): boolean =>
+  isCapitalised(text) && [getFirstWord(text), getLastWord(text)].some(word => OUTLINE_WORDS.stepVerbs.has(word))
+
 /** Whether a line below a method is a step without a full stop, such as `Cut into squares`, rather than a product or a title. */
 const isShortStep = (line: ClassifiedLine, next: string): boolean =>
   isPlainLine(line) &&
-  /^\p{Lu}\p{Ll}+ [\p{Ll}\d]\S* [^@]+$/u.test(line.content) &&
+  (/^\p{Lu}\p{Ll}+ [\p{Ll}\d]\S* [^@]+$/u.test(line.content) || hasStepVerb(line.content)) &&
   !(hasAmount(next) || isRecipeFact(next) || isIngredientsHeading(toHeadingWords(next)))
 
 /** Marks the steps below a method's heading, and the notes after them. They end at a heading or paragraph that has none. */
@@ -133,6 +162,12 @@ export function classifyRecipeLines(lines: Lines, places: KnownPlaces): void {
   const possibleParts: ClassifiedLine[] = []
   const markSection = (line: ClassifiedLine) => {
     line.heading ??= { ...toUnmarkedHeading(stripMarkdownEmphasis(line.content)), kind: 'section' }
+  }
+  for (const [index, line] of lines.entries()) {
+    if (!isIngredientsHeading(getSectionWords(line))) continue
+    classifyPageHeader(lines, index)
+    const next = lines[index + 1]
+    if (next && /x/.test(next.content) && isPageLine(next)) markAsAside(next)
   }
   for (const [index, line] of lines.entries()) {
     const { content } = line

@@ -306,6 +306,8 @@ export const outlineWords = {
     nutrition facts, nutrition per serving, nutritional information`,
   /** The word before a step's number. */
   step: 'step',
+  /** Verbs that make a step of one or two words: `Add salmon`. */
+  stepVerbs: 'add, bake, boil, chill, combine, cover, drain, enjoy, fry, pour, preheat, serve, simmer, stir',
   /** What leads to a part of a recipe: `For the sauce`. */
   forThe: 'for the',
   recipeParts: `sauce, dressing, filling, topping, toppings, base, pastry, syrup, gravy, crumble, ganache, buttercream,
@@ -319,6 +321,11 @@ export const outlineWords = {
   factUnits: 'servings, serving, portions, people, persons, minutes, mins, min, hour, hours, hr, hrs, h, kcal',
   /** What may come before that number. */
   factLeads: 'for, about, around, up to, recipe for, time:',
+  /** The words of a web page's ratings and buttons: `5 from 32 votes`, `Print Recipe`. */
+  pageWords: `vote, votes, rate, rating, ratings, review, reviews, comment, comments, photos, star, stars, print, pin, save,
+    share, jump`,
+  /** The other words that those may have. */
+  pageFillers: 'recipe, a, this, from, out, of, to',
   /** The words beside a number that make a fact the servings. */
   servings: 'serves, servings, serving, feeds, portions, people, persons',
   /** So do these, before a number that ends its line. */

@@ -124,6 +124,7 @@ export const outlineWords = {
   method: 'preparacion, modo de preparacion, elaboracion, instrucciones, procedimiento, pasos, paso a paso',
   methodEndings: 'notas, nota, consejos, consejo, trucos, informacion nutricional',
   step: 'paso',
+  stepVerbs: 'agrega, agregar, anade, anadir, escurre, escurrir, hornea, hornear, mezclar, remueve, servir',
   forThe: 'para el, para la, para los, para las',
   recipeParts: `crema, almibar, sofrito, adobo, aderezo, vinagreta, guarnicion, bizcocho, salsa, relleno, masa, glaseado,
     alino`,
@@ -132,6 +133,8 @@ export const outlineWords = {
     tiempo de preparacion, tiempo de coccion, preparacion, coccion, listo en, dificultad`,
   factUnits: 'personas, persona, raciones, racion, porciones, porcion, comensales',
   factLeads: 'para, unas, unos, receta para',
+  pageWords: 'valoracion, valoraciones, estrellas',
+  pageFillers: 'receta',
   servings: 'sirve, raciones, racion, porciones, porcion, comensales, personas, persona',
 
   sums: 'totales, subtotales, suma',

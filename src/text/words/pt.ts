@@ -143,6 +143,7 @@ export const outlineWords = {
     instrucoes, passo a passo`,
   methodEndings: 'notas, nota, dicas, dica, sugestoes, sugestao, informacao nutricional',
   step: 'passo',
+  stepVerbs: 'acrescente, adicione, asse, coza, escorra, junte, mexa, misture, reserve, sirva, tempere',
   forThe: 'para o, para a, para os, para as',
   recipeParts: `molho, creme, caramelo, merengue, refogado, montagem, finalizacao, guarnicao, acompanhamento,
     acompanhamentos, recheio, cobertura, massa, calda, marinada`,
@@ -152,6 +153,9 @@ export const outlineWords = {
     dificuldade, calorias, autor`,
   factUnits: 'pessoas, pessoa, doses, porcoes, porcao, minutos, hora, horas',
   factLeads: 'para, cerca de, ate, receita para, tempo:',
+  pageWords:
+    'voto, votos, avaliar, avaliacao, avaliacoes, comentarios, estrelas, imprimir, guardar, salvar, partilhar, compartilhar',
+  pageFillers: 'receita, de, em, esta',
   servings: 'serve, doses, porcoes, porcao, pessoas, pessoa',
   servingsLeads: 'para',
 

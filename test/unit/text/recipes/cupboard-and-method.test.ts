@@ -57,6 +57,36 @@ describe('a pasted recipe', () => {
     assert.deepEqual([recipes[0]?.method, recipes[0]?.ingredients], [steps, ['200 g rice', '2 tbsp oil']])
   })
 
+  test('keeps steps of one or two words, but not the shopping below them', () => {
+    const steps = 'Roast the potatoes for 25 mins.\nAdd salmon\nBake 12 mins\nServe'
+    const { parsed, recipes } = readRecipes(`Tray\nServes 2\n2 potatoes\nDirections\n${steps}\n\nMilk\nBin bags`)
+    assert.equal(recipes[0]?.method, steps)
+    assert.deepEqual(
+      parsed.entries.map(({ name }) => name),
+      ['potatoes', 'Milk', 'Bin bags']
+    )
+  })
+
+  for (const [language, header] of [
+    ['en', '5 from 32 votes\nPrint Recipe Pin Recipe\nPrep Time: 10 mins\nServings: 4\nIngredients\n1x2x3x'],
+    ['en', 'A creamy curry for any day.\n★★★★★ 4.9 from 212 votes\nServings: 4\nIngredients'],
+    [
+      'en',
+      'Good Food team\nA star rating of 4.8 out of 5.\n2,912 ratings\nRate\nServes 4\nEasy\nFreezable\nIngredients'
+    ],
+    ['en', '\n4.8 (2912)\n\nServes 4\n\nJump to Recipe\n\nIngredients'],
+    ['de', '4,7 von 5 Sternen (132 Bewertungen)\nRezept drucken\nZutaten für 4 Portionen'],
+    ['es', '4.7 de 56 votos\nImprimir receta\nRaciones: 4\nIngredientes'],
+    ['pt', '4,8 de 120 votos\nImprimir receita\nRendimento: 4 porções\nIngredientes']
+  ])
+    test(`has no item from a web page's header: ${JSON.stringify(header)}`, () => {
+      const { parsed, recipes } = readRecipes(`2 kiwis\n\nTikka Masala\n${header}\n200 g tofu`, language)
+      assert.deepEqual(
+        [parsed.entries.map(({ name }) => name), recipes.map(({ title, servings }) => [title, servings])],
+        [['kiwis', 'tofu'], [['Tikka Masala', 4]]]
+      )
+    })
+
   test('loses its prices in another currency, and keeps those in the list’s', () => {
     const { parsed, recipes } = readRecipes(
       'Burgers\nServes 4\n4 burger buns ($2.99)\n1 tsp salt ($0.02)\n1 lettuce £1'
