@@ -100,6 +100,7 @@ describe('this week’s dinners', BROWSER_SUITE_OPTIONS, () => {
     await page.getByRole('link', { name: 'Salad' }).click()
     await expectText(page.locator('.without'), 'Without: olive oil')
     await locateIngredient(page, 'olive oil').check()
+    await page.locator('.without').waitFor({ state: 'hidden' })
     await locateIngredient(page, 'cumin').uncheck()
     await clickButton(locatePreview(page), 'Add 2 items')
     await page.locator('#quick textarea').fill(SOUP)
