@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { setUpSuiteSite } from '../helper.ts'
+import { eventually, setUpSuiteSite } from '../helper.ts'
 import { expectFocus, recordLiveRegionTexts } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS, translateToPortuguese } from './browser.ts'
 import {
@@ -104,6 +104,41 @@ describe('shopping while a partner changes the list', BROWSER_SUITE_OPTIONS, () 
     await clickButton(card, BOUGHT_ALL)
     await expectItemsOnServer(ana, ['✓ 3 arroz'])
   })
+
+  test('the notice about the rest goes once that is bought', async t => {
+    const { page, ana, rui } = await openFamilyList(t, site, ['arroz'])
+    await goOffline(page)
+    await locateItemCheckbox(page, 'arroz').tap()
+    await expectUnsentChangeCount(page, 1)
+    await rui.raise('arroz', 2)
+    await page.context().setOffline(false)
+    await expectNeedLookMessage(page, 1)
+    await page.reload()
+    await page.locator('#questions p').waitFor()
+    await page.locator('#list li input:not(:checked)').press('Space')
+    await page.locator('#questions p').waitFor({ state: 'detached' })
+    await expectItemsOnServer(ana, ['✓ 1 arroz', '✓ 2 arroz'])
+  })
+
+  for (const [place, name, minutes, expected] of [
+    ['off', 'champô', 0, ['2', '✓ 1']],
+    ['off', 'champô', 3, ['✓ 3']],
+    ['on', 'arroz', 3, ['2', '✓ 1']]
+  ] as const)
+    test(`a tick ${minutes} minutes after a raise ${place} the screen gives ${expected.join(', ')}`, async t => {
+      const { page, ana, rui } = await openFamilyList(t, site, WEEKLY_LIST)
+      await scrollToCentre(locateRow(page, place === 'on' ? name : 'bananas'))
+      await rui.raise(name, 2)
+      await expectArrow(page, place === 'on' ? '' : '↓')
+      // No timer fires, as on a locked phone.
+      await page.clock.setFixedTime(Date.now() + minutes * 60_000)
+      await locateItemCheckbox(page, name).press('Space')
+      await eventually(async () => {
+        const rows = (await ana.items()) as unknown as { tipo: string; quantidade: number; done: boolean }[]
+        const amounts = rows.filter(row => row.tipo === name).map(row => `${row.done ? '✓ ' : ''}${row.quantidade}`)
+        assert.deepEqual(amounts.sort(), expected)
+      })
+    })
 
   test('a tick just after the quantity went up offers the rest, once however often it is pressed', async t => {
     const { page, ana, rui } = await openFamilyList(t, site, ['arroz'])

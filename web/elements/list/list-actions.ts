@@ -52,6 +52,13 @@ export function getFollowUpButtons({ outcome }: OutboxEntry): ToastFollowUpButto
 export const getNoticeSubject = ({ name, outcome }: OutboxEntry): string =>
   (outcome?.json.attention as string | undefined) ?? name
 
+/** Dismisses the notice which says that a row is still to buy, now that the user has ticked or deleted that row. */
+function dismissRemainderNotice(id: string): void {
+  const isAboutRow = ({ name, value }: ToastFollowUpButton) => name === 'confirm' && value.replace(/:\d+$/, '') === id
+  const notice = pageOutbox.entries.find(entry => entry.refusal && getFollowUpButtons(entry).some(isAboutRow))
+  if (notice) void pageOutbox.discard([notice])
+}
+
 /** The list element that the actions are applied to: an `<item-list>`. */
 interface ActionTarget extends HTMLElement {
   readonly isOffline: boolean
@@ -104,6 +111,7 @@ export class ListUserActionHandler {
     const effect = (!checked && this.predictUntick?.(id)) || { before: [{ id, name, isTicked: !checked }] }
     const content = { action: 'marcar', fields, name, item, ...effect }
     void this.send(content).then(entry => entry?.outcome && !isAmidBacklog(entry) && this.announceTick(entry))
+    if (checked) dismissRemainderNotice(id)
   }
 
   /** A second tap undoes a tick, so only screen readers get a message. */
@@ -147,6 +155,7 @@ export class ListUserActionHandler {
         for (const itemRow of findItemRowElements(this.list, id))
           itemRow.classList.toggle('gone', itemRow.matches('.going'))
     })
+    dismissRemainderNotice(id)
     this.list.dismissPanel()
     if (row) (findAdjacentRowCheckbox(row) ?? findRowQuantityButton(row))?.focus({ preventScroll: true })
   }
