@@ -135,8 +135,8 @@ async function type(list: TestList, { ledger }: World, name: string, amount: str
   const replaces = isAsked && sets && page.includes('>Make it ')
   if (isAsked) await list.pressMessageButton(replaces ? /^Make it/ : /^Add up|more$/, page)
   if (replaces) {
-    // What was cut comes off the household's earlier amount first.
-    entry.cut[dimension] = Math.max(0, (entry.cut[dimension] ?? 0) - (entry.own[dimension] ?? 0))
+    // What was cut comes off the dishes first, as when one is taken off. The rest goes with the household's earlier amount.
+    entry.cut[dimension] = Math.min(entry.cut[dimension] ?? 0, sumAll(Object.values(entry.dishes))[dimension] ?? 0)
     delete entry.own[dimension]
   }
   addOwn(entry, amount)

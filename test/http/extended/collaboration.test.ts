@@ -50,10 +50,10 @@ forEachEngine('two users on one list', engine => {
     const { ines, rui, base, id } = await setUpSharedList(t)
     assert.match(await getHeading(ines, '/carrinho/'), /^A minha lista/)
     assert.match(await getHeading(rui, '/carrinho/'), /^A minha lista/)
-    for (const page of ['/', '/partilhar', '/imprimir', '/texto']) {
+    for (const page of ['/', '/imprimir', '/texto']) {
       assert.match(await getHeading(rui, base + page), /Compras · Inês/, page)
     }
-    for (const path of [`${base}/historico`, '/procurar?q=leite'])
+    for (const path of [`${base}/partilhar`, `${base}/historico`, '/procurar?q=leite'])
       assert.match(await getPageText(rui, path), /Compras · Inês/, path)
     assert.match(await getHeading(rui, await createInvitationLinkViaForm(ines)), /Compras · Inês/)
     await rui.get(`${base}/mover`)
