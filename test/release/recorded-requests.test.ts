@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { eventually } from '../helper.ts'
+import { eventually, type TestDatabase } from '../helper.ts'
 import { readCompressedJson } from './dump-files.ts'
 import {
   assertMatchesRecording,
@@ -49,6 +49,20 @@ const omitShortTrip = (stored: StoredData): StoredData => ({
   shop_orders: (stored.shop_orders ?? []).filter(row => row.ordered !== '{"shop":"lidl","names":["tremoços","Nozes"]}')
 })
 
+/**
+ * Release 1.4 recorded no change for a form that added only what was listed. Later requests name the list's versions,
+ * so that record is removed, provided that it changed no item.
+ */
+async function removeEmptyAddition(database: TestDatabase, { request }: RecordedExchange) {
+  if (request.path !== '/carrinho/') return
+  const isLatest = 'list_id = 1 and version = (select version from lists where id = 1)'
+  const isEmpty = `kind = 'add' and json_array_length(detail, '$.items') = 0`
+  const [empty] = await database.query(`select version from changes where ${isLatest} and ${isEmpty}`)
+  if (!empty) return
+  await database.query(`delete from changes where ${isLatest}`)
+  await database.query('update lists set version = version - 1 where id = 1')
+}
+
 async function assertExchangesRepeat(t: TestContext, kind: string) {
   const { database, server } = await startServerOnRecordedDump(t, version, 'before')
   await forEachExchange(kind, async exchange => {
@@ -59,6 +73,7 @@ async function assertExchangesRepeat(t: TestContext, kind: string) {
     const first = summarizeResponse(await sendRecordedRequest(server, request))
     assertMatchesRecording(first, getPromisedPart(exchange, response))
     assert.equal(first.replayed, undefined)
+    await removeEmptyAddition(database, exchange)
     // A shop's order is learned after the response.
     if (stored)
       await eventually(async () =>
@@ -67,6 +82,7 @@ async function assertExchangesRepeat(t: TestContext, kind: string) {
     if (!retry) return
     const data = await readStoredData(database)
     const second = summarizeResponse(await sendRecordedRequest(server, request))
+    await removeEmptyAddition(database, exchange)
     if (retry.status < 400) assert.equal(second.status, retry.status)
     if (retry.replayed) assert.equal(second.replayed, 'true')
     assert.deepEqual(await readStoredData(database), data)
@@ -88,6 +104,7 @@ for (const [kind, subject] of [
         if (!exchange.retry) return
         const response = summarizeResponse(await sendRecordedRequest(server, exchange.request))
         assertMatchesRecording(response, getPromisedPart(exchange, exchange.retry))
+        await removeEmptyAddition(database, exchange)
         assert.deepEqual(await readStoredData(database), data)
       })
     })
