@@ -42,10 +42,14 @@ export interface PreparedWorkloadWrite {
 }
 
 /**
- * Parses a quantity such as `1,5 kg` into thousandths. The page omits a quantity of 1 without a unit, so that is the
- * default.
+ * Parses a quantity such as `1,5 kg` or `2½` into thousandths. The page omits a quantity of 1 without a unit, so that is
+ * the default.
  */
-const parseThousandths = (text: string): number => Math.round((Number.parseFloat(text.replace(',', '.')) || 1) * 1_000)
+function parseThousandths(text: string): number {
+  const [, decimal = '', fraction] = /^([\d.]*)(\p{No})?/u.exec(text.replace(',', '.')) ?? []
+  const [numerator = 0, denominator = 1] = fraction?.normalize('NFKD').split('⁄').map(Number) ?? []
+  return Math.round((Number(decimal) + numerator / denominator || 1) * 1_000)
+}
 
 const ROW_PATTERN = /<li id="item-[^"]*" data-item="(\d+)"([^>]*)>(.*?)<\/li>/gs
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { SimulatedBrowser, SimulatedFormSubmission } from '../../lab/workload/browser.ts'
-import { type PreparedWorkloadWrite, ScrapedItemPage } from '../../lab/workload/list-page.ts'
+import { type PreparedWorkloadWrite, ScrapedItemPage, ScrapedListPage } from '../../lab/workload/list-page.ts'
 import {
   buildTickedItemsFormFields,
   createSignedInClientWithItems,
@@ -206,6 +206,19 @@ describe('the list form without JavaScript', () => {
       extractVisibleText((await client.get('/carrinho/')).text),
       /Pão: 3. Outro que tinha marcado já não está/
     )
+  })
+
+  test('the lab reads each quantity as the page writes it', async t => {
+    const client = await signInWithItems(t, 'Leite')
+    const entry = '2,5 melões\n0,75 couve\n1,5 kg arroz'
+    await submitRowForm(client, '/carrinho/', [...(await buildTickedItemsFormFields(client)), ['entry', entry]])
+    const { rows } = new ScrapedListPage((await client.get('/carrinho/')).text, false)
+    assert.deepEqual(Object.fromEntries(rows.map(({ name, thousandths }) => [name, thousandths])), {
+      Leite: 2_000,
+      melões: 2_500,
+      couve: 750,
+      arroz: 1_500
+    })
   })
 
   test('redirects back to the same shop filter and page', async t => {
