@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { describe, test } from 'node:test'
+import { describe, type TestContext, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
 import { expectFocus, recordLiveRegionTexts } from './accessibility.ts'
@@ -89,7 +89,7 @@ describe('shopping while a partner changes the list', BROWSER_SUITE_OPTIONS, () 
     assert.equal(await page.locator('.unread, unseen-changes button').count(), 0)
   })
 
-  test('an offline tick of an item whose quantity went up leaves the rest to buy', async t => {
+  async function tickOfflineDuringRaise(t: TestContext) {
     const { page, ana, rui } = await openFamilyList(t, site, ['arroz'])
     await goOffline(page)
     await locateItemCheckbox(page, 'arroz').tap()
@@ -98,6 +98,11 @@ describe('shopping while a partner changes the list', BROWSER_SUITE_OPTIONS, () 
     await page.context().setOffline(false)
     await expectNeedLookMessage(page, 1)
     await page.reload()
+    return { page, ana }
+  }
+
+  test('an offline tick of an item whose quantity went up leaves the rest to buy', async t => {
+    const { page, ana } = await tickOfflineDuringRaise(t)
     const card = page.locator('#questions p')
     await card.getByText(translateToPortuguese('seen.raised', { type: 'arroz' })).waitFor()
     await expectItemsOnServer(ana, ['2 arroz', '✓ 1 arroz'])
@@ -106,14 +111,7 @@ describe('shopping while a partner changes the list', BROWSER_SUITE_OPTIONS, () 
   })
 
   test('the notice about the rest goes once that is bought', async t => {
-    const { page, ana, rui } = await openFamilyList(t, site, ['arroz'])
-    await goOffline(page)
-    await locateItemCheckbox(page, 'arroz').tap()
-    await expectUnsentChangeCount(page, 1)
-    await rui.raise('arroz', 2)
-    await page.context().setOffline(false)
-    await expectNeedLookMessage(page, 1)
-    await page.reload()
+    const { page, ana } = await tickOfflineDuringRaise(t)
     await page.locator('#questions p').waitFor()
     await page.locator('#list li input:not(:checked)').press('Space')
     await page.locator('#questions p').waitFor({ state: 'detached' })

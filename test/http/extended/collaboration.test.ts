@@ -53,7 +53,8 @@ forEachEngine('two users on one list', engine => {
     for (const page of ['/', '/imprimir', '/texto']) {
       assert.match(await getHeading(rui, base + page), /Compras · Inês/, page)
     }
-    for (const path of [`${base}/partilhar`, `${base}/historico`, '/procurar?q=leite'])
+    assert.match((await rui.get(`${base}/partilhar`)).text, /<\/h1>\s*<div class="progress"><bdi[^>]*>Compras · Inês</)
+    for (const path of [`${base}/historico`, '/procurar?q=leite'])
       assert.match(await getPageText(rui, path), /Compras · Inês/, path)
     assert.match(await getHeading(rui, await createInvitationLinkViaForm(ines)), /Compras · Inês/)
     await rui.get(`${base}/mover`)

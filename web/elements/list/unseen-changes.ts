@@ -8,8 +8,8 @@ import { describeRemoteChanges, type RemoteChange } from './remote-changes.ts'
 
 /** A row counts as seen after this long on the screen. */
 const SEEN_AFTER_MS = 4_000
-/** A user who scrolls to a row this long after it changed reads it anew. */
-const READ_ANEW_AFTER_MS = 120_000
+/** A tick treats a change off the screen as seen after this long, because the user has to scroll to its row. */
+const OFF_SCREEN_EXPIRY_MS = 120_000
 const STORAGE_PREFIX = 'carrinho-unseen-'
 
 /** Importing `listIncreases` would add the table of units to the script of a first visit. */
@@ -61,7 +61,7 @@ function summarize(changes: readonly RemoteChange[]): string {
 class UnseenChanges extends HTMLElement {
   /** Who added the items that arrived while the page was open. */
   readonly addedBy = new Map<string, string>()
-  private changes = new Map<string, RemoteChange & { readAnewAt?: number | undefined }>()
+  private changes = new Map<string, RemoteChange & { expiresAt?: number | undefined }>()
   /** The ids of the items that the line names. Dismissing it leaves their rows marked. */
   private readonly namedIds = new Set<string>()
   private readonly timers = new Map<string, number>()
@@ -84,9 +84,9 @@ class UnseenChanges extends HTMLElement {
     for (const change of changes.filter(needsAttention)) {
       const { id } = change.item
       const isOutOfSight = findItemRowElements(document, id).every(getArrowTowards)
-      const readAnewAt = isOutOfSight ? Date.now() + READ_ANEW_AFTER_MS : undefined
+      const expiresAt = isOutOfSight ? Date.now() + OFF_SCREEN_EXPIRY_MS : undefined
       // The first change that the user missed has the amount that they know, and says whether the item is new to them.
-      this.changes.set(id, { ...(this.changes.get(id) ?? change), item: change.item, readAnewAt })
+      this.changes.set(id, { ...(this.changes.get(id) ?? change), item: change.item, expiresAt })
       this.namedIds.add(id)
       if (change.kind === 'added') this.addedBy.set(id, change.who)
       this.stopTimer(id)
@@ -96,8 +96,8 @@ class UnseenChanges extends HTMLElement {
 
   /** Returns an item as the user last saw it, if its quantity has gone up since. */
   findLastSeen(id: string): DisplayedItem | undefined {
-    const { earlier, readAnewAt = Number.POSITIVE_INFINITY } = this.changes.get(id) ?? {}
-    return earlier?.isTicked || readAnewAt < Date.now() ? undefined : earlier
+    const { earlier, expiresAt = Number.POSITIVE_INFINITY } = this.changes.get(id) ?? {}
+    return earlier?.isTicked || expiresAt < Date.now() ? undefined : earlier
   }
 
   markSeen(id: string): void {
