@@ -83,7 +83,7 @@ export function toRecipe(
     const written = [stripMarkersAndNumbering(content, /^\d+[.)] /.test(content)).text, texts[index] ?? '']
     return toIngredient(entry, written, language)
   })
-  const method = truncate(readMethod(text, range), MAX_METHOD_LENGTH)
+  const method = truncate(readMethod(text, range, language), MAX_METHOD_LENGTH)
   const { title, url, servings } = range
   return { title, url, servings: servings?.count ?? null, ingredients, ...(method && { method }) }
 }

@@ -1,9 +1,11 @@
 // A recipe's method, which is plain text.
 
+import type { Language } from '../../i18n/languages.ts'
 import { MAX_METHOD_LENGTH } from '../../model/limits.ts'
 import type { FieldError } from '../../shared/field-error.ts'
 import { hasMoreCodePointsThan, stripInvisible } from '../../shared/text.ts'
 import { INLINE_BREAK, LINE_BREAK } from '../markup/text-lines.ts'
+import { withVocabulary } from '../words/vocabulary.ts'
 import { isInRecipe, isMethodHeading, type TextRecipe } from './splitting.ts'
 
 /** Keeps the lines and paragraphs of a text, and turns control characters into spaces. */
@@ -24,9 +26,10 @@ export const isInMethod = (line: { line: number }, { method }: TextRecipe): bool
   method !== undefined && isInRecipe(line, method)
 
 /** Returns the whole method of a pasted recipe without its heading, or an empty text. */
-export function readMethod(text: string, { method }: TextRecipe): string {
+export function readMethod(text: string, { method }: TextRecipe, language: Language): string {
   const lines = method ? text.split(LINE_BREAK).slice(method.firstLine - 1, method.lastLine) : []
-  return cleanMethod(lines.slice(Number(isMethodHeading(lines[0] ?? ''))).join('\n'))
+  const hasHeading = withVocabulary(language, () => isMethodHeading(lines[0] ?? ''))
+  return cleanMethod(lines.slice(Number(hasHeading)).join('\n'))
 }
 
 /** Returns what a preview says about the method that it is going to keep. */

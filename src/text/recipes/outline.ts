@@ -80,11 +80,12 @@ const MAX_INTRODUCTION_LINES = 20
 const isIngredient = (line: ClassifiedLine) =>
   line.item || isListEntry(line) || hasAmount(line.content) || line.content.includes('@')
 
-/** Whether a line is a web page's rating or button, such as `5 from 32 votes`, `4.6`, `Print Recipe` or `1x2x3x`. */
+/** Whether a line is a web page's rating or button, such as `5 from 32 votes`, `4.6` or `Print Recipe`. */
 function isPageLine({ content, item }: ClassifiedLine): boolean {
-  const words = foldCaseAndAccents(content.replace(/\dx/g, '')).match(/\p{L}+/gu) ?? []
+  if (item) return false
+  const words = foldCaseAndAccents(content).match(/\p{L}+/gu)
+  if (!words) return /[★☆(]|\d[.,]\d/.test(content)
   const rest = words.filter(word => !OUTLINE_WORDS.pageFillers.has(word))
-  if (item || words.length === 0) return !item && /[★☆(]|\d[.,x]\s?\d/.test(content)
   return rest.length > 0 && rest.every(word => OUTLINE_WORDS.pageWords.has(word))
 }
 
@@ -103,6 +104,8 @@ function classifyPageHeader(lines: Lines, heading: number): void {
   }
 }
 
+/** The buttons below that heading which multiply the amounts: `1x2x3x`. */
+const SCALE_BUTTONS = /^(?:\dx ?){2,}$/
 const BYLINE = /^(?:(?:recipe |submitted )?by|por) | team$/i
 
 /** Marks a recipe's title, and what stands between it and `start`. Other short lines may be the items of a list. */
@@ -127,8 +130,11 @@ function classifyIntroduction(lines: Lines, start: number, places: KnownPlaces):
   }
 }
 
+/** Only German puts the verb last. In other languages, such a line is a product: `Pasta bake`. */
 const hasStepVerb = (text: string): boolean =>
-  isCapitalised(text) && [getFirstWord(text), getLastWord(text)].some(word => OUTLINE_WORDS.stepVerbs.has(word))
+  isCapitalised(text) &&
+  (OUTLINE_WORDS.stepVerbs.has(getFirstWord(text)) ||
+    (hasCapitalisedNouns() && OUTLINE_WORDS.stepVerbs.has(getLastWord(text))))
 
 /** Whether a line below a method is a step without a full stop, such as `Cut into squares`, rather than a product or a title. */
 const isShortStep = (line: ClassifiedLine, next: string): boolean =>
@@ -167,7 +173,7 @@ export function classifyRecipeLines(lines: Lines, places: KnownPlaces): void {
     if (!isIngredientsHeading(getSectionWords(line))) continue
     classifyPageHeader(lines, index)
     const next = lines[index + 1]
-    if (next && /x/.test(next.content) && isPageLine(next)) markAsAside(next)
+    if (next && SCALE_BUTTONS.test(next.content)) markAsAside(next)
   }
   for (const [index, line] of lines.entries()) {
     const { content } = line

@@ -306,8 +306,8 @@ export const outlineWords = {
     nutrition facts, nutrition per serving, nutritional information`,
   /** The word before a step's number. */
   step: 'step',
-  /** Verbs that make a step of one or two words: `Add salmon`. */
-  stepVerbs: 'add, bake, boil, chill, combine, cover, drain, enjoy, fry, pour, preheat, serve, simmer, stir',
+  /** Verbs that mark a step of one or two words: `Add salmon`. None starts a product's name, unlike `drain`. */
+  stepVerbs: 'add, bake, boil, chill, combine, cover, enjoy, fry, pour, preheat, serve, simmer',
   /** What leads to a part of a recipe: `For the sauce`. */
   forThe: 'for the',
   recipeParts: `sauce, dressing, filling, topping, toppings, base, pastry, syrup, gravy, crumble, ganache, buttercream,

@@ -287,7 +287,7 @@ class EntryPreview extends HTMLElement {
     const { shown } = this.recipes
     const dropsMethods = shown.some(({ method }) => method) && this.submission?.dropsMethods
     return shown.flatMap((recipe, index) => {
-      const method = recipe.method && readMethod(stripMarkup(this.field.value).text, recipe)
+      const method = recipe.method && readMethod(stripMarkup(this.field.value).text, recipe, getInputLanguage())
       const remark = method && describeMethod(method, !dropsMethods)
       return createKeepControls(recipe, index, remark ? t(remark.key, remark.params) : '')
     })

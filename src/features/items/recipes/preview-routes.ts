@@ -115,7 +115,9 @@ async function openPastedRecipe(request: FastifyRequest, deps: EntryTextDeps) {
   // The page's form carries the recipe back.
   const fitsRequest = measureIngredients([...plain.ingredients, method ?? '']) <= MAX_CARRIED_RECIPE_BYTES
   const recipe = fitsRequest ? { ...plain, method } : plain
-  const methodRemark = method ? describeMethod(readMethod(text, range), fitsRequest) : undefined
+  const methodRemark = method
+    ? describeMethod(readMethod(text, range, getInputLanguage(request)), fitsRequest)
+    : undefined
   const isTaken = (line: { line: number }) => isInRecipe(line, range) || isInMethod(line, range)
   if (measureIngredients(recipe.ingredients) > MAX_PREVIEWED_RECIPE_BYTES) return { status: 'recipeTooLong' } as const
   const otherLines = text.split(LINE_BREAK).filter((_, index) => !isTaken({ line: index + 1 }))

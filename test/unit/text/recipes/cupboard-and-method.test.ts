@@ -67,6 +67,18 @@ describe('a pasted recipe', () => {
     )
   })
 
+  for (const name of ['Pasta bake', 'Duvet cover', 'Drain cleaner', 'Stir fry'])
+    test(`does not take ${name} below its method for a step`, () => {
+      const { parsed } = readRecipes(`Tray\nServes 2\n2 potatoes\nDirections\nRoast the potatoes.\n${name}`)
+      assert.equal(parsed.entries.at(-1)?.name, name)
+    })
+
+  test('keeps a German step that ends in its verb', () => {
+    const steps = 'Die Kartoffeln 25 Minuten garen.\nLachs dazugeben'
+    const { recipes } = readRecipes(`Blech\n2 Portionen\n2 Kartoffeln\nZubereitung\n${steps}`, 'de')
+    assert.equal(recipes[0]?.method, steps)
+  })
+
   for (const [language, header] of [
     ['en', '5 from 32 votes\nPrint Recipe Pin Recipe\nPrep Time: 10 mins\nServings: 4\nIngredients\n1x2x3x'],
     ['en', 'A creamy curry for any day.\n★★★★★ 4.9 from 212 votes\nServings: 4\nIngredients'],
