@@ -26,6 +26,7 @@ import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from './prices/doubts.ts
 import { extractPrice } from './prices/prices.ts'
 import { moveMeasuresToNote } from './recipes/bracketed-measures.ts'
 import { dropSettledAmountDoubts, readAsIngredients, withoutForeignPrice } from './recipes/ingredient-entries.ts'
+import { classifyRecipeLines } from './recipes/outline.ts'
 import { looksLikeRecipe, moveRecipeSizesToNotes } from './recipes/sizes.ts'
 import { isInRecipe, readPossibleTitle, splitByRecipe, type TextRecipe } from './recipes/splitting.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
@@ -108,7 +109,7 @@ export function readText(
   const ownLayout = findOwnLayout(decoded.lines, { shops, aisleNames })
   const ownShops = ownLayout?.shops ?? []
   const places = createKnownPlaces({ shops, aisleNames }, ownShops)
-  const lines = classifyLines(decoded.lines, { places, isFile, ownLayout })
+  const lines = classifyLines(decoded.lines, { places, isFile, ownLayout, classifyRecipeLines })
   const title = readPossibleTitle(lines, places, hasTitle)
   const parts = isFile || ownShops.length > 0 ? [] : splitByRecipe(lines)
   const itemTexts = lines.filter(isItemLine).map(({ content, item }) => (item ? '' : content))

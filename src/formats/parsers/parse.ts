@@ -1,6 +1,6 @@
 import type { MessageKey } from '../../i18n/index.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES } from '../../model/limits.ts'
-import { stripMarkup } from '../../text/markup/markup.ts'
+import { stripMarkup } from '../../text/strip-markup.ts'
 import { withVocabulary } from '../../text/words/vocabulary.ts'
 import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
 import { findExceededLimit, rejectFile, sanitizeListName, toExcerpt } from './collector.ts'

@@ -2,7 +2,6 @@
 
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from '../markup/bullets-and-checkboxes.ts'
 import type { TextLine } from '../markup/text-lines.ts'
-import { classifyRecipeLines } from '../recipes/outline.ts'
 import {
   classifyHeading,
   isListTitle,
@@ -23,6 +22,7 @@ interface OutlineOptions {
   /** In a file, an unknown heading is a new shop, and a likely title names the list. Typed text needs more evidence. */
   isFile: boolean
   ownLayout: OwnLayout | undefined
+  classifyRecipeLines(lines: Lines, places: KnownPlaces): void
 }
 
 type Lines = readonly ClassifiedLine[]
@@ -140,7 +140,7 @@ export function classifyLines(textLines: readonly TextLine[], options: OutlineOp
     return lines
   }
   classifyTotals(lines)
-  classifyRecipeLines(lines, options.places)
+  options.classifyRecipeLines(lines, options.places)
   classifyUnmarkedAisles(lines, options.places)
   classifyFirstLine(lines, options)
   classifyBareHeadings(lines, options)

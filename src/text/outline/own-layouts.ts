@@ -1,7 +1,6 @@
 /** Recognises the texts that we write by their layout, as they have no marker. In them, `# Padaria` is no aisle. */
 
 import type { TextLine } from '../markup/text-lines.ts'
-import { endsInServings } from '../recipes/servings.ts'
 import { OUTLINE_WORDS } from '../words/index.ts'
 import { createNamedAisleFinder } from './aisle-names.ts'
 import {
@@ -12,6 +11,7 @@ import {
   toHeadingWords,
   toUnmarkedHeading
 } from './headings.ts'
+import { endsInServings } from './servings.ts'
 
 export interface OwnLayout {
   kind: 'sentList' | 'export'

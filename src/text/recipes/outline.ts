@@ -12,9 +12,9 @@ import {
   isPlainLine,
   markAsAside
 } from '../outline/line-roles.ts'
+import { findServings } from '../outline/servings.ts'
 import { getFirstWord, getLastWord, hasCapitalisedNouns, OUTLINE_WORDS, toPattern } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
-import { findServings } from './servings.ts'
 
 const buildLead = (): string => `(?:${toPattern(OUTLINE_WORDS.factLeads)} )?`
 const getLabelledFactRegex = cacheByVocabulary(

@@ -11,9 +11,9 @@ import {
   toUnmarkedHeading
 } from '../outline/headings.ts'
 import { type ClassifiedLine, isCapitalised, isItemLine, isPlainLine, markAsAside } from '../outline/line-roles.ts'
+import { endsInServings, findServings } from '../outline/servings.ts'
 import { OUTLINE_WORDS } from '../words/index.ts'
 import { isRecipeFact } from './outline.ts'
-import { endsInServings, findServings } from './servings.ts'
 import { introducesIngredients } from './sizes.ts'
 import { isStaple } from './staples.ts'
 

@@ -12,12 +12,12 @@ import {
   type Recipe
 } from '../../../src/model/recipes/recipe.ts'
 import type { QuickEntryParseResult } from '../../../src/text/entries.ts'
-import { stripMarkup } from '../../../src/text/markup/markup.ts'
 import { readAsIngredients } from '../../../src/text/recipes/ingredient-entries.ts'
 import { readIngredients, toRecipe } from '../../../src/text/recipes/ingredients.ts'
 import { listScalingDoubts, scaleIngredient } from '../../../src/text/recipes/scaling.ts'
 import { isInRecipe, type TextRecipe } from '../../../src/text/recipes/splitting.ts'
 import { startsUnchecked } from '../../../src/text/recipes/staples.ts'
+import { stripMarkup } from '../../../src/text/strip-markup.ts'
 import { getInputLanguage } from '../../shared/texts.ts'
 import { readCupboard } from './preview-cupboard.ts'
 import type { PreviewEntry, PreviewItem } from './preview-items.ts'

@@ -8,11 +8,11 @@ import type { ShopService } from '../../../lists/shops/service.ts'
 import { toIngredientFields } from '../../../model/recipes/adding.ts'
 import type { FieldError } from '../../../shared/field-error.ts'
 import type { QuickEntryLineError, QuickEntryParseResult } from '../../../text/entries.ts'
-import { mayBeTable } from '../../../text/markup/table-hint.ts'
 import { LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../text/markup/text-lines.ts'
 import { dropSettledPriceDoubts, isPriceForEachDoubtful } from '../../../text/prices/doubts.ts'
 import { findMoney } from '../../../text/prices/money.ts'
 import { isInRecipe } from '../../../text/recipes/splitting.ts'
+import { mayBeTable } from '../../../text/table-hint.ts'
 import { withVocabulary } from '../../../text/words/vocabulary.ts'
 
 export interface EntryTextDeps {

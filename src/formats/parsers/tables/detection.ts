@@ -5,7 +5,7 @@ import {
   mayBeTable,
   SAMPLE_ROWS,
   withDigitsForCents
-} from '../../../text/markup/table-hint.ts'
+} from '../../../text/table-hint.ts'
 import { isMarkdownRule, iterateCsvRows, MAX_CELLS, splitMarkdownRow, trimCell } from './cells.ts'
 import { areProducts, assignColumnKinds, createColumns, findPlaceKind, isNumberCell, isVagueAmount } from './columns.ts'
 import { countFilledCells, findFirstHeader, findFirstItem, isOwnExport, rateTitles } from './headers.ts'

@@ -1,6 +1,5 @@
 import { V1_ITEM_FIELD_KEYS } from '../../../model/items/fields.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
-import { SAMPLE_ROWS } from '../../../text/markup/table-hint.ts'
 import { findAisleByHeading } from '../../../text/outline/aisle-names.ts'
 import {
   classifyPlace,
@@ -11,6 +10,7 @@ import {
 } from '../../../text/outline/headings.ts'
 import { isCapitalised } from '../../../text/outline/line-roles.ts'
 import { isTotalLabel } from '../../../text/outline/totals.ts'
+import { SAMPLE_ROWS } from '../../../text/table-hint.ts'
 import { FIELD_WORDS } from '../../../text/words/index.ts'
 import { COLUMN_TITLES } from '../../column-titles.ts'
 import { isBoughtCell } from '../cells/bought.ts'

@@ -1,5 +1,5 @@
-import { stripMarkup } from '../../../text/markup/markup.ts'
-import { SAMPLE_ROWS } from '../../../text/markup/table-hint.ts'
+import { stripMarkup } from '../../../text/strip-markup.ts'
+import { SAMPLE_ROWS } from '../../../text/table-hint.ts'
 import { withVocabulary } from '../../../text/words/vocabulary.ts'
 import { COLUMN_ROLES, type ColumnRole, type ImportParseOptions } from '../../types.ts'
 import { normalizeLineEndings } from '../line-endings.ts'

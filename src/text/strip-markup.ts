@@ -1,11 +1,11 @@
 /** Removes the markup of a pasted or imported note. Every line keeps its number. */
 
-import { isNameHeader } from '../outline/headings.ts'
-import { findOwnLayout } from '../outline/own-layouts.ts'
-import type { OutlineLine } from '../remarks.ts'
-import { extractFrontMatter, stripCodeFences } from './front-matter.ts'
-import { convertHtmlToText } from './html-text.ts'
-import { decodeTextLines, LINE_BREAK } from './text-lines.ts'
+import { extractFrontMatter, stripCodeFences } from './markup/front-matter.ts'
+import { convertHtmlToText } from './markup/html-text.ts'
+import { decodeTextLines, LINE_BREAK } from './markup/text-lines.ts'
+import { isNameHeader } from './outline/headings.ts'
+import { findOwnLayout } from './outline/own-layouts.ts'
+import type { OutlineLine } from './remarks.ts'
 
 /** An unclosed block matches up to the end, so that the text is searched only once. */
 const HIDDEN_HTML = /<!--.*?(?:(-->)|$)|<(head|style|script)[\s>].*?(?:(<\/\2>)|$)|(<!doctype[^<>]*>)/gis

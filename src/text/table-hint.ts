@@ -1,13 +1,13 @@
 /** Tells lines from possible tables, without the code that reads tables, which browsers do not load. */
 
-import type { Language } from '../../i18n/languages.ts'
-import { isNameHeader } from '../outline/headings.ts'
-import { joinIngredientColumns } from '../recipes/columns.ts'
-import { withVocabulary } from '../words/vocabulary.ts'
-import { stripBulletsAndCheckboxes } from './bullets-and-checkboxes.ts'
-import { parsePastedChatMessage } from './chat-messages.ts'
-import { stripMarkup } from './markup.ts'
-import { ITEM_NOTE_LINE_REGEX, LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from './text-lines.ts'
+import type { Language } from '../i18n/languages.ts'
+import { stripBulletsAndCheckboxes } from './markup/bullets-and-checkboxes.ts'
+import { parsePastedChatMessage } from './markup/chat-messages.ts'
+import { ITEM_NOTE_LINE_REGEX, LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from './markup/text-lines.ts'
+import { isNameHeader } from './outline/headings.ts'
+import { joinIngredientColumns } from './recipes/columns.ts'
+import { stripMarkup } from './strip-markup.ts'
+import { withVocabulary } from './words/vocabulary.ts'
 
 /** How many lines are sampled to detect a table and to guess its columns. */
 export const SAMPLE_ROWS = 60
