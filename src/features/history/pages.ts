@@ -130,11 +130,11 @@ export function registerHistoryRoutes(
       )
       const { base } = request.list
       return sendPage(reply, {
-        json: async () => ({
-          version: loaded.list.version,
-          changes: entries.map(await createEntryPresenter(request, loaded, entries)),
-          older: older ?? null
-        }),
+        json: async () => {
+          const changes = entries.map(await createEntryPresenter(request, loaded, entries))
+          const last = changes.find((change, index) => change.canUndo && !change.isOthers && !isUndo(entries[index]))
+          return { version: loaded.list.version, changes, older: older ?? null, last: last ?? null }
+        },
         page: async () => {
           const groups = groupConsecutiveTicks(entries)
           const presentEntry = await createEntryPresenter(request, loaded, groups)
@@ -167,16 +167,12 @@ export function registerHistoryRoutes(
     const snapshot =
       version === undefined ? undefined : await historyService.findSnapshot(request.db, request.list, version)
     if (!snapshot) throw notFoundError()
-    const { entries } = await historyService.getPage(request.db, request.list, {
-      before: snapshot.version + 1,
-      limit: 1
-    })
-    const latest = await historyService.getPage(request.db, request.list, { limit: 1 })
+    const change = await historyService.findLatestChange(request.db, request.list, snapshot.version)
+    const latest = await historyService.findLatestChange(request.db, request.list, loaded.list.version)
     const lang = getRequestLanguage(request)
     // The order of shops has no history, so the old list is shown in today's order.
     const view = wantsJson(request) ? undefined : await itemService.findListView(request.db, request.list)
     const format = getPriceFormat(request, view?.list ?? { currency: '' })
-    const [change] = entries
     const cleared = (
       change?.kind === 'clear' && change.version === snapshot.version ? change.detail.items : []
     ).flatMap(({ id, before, after }) => (after === null ? { ...(before as ItemContent), id } : []))
@@ -226,8 +222,8 @@ export function registerHistoryRoutes(
           ),
           done: rows.filter(({ isDone }) => isDone).map(withPictures),
           // Restoring a backup advances the list's version without a change.
-          isLatest: [loaded.list.version, latest.entries[0]?.version].includes(snapshot.version),
-          mayWrite: hasRole(request.list.role, 'writer'),
+          isLatest: [loaded.list.version, latest?.version].includes(snapshot.version),
+          canRestore: snapshot.canRestore && hasRole(request.list.role, 'writer'),
           operation: generateRandomId()
         })
     })
@@ -270,6 +266,9 @@ export function registerHistoryRoutes(
     })
   }
 }
+
+/** The menu's Undo passes over these, so that pressing it again goes further back. A restore and a redo are not among them. */
+const isUndo = (entry?: ChangeWithUndoFlag): boolean => entry?.detail.undoes !== undefined && !entry.detail.again
 
 type ItemState = Partial<ItemContent>
 

@@ -8,7 +8,8 @@ import type { ListStore } from '../store.ts'
 import { findItemEventAuthors, findOthersAdditions } from './authors.ts'
 import type { ChangeWithAuthor, HistoryChange } from './queries.ts'
 import { ITEM_SEARCH_LIMITS, visitChangesSince } from './scans.ts'
-import { canUndoChange, createUndoOperations, getAuthorNameUnlessSelf } from './undo.ts'
+import { createUndoOperations, getAuthorNameUnlessSelf, isWithinUndoWindow, mayAttemptUndo } from './undo.ts'
+import { findUndoableVersions } from './undo-forecast.ts'
 
 const PAGE_SIZE = 50
 
@@ -82,11 +83,16 @@ export function createHistoryService(store: ListStore) {
         db,
         rows.map(({ detail }) => detail)
       )
+      const undoable = await findUndoableVersions(store, db, list, rows)
       return {
-        entries: rows.map(change => ({ ...change, canUndo: canUndoChange(change, list.role) })),
+        entries: rows.map(change => ({ ...change, canUndo: undoable.has(change.version) })),
         older: hasMore ? rows.at(-1)?.version : undefined
       }
     },
+
+    /** Finds the latest change up to a version. */
+    findLatestChange: async (db: DbSession, list: ListAccess, version: number): Promise<HistoryChange | undefined> =>
+      (await history.findPage(db, list, { before: version + 1, limit: 1 })).rows[0],
 
     /** Finds the change that removed all of these items, if it can be undone. */
     async findRemoval(
@@ -99,7 +105,7 @@ export function createHistoryService(store: ListStore) {
         const touched = change.detail.items.filter(item => wanted.has(item.id) && isEffectiveChange(item))
         if (touched.length === 0) continue
         const removed = touched.filter(({ after }) => after === null)
-        if (!canUndoChange(change, list.role) || removed.length < wanted.size) return undefined
+        if (!mayAttemptUndo(change, list.role) || removed.length < wanted.size) return undefined
         const { version, detail } = change
         const who = getAuthorNameUnlessSelf(list, change)
         return { version, name: removed[0]?.before?.name ?? '', isMove: detail.pair !== undefined, who }
@@ -141,22 +147,25 @@ export function createHistoryService(store: ListStore) {
       db: DbSession,
       list: ListAccess,
       version: number
-    ): Promise<{ version: number; items: Item[] } | undefined> {
+    ): Promise<{ version: number; items: Item[]; canRestore: boolean } | undefined> {
       const current = await items.findListWithItems(db, list)
       if (!current || version > current.list.version || version < list.historyStart) return undefined
       const snapshot = indexItemContentsById(current.items)
       let reached = current.list.version
+      let canRestore = false
       for await (const change of history.iterateBackwards(db, current.list.id, {
         after: version,
         before: current.list.version + 1
       })) {
         revertChanges(snapshot, change.detail.items)
         reached = change.version - 1
+        canRestore = isWithinUndoWindow(change, Date.now())
       }
       // After a backup is restored, the next change has a much higher version.
       if (reached !== version && !(await history.exists(db, current.list.id, version))) return undefined
       return {
         version,
+        canRestore,
         items: [...snapshot]
           .map(([id, content]) => ({ id, version, quantity: toLegacyQuantity(content.thousandths), ...content }))
           .sort((a, b) => b.id - a.id)

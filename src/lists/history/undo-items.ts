@@ -17,7 +17,7 @@ import { type LockedList, listWriter, toItemContent } from '../changes/list-writ
 import { dropConflictingUids } from '../changes/uids.ts'
 import { resolveItemAisles } from '../layout/queries.ts'
 import { collectPictureHashes, copyPicturesToAccount } from '../pictures/quota.ts'
-import { traceItems } from './item-trace.ts'
+import { readChangesSince } from './changes-since.ts'
 
 /** Applies an undo to the items of locked lists. Each function returns the detail entries that record it. */
 
@@ -36,11 +36,46 @@ const dropsLaterDishes = (item: ItemContent, after: Partial<ItemContent> | null)
   item.needs !== '' &&
   listDishNeeds(decodeRow({ ...item, ...after })).length < listDishNeeds(decodeRow(item)).length
 
+/** Whether an entry of an undo fits the item that has its id. An item that was moved away may have been moved back. */
+export const fitsItem = ({ before, after }: ItemChange, item: ItemContent | undefined): boolean =>
+  before === null ? !item : item !== undefined && isUnchangedSince(item, before) && !dropsLaterDishes(item, after)
+
 /**
- * An undo acts on the items as its change left them. Their tick and their amounts belong together, although a change
- * records only one of them.
- * @throws `Rollback` if undoing these entries would hide a need that came later, or alter a later purchase
+ * Whether undoing an entry would hide a need that came later, or alter a later purchase. An item's tick and its amounts
+ * belong together, although a change records only one of them.
+ * @param later what has happened to the list after the entry's change
  */
+export function hidesLaterNeed(entry: ItemChange, item: Item | undefined, later: LaterChanges): boolean {
+  const { id, before, after } = entry
+  if (!item || !before || !after || !later.earlier.has(id) || !isEffectiveChange(entry)) return false
+  const [seen, reverted] = [
+    { ...item, ...later.earlier.get(id) },
+    { ...item, ...before }
+  ]
+  const changesAmounts = !hasSameAmounts(decodeRow(item), decodeRow(reverted))
+  const [wasTicked, isTicked, willBeTicked] = [seen, item, reverted].map(({ doneAt }) => doneAt !== null)
+  if (changesAmounts && isTicked !== wasTicked) return true
+  if (later.purchasedIds.has(id) && (changesAmounts || willBeTicked !== isTicked)) return true
+  const willBeFolded = hasSnoozes(before)
+  if (willBeFolded && item.urgentAt !== seen.urgentAt) return true
+  const willBeHidden = willBeFolded || (willBeTicked && !isTicked)
+  return Boolean(willBeHidden && divideRow(decodeRow(item), decodeRow(seen), 'needs').rest)
+}
+
+/** What has happened to a list's items after a version. */
+export interface LaterChanges {
+  /** @see ChangesSince */
+  earlier: Map<number, Partial<ItemContent>>
+  /** The items that have left the basket, and still count as bought. */
+  purchasedIds: Set<number>
+}
+
+export async function readLaterChanges(db: Db, list: LockedList, version: number): Promise<LaterChanges> {
+  const { earlier, purchases } = await readChangesSince(db, list, version)
+  return { earlier: new Map(earlier), purchasedIds: new Set(purchases.map(({ id }) => id)) }
+}
+
+/** @throws `Rollback` if one of the entries of the change with this version `hidesLaterNeed` */
 export async function assertUndoKeepsNeeds(
   tx: Db,
   list: LockedList,
@@ -48,24 +83,11 @@ export async function assertUndoKeepsNeeds(
   version: number
 ): Promise<void> {
   if (version === list.version - 1) return
-  const earlier = new Map(
-    entries.filter(isEffectiveChange).flatMap(({ id, before, after }) => (before && after ? [[id, before]] : []))
-  )
-  const found = await listWriter.findByIds(tx, list, [...earlier.keys()])
-  for (const { id, seen, hasLeftBasket } of (
-    await traceItems(tx, list, [...found.keys()], found, { version })
-  ).values()) {
-    const item = found.get(id) as Item
-    const reverted = { ...item, ...earlier.get(id) }
-    const changesAmounts = !hasSameAmounts(decodeRow(item), decodeRow(reverted))
-    const [wasTicked, isTicked, willBeTicked] = [seen, item, reverted].map(({ doneAt }) => doneAt !== null)
-    if (changesAmounts && isTicked !== wasTicked) throw overtakenError()
-    if (hasLeftBasket && (changesAmounts || willBeTicked !== isTicked)) throw overtakenError()
-    const willBeFolded = hasSnoozes(earlier.get(id) ?? {})
-    if (willBeFolded && item.urgentAt !== seen.urgentAt) throw overtakenError()
-    const willBeHidden = willBeFolded || (willBeTicked && !isTicked)
-    if (willBeHidden && divideRow(decodeRow(item), decodeRow(seen), 'needs').rest) throw overtakenError()
-  }
+  const editedIds = entries.flatMap(({ id, before, after }) => (before && after ? id : []))
+  const found = await listWriter.findByIds(tx, list, editedIds)
+  if ([...found.values()].every(item => item.version <= version)) return
+  const later = await readLaterChanges(tx, list, version)
+  if (entries.some(entry => hidesLaterNeed(entry, found.get(entry.id), later))) throw overtakenError()
 }
 
 /**
@@ -88,12 +110,10 @@ export async function applyItemChanges(
   )
   const changes = (await dropConflictingUids(tx, list, requested)).map(change => {
     const item = found.get(change.id)
-    // An item that was moved away may have been moved back since.
-    if (change.before === null && item) throw overtakenError()
-    if (change.before === null) return change
-    if (!item || !isUnchangedSince(item, change.before)) throw overtakenError()
-    if (dropsLaterDishes(item, change.after)) throw overtakenError()
-    return 'uid' in change.before ? { ...change, before: { ...change.before, uid: item.uid } } : change
+    if (!fitsItem(change, item)) throw overtakenError()
+    return item && change.before && 'uid' in change.before
+      ? { ...change, before: { ...change.before, uid: item.uid } }
+      : change
   })
   const removed = changes.flatMap(({ id, after }) => (after === null ? id : []))
   const missing = changes.filter(({ before }) => before === null)
@@ -119,6 +139,14 @@ interface ItemMoveSide {
   items: readonly ItemChange[]
 }
 
+/** Whether the items of a move are on its target list as they arrived. */
+export const areUnchangedSinceArrival = (arrivals: readonly ItemChange[], items: readonly Item[]): boolean => {
+  const itemsById = new Map(items.map(item => [item.id, item]))
+  return arrivals.every(
+    ({ id, after }) => itemsById.has(id) && isUnchangedSince(itemsById.get(id) as Item, after ?? {})
+  )
+}
+
 /**
  * Moves items back to their source list.
  * @throws `Rollback` if an item has changed since the move, or the source list would grow too long
@@ -133,10 +161,9 @@ export async function revertItemMove(
   const departures = new Map(source.items.map(({ id, before }) => [id, before as ItemContent]))
   const arrivals = new Map(target.items.map(({ id, after }) => [id, after as ItemContent]))
   const moved = ids.flatMap(id => found.get(id) ?? [])
-  if (moved.length < ids.length) throw overtakenError()
   // An older server leaves an item's own aisle in its row, and does not record it.
   const resolved = await resolveItemAisles(tx, target.list, moved)
-  if (!resolved.every(item => isUnchangedSince(item, arrivals.get(item.id) ?? {}))) throw overtakenError()
+  if (!areUnchangedSinceArrival(target.items, resolved)) throw overtakenError()
   await assertUndoCapacity(tx, source.list, moved.length)
   const addition = { ownerId: source.list.ownerId, actorId, at, isExempt: true }
   await copyPicturesToAccount(tx, collectPictureHashes(moved), target.list.ownerId, addition)

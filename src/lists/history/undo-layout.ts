@@ -1,7 +1,12 @@
 // Takes back what a change did to its list's aisles.
 
 import { getAisleId, isOwnAisleId } from '../../model/aisles/item-aisle.ts'
-import { isLayoutUnchangedSince, type LayoutChange, revertLayoutChange } from '../../model/layout/layout.ts'
+import {
+  type AisleLayout,
+  isLayoutUnchangedSince,
+  type LayoutChange,
+  revertLayoutChange
+} from '../../model/layout/layout.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import { type ChangeDetail, type ItemChange, invertItemChanges } from '../changes/diff.ts'
@@ -21,16 +26,27 @@ export async function revertItemAisles(tx: Db, list: LockedList, moved: readonly
   return reverted
 }
 
+const listAddedAisleIds = ({ names }: LayoutChange): string[] =>
+  names.flatMap(({ key, before }) => (before === null && isOwnAisleId(key) ? key : []))
+
+/** Whether the same names and orders are unchanged since, and no aisle that would go has one of these items. */
+export function canRevertLayout(
+  layout: AisleLayout,
+  change: LayoutChange,
+  items: readonly { aisle: string }[]
+): boolean {
+  const addedIds = listAddedAisleIds(change)
+  return isLayoutUnchangedSince(layout, change) && !items.some(({ aisle }) => addedIds.includes(getAisleId(aisle)))
+}
+
 /**
  * Reverts a change of the layout, after that of the items. Returns the members of the undo's detail.
- * @throws `Rollback` if the same names or orders were changed since, or an aisle that would go has items
+ * @throws `Rollback` unless `canRevertLayout`
  */
 export async function revertLayout(tx: Db, list: LockedList, change: LayoutChange): Promise<Partial<ChangeDetail>> {
-  const addedIds = change.names.flatMap(({ key, before }) => (before === null && isOwnAisleId(key) ? key : []))
-  const items = addedIds.length > 0 ? await listWriter.findAll(tx, list) : []
-  const isInUse = items.some(({ aisle }) => addedIds.includes(getAisleId(aisle)))
+  const items = listAddedAisleIds(change).length > 0 ? await listWriter.findAll(tx, list) : []
   return updateLayout(tx, list, layout => {
-    if (isInUse || !isLayoutUnchangedSince(layout, change)) throw new Rollback({ status: 'overtaken' })
+    if (!canRevertLayout(layout, change, items)) throw new Rollback({ status: 'overtaken' })
     revertLayoutChange(layout, change)
   })
 }

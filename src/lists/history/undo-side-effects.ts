@@ -27,7 +27,7 @@ const BATCH_ROWS = 20
 const { listId, version, kind, undoneBy, currencyBefore, sideEffects } = changes
 
 /** Yields the stored side effects, latest first. */
-async function* iterateSideEffects(
+export async function* iterateSideEffects(
   tx: Db,
   list: LockedList,
   { first, last }: UndoneVersions

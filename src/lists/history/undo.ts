@@ -19,7 +19,13 @@ import {
   type RecipeChange,
   revertChanges
 } from '../changes/diff.ts'
-import { indexItemContentsById, type LockedList, listWriter, toListSettings } from '../changes/list-writer.ts'
+import {
+  indexItemContentsById,
+  type ListRow,
+  type LockedList,
+  listWriter,
+  toListSettings
+} from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, toChangeResult } from '../changes/results.ts'
 import { type LayoutRejection, readLayout, updateLayout } from '../layout/queries.ts'
 import {
@@ -36,6 +42,8 @@ import { revertSideEffects } from './undo-side-effects.ts'
 
 /** How long a change can be undone. */
 export const UNDO_WINDOW_MS = 30 * DAY_MS
+
+export const isWithinUndoWindow = ({ at }: { at: number }, now: number): boolean => at >= now - UNDO_WINDOW_MS
 
 /**
  * The reasons why an undo is rejected. `notFound`: there is no such change that the caller may undo. `undone`: it was
@@ -89,9 +97,15 @@ const isUndoable = ({ detail, kind }: HistoryChange, role: ListRole): boolean =>
         detail.cooked ??
         detail.payment) !== undefined || detail.items.some(isEffectiveChange)
 
-/** Returns whether an undo may be attempted. It still fails if the same items were changed since. */
-export const canUndoChange = (change: HistoryChange, role: ListRole): boolean =>
-  change.undoneBy === null && change.at >= Date.now() - UNDO_WINDOW_MS && isUndoable(change, role)
+/** Returns whether an undo may be attempted. ./undo-forecast.ts says whether it would succeed. */
+export const mayAttemptUndo = (change: HistoryChange, role: ListRole): boolean =>
+  change.undoneBy === null && isWithinUndoWindow(change, Date.now()) && isUndoable(change, role)
+
+/** Whether the settings that a change set still have those values. */
+export function areSettingsUnchangedSince(list: ListRow, after: Partial<ListSettings>): boolean {
+  const current = toListSettings(list)
+  return Object.entries(after).every(([field, value]) => current[field as keyof ListSettings] === value)
+}
 
 /** Reverts a change's side effects after its items, and returns the undo to record. */
 async function finishUndo(
@@ -124,28 +138,40 @@ async function revertAisleCorrections(tx: Db, list: LockedList, corrections: rea
   return aisles.length > 0 ? { aisles } : {}
 }
 
-/** Creates the operations that undo changes of a list. */
-export function createUndoOperations({ accounts, changes, history, items, members }: ListStore) {
-  /**
-   * Returns the other list of a move, if it still exists and the account may undo the move there. An undo never reads
-   * or changes any other list.
-   */
-  const findWritable = async (db: Db, accountId: number, pair: MovePair): Promise<ListAccess | undefined> => {
-    const access = await members.resolveAccess(db, accountId, pair.listId)
-    const mayUndo = hasRole(access.role, 'writer') && pair.version > access.historyStart
-    return mayUndo && (await items.findList(db, access)) ? access : undefined
-  }
+/**
+ * Returns the other list of a move, if it still exists and the account may undo the move there. An undo never reads
+ * or changes any other list.
+ */
+const findWritable = async (
+  { items, members }: ListStore,
+  db: Db,
+  accountId: number,
+  pair: MovePair
+): Promise<ListAccess | undefined> => {
+  const access = await members.resolveAccess(db, accountId, pair.listId)
+  const mayUndo = hasRole(access.role, 'writer') && pair.version > access.historyStart
+  return mayUndo && (await items.findList(db, access)) ? access : undefined
+}
 
-  /**
-   * Returns the other list if a move is to be undone on both. Returns undefined if the account cannot write to that
-   * list, or if that side has already been undone alone.
-   */
-  const findPairedList = async (db: Db, accountId: number, pair: MovePair): Promise<ListAccess | undefined> => {
-    const access = await findWritable(db, accountId, pair)
-    const undoneBy = access && (await history.find(db, pair.listId, pair.version))?.undoneBy
-    const undo = undoneBy ? await history.find(db, pair.listId, undoneBy) : undefined
-    return undo?.detail.undoes === pair.version && !undo.detail.pair ? undefined : access
-  }
+/**
+ * Returns the other list if a move is to be undone on both. Returns undefined if the account cannot write to that
+ * list, or if that side has already been undone alone.
+ */
+export const findPairedList = async (
+  store: ListStore,
+  db: Db,
+  accountId: number,
+  pair: MovePair
+): Promise<ListAccess | undefined> => {
+  const access = await findWritable(store, db, accountId, pair)
+  const undoneBy = access && (await store.history.find(db, pair.listId, pair.version))?.undoneBy
+  const undo = undoneBy ? await store.history.find(db, pair.listId, undoneBy) : undefined
+  return undo?.detail.undoes === pair.version && !undo.detail.pair ? undefined : access
+}
+
+/** Creates the operations that undo changes of a list. */
+export function createUndoOperations(store: ListStore) {
+  const { accounts, changes, history } = store
 
   /** Reverts a change to the list's own settings, such as its name. */
   const revertListSettings = async (
@@ -153,9 +179,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
     list: LockedList,
     { before, after }: Record<'before' | 'after', Partial<ListSettings>>
   ) => {
-    const current = toListSettings(list)
-    const isUnchanged = Object.entries(after).every(([field, value]) => current[field as keyof ListSettings] === value)
-    if (!isUnchanged) throw undoError('overtaken')
+    if (!areSettingsUnchangedSince(list, after)) throw undoError('overtaken')
     // A list that had no currency may have got prices since, which need one.
     if (before.currency === '' && (await listWriter.findAll(tx, list)).some(hasAnyPrice)) throw undoError('overtaken')
     await listWriter.updateList(tx, list, before)
@@ -178,9 +202,9 @@ export function createUndoOperations({ accounts, changes, history, items, member
    * Checks that a change can still be undone.
    * @throws `Rollback` if it is already undone or too old
    */
-  const assertUndoable = ({ undoneBy, at }: HistoryChange, now: number): void => {
-    if (undoneBy !== null) throw undoError('undone')
-    if (at < now - UNDO_WINDOW_MS) throw undoError('tooOld')
+  const assertUndoable = (change: HistoryChange, now: number): void => {
+    if (change.undoneBy !== null) throw undoError('undone')
+    if (!isWithinUndoWindow(change, now)) throw undoError('tooOld')
   }
 
   const checkAndMarkUndone = async (tx: Db, list: LockedList, change: HistoryChange, at: number): Promise<void> => {
@@ -211,7 +235,7 @@ export function createUndoOperations({ accounts, changes, history, items, member
       const changeRequest = createChangeRequest(listAccess.actorId, key, 'undo', listAccess.id, version)
       // Both lists of a move are locked together, and only the change identifies the other list.
       const summary = await summarize(db, listAccess, version)
-      const otherRef = summary?.pair && (await findPairedList(db, listAccess.actorId, summary.pair))
+      const otherRef = summary?.pair && (await findPairedList(store, db, listAccess.actorId, summary.pair))
       const outcome = await changes.applyToLists<UndoRejection>(db, changeRequest, async (tx, recordChange) => {
         const refs = otherRef ? [listAccess, otherRef] : [listAccess]
         const [list, otherList] = (await listWriter.lock(tx, refs, changeRequest.at)) as [
@@ -359,11 +383,11 @@ export function createUndoOperations({ accounts, changes, history, items, member
         // After a backup is restored, the next change has a much higher version.
         const isComplete = oldest?.version === version + 1 || (await history.exists(tx, list.id, version))
         if (!oldest) throw undoError(isComplete ? 'notFound' : 'tooOld')
-        if (!isComplete || oldest.at < changeRequest.at - UNDO_WINDOW_MS) throw undoError('tooOld')
+        if (!isComplete || !isWithinUndoWindow(oldest, changeRequest.at)) throw undoError('tooOld')
         const pairs = [...moved].flatMap(([id, pair]) => (snapshot.has(id) === current.has(id) ? [] : (pair ?? [])))
         // The latest move to or from a list comes first, and decides for the earlier ones.
         for (const [latest] of groupBy(pairs, ({ listId }) => listId).values())
-          if (await findWritable(tx, listAccess.actorId, latest as MovePair)) throw undoError('moved')
+          if (await findWritable(store, tx, listAccess.actorId, latest as MovePair)) throw undoError('moved')
         const itemChanges = [...new Set([...current.keys(), ...snapshot.keys()])].flatMap((id): ItemChange[] => {
           const [before = null, after = null] = [current.get(id), snapshot.get(id)]
           const change = before && after ? diffItemContent(before, after) : { before, after }

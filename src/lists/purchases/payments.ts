@@ -17,6 +17,9 @@ const COLUMNS = { id, paid, version, boughtAt, shop }
 
 const isOfList = (listId: number) => eq(tripPayments.listId, listId)
 
+export const isPaymentUnchangedSince = (current: TripPayment | null, { after }: PaymentChange): boolean =>
+  current?.version === after?.version
+
 /** Queries on `trip_payments`. A write needs the list's lock. */
 export const paymentQueries = {
   /** @param after the actor's `historyStart` */
@@ -51,7 +54,7 @@ export const paymentQueries = {
     const reverted: PaymentChange[] = []
     for (const change of changes) {
       const current = await paymentQueries.find(tx, listId, change.id)
-      if (current?.version !== change.after?.version) throw new Rollback({ status: 'overtaken' })
+      if (!isPaymentUnchangedSince(current, change)) throw new Rollback({ status: 'overtaken' })
       const inverse = { id: change.id, before: current, after: change.before }
       await paymentQueries.write(tx, listId, inverse)
       reverted.unshift(inverse)

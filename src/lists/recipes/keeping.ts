@@ -167,7 +167,7 @@ export async function applyRecipeChange(tx: Db, list: LockedList, recipe: Recipe
 
 export const getChangedRecipeId = ({ before, after }: RecipeChange): string => (before ?? after)?.id ?? ''
 
-const isSameRecipe = (a: Recipe | null, b: Recipe | null): boolean =>
+export const isSameRecipe = (a: Recipe | null, b: Recipe | null): boolean =>
   (a && computeRecipeDigest(a)) === (b && computeRecipeDigest(b))
 
 /** @throws `Rollback` if the recipe was edited since */
