@@ -1,5 +1,5 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
-import { listDisplayName } from '../../http/auth/list-access.ts'
+import { listLabel } from '../../http/auth/list-access.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
 import { toShopQuery } from '../../http/request/shop-query.ts'
 import type { FormErrors } from '../../http/response/respond.ts'
@@ -50,7 +50,7 @@ export async function renderAislesPage(
   return reply.page('lists/aisles', {
     ...state,
     base: list.base,
-    listName: listDisplayName(request, view.list),
+    listName: listLabel(request, view.list),
     hasAisles: view.list.hasAisles,
     mayWrite: hasRole(list.role, 'writer'),
     isOwner: list.role === 'owner',

@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { listDisplayName } from '../../http/auth/list-access.ts'
+import { listDisplayName, listLabel } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import {
   getRequestLanguage,
@@ -58,7 +58,7 @@ export function registerHistoryRoutes(
     const allLists = await listService.findAll(request.db, actorId)
     const list = findListById(allLists, listRef)
     if (!list) throw notFoundError()
-    return { list, allLists, name: listDisplayName(request, list) }
+    return { list, allLists, name: listLabel(request, list, allLists) }
   }
   type LoadedList = Awaited<ReturnType<typeof loadList>>
 
@@ -95,7 +95,7 @@ export function registerHistoryRoutes(
       findItem: id => itemStates.get(id),
       findListName(id) {
         const found = allLists.find(candidate => candidate.id === id)
-        return found && listDisplayName(request, found)
+        return found && listLabel(request, found, allLists)
       },
       defaultListName: listDisplayName(request, { ...list, name: '' })
     }

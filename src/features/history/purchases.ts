@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyReply } from 'fastify'
-import { listDisplayName } from '../../http/auth/list-access.ts'
+import { listLabel } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestCurrency } from '../../http/request/language.ts'
 import { toShopQuery } from '../../http/request/shop-query.ts'
@@ -85,7 +85,7 @@ export function registerPurchaseRoutes(
     if (!page) throw notFoundError()
     return reply.page('lists/purchases', {
       base: list.base,
-      name: listDisplayName(request, toListInfo(page.list, list)),
+      name: listLabel(request, toListInfo(page.list, list)),
       months: presentMonths(request, page),
       chosen: { id: rawValue(values, 'trip'), paid: rawValue(values, 'paid') },
       before: before ?? '',

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { redirectToLastList } from '../../http/auth/last-list.ts'
-import { checkListAccess, listDisplayName } from '../../http/auth/list-access.ts'
+import { checkListAccess, listDistinctName, listLabel } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { searchForm } from '../../http/request/search-form.ts'
@@ -55,17 +55,26 @@ export function registerListOverviewRoutes(
     }
   }
 
-  const renderPage = async (request: FastifyRequest, reply: FastifyReply, raw: RawFormValues, formErrors: FormErrors) =>
-    reply.page('lists/lists', {
-      ...(await loadOverview(request, omitUnusedFirstList(await findAllLists(request)))),
+  const renderPage = async (
+    request: FastifyRequest,
+    reply: FastifyReply,
+    raw: RawFormValues,
+    formErrors: FormErrors
+  ) => {
+    const all = await findAllLists(request)
+    return reply.page('lists/lists', {
+      ...(await loadOverview(request, omitUnusedFirstList(all))),
       flashKey: getPendingFlashKey(request),
       invitations: await sharingService.findReceivedInvitations(request.db, getSignedInAccount(request).id),
-      displayName: (list: ListInfo) => listDisplayName(request, list),
+      // The page has a heading for templates, and one for archived lists.
+      displayName: (list: ListInfo) =>
+        (list.isTemplate && (list.putAwayAt ?? list.removedAt) ? listLabel : listDistinctName)(request, list, all),
       search: searchForm.fields,
       fields: listNameForm.fields,
       form: { ...listNameForm.rawValues(raw), operation: rawValue(raw, 'operation') || generateRandomId() },
       ...formErrors
     })
+  }
 
   app.get<{ Querystring: RawFormValues }>(LISTS_PATH, (request, reply) =>
     sendPage(reply, {

@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { listDisplayName } from '../../http/auth/list-access.ts'
+import { listLabel, requestListStillExists } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator } from '../../http/request/language.ts'
 import { sendConfirmation } from '../../http/response/confirmation.ts'
@@ -63,7 +63,7 @@ export function registerMoveItemsRoutes(
       newer: pageNumber > 1 ? `${list.base}/mover?pagina=${pageNumber - 1}` : null,
       older: pageNumber < pageCount ? `${list.base}/mover?pagina=${pageNumber + 1}` : null,
       base: list.base,
-      name: listDisplayName(request, view.list),
+      name: listLabel(request, view.list, all),
       items: pageItems.map(({ id, name, shop, doneAt, ...item }) => ({
         id,
         name,
@@ -76,7 +76,7 @@ export function registerMoveItemsRoutes(
         .filter(target => target !== source && hasRole(target.role, 'writer'))
         .map(target => ({
           ref: String(toListIdOrFirst(target)),
-          name: listDisplayName(request, target),
+          name: listLabel(request, target, all),
           isVisibleToOthers: visibleIds.has(target.id)
         })),
       to: selection.to,
@@ -125,12 +125,14 @@ export function registerMoveItemsRoutes(
       sendConfirmation(reply, { message: { key: 'move.gone' }, json: () => ({ status, count: 0 }) })
     if (result.status === 'nothingToDo') return respondNothing('applied')
     if (result.status === 'noteFull') return rejectForm(reply, 'noteFull', { page, params: { name: result.name } })
+    if (result.status === 'listNotFound' && (await requestListStillExists(request)))
+      return sendRejection(reply, { status: 404, error: 'not_found', message: t('move.targetGone'), page })
     if (!isSuccess(result)) return rejectForm(reply, result.status, { page })
     const { status, version, count, mergeableIds = [] } = result
     if (count === 0) return respondNothing(status)
     const all = await listService.findAll(db, list.actorId)
     const target = findListById(all, to)
-    const name = target ? listDisplayName(request, target) : t('list.title')
+    const name = target ? listLabel(request, target, all) : t('list.title')
     const also = buildCurrencyNotice(result)
     if (mergeableIds.length > 0) also.push({ key: 'flash.movedTwins', params: { count: mergeableIds.length } })
     return sendConfirmation(reply, {

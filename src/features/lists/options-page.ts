@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { listDisplayName } from '../../http/auth/list-access.ts'
+import { listDisplayName, listDistinctName, listLabel } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
@@ -92,19 +92,21 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
     )
     const toOption = (list: ListSummary) => ({
       ref: toListIdOrFirst(list),
-      name: listDisplayName(request, list),
+      name: listDistinctName(request, list, all),
       isVisibleToOthers: visibleIds.has(list.id)
     })
-    const shownName = listDisplayName(request, info)
+    const shownName = listLabel(request, info, all)
     return reply.page('lists/list-options', {
       list: { ...info, base: listBasePath(ref), ref, shownName, isVisibleToOthers: visibleIds.has(info.id) },
       targets: others
         .filter(list => !list.isTemplate && list.putAwayAt === null && hasRole(list.role, 'writer'))
         .map(toOption),
-      templates: hasRole(info.role, 'writer') ? others.filter(({ isTemplate }) => isTemplate).map(toOption) : [],
+      templates: hasRole(info.role, 'writer')
+        ? others.filter(list => list.isTemplate && list.putAwayAt === null).map(toOption)
+        : [],
       currencies: info.currency === '' ? [] : listCurrencyOptions(info.currency, getRequestLanguage(request)),
       fields: listNameForm.fields,
-      form: raw ? listNameForm.rawValues(raw) : { name: shownName },
+      form: raw ? listNameForm.rawValues(raw) : { name: listDisplayName(request, info) },
       flashKey: getPendingFlashKey(request),
       operation: generateRandomId(),
       ...formErrors

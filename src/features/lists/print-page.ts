@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { listDisplayName } from '../../http/auth/list-access.ts'
+import { listLabel } from '../../http/auth/list-access.ts'
 import { getInputLanguage, getRequestLanguage } from '../../http/request/language.ts'
 import { getPriceFormat } from '../../http/response/price-format.ts'
 import { sendPage } from '../../http/response/respond.ts'
@@ -40,7 +40,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
     const aisleNames = view.layout.names
     return {
       base: list.base,
-      name: listDisplayName(request, view.list),
+      name: listLabel(request, view.list),
       groups,
       uniqueItems,
       byAisle,

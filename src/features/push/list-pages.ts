@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify'
 import Type from 'typebox'
-import { listDisplayName } from '../../http/auth/list-access.ts'
+import { listLabel } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage, getRequestTranslator, wantsJson } from '../../http/request/language.ts'
 import type { FlashMessage } from '../../http/response/flash.ts'
@@ -35,7 +35,7 @@ export function registerListNotificationRoutes(
     if (!info) throw notFoundError()
     return reply.page('push/list', {
       base: list.base,
-      name: listDisplayName(request, info),
+      name: listLabel(request, info),
       isMuted: await subscriptions.isMuted(db, list.actorId, info.id)
     })
   })

@@ -1,6 +1,6 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
-import { listDisplayName, requireExistingList } from '../../http/auth/list-access.ts'
+import { listLabel, requireExistingList } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getInputLanguage } from '../../http/request/language.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
@@ -104,7 +104,7 @@ export function registerRecipePageRoutes(scope: FastifyInstance, deps: RecipePag
     }
     return reply.page('recipes/index', {
       base: list.base,
-      name: listDisplayName(request, view.list),
+      name: listLabel(request, view.list),
       mayWrite: hasRole(list.role, 'writer'),
       week,
       hasRecipes: recipes.length > 0,

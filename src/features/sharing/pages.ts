@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { renderSVG } from 'uqr'
 import type { Config } from '../../config/config.ts'
-import { listDisplayName, requireExistingList } from '../../http/auth/list-access.ts'
+import { listLabel, requireExistingList } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { logSecurityEvent } from '../../http/logging/security-log.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
@@ -55,7 +55,7 @@ export function registerSharingRoutes(
     const isOwner = list.role === 'owner'
     return {
       base: list.base,
-      name: listDisplayName(request, info),
+      name: listLabel(request, info),
       role: list.role,
       people: (await sharingService.findMembers(db, list)) ?? [],
       invitations: isOwner ? await sharingService.listValidLinks(db, list) : []

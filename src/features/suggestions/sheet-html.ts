@@ -1,5 +1,5 @@
 import type { FastifyReply } from 'fastify'
-import { listDisplayName } from '../../http/auth/list-access.ts'
+import { listLabel } from '../../http/auth/list-access.ts'
 import { getInputLanguage } from '../../http/request/language.ts'
 import { searchForm } from '../../http/request/search-form.ts'
 import { toShopQuery } from '../../http/request/shop-query.ts'
@@ -120,7 +120,7 @@ export async function renderTileSheet(
   const matching = filterByNamePrefix(recipes, state.query)
   return reply.page('items/suggestions', {
     base: list.base,
-    listName: listDisplayName(request, view.list),
+    listName: listLabel(request, view.list),
     listId: view.list.id,
     version: view.list.version,
     isVisibleToOthers: sheet.isVisibleToOthers,

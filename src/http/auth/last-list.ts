@@ -7,7 +7,10 @@ const getLastListPath = async (
   { db }: FastifyRequest,
   lastListService: LastListService,
   accountId: number
-): Promise<string> => `${listBasePath(await lastListService.getListToOpen(db, accountId))}/`
+): Promise<string> => {
+  const id = await lastListService.getListToOpen(db, accountId)
+  return id === undefined ? '/listas/' : `${listBasePath(id)}/`
+}
 
 /** Redirects to the list that an account used last. */
 export const redirectToLastList = async (

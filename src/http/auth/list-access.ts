@@ -142,3 +142,32 @@ export const listDisplayName = (
   { name, isFirst, owner }: Pick<ListInfo, 'name' | 'isFirst' | 'owner'>
 ): string =>
   formatListName(getRequestTranslator(request), { name, isFirst, owner: owner ?? request.account?.name ?? '' })
+
+type NamedList = Pick<ListInfo, 'name' | 'isFirst' | 'owner' | 'isTemplate' | 'putAwayAt'> & { id: ListId }
+
+/** Returns a list's name, followed by its owner or a number if another of `all` would look the same. */
+export function listDistinctName(request: FastifyRequest, list: NamedList, all: readonly NamedList[]): string {
+  const name = listDisplayName(request, list)
+  const namesakes = all.filter(
+    other =>
+      other.isTemplate === list.isTemplate &&
+      (other.putAwayAt === null) === (list.putAwayAt === null) &&
+      listDisplayName(request, other).toLowerCase() === name.toLowerCase()
+  )
+  const ofSameOwner = namesakes.filter(({ owner }) => owner === list.owner)
+  const number = ofSameOwner.findIndex(({ id }) => id === list.id) + 1
+  const marks = [ofSameOwner.length < namesakes.length && list.owner, number > 1 && number].filter(Boolean)
+  return marks.length > 0 ? `${name} (${marks.join(', ')})` : name
+}
+
+/**
+ * Returns a list's name for a heading or a choice. What marks a template or an archived list comes first, because a long
+ * name is cut off.
+ * @param all the account's lists, where the user chooses among them
+ */
+export function listLabel(request: FastifyRequest, list: NamedList, all: readonly NamedList[] = []): string {
+  const t = getRequestTranslator(request)
+  const name = listDistinctName(request, list, all)
+  if (list.putAwayAt !== null) return t(list.isTemplate ? 'lists.label.awayTemplate' : 'lists.label.away', { name })
+  return list.isTemplate ? t('lists.label.template', { name }) : name
+}

@@ -13,7 +13,7 @@ const MAX_SEARCHED_LISTS = 20
 const MAX_RESULTS = 30
 
 export interface PurchaseSearchHit extends ItemSuggestion {
-  list: { id: ListId; name: string; owner?: string }
+  list: { id: ListId; name: string }
   mayAdd: boolean
 }
 
@@ -43,7 +43,7 @@ export async function searchPurchases(
     const products = indexBoughtProducts(listBasket(current.items, access), language, cleared)
     for (const item of current.items) result.lastBoughtAt.set(item.id, findLastBoughtAt(products, item, language))
     const listed = new Set(current.items.map(getProductKey(language)))
-    const list = { id, name: row.name, ...(access.owner && { owner: access.owner }) } as const
+    const list = { id, name: row.name } as const
     for (const [key, product] of products) {
       if (listed.has(key) || !isMatch(product.latest)) continue
       result.past.push({ ...toRepeatedItem(product, language), list, mayAdd: hasRole(access.role, 'writer') })

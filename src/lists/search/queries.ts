@@ -1,6 +1,6 @@
 import { and, desc, eq, isNull, lte } from 'drizzle-orm'
 import type { Db } from '../../store/db.ts'
-import { accounts, items, lists, members } from '../../store/tables.ts'
+import { items, lists, members } from '../../store/tables.ts'
 import { itemListIdSql } from '../access.ts'
 import { MAX_DATABASE_ID } from '../ids.ts'
 
@@ -18,8 +18,8 @@ const itemColumns = {
 }
 
 export type SearchItemRow = Pick<typeof items.$inferSelect, keyof typeof itemColumns>
-export type SearchListRow = Pick<typeof lists.$inferSelect, 'id' | 'firstOf' | 'name' | 'putAwayAt'>
-type SharedItemRow = SearchItemRow & Pick<SearchListRow, 'putAwayAt'> & { list: string; owner: string }
+type SearchListRow = Pick<typeof lists.$inferSelect, 'id' | 'firstOf' | 'name'>
+type SharedItemRow = SearchItemRow & { list: string }
 
 const isBefore = (id: number | undefined) => lte(items.id, id === undefined ? MAX_DATABASE_ID : id - 1)
 
@@ -50,10 +50,9 @@ export const searchQueries = {
     limit: number
   ): Promise<SharedItemRow[]> =>
     db
-      .select({ ...itemColumns, listId: lists.id, list: lists.name, owner: accounts.name, putAwayAt: lists.putAwayAt })
+      .select({ ...itemColumns, listId: lists.id, list: lists.name })
       .from(members)
       .innerJoin(lists, and(eq(lists.id, members.listId), isNull(lists.removedAt)))
-      .innerJoin(accounts, eq(accounts.id, lists.ownerId))
       .innerJoin(items, and(eq(items.accountId, lists.ownerId), eq(items.listId, itemListIdSql)))
       .where(and(eq(members.accountId, accountId), isBefore(before)))
       .orderBy(desc(items.id))
@@ -62,7 +61,7 @@ export const searchQueries = {
   /** Returns the account's own lists, including archived ones. */
   findOwnLists: async (db: Db, accountId: number): Promise<SearchListRow[]> =>
     db
-      .select({ id: lists.id, firstOf: lists.firstOf, name: lists.name, putAwayAt: lists.putAwayAt })
+      .select({ id: lists.id, firstOf: lists.firstOf, name: lists.name })
       .from(lists)
       .where(and(eq(lists.ownerId, accountId), isNull(lists.removedAt)))
 }

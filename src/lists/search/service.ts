@@ -8,7 +8,7 @@ import type { ListStore } from '../store.ts'
 import { listFoldedForms } from '../suggestions/products.ts'
 import { createPurchaseSummarizer } from '../suggestions/purchase-summaries.ts'
 import { type PurchaseSearchResult, searchPurchases } from './purchases.ts'
-import type { SearchItemRow, SearchListRow } from './queries.ts'
+import type { SearchItemRow } from './queries.ts'
 
 const MAX_RESULTS = 100
 /** The maximum number of items that one search scans, newest first. Own and shared lists are counted separately. */
@@ -17,7 +17,7 @@ const BATCH_SIZE = 2000
 
 interface ItemSearchHit extends Omit<SearchItemRow, 'listId' | 'quantity' | 'thousandths'> {
   thousandths: number
-  list: Pick<SearchListRow, 'name' | 'putAwayAt'> & { id: number | 'first'; owner?: string }
+  list: { id: number | 'first'; name: string }
 }
 
 interface SearchResult {
@@ -25,8 +25,6 @@ interface SearchResult {
   /** Whether further items exist that are not shown. */
   more: boolean
 }
-
-const FIRST_LIST = { id: 'first', name: '', putAwayAt: null } as const
 
 const splitWords = (query: string): string[] => foldCaseAndAccents(query).split(' ').filter(Boolean)
 
@@ -66,7 +64,7 @@ export function createSearchService(store: ListStore, summarize = createPurchase
       const rows = await search.findOwnLists(db, accountId)
       const first = rows.find(({ firstOf }) => firstOf !== null)
       const lists = new Map<number, ItemSearchHit['list']>([
-        [0, { ...FIRST_LIST, name: first?.name ?? '' }],
+        [0, { id: 'first', name: first?.name ?? '' }],
         ...rows.filter(({ firstOf }) => firstOf === null).map(list => [list.id, list] as const)
       ])
 
@@ -108,7 +106,7 @@ export function createSearchService(store: ListStore, summarize = createPurchase
       if (hasMoreOwn && found.length === MAX_RESULTS) return { found, more: true }
       const hasMoreShared = await scan(
         before => search.findSharedItems(db, accountId, before, BATCH_SIZE),
-        ({ list: name, owner, putAwayAt, ...item }) => toHit(item, { id: item.listId, name, owner, putAwayAt })
+        ({ list: name, ...item }) => toHit(item, { id: item.listId, name })
       )
       return { found, more: hasMoreOwn || hasMoreShared }
     }

@@ -31,7 +31,7 @@ export function registerShareTargetRoute(
 ): void {
   /** Returns the URL of the list that the account used last, or of its first list if it may only read that one. */
   const getWritableListUrl = async (request: FastifyRequest, accountId: number): Promise<string> => {
-    const id = await lastListService.getListToOpen(request.db, accountId)
+    const id = (await lastListService.getListToOpen(request.db, accountId)) ?? 'first'
     const { role } = await checkListAccess(request, id)
     return `${listBasePath(hasRole(role, 'writer') ? id : 'first')}/`
   }

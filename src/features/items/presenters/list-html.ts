@@ -1,6 +1,6 @@
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import { isPageViewByUser } from '../../../http/auth/last-list.ts'
-import { listDisplayName } from '../../../http/auth/list-access.ts'
+import { listLabel } from '../../../http/auth/list-access.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getInputLanguage } from '../../../http/request/language.ts'
 import { toShopQuery } from '../../../http/request/shop-query.ts'
@@ -72,7 +72,7 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
     const shopQuery = toShopQuery(filter.shop)
     const src = buildFilteredListUrl(list, { ...filter, page })
     return reply.page('items/list', {
-      heading: listDisplayName(request, view.list),
+      heading: listLabel(request, view.list),
       invitations: view.viewer.mayHaveInvitations
         ? await sharingService.findReceivedInvitations(request.db, list.actorId)
         : null,
