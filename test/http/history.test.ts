@@ -80,8 +80,8 @@ describe('the history page', () => {
         'Editou «Laranjas» (quantidade: 3 → 3 kg; nome: Laranjas → Laranjas doces; loja: Mercado → Praça).',
         'Editou «Laranjas» (quantidade: 2 → 3).',
         'Pôs no cesto «Pão».',
-        'Adicionou «Pão».',
-        'Adicionou «Laranjas (2)».'
+        'Adicionou «Pão (Padaria)».',
+        'Adicionou «Laranjas (2, Mercado)».'
       ]
     )
     for (const change of changes) {

@@ -347,7 +347,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await members.findVisibleToOthers(db, [id, id + 1, id + 2])
   await hiddenSuggestions.findAll(db, id)
   const purchase = toPastPurchase(item.id, { ...item, doneAt: now }, 1)
-  const cursor = await purchases.findCursor(db, id)
+  const { cursor } = await purchases.findCursor(db, id)
   const update = { after: 0, purchases: [purchase], deletedIds: new Set<string>() }
   await db.transaction(tx => purchases.advance(tx, id, cursor, { version: cursor.version + 1, changedIn: 1 }, update))
   await purchases.findLatest(db, id, { after: 0, upTo: 10, beforeId: purchase.id, limit: 10 })

@@ -8,7 +8,7 @@ import { listAislesInWalkingOrder } from '../../lists/shops/sections.ts'
 import { formatAisle } from '../../model/aisles/labels.ts'
 import type { AisleOrder } from '../../model/layout/layout.ts'
 import { findAisleOrder, USUAL_ORDER } from '../../model/layout/order.ts'
-import { aisleNameForm, aisleShopForm } from '../../model/layout/schema.ts'
+import { aisleNameForm, aisleShopForm, shopNameForm } from '../../model/layout/schema.ts'
 import { ANY_SHOP_ROW_KEY } from '../../model/shops/sort-order-format.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
@@ -21,7 +21,7 @@ const MAX_ROWS = 1000
 interface AislesPageState extends FormErrors {
   shop: string
   /** What was typed into a rejected form. `id` is the aisle that was to be renamed. */
-  typed: { id?: string; name?: string; loja?: string }
+  typed: { id?: string; name?: string; loja?: string; shop_name?: string }
 }
 
 function getOrderSource(shown?: AisleOrder, own?: AisleOrder): 'none' | 'general' | 'set' | 'learned' {
@@ -72,7 +72,7 @@ export async function renderAislesPage(
     maxRows: MAX_ROWS,
     // The name for an aisle that was deleted meanwhile is offered for a new one.
     renamedId: ids.find(id => id === state.typed.id) ?? '',
-    fields: { ...aisleNameForm.fields, ...aisleShopForm.fields },
+    fields: { ...aisleNameForm.fields, ...aisleShopForm.fields, ...shopNameForm.fields },
     operation: generateRandomId()
   })
 }

@@ -12,7 +12,7 @@ import type { LayoutResult, LayoutService } from '../../lists/layout/service.ts'
 import { isAisleId } from '../../model/aisles/item-aisle.ts'
 import { formatAisle } from '../../model/aisles/labels.ts'
 import type { LayoutChange } from '../../model/layout/layout.ts'
-import { aisleButtonForm, aisleNameForm, parseOrderShop } from '../../model/layout/schema.ts'
+import { aisleButtonForm, aisleNameForm, parseOrderShop, shopNameForm } from '../../model/layout/schema.ts'
 import { badRequestError } from '../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { type ListShopsDeps, readChosenShop } from './list-shops.ts'
@@ -48,9 +48,9 @@ function respond(
   return sendRedirect(reply, { redirectTo: url + fragment, flash: { kind: 'success', ...message, undo }, json })
 }
 
-/** Registers the page of shops and aisles, and the forms with which a list's writers order, rename, add and delete aisles. */
+/** Registers the page of shops and aisles, and the forms with which a list's writers rename shops and arrange aisles. */
 export function registerAisleRoutes(scope: FastifyInstance, deps: AisleRoutesDeps): void {
-  const { itemService, layoutService, historyService } = deps
+  const { itemService, layoutService, historyService, shopService } = deps
   const config = { form: aisleButtonForm, page: `${scope.prefix}${PATH}` }
 
   scope.get<{ Querystring: RawFormValues }>(PATH, async (request, reply) => {
@@ -80,6 +80,28 @@ export function registerAisleRoutes(scope: FastifyInstance, deps: AisleRoutesDep
       params: { name },
       fragment: `#${names[0]?.key}`
     }))
+  })
+
+  scope.post(`${PATH}/loja`, { config: { ...config, form: shopNameForm } }, async (request, reply) => {
+    const { db, list } = request
+    const fields = getFormBody(request)
+    const from = readChosenShop(request)
+    if (from === '') throw badRequestError('bad_field')
+    const state = { shop: from, typed: { shop_name: rawValue(fields, 'shop_name') } }
+    const page = (errors: FormErrors) => renderAislesPage(deps, request, reply, { ...state, ...errors })
+    const { value: to, error = { key: 'field.required' } } = parseOrderShop(fields.shop_name)
+    if (!to) return sendRejection(reply, { status: 400, error: 'invalid', errors: { shop_name: error }, page })
+    if (to === from)
+      return sendRedirect(reply, { redirectTo: buildUrl(request), flash: { kind: 'info', key: 'aisles.unchanged' } })
+    const result = await shopService.rename(db, list, { from, to }, formIdempotencyKey(fields, 'rename shop', from, to))
+    if (!isSuccess(result)) return rejectForm(reply, result.status, { page, field: 'shop_name' })
+    const { status, version } = result
+    const undo = { path: buildUrl(request, '/anular'), version }
+    return sendRedirect(reply, {
+      redirectTo: `${list.base}${PATH}${toShopQuery(to)}`,
+      flash: { kind: 'success', key: 'shop.renamed', params: { from, to }, undo },
+      json: { status, version }
+    })
   })
 
   scope.post(`${PATH}/apagar`, { config }, async (request, reply) => {

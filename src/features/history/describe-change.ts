@@ -23,7 +23,7 @@ import {
 import { invertLayoutChange } from '../../model/layout/layout.ts'
 import { formatMoney } from '../../model/prices/currency.ts'
 import { getPricePer } from '../../model/prices/price.ts'
-import { listStoredDishes } from '../../model/row/columns.ts'
+import { listStoredDishes, splitSeenNote } from '../../model/row/columns.ts'
 import { formatDishTitles } from '../../model/row/stored-needs.ts'
 import { hasSnoozes } from '../../model/row/timing.ts'
 import { isolateBidi } from '../../shared/text.ts'
@@ -62,10 +62,11 @@ export function describeHistoryEntry(entry: ChangeWithUndoFlag, context: History
   const { t } = context
   const { items, list, layout, recipe, undoes, again: isRedo, pair, from } = entry.detail
   const touched = items.filter(isEffectiveChange)
-  const describeItems = (action: keyof typeof ITEM_MESSAGE_KEYS, changed: readonly ItemChange[]) =>
-    changed.length === 1
-      ? t(ITEM_MESSAGE_KEYS[action].one, { name: formatItem(changed[0] as ItemChange, context) })
-      : t(ITEM_MESSAGE_KEYS[action].many, { count: changed.length, names: formatItems(changed, context) })
+  const describeItems = (action: keyof typeof ITEM_MESSAGE_KEYS, changed: readonly ItemChange[]) => {
+    const names = formatItems(changed, context, action === 'added')
+    const { one, many } = ITEM_MESSAGE_KEYS[action]
+    return changed.length === 1 ? t(one, { name: names }) : t(many, { count: changed.length, names })
+  }
   const getListName = (id: number | undefined) =>
     (id === undefined ? undefined : context.findListName(id)) ?? t('history.otherList')
   const translateWithItems = (key: MessageKey, params: I18nMessageParams = {}) =>
@@ -200,7 +201,8 @@ function invertEntry(entry: ChangeWithUndoFlag): ChangeWithUndoFlag {
 
 function inferChangeKind(detail: ChangeDetail): ListChangeKind {
   const { items, list, pair } = detail
-  if (isLayoutOnly(detail)) return 'layout'
+  if (isLayoutOnly(detail) || (detail.layout?.renames && items.every(({ before, after }) => before && after)))
+    return 'layout'
   if (detail.recipe) return 'recipe'
   if (list) {
     if ('name' in list.after) return 'rename'
@@ -218,34 +220,48 @@ function inferChangeKind(detail: ChangeDetail): ListChangeKind {
 }
 
 /** Formats an item as `laranjas (2 kg)`, because `2 kg de laranjas` would need the grammar of each language. */
-function formatItem({ id, before, after }: ItemChange, { t, lang, findItem }: HistoryDescriptionContext): string {
+function formatItem(
+  { id, before, after }: ItemChange,
+  { t, lang, findItem }: HistoryDescriptionContext,
+  namesShop = false
+): string {
   const content = { ...findItem(id), ...before, ...after }
   if (content.name === undefined) return t('history.someItem')
   const { name, thousandths = QUANTITY_SCALE, unit = '' } = content
   const amount = before && after ? '' : formatItemQuantityLabel(thousandths, unit, lang)
-  return amount ? `${isolateBidi(name)} (${isolateBidi(amount)})` : isolateBidi(name)
+  const details = [amount, (namesShop && content.shop) || ''].filter(Boolean).map(isolateBidi).join(', ')
+  return details ? `${isolateBidi(name)} (${details})` : isolateBidi(name)
 }
 
-function formatItems(changes: readonly ItemChange[], context: HistoryDescriptionContext): string {
-  const names = changes.slice(0, MAX_NAMED_ITEMS).map(change => formatItem(change, context))
+function formatItems(changes: readonly ItemChange[], context: HistoryDescriptionContext, namesShops = false): string {
+  const names = changes.slice(0, MAX_NAMED_ITEMS).map(change => formatItem(change, context, namesShops))
   const more = changes.length - names.length
   return more > 0 ? context.t('history.namesAndMore', { names: names.join(', '), count: more }) : names.join(', ')
 }
 
 /** Describes an edit of one item, with the old and new value of each changed field. */
-function describeEdit(change: ItemChange, { t, lang, findItem, aisleNames }: HistoryDescriptionContext): string {
+function describeEdit(change: ItemChange, context: HistoryDescriptionContext): string {
+  const { t, lang, findItem, aisleNames } = context
   const { before, after } = change
   const content = { ...findItem(change.id), ...before }
   const parts: string[] = []
   const oldAmount = { thousandths: content.thousandths ?? QUANTITY_SCALE, unit: content.unit ?? '' }
   const newAmount = { ...oldAmount, ...pickAmount(after) }
-  if (oldAmount.thousandths !== newAmount.thousandths || oldAmount.unit !== newAmount.unit) {
-    const format = (value: typeof oldAmount) => formatAmountLabel(value.thousandths, value.unit, lang)
-    parts.push(t('history.field.amount', { before: format(oldAmount), after: format(newAmount) }))
-  }
+  // A note ends in the row's further amounts, such as a recipe's.
+  const oldNote = splitSeenNote({ note: '', ...content, ...oldAmount })
+  const newNote = splitSeenNote({ note: '', ...content, ...after, ...newAmount })
+  const formatAmounts = (amounts: readonly Amount[]) =>
+    amounts.map(({ thousandths, unit }) => formatAmountLabel(thousandths, unit, lang)).join(' + ')
+  const [oldAmounts, newAmounts] = [
+    [oldAmount, ...oldNote.further],
+    [newAmount, ...newNote.further]
+  ]
+  if (!isDeepStrictEqual(oldAmounts, newAmounts))
+    parts.push(t('history.field.amount', { before: formatAmounts(oldAmounts), after: formatAmounts(newAmounts) }))
   for (const key of ITEM_FIELD_KEYS) {
     const { historyText } = getItemFieldSpec(key)
-    const [from, to] = [before?.[key], after?.[key]]
+    const hasNewNote = key === 'note' && after?.note !== undefined
+    const [from, to] = hasNewNote ? [oldNote.words, newNote.words] : [before?.[key], after?.[key]]
     if (historyText === null || to === undefined || from === to) continue
     if (key === 'pricePer' && followsAmount(change, oldAmount, newAmount)) continue
     const format = (value: ItemFieldValue = '') =>
@@ -269,7 +285,9 @@ function describeEdit(change: ItemChange, { t, lang, findItem, aisleNames }: His
   }
   const name = content.name ?? t('history.someItem')
   // Only the row's needs changed, because its product was entered again.
-  return parts.length === 0 ? t('history.added', { name }) : t('history.edited', { name, what: parts.join('; ') })
+  return parts.length === 0
+    ? t('history.added', { name: formatItem(change, context, true) })
+    : t('history.edited', { name, what: parts.join('; ') })
 }
 
 /** Whether `pricePer` changed only with the amount: the price is still for all of it, or for as much in another unit. */

@@ -41,6 +41,7 @@ export const ERROR_MAP = {
   listNotFound: { problem: 'not_found' },
   notFound: { problem: 'not_found' },
   nothingToDo: { problem: 'not_found' },
+  shopsTooLong: { error: 'invalid', key: 'shop.rename.tooLong' },
   keyReused: { problem: 'key_reused', error: 'operation_reused', key: 'lists.reused' },
   stale: { problem: 'precondition_failed' },
   conflict: { problem: 'precondition_failed', error: 'conflict', key: 'item.conflict' },

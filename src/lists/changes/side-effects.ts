@@ -5,6 +5,7 @@ import type { lastPrices } from '../../store/tables.ts'
 import type { ChoiceChange } from '../product-choices.ts'
 import type { PaymentChange } from '../purchases/payments.ts'
 import type { DishMark } from '../recipes/dish-marks.ts'
+import type { UsualShopChange } from '../shops/usual-shops.ts'
 
 export type LastPriceRow = Omit<typeof lastPrices.$inferSelect, 'listId'>
 
@@ -25,6 +26,7 @@ export interface SideEffects {
   dishMarks?: ChoiceChange<DishMark>[]
   cupboard?: ChoiceChange<CupboardChoice>[]
   payments?: PaymentChange[]
+  usualShops?: UsualShopChange[]
 }
 
 export function toSideEffectColumns({ currencyBefore, ...effects }: SideEffects = {}) {

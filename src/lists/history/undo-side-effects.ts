@@ -1,4 +1,4 @@
-// Takes back what undone changes did to a list's last prices, price bases, currency, payments, dish marks and cupboard.
+// Takes back what undone changes did to a list's last prices, price bases, currency, payments, dish marks, cupboard and usual shops.
 
 import { and, asc, between, desc, eq, isNotNull, isNull, or } from 'drizzle-orm'
 import { hasAnyPrice } from '../../model/prices/price.ts'
@@ -14,6 +14,7 @@ import { writeListCurrency } from '../prices/list-currency.ts'
 import { paymentQueries } from '../purchases/payments.ts'
 import { cupboardQueries } from '../recipes/cupboard.ts'
 import { dishMarkQueries } from '../recipes/dish-marks.ts'
+import { revertUsualShops } from '../shops/usual-shops.ts'
 
 /** A range of versions that includes both ends. */
 interface UndoneVersions {
@@ -103,10 +104,12 @@ export async function revertSideEffects(
   const markChanges = []
   const cupboardChanges = []
   const paymentChanges = []
+  const shopChanges = []
   for await (const { lastPrices = [], ...effects } of iterateSideEffects(tx, list, undone)) {
     basisChanges.push(...(effects.priceBases ?? []))
     markChanges.push(...(effects.dishMarks ?? []))
     paymentChanges.push(...(effects.payments ?? []))
+    shopChanges.push(...(effects.usualShops ?? []))
     cupboardChanges.push(...(effects.cupboard ?? []))
     for (const change of lastPrices)
       priceChanges.set(change.itemKey, { ...(priceChanges.get(change.itemKey) ?? change), before: change.before })
@@ -116,9 +119,18 @@ export async function revertSideEffects(
   const dishMarks = await dishMarkQueries.revert(tx, list, markChanges)
   const payments = await paymentQueries.revert(tx, list.id, paymentChanges)
   const cupboard = await cupboardQueries.revert(tx, list, cupboardChanges)
+  const usualShops = await revertUsualShops(tx, list, shopChanges)
 
   const restoresPrices =
     items.some(({ after }) => after && hasAnyPrice(after)) || [...lastPrices, ...payments].some(({ after }) => after)
   const currency = await chooseCurrency(tx, list, undone, restoresPrices)
-  return { lastPrices, priceBases, dishMarks, cupboard, payments, ...(await writeListCurrency(tx, list, currency)) }
+  return {
+    lastPrices,
+    priceBases,
+    dishMarks,
+    cupboard,
+    payments,
+    usualShops,
+    ...(await writeListCurrency(tx, list, currency))
+  }
 }

@@ -126,6 +126,24 @@ export async function storeLastPrices(tx: Db, list: LockedList, removed: readonl
   )
 }
 
+/** Moves prices to their shop's new name. Of two for one product, the later one stays. */
+export async function renameLastPriceShops(
+  tx: Db,
+  list: LockedList,
+  renameField: (field: string) => string
+): Promise<LastPriceChange[]> {
+  const rows = (await selectAll(tx, { list })).sort((a, b) => b.version - a.version)
+  const byNewKey = groupBy(rows, row => toItemKey({ ...row, shop: renameField(row.shop) }))
+  const affected = [...byNewKey].filter(([, group]) => group.some(({ shop }) => renameField(shop) !== shop))
+  const renamed = affected.flatMap(([itemKey, [row]]) => (row ? { ...row, itemKey, shop: renameField(row.shop) } : []))
+  return replaceRows(
+    tx,
+    list,
+    affected.flatMap(([, group]) => group),
+    renamed
+  )
+}
+
 /** Reverts changes, at most one for each row, and returns the resulting changes. A price that was stored since stays. */
 export async function revertLastPrices(
   tx: Db,

@@ -2,6 +2,7 @@
 // not matter which release made a change.
 
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
+import { followShopRenames, type ShopRenames } from '../../model/shops/renames.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import type { ItemContent } from '../changes/diff.ts'
@@ -43,7 +44,7 @@ async function scanChanges({ history }: ListStore, db: Db, list: ListVersion, cu
             )
           : []
       const gone = kind === 'edit' && detail.deletedPurchase ? [detail.deletedPurchase.id] : returned
-      hasEffect ||= ended.length + gone.length > 0
+      hasEffect ||= ended.length + gone.length > 0 || detail.layout?.renames !== undefined
       for (const id of undoneBy === null ? gone : []) deletedIds.add(id)
       for (const purchase of undoneBy === null ? ended : []) {
         const id = toPurchaseId(purchase.id, purchase.fields.doneAt)
@@ -63,6 +64,11 @@ async function scanChanges({ history }: ListStore, db: Db, list: ListVersion, cu
   return { after, found: [...found.values()], deletedIds, hasEffect, isWorthMarking }
 }
 
+function withCurrentShops(purchase: PastPurchase, renames: ShopRenames): PastPurchase {
+  const follow = (field: string) => followShopRenames(field, purchase.removedIn, renames)
+  return { ...purchase, shop: follow(purchase.shop), usualShop: purchase.usualShop && follow(purchase.usualShop) }
+}
+
 /** A list's past purchases. */
 export interface PurchaseRecord {
   /** Changes whenever they do. */
@@ -80,7 +86,7 @@ export async function openPurchaseRecord(
   access: Pick<ListAccess, 'id' | 'ownerId' | 'historyStart'>,
   list: ListVersion
 ): Promise<PurchaseRecord> {
-  const cursor = await store.purchases.findCursor(db, list.id)
+  const { cursor, renames } = await store.purchases.findCursor(db, list.id)
   const { after, found, deletedIds, hasEffect, isWorthMarking } = await scanChanges(store, db, list, cursor.version)
   // A change that returns an item to the list records only the fields that differ.
   const listedIds = found.flatMap(({ id, fields }) =>
@@ -120,6 +126,7 @@ export async function openPurchaseRecord(
       return [...recent, ...stored.filter(({ id }) => !replaced.has(id))]
         .sort((a, b) => (a.id < b.id ? 1 : -1))
         .slice(0, limit)
+        .map(purchase => (renames ? withCurrentShops(purchase, renames) : purchase))
     }
   }
 }

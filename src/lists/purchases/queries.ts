@@ -1,11 +1,13 @@
 import { and, desc, eq, gt, inArray, lt, lte, sql } from 'drizzle-orm'
 import { withItemFieldDefaults } from '../../model/items/fields.ts'
+import { parseLayout } from '../../model/layout/layout.ts'
 import { computeRowTotal } from '../../model/prices/price.ts'
 import { withShownQuantity } from '../../model/prices/sum.ts'
 import { NO_FACTS } from '../../model/row/columns.ts'
 import { NO_TIMING } from '../../model/row/timing.ts'
+import type { ShopRenames } from '../../model/shops/renames.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
-import { purchaseCursors, purchases } from '../../store/tables.ts'
+import { aisleLayouts, lists, purchaseCursors, purchases } from '../../store/tables.ts'
 import type { ItemContent } from '../changes/diff.ts'
 
 const INSERT_BATCH_SIZE = 200
@@ -89,13 +91,16 @@ const fromRow = ({
 
 /** Queries on `purchases`. Only catch-up.ts writes them. */
 export const purchaseQueries = {
-  async findCursor(db: Db, listId: number): Promise<PurchaseCursor> {
-    const { version, changedIn } = purchaseCursors
-    const [cursor] = await db
-      .select({ version, changedIn })
-      .from(purchaseCursors)
-      .where(eq(purchaseCursors.listId, listId))
-    return cursor ?? { version: 0, changedIn: 0 }
+  /** Also reads the list's renamed shops, which saves each suggestion a round trip. */
+  async findCursor(db: Db, listId: number): Promise<{ cursor: PurchaseCursor; renames: ShopRenames | undefined }> {
+    const [row] = await db
+      .select({ version: purchaseCursors.version, changedIn: purchaseCursors.changedIn, layout: aisleLayouts.layout })
+      .from(lists)
+      .leftJoin(purchaseCursors, eq(purchaseCursors.listId, lists.id))
+      .leftJoin(aisleLayouts, eq(aisleLayouts.listId, lists.id))
+      .where(eq(lists.id, listId))
+    const cursor = { version: row?.version ?? 0, changedIn: row?.changedIn ?? 0 }
+    return { cursor, renames: parseLayout(row?.layout).renames }
   },
 
   /** Returns the latest first. */

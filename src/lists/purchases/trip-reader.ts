@@ -1,4 +1,5 @@
 import { and, eq, gt, inArray, like, sql } from 'drizzle-orm'
+import { followShopRenames, type ShopRenames } from '../../model/shops/renames.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { changes } from '../../store/tables.ts'
@@ -39,7 +40,13 @@ export const listBasket = (items: readonly Item[], { historyStart }: ListAccess)
   items.filter(({ doneAt, version }) => doneAt !== null && (historyStart === 0 || version > historyStart)) as never
 
 /** Maps the times of ticks to the shops in whose views they were made. */
-async function findViewedShops(db: Db, listId: number, after: number, times: number[]): Promise<Map<number, string>> {
+async function findViewedShops(
+  db: Db,
+  listId: number,
+  after: number,
+  times: number[],
+  renames?: ShopRenames
+): Promise<Map<number, string>> {
   const shops = new Map<number, string>()
   for (const chunk of chunkSqlParams([...new Set(times)])) {
     const isWanted = and(
@@ -49,9 +56,12 @@ async function findViewedShops(db: Db, listId: number, after: number, times: num
       gt(changes.version, after),
       like(changes.detail, '%"viewedShop":%')
     )
-    for (const row of await db.select({ at: changes.at, detail: changes.detail }).from(changes).where(isWanted)) {
+    for (const row of await db
+      .select({ at: changes.at, version: changes.version, detail: changes.detail })
+      .from(changes)
+      .where(isWanted)) {
       const { viewedShop } = JSON.parse(row.detail as string) as ChangeDetail
-      if (viewedShop) shops.set(row.at, viewedShop)
+      if (viewedShop) shops.set(row.at, followShopRenames(viewedShop, row.version, renames))
     }
   }
   return shops
@@ -67,6 +77,7 @@ export async function openTrips(store: ListStore, db: DbSession, access: ListAcc
   const found = await store.items.findListWithItems(db, access)
   if (!found) return undefined
   const { list } = found
+  const { renames } = found.layout
   const record = await catchUpPurchases(store, db, access, list)
   const basket = listBasket(found.items, access).map(
     (item): BoughtItem => ({ ...toPastPurchase(item.id, item, 0), removedIn: undefined })
@@ -84,10 +95,11 @@ export async function openTrips(store: ListStore, db: DbSession, access: ListAcc
     const inBasket = basket.filter(({ doneAt }) => doneAt >= start && doneAt < end)
     const items = [...new Map([...past, ...inBasket].map(item => [item.id, item])).values()]
     const times = items.flatMap(item => (hasOneShop(item) ? [] : item.doneAt))
+    const payments = await paymentQueries.findBetween(db, list.id, access.historyStart, start, end)
     const trips = groupTrips(
       items,
-      await paymentQueries.findBetween(db, list.id, access.historyStart, start, end),
-      await findViewedShops(db, list.id, access.historyStart, times)
+      payments.map(payment => ({ ...payment, shop: followShopRenames(payment.shop, payment.version, renames) })),
+      await findViewedShops(db, list.id, access.historyStart, times, renames)
     )
     const reached = Math.max(from, Math.min(past[MAX_READ_PURCHASES - 1]?.doneAt ?? 0, before - MARGIN_MS))
     return { from: reached, trips: trips.filter(trip => trip.at >= reached && trip.at < before && isVisible(trip)) }

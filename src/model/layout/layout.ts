@@ -1,6 +1,8 @@
-// A list's layout: the names of its aisles, and their order in each shop. Stored as JSON: never rename a member.
+// A list's layout: the names of its aisles, their order in each shop, and its shops' former names.
+// Stored as JSON: never rename a member.
 
 import { isDeepStrictEqual } from 'node:util'
+import type { ShopRename } from '../shops/renames.ts'
 
 export interface AisleOrder {
   /** The shop's name as it was first spelled, or ALL_SHOPS. */
@@ -16,6 +18,8 @@ export interface AisleLayout {
   names: Map<string, string>
   /** Keyed by the shop's folded name. */
   orders: Map<string, AisleOrder>
+  /** @see ShopRenames */
+  renames?: Map<string, ShopRename>
 }
 
 /** Stands in place of a shop for the order that applies wherever a shop has none. */
@@ -31,15 +35,16 @@ interface EntryChange<V> {
 export interface LayoutChange {
   names: EntryChange<string>[]
   orders: EntryChange<AisleOrder>[]
+  renames?: EntryChange<ShopRename>[]
 }
 
 export function parseLayout(json?: string | null): AisleLayout {
-  const { names, orders } = JSON.parse(json ?? '{}')
-  return { names: new Map(names), orders: new Map(orders) }
+  const { names, orders, renames } = JSON.parse(json ?? '{}')
+  return { names: new Map(names), orders: new Map(orders), ...(renames && { renames: new Map(renames) }) }
 }
 
-export const serializeLayout = ({ names, orders }: AisleLayout): string =>
-  JSON.stringify({ names: [...names], orders: [...orders] })
+export const serializeLayout = ({ names, orders, renames }: AisleLayout): string =>
+  JSON.stringify({ names: [...names], orders: [...orders], renames: renames?.size ? [...renames] : undefined })
 
 const diffEntries = <V>(before: Map<string, V>, after: Map<string, V>): EntryChange<V>[] =>
   [...new Set([...before.keys(), ...after.keys()])]
@@ -49,14 +54,17 @@ const diffEntries = <V>(before: Map<string, V>, after: Map<string, V>): EntryCha
 /** Returns undefined if the layouts are equal. */
 export function diffLayouts(before: AisleLayout, after: AisleLayout): LayoutChange | undefined {
   const [names, orders] = [diffEntries(before.names, after.names), diffEntries(before.orders, after.orders)]
+  const renames = diffEntries(before.renames ?? new Map(), after.renames ?? new Map())
+  if (renames.length > 0) return { names, orders, renames }
   return names.length + orders.length > 0 ? { names, orders } : undefined
 }
 
 const invertEntry = <V>({ key, before, after }: EntryChange<V>) => ({ key, before: after, after: before })
 
-export const invertLayoutChange = ({ names, orders }: LayoutChange): LayoutChange => ({
+export const invertLayoutChange = ({ names, orders, renames }: LayoutChange): LayoutChange => ({
   names: names.map(invertEntry),
-  orders: orders.map(invertEntry)
+  orders: orders.map(invertEntry),
+  ...(renames && { renames: renames.map(invertEntry) })
 })
 
 function revertEntries<V>(entries: Map<string, V>, changes: readonly EntryChange<V>[]): void {
@@ -67,9 +75,12 @@ function revertEntries<V>(entries: Map<string, V>, changes: readonly EntryChange
 }
 
 /** Reverts a layout in place to its state before a change. */
-export function revertLayoutChange(layout: AisleLayout, { names, orders }: LayoutChange): void {
+export function revertLayoutChange(layout: AisleLayout, { names, orders, renames }: LayoutChange): void {
   revertEntries(layout.names, names)
   revertEntries(layout.orders, orders)
+  if (!renames) return
+  layout.renames ??= new Map()
+  revertEntries(layout.renames, renames)
 }
 
 const getSetAisles = (order?: AisleOrder | null): string => (order?.isSet ? order.aisles.join() : '')

@@ -19,6 +19,12 @@ export const aisleShopForm = defineForm(
   Type.Object({ shop: optionalTextField({ field: 'loja', label: 'list.js.shopName' }) })
 )
 
+/** Renames the shop in `loja`. */
+export const shopNameForm = defineForm(
+  Type.Object({ shopName: textField({ field: 'shop_name', label: 'list.js.shopName' }) }),
+  { hidden: ['operation', 'loja'] }
+)
+
 /** Validates the name of the shop that an order is for; empty for ALL_SHOPS. */
 export function parseOrderShop(raw: unknown = ''): FieldValidationResult<string> {
   const checked = aisleShopForm.checkField('shop', raw) as FieldValidationResult<string>

@@ -1,6 +1,7 @@
 // When an item is wanted: urgently, today, or later. A tick leaves all this stored, so that an untick restores it.
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
+import type { ShopRename } from '../shops/renames.ts'
 
 /** How long *Not today* lasts. */
 export const SNOOZE_MS = 12 * 60 * 60_000
@@ -48,6 +49,14 @@ export function addSnooze({ snoozedUntil, shopSnoozes }: Snoozes, until: number,
     snoozedUntil,
     shopSnoozes: JSON.stringify(Object.fromEntries([...running, [foldCaseAndAccents(shop), until]]))
   }
+}
+
+export function renameSnoozedShop(shopSnoozes: string | null, { from, to }: ShopRename): string | null {
+  const ends = parseShopSnoozes(shopSnoozes)
+  const end = ends.get(foldCaseAndAccents(from))
+  if (end === undefined) return shopSnoozes
+  ends.delete(foldCaseAndAccents(from))
+  return JSON.stringify(Object.fromEntries(ends.set(foldCaseAndAccents(to), end)))
 }
 
 /** Making an item urgent also brings it back from *Later*. */

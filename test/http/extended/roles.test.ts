@@ -173,6 +173,7 @@ const ROUTES_BY_ACCESS = {
     POST /listas/:list/corredores/anular
     POST /listas/:list/corredores/apagar
     POST /listas/:list/corredores/esquecer
+    POST /listas/:list/corredores/loja
     POST /listas/:list/corredores/mover
     POST /listas/:list/corredores/nome
     GET POST /listas/:list/habituais
