@@ -27,6 +27,9 @@ http:
           Forwarded: ""
           X-Request-Id: ""
           X-Carrinho-Interim: ""
+        # The page /cluster shows this name. Give each balancer its own.
+        customResponseHeaders:
+          X-Balancer: Traefik
     # If a connection fails, try the next server. This never resends a request that has been sent.
     carrinho-retry:
       retry: { attempts: 3 }

@@ -116,6 +116,7 @@ export function startMailWorker({
     try {
       const rendered = renderMail(row, {
         name,
+        address,
         site: config.siteUrl,
         link: await buildLink(store.createJobSession('mail'), row)
       })

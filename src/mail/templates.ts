@@ -12,6 +12,8 @@ export interface RenderedMail {
 interface MailContext {
   /** The recipient's name. */
   name: string
+  /** The recipient's e-mail address. */
+  address: string
   /** The site's public URL. */
   site: string
   /** The URL of the mail's button, or undefined for no button. */
@@ -27,12 +29,12 @@ export const toSafeRecipientName = (name: string): string => (/[/@]|\.\S/.test(n
 /** Renders a mail's subject, plain text and HTML in the recipient's language. */
 export function renderMail(
   mail: Pick<QueuedMailRow, 'kind' | 'language' | 'languageTag' | 'accountId' | 'queuedAt'>,
-  { name, site, link }: MailContext
+  { name, address, site, link }: MailContext
 ): RenderedMail {
   const { kind, accountId, queuedAt } = mail
   const language = fromStoredLanguage(mail)
   const t = getTranslatorForLanguage(language)
-  const params = { time: formatDateTime(language, new Date(queuedAt)), account: accountId }
+  const params = { time: formatDateTime(language, new Date(queuedAt)), account: accountId, address }
   const safeName = toSafeRecipientName(name)
   const subject = t(`mail.${kind}.subject`)
   const greeting = safeName === '' ? t('mail.helloYou') : t('mail.hello', { name: safeName })

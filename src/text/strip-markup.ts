@@ -13,6 +13,10 @@ const ADJACENT_BLOCKS = /<\/(?:p|li|div)> *<(?:p|li|div)\b/i
 /** A longer text is recognised as ours by its start. */
 const MAX_EXAMINED_LINES = 1000
 
+/** Precedes the list's name in the first line of a sent list. Messages outlive releases, so it must not change. */
+export const TITLE_MARK = '🛒'
+const TITLE_LINE = new RegExp(`^${TITLE_MARK} (.+)(?=\\r?\\n\\s*(?:[-#] |@))`)
+
 /** Returns whether a text is one typed line, a sent list or a Markdown export. */
 function isLiteral(text: string): boolean {
   const { lines, longLines } = decodeTextLines(text, MAX_EXAMINED_LINES)
@@ -26,8 +30,13 @@ function isData(text: string): boolean {
   return /^\n*\f|^\s*(?:\{|\[\s*["{[])/.test(text) || (cells.length > 1 && cells.some(isNameHeader))
 }
 
-/** Returns the remaining text, and in `removed` the front matter's title and whatever else had content. */
+/** Returns the remaining text, and in `removed` the title of a sent list or of front matter, and whatever else had content. */
 export function stripMarkup(source: string): { text: string; removed: OutlineLine[] } {
+  const [titleLine, listName] = TITLE_LINE.exec(source) ?? []
+  if (titleLine && listName) {
+    const { text, removed } = stripMarkup(source.slice(titleLine.length))
+    return { text, removed: [{ line: 1, text: listName, kind: 'title' }, ...removed] }
+  }
   if (!/[<&]|```|~~~|---|\+\+\+/.test(source) || isLiteral(source)) return { text: source, removed: [] }
   const { text, title, others } = extractFrontMatter(
     stripCodeFences(source.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n'))

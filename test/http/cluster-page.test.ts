@@ -145,6 +145,8 @@ forEachEngine(
       assert.ok(extractVisibleText(page.text).includes(getTranslatorForLanguage('en')('server.unknown')))
       assert.ok(!extractVisibleText(page.text).includes(getTranslatorForLanguage('en')('cluster.js.noSession')))
       assert.equal((await client.getJson('/cluster')).status, 503)
+      const serverPage = await client.get('/servidor', { 'accept-language': 'en' })
+      assert.match(extractVisibleText(serverPage.text), /database is not responding.*Database MariaDB/s)
     })
   },
   { only: ['mariadb'] }

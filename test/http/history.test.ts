@@ -180,7 +180,7 @@ describe('the history page', () => {
     assert.deepEqual(await getItemNames(client), ['fica', 'sai'])
     changes = (await getHistory(client)).changes
     assert.equal(changes.find(({ version }) => version === 2)?.canUndo, true)
-    assert.equal(changes[0]?.text, 'Outra vez: Adicionou «sai (5)».')
+    assert.equal(changes[0]?.text, 'Outra vez: Adicionou «sai (5, Mercado)».')
     assert.equal((await submitAction(client, '4/anular')).status, 303)
     assert.equal((await getHistory(client)).changes[0]?.text, 'Anulou a adição de «sai (5)».')
   })
@@ -244,7 +244,7 @@ describe('the history page', () => {
     const second = await getHistory(client, `?antes=${first.older}`)
     assert.equal(second.changes.length, 12)
     assert.equal(second.older, null)
-    for (const { text } of [...first.changes, ...second.changes]) assert.match(text, /«Sal»/)
+    for (const { text } of [...first.changes, ...second.changes]) assert.match(text, /«Sal\b/)
     const page = await client.get('/carrinho/historico')
     assert.ok(page.text.includes(`href="/carrinho/historico?antes=${first.older}"`))
   })

@@ -217,10 +217,13 @@ forEachEngine('lists', engine => {
     assert.ok(!text.includes('Comprado'))
     const plain = await client.get('/carrinho/texto', { accept: 'text/plain' })
     assert.match(plain.headers['content-type'] ?? '', /^text\/plain/)
-    assert.equal(plain.text, '# Mercado\n- Leite\n\n# Padaria\n- 2 Pão <b>\n')
+    assert.equal(plain.text, '🛒 A minha lista\n\n# Mercado\n- Leite\n\n# Padaria\n- 2 Pão <b>\n')
     const html = await client.get('/carrinho/texto')
     // HTML ignores the newline after the opening textarea tag.
-    assert.match(html.text, /<textarea[^>]*>\n# Mercado\n- Leite\n\n# Padaria\n- 2 Pão &lt;b&gt;<\/textarea>/)
+    assert.match(
+      html.text,
+      /<textarea[^>]*>\n🛒 A minha lista\n\n# Mercado\n- Leite\n\n# Padaria\n- 2 Pão &lt;b&gt;<\/textarea>/
+    )
   })
 })
 

@@ -113,7 +113,7 @@ forEachEngine('search', engine => {
     assert.ok(
       links.includes('/carrinho/') && links.includes(`/listas/${party}/`) && links.includes(`/listas/${archived}/`)
     )
-    assert.ok(extractVisibleText(page.text).includes('Natal lista arquivada'))
+    assert.ok(extractVisibleText(page.text).includes('Arquivada: Natal'))
   })
 
   test('never returns another account’s items', async t => {

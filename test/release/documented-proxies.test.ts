@@ -113,6 +113,7 @@ forEachEngine(
           assert.ok([...visitor.cookies.keys()].every(cookie => cookie.startsWith('__Host-')))
           const page = await visitor.get('/conta', FORGED_HEADERS)
           assert.ok(page.headers['strict-transport-security'])
+          assert.match(String(page.headers['x-balancer'] ?? ''), /^[\w.-]+$/)
           assert.notEqual(page.headers['x-request-id'], 'forged')
           assert.match(extractVisibleText(page.text), / 127\.0\.0\.1 /)
           assert.equal((await visitor.addItem({ tipo: 'Peras' })).status, 303)

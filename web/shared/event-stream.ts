@@ -13,6 +13,8 @@ interface StreamHandlers {
   onUpdate(update: ListIdAndVersion): void
   /** Called once the stream has sent the versions of all lists. */
   onReady?(listIds: number[]): void
+  /** Called for each open invitation to a list, and when one ends. */
+  onInvitation?(): void
   /** Awaited before a failed stream is retried. `isObsolete` turns true if it is reopened or the page is hidden. */
   onFailure?(isObsolete: () => boolean): Promise<void>
 }
@@ -21,7 +23,7 @@ interface StreamHandlers {
  * Follows a stream of list versions, and retries with backoff if a proxy cuts or buffers it. The stream is open only
  * while the page is visible, as all tabs share six connections to a site.
  */
-export function followEventStream(url: string, { onUpdate, onReady, onFailure }: StreamHandlers): void {
+export function followEventStream(url: string, { onUpdate, onReady, onInvitation, onFailure }: StreamHandlers): void {
   let source: EventSource | undefined
   let timer: number | undefined
   let retryMs = INITIAL_RETRY_MS
@@ -58,8 +60,9 @@ export function followEventStream(url: string, { onUpdate, onReady, onFailure }:
         listIds.add(update.list)
         onUpdate(update)
       } else if (type === 'ready') onReady?.([...listIds])
+      else if (type === 'invitation') onInvitation?.()
     }
-    for (const type of ['list', 'ready', 'alive'])
+    for (const type of ['list', 'ready', 'invitation', 'alive'])
       stream.addEventListener(type, event => onEvent(event as MessageEvent<string>))
     stream.addEventListener('error', () => {
       // The next connection sends all lists again.

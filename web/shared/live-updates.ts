@@ -21,6 +21,7 @@ export function subscribeToListUpdates(
   followEventStream('/eventos', {
     onUpdate,
     onReady,
+    onInvitation: () => document.querySelector('item-list')?.refreshWhenQuiet(),
     async onFailure(isObsolete) {
       const { state, lists } = await checkConnectivityAndLogin()
       if (isObsolete()) return

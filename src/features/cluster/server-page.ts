@@ -20,6 +20,8 @@ export async function identifyDatabaseNode(request: FastifyRequest, { dialect: {
   }
 }
 
+const ENGINE_NAMES = { mysql: 'MariaDB', postgres: 'PostgreSQL', sqlite: 'SQLite' }
+
 const getLocalAddress = (request: FastifyRequest) => request.socket.localAddress?.replace(/^::ffff:/, '') ?? '?'
 
 export interface ServerInfoRouteDeps {
@@ -57,7 +59,8 @@ export function registerServerInfoPage(app: FastifyInstance, { serverState, stor
       time: formatTime(lang, now),
       version: serverState.version,
       uptime: formatDuration(lang, process.uptime()),
-      ...(await identifyDatabaseNode(request, store))
+      ...(await identifyDatabaseNode(request, store)),
+      engine: ENGINE_NAMES[store.dialect.engine]
     }
     return reply.page('site/server', { info })
   })

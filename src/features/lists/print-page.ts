@@ -1,11 +1,12 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
-import { listLabel } from '../../http/auth/list-access.ts'
+import { listDisplayName, listLabel } from '../../http/auth/list-access.ts'
 import { getInputLanguage, getRequestLanguage } from '../../http/request/language.ts'
+import { toShopQuery } from '../../http/request/shop-query.ts'
 import { getPriceFormat } from '../../http/response/price-format.ts'
 import { sendPage } from '../../http/response/respond.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
 import type { Item, ItemService } from '../../lists/items/service.ts'
-import { arrangeOpenItems } from '../../lists/shops/sections.ts'
+import { arrangeOpenItems, arrangeWalkThroughShop } from '../../lists/shops/sections.ts'
 import { showsAisles, splitByAisle } from '../../model/aisles/groups.ts'
 import { formatAisle } from '../../model/aisles/labels.ts'
 import { formatMoney } from '../../model/prices/currency.ts'
@@ -17,6 +18,7 @@ import { findSnoozeEnd, isUrgent } from '../../model/row/timing.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { joinWithoutBlocking } from '../../shared/join-without-blocking.ts'
 import { iterateListText } from '../../text/exports/format.ts'
+import { parsePageAndShopFilter } from '../items/forms/filter.ts'
 
 /** Formats what the items will cost. Returns an empty string if none has a price. */
 function formatTotal(items: readonly Item[], format: PriceFormat): string {
@@ -28,12 +30,12 @@ function formatTotal(items: readonly Item[], format: PriceFormat): string {
 
 /** Registers the printable and plain-text versions of a list. Both leave out ticked items. */
 export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { itemService: ItemService }): void {
-  const loadOpenItems = async (request: FastifyRequest) => {
+  const loadOpenItems = async (request: FastifyRequest, shop?: string) => {
     const { db, list } = request
     const view = await itemService.findListView(db, list)
     if (!view) throw notFoundError()
     const byAisle = showsAisles(view.list, view.items)
-    const groups = arrangeOpenItems(view, byAisle)
+    const groups = shop === undefined ? arrangeOpenItems(view, byAisle) : arrangeWalkThroughShop(view, byAisle, shop)
     // An item that may be bought in several shops is in each of their groups.
     const uniqueItems = [...new Set(groups.flatMap(group => group.items))]
     const format = getPriceFormat(request, view.list)
@@ -41,6 +43,7 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
     return {
       base: list.base,
       name: listLabel(request, view.list),
+      title: listDisplayName(request, view.list),
       groups,
       uniqueItems,
       byAisle,
@@ -50,11 +53,13 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
   }
 
   scope.get('/imprimir', async (request, reply) => {
-    const { base, name, groups, uniqueItems, byAisle, aisleNames, format } = await loadOpenItems(request)
+    const { shop: viewedShop } = parsePageAndShopFilter(request.query)
+    const { base, name, groups, uniqueItems, byAisle, aisleNames, format } = await loadOpenItems(request, viewedShop)
     const lang = getRequestLanguage(request)
     return reply.page('lists/print', {
       base,
       name,
+      shopQuery: toShopQuery(viewedShop),
       madeAt: Date.now(),
       total: formatTotal(uniqueItems, format),
       groups: groups.map(({ shop, items: shopItems }) => ({
@@ -65,7 +70,11 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
           isNamedByUser: aisleNames.has(aisle),
           items: items.map(item => ({
             name: item.name,
-            timing: findSnoozeEnd(item, Date.now()) ? 'timing.later' : isUrgent(item) ? 'list.js.urgent' : '',
+            timing: findSnoozeEnd(item, Date.now(), viewedShop)
+              ? 'timing.later'
+              : isUrgent(item)
+                ? 'list.js.urgent'
+                : '',
             note: formatRowNote(item, lang),
             amount: formatRowQuantityLabel(item, lang),
             priceLabel: formatItemPriceLabel(item, format)
@@ -76,17 +85,18 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
   })
 
   scope.get('/texto', async (request, reply) => {
-    const { base, name, uniqueItems, format } = await loadOpenItems(request)
+    const { base, name, title, uniqueItems, format } = await loadOpenItems(request)
     const chunks = iterateListText(
       uniqueItems.map(item => ({ ...item, currency: format.currency, done: false })),
-      getInputLanguage(request)
+      getInputLanguage(request),
+      title
     )
     const text = String(await joinWithoutBlocking(chunks))
     if (request.headers.accept?.startsWith('text/plain')) {
       return reply.header('cache-control', 'no-store').type('text/plain; charset=utf-8').send(`${text}\n`)
     }
     return sendPage(reply, {
-      json: () => ({ name, text }),
+      json: () => ({ name: title, text }),
       page: () => reply.page('lists/text', { base, name, text })
     })
   })

@@ -10,7 +10,7 @@ import { getCurrentSessionHash } from '../../http/auth/login-session.ts'
 import { registerPublicLinkGuards } from '../../http/auth/public-links.ts'
 import { createBackgroundFailureLogger } from '../../http/logging/background-log.ts'
 import { wantsJson } from '../../http/request/language.ts'
-import type { SubscriberId } from '../../lists/live/queries.ts'
+import { isInvitation, type SubscriberId } from '../../lists/live/queries.ts'
 import type { ListVersionWatcher, WatchedListVersion } from '../../lists/live/watcher.ts'
 import type { SharingService } from '../../lists/sharing/service.ts'
 
@@ -155,4 +155,5 @@ export async function registerEventStreamRoutes(
 
 /** Formats an event without a payload. It needs dummy data, because browsers drop an event that has none. */
 const formatSignalEvent = (event: string): string => `event: ${event}\ndata: 1\n\n`
-const formatListEvent = (update: WatchedListVersion): string => `event: list\ndata: ${JSON.stringify(update)}\n\n`
+const formatListEvent = (update: WatchedListVersion): string =>
+  isInvitation(update) ? formatSignalEvent('invitation') : `event: list\ndata: ${JSON.stringify(update)}\n\n`

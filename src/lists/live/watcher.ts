@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Database } from '../../store/database.ts'
 import type { DbSession } from '../../store/db-session.ts'
-import { findReadableVersions, type SubscriberId } from './queries.ts'
+import { findReadableVersions, isInvitation, type SubscriberId } from './queries.ts'
 import { toAccountTopic, toListTopic } from './topics.ts'
 
 const POLL_INTERVAL_MS = 1000
@@ -100,7 +100,8 @@ export function createListVersionWatcher({ createJobSession }: Database, onError
   return {
     /** Returns the current version of each list that an account can access. */
     async getVersions(db: DbSession, accountId: number): Promise<WatchedListVersion[]> {
-      return (await findReadableVersions(db, [accountId])).map(({ list, version }) => ({ list, version }))
+      const rows = await findReadableVersions(db, [accountId])
+      return rows.filter(row => !isInvitation(row)).map(({ list, version }) => ({ list, version }))
     },
 
     /**

@@ -15,6 +15,7 @@ import { looksLikeNumberedLine } from '../markup/bullets-and-checkboxes.ts'
 import { parseHeadingMarks } from '../outline/headings.ts'
 import { isLikelyShop } from '../outline/own-layouts.ts'
 import { containsPrice } from '../prices/prices.ts'
+import { TITLE_MARK } from '../strip-markup.ts'
 import { COMMON_VOCABULARY, findVocabulary, VOCABULARIES, withVocabulary } from '../words/vocabulary.ts'
 import { parsePlainLine } from './plain-line.ts'
 import { EXPORT_WORDS } from './words.ts'
@@ -73,12 +74,12 @@ function formatPriceBasis(item: LineFields, language: Language, statesEach: bool
 }
 
 /** Formats what follows an item that has a price: ` 0,35 €`, ` 8,99 €/kg`, ` 1.00 USD/3 · 2.00 USD/lb`. */
-function formatPriceSuffix(item: LineFields, language: Language, hasBullet: boolean): string {
+function formatPriceSuffix(item: LineFields, language: Language, impliesEach: boolean): string {
   const { price = null, shelfPrice = null, shelfUnit = DEFAULT_SHELF_UNIT } = item
   const parts: string[] = []
   if (price !== null) {
     // Only a line in the form of our sent lists implies a price for each.
-    const isOwnLine = hasBullet && shelfPrice === null && /^(?:€|[A-Z]{3})?$/.test(item.currency ?? '')
+    const isOwnLine = impliesEach && shelfPrice === null && /^(?:€|[A-Z]{3})?$/.test(item.currency ?? '')
     const basis = formatPriceBasis(item, language, !isOwnLine)
     parts.push(` ${formatMoneyAsText(price, item, language)}${basis}`)
   }
@@ -93,12 +94,12 @@ function formatPriceSuffix(item: LineFields, language: Language, hasBullet: bool
 function formatNameAndAmount(
   item: LineFields,
   language: Language,
-  hasBullet: boolean,
+  { hasBullet, statesEach }: Record<'hasBullet' | 'statesEach', boolean>,
   roundTrips: (text: string) => boolean
 ): string {
   const { name, thousandths, unit } = item
   const amount = formatRoundTripQuantity(thousandths, unit, language)
-  const price = formatPriceSuffix(item, language, hasBullet)
+  const price = formatPriceSuffix(item, language, !statesEach)
   const prices = [price]
   if (item.isBasisAssumed && typeof item.price === 'number') {
     // The list's choice of basis must still apply. After a bullet, a price reads as typed only without its space.
@@ -116,7 +117,7 @@ function formatNameAndAmount(
 }
 
 /** Formats an item, without its shop and note, as a bulleted line of a plain-text list. */
-export function formatItemAsBulletLine(item: ItemToFormatAsText, language: Language): string {
+export function formatItemAsBulletLine(item: ItemToFormatAsText, language: Language, statesEach = false): string {
   const prefix = item.done ? '- [x] ' : '- '
   const roundTrips = (text: string) => {
     // Reject text that could parse as a heading or a numbered line, because that depends on the surrounding lines.
@@ -130,7 +131,7 @@ export function formatItemAsBulletLine(item: ItemToFormatAsText, language: Langu
       modes.push({ isOwnFormat: true, readsPrices: false })
     return modes.every(mode => isSameItem(parseItemLine(prefix + text, mode).value, item, ''))
   }
-  return prefix + formatNameAndAmount(item, language, true, roundTrips)
+  return prefix + formatNameAndAmount(item, language, { hasBullet: true, statesEach }, roundTrips)
 }
 
 /** Formats an item, without its note, as quick-entry text that `parseQuickEntryText` parses back to the same item. */
@@ -149,7 +150,7 @@ export function formatItemAsQuickEntry(rawItem: ItemToFormatAsText, language: La
     const pricePer = item.pricePer ?? (item.isBasisAssumed ? entry?.pricePer : null) ?? null
     return !second && isSameItem(entry, { ...item, pricePer }, item.shop)
   }
-  return buildLine(formatNameAndAmount(item, language, false, roundTrips))
+  return buildLine(formatNameAndAmount(item, language, { hasBullet: false, statesEach: true }, roundTrips))
 }
 
 /**
@@ -159,8 +160,15 @@ export function formatItemAsQuickEntry(rawItem: ItemToFormatAsText, language: La
 export const formatListAsText = (items: readonly ItemToFormatAsText[], language: Language): string =>
   Array.from(iterateListText(items, language)).join('')
 
-/** Yields the text of `formatListAsText`, item by item. */
-export function* iterateListText(items: readonly ItemToFormatAsText[], language: Language): Generator<string> {
+/**
+ * Yields the text of `formatListAsText`, item by item.
+ * @param title makes it a message for people, which names its list and says when a price is for each
+ */
+export function* iterateListText(
+  items: readonly ItemToFormatAsText[],
+  language: Language,
+  title?: string
+): Generator<string> {
   // Items without a shop come first, because every line below a heading belongs to that shop.
   const groups = new Map([['', { shop: '', items: [] as ItemToFormatAsText[] }]])
   // Most items share a few shops, so each key is computed once.
@@ -176,12 +184,13 @@ export function* iterateListText(items: readonly ItemToFormatAsText[], language:
   const filled = Array.from(groups.values()).filter(group => group.items.length > 0)
   // If all shops are named like aisles, only an at sign shows that they are shops.
   const usesHashes = filled.some(({ shop }) => shop !== '' && isLikelyShop(shop))
+  if (title && filled.length > 0) yield `${TITLE_MARK} ${title}\n\n`
   for (const [groupIndex, group] of filled.entries()) {
     if (groupIndex > 0) yield '\n\n'
     if (group.shop) yield usesHashes ? `# ${group.shop}\n` : `@${group.shop}:\n`
     for (const [index, item] of group.items.entries()) {
       const note = item.note && `\n${item.note}`.replace(/\n/g, '\n  > ')
-      yield (index > 0 ? '\n' : '') + formatItemAsBulletLine(item, language) + note
+      yield (index > 0 ? '\n' : '') + formatItemAsBulletLine(item, language, title !== undefined) + note
     }
   }
 }

@@ -25,6 +25,6 @@ test('the server does other work while it writes a long list as text', async t =
   await site.database.query(`insert into compras (id_cliente, tipo, quantidade, local) values ${rows.join()}`)
 
   const { text } = await client.get('/carrinho/texto', { accept: 'text/plain' })
-  assert.equal(text.trim().split('\n').length, ITEM_COUNT)
+  assert.equal(text.match(/^- /gm)?.length, ITEM_COUNT)
   assert.ok(turns >= 10, `${turns} turns of the event loop`)
 })

@@ -46,11 +46,20 @@ export async function fetchListHtmlPage(
 /** Serialises an element without its forms' hidden values, which differ in every response, and the switcher's state. */
 const toComparableHtml = (part: Element): string => part.outerHTML.replace(/<input[^>]*>| aria-expanded="\w+"/g, '')
 
-/** Copies the list's name, the links to its shops and the invitations from a freshly fetched page. */
+/** Copies the list's name, the links to its shops, the invitations and *I'm going shopping* from a freshly fetched page. */
 export function copyListHeaderFromFreshPage(page: Document): void {
   for (const selector of ['#ways', '.bar h1', '#invitations']) {
     const [part, freshPart] = [document, page].map(source => source.querySelector(selector))
     if (part && freshPart && toComparableHtml(part) !== toComparableHtml(freshPart)) part.replaceWith(freshPart)
+  }
+  const [announcement, freshAnnouncement] = [document, page].map(
+    source => source.querySelector('#announcement')?.parentElement
+  )
+  if (!freshAnnouncement) announcement?.remove()
+  else if (!announcement) {
+    document.querySelector('.bar details ul')?.prepend(freshAnnouncement)
+    // Without its script, the form still works.
+    import(page.querySelector<HTMLScriptElement>('script[src*="/push"]')?.src ?? '').catch(() => {})
   }
   if (page.title) document.title = page.title
 }
