@@ -127,3 +127,27 @@ describe('a phone with 200% text size', BROWSER_SUITE_OPTIONS, () => {
     })
   }
 })
+
+describe('a phone of 320 px', BROWSER_SUITE_OPTIONS, () => {
+  const site = setUpSuiteSite('sqlite', { chromium: true })
+
+  test('splits no German word of a heading, a tile or a search result, and has a button to create a list', async t => {
+    const client = await createSignedInClient(t, site.server)
+    await client.addItem({ tipo: 'Fischstäbchen' })
+    await client.postJson('/carrinho/marcar', { done: (await client.items()).map(({ id }) => id) })
+    const page = await openIsolatedPage(t, site, { as: client, locale: 'de-DE', viewport: { width: 320, height: 640 } })
+    await page.goto('/carrinho/')
+    await page.locator('.clear').press('Enter')
+    await page.locator('#empty').waitFor()
+    for (const tipo of ['Wasser', 'Saft', 'Bier', 'Chips', 'Salz'])
+      await client.addItem({ tipo, local: 'Getränkemarkt' })
+    for (const path of ['/procurar?q=fisch', '/carrinho/habituais', '/carrinho/']) {
+      await page.goto(path)
+      assert.deepEqual([...(await findBrokenWords(page)), ...(await findOverflowingElements(page))], [], path)
+    }
+    await page.locator('.bar h1 a').click()
+    await page.locator('.switcher summary').click()
+    const style = 'getComputedStyle(document.querySelector(".switcher button"))'
+    assert.notEqual(await page.evaluate(`${style}.backgroundColor`), 'rgba(0, 0, 0, 0)')
+  })
+})
