@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import type { Config } from '../../../config/config.ts'
-import { requireGuestAccess } from '../../../http/auth/list-access.ts'
+import { listLabel, requireGuestAccess } from '../../../http/auth/list-access.ts'
 import { registerPublicLinkGuards } from '../../../http/auth/public-links.ts'
 import { type AccountRateLimits, registerAccountRateLimits } from '../../../http/request/account-limits.ts'
 import { getFormBody } from '../../../http/request/body-parser.ts'
@@ -90,7 +90,7 @@ export async function registerGuestLinkRoutes(
     return reply.page('items/guest', {
       base: list.base,
       version: view.list.version,
-      name: view.list.name || getRequestTranslator(request)('guest.title'),
+      name: listLabel(request, { ...view.list, name: view.list.name || getRequestTranslator(request)('guest.title') }),
       isNamed: view.list.name !== '',
       mayWrite: list.role === 'writer',
       hasAisles: view.list.hasAisles,
