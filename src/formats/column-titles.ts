@@ -10,6 +10,7 @@ export type CsvColumn =
   | 'done'
   | 'list'
   | 'template'
+  | 'archived'
   | 'number'
 
 /** The titles by which every release recognises our CSV exports. They must never change, so they are not translations. */
@@ -31,6 +32,7 @@ export const COLUMN_TITLES: Readonly<Record<ParserLanguage, Record<CsvColumn, st
     snoozedUntil: 'Adiado até',
     list: 'Lista',
     template: 'Modelo',
+    archived: 'Lista arquivada',
     number: 'N.º da lista'
   },
   en: {
@@ -50,6 +52,7 @@ export const COLUMN_TITLES: Readonly<Record<ParserLanguage, Record<CsvColumn, st
     snoozedUntil: 'Put off until',
     list: 'List',
     template: 'Template',
+    archived: 'Archived list',
     number: 'List no.'
   },
   es: {
@@ -69,6 +72,7 @@ export const COLUMN_TITLES: Readonly<Record<ParserLanguage, Record<CsvColumn, st
     snoozedUntil: 'Aplazado hasta',
     list: 'Lista',
     template: 'Plantilla',
+    archived: 'Lista archivada',
     number: 'N.º de la lista'
   }
 }

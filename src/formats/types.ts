@@ -32,6 +32,7 @@ export interface ListData {
   /** The ISO 4217 code of the items' prices. Absent if the file names none, so that such a file's digest has none. */
   currency?: string
   layout?: FileLayout
+  isArchived?: true
 }
 
 /** The decimal separator to assume for an ambiguous number, if the file's other rows do not show it. */

@@ -18,6 +18,7 @@ const isLater = () => and(isNull(items.doneAt), gt(items.snoozedUntil, Date.now(
 interface NewList extends Pick<ListRow, 'ownerId' | 'name' | 'version' | 'createdAt'> {
   isTemplate: boolean
   currency?: string | undefined
+  putAwayAt?: number | null
 }
 
 const isRemoved = (accountId: number, id: number) =>
@@ -113,14 +114,14 @@ export const listQueries = {
   },
 
   /** Inserts a list, and returns it ready for its first change. */
-  async add(tx: Db, { isTemplate, currency = '', ...list }: NewList): Promise<LockedList> {
+  async add(tx: Db, { isTemplate, currency = '', putAwayAt = null, ...list }: NewList): Promise<LockedList> {
     const row = {
       ...list,
       isTemplate: Number(isTemplate),
       hasAisles: 1,
       currency,
       firstOf: null,
-      putAwayAt: null,
+      putAwayAt,
       removedAt: null,
       historyOwnerId: list.ownerId,
       ownerHistoryStart: 0,

@@ -7,8 +7,8 @@ import { foldCaseAndAccents, hasControlCharacters, hasVisibleCharacters, truncat
 import { hasExportMarks, parseLineMarks } from './exports/marks.ts'
 import { validateItemNameAndShop } from './items/line.ts'
 import { type DecodedText, decodeTextLines, LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from './markup/text-lines.ts'
-import { findNewShopDoubts, type TrackedHeading } from './outline/heading-tracker.ts'
-import { createKnownShopCheck, isExplicit, labelToNote } from './outline/headings.ts'
+import { findLabelDoubts, findNewShopDoubts, type TrackedHeading } from './outline/heading-tracker.ts'
+import { createKnownShopCheck, isExplicit } from './outline/headings.ts'
 import { findOwnLayout } from './outline/own-layouts.ts'
 import { readText, type TextEntry, type TextReading, type TextReadOptions } from './reader.ts'
 import { joinIngredientColumns } from './recipes/columns.ts'
@@ -158,8 +158,7 @@ function parseText(
   const byLine = (a: { line?: number }, b: { line?: number }) => (a.line ?? 0) - (b.line ?? 0)
   if (errors.length > 0) return { ok: false, errors: errors.sort(byLine) }
 
-  for (const { kind, isUsed, line, text } of headings)
-    if (kind === 'label' && isUsed && labelToNote(text)) doubts.push({ line, text, why: { key: 'doubt.js.label' } })
+  doubts.push(...findLabelDoubts(headings))
   if (!hasExportMarks(text)) doubts.push(...findNewShopDoubts(headings, options.shops))
   const ignored = [...asides, ...headings.filter(isIgnored)].sort(byLine).map(({ text }) => text)
   return {

@@ -36,6 +36,7 @@ const previewSchema = Type.Object(
       Type.Object({
         name: Type.String({ description: 'Empty if the file does not name the list.' }),
         isTemplate: Type.Boolean({ description: 'Whether the list is a template.' }),
+        isArchived: Type.Optional(Type.Boolean({ description: 'Only for a list that is archived.' })),
         currency: Type.Optional(Type.String({ description: 'The ISO 4217 code of the prices, if the file names it.' })),
         settings: Type.Optional(settingsSchema),
         items: Type.Array(

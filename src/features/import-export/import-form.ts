@@ -4,6 +4,7 @@ import { isNonEmptyUpload } from '../../http/request/uploads.ts'
 import { formIdempotencyKey } from '../../http/response/form-actions.ts'
 import { computeImportTextDigest, type ImportRequest } from '../../lists/import-export/replay.ts'
 import { customTextField, defineForm, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
+import { parseJsonArray } from '../../shared/json.ts'
 import { stripInvisible } from '../../shared/text.ts'
 import { SHEET_NOTES_FIELD } from './carried-sheet-notes.ts'
 import { PACKED_TEXT_FIELD } from './carried-text.ts'
@@ -13,7 +14,18 @@ export const FILE_FIELD = 'file'
 export const importForm = defineForm(
   Type.Object({ text: customTextField({ label: 'import.text', multiline: true }) }),
   {
-    hidden: ['operation', 'do', 'name', 'decimal', 'to', 'columns', PACKED_TEXT_FIELD, SHEET_NOTES_FIELD]
+    hidden: [
+      'operation',
+      'do',
+      'name',
+      'decimal',
+      'to',
+      'columns',
+      'shops',
+      'previewed',
+      PACKED_TEXT_FIELD,
+      SHEET_NOTES_FIELD
+    ]
   }
 )
 export const TEXT_FIELD = importForm.fields.text.name
@@ -30,7 +42,8 @@ export function toImportRequest(fields: RawFormValues): ImportRequest {
       file?.bytes ?? rawValue(fields, TEXT_FIELD),
       to,
       file?.name ?? '',
-      ...parameters
+      ...parameters,
+      ...getNewShops(fields)
     )
   }
 }
@@ -43,9 +56,23 @@ export const fileNameToListName = (file = ''): string =>
     .replaceAll('_', ' ')
     .trim()
 
-/** Returns the decimal separator that the preview used, or the other one if its button was pressed. */
-export function getDecimalOption(fields: RawFormValues): { decimal?: DecimalSeparator } {
-  const { decimal } = fields
-  if (decimal !== 'point' && decimal !== 'comma') return {}
-  return { decimal: rawValue(fields, 'do') !== 'other' ? decimal : decimal === 'comma' ? 'point' : 'comma' }
+/** Returns the decimal separator that the user has chosen, with this request's button or before. */
+export function getChosenDecimal(fields: RawFormValues): DecimalSeparator | undefined {
+  const separators = ['point', 'comma'] as const
+  const carried = separators.find(separator => separator === fields.decimal)
+  // The button of release 1.4 asks for the separator that `decimal` does not name.
+  if (carried && fields.do === 'other') return separators.find(separator => separator !== carried)
+  return separators.find(separator => separator === fields.do) ?? carried
+}
+
+/** Precedes the heading in the value of a *Make it a shop* button. */
+export const SHOP_BUTTON_PREFIX = 'shop:'
+const MAX_SHOPS_FIELD_LENGTH = 50_000
+
+/** Returns the headings that the user has made shops, with this request's button or before. */
+export function getNewShops(fields: RawFormValues): string[] {
+  const pressed = rawValue(fields, 'do')
+  const carried = parseJsonArray(rawValue(fields, 'shops').slice(0, MAX_SHOPS_FIELD_LENGTH))
+  const shops = carried.filter(shop => typeof shop === 'string')
+  return pressed.startsWith(SHOP_BUTTON_PREFIX) ? [...shops, pressed.slice(SHOP_BUTTON_PREFIX.length)] : shops
 }

@@ -36,7 +36,8 @@ import { hasTooMuchText, unpackCarriedText } from './carried-text.ts'
 import {
   FILE_FIELD,
   fileNameToListName,
-  getDecimalOption,
+  getChosenDecimal,
+  getNewShops,
   IMPORT_PATH,
   importForm,
   TEXT_FIELD,
@@ -45,6 +46,7 @@ import {
 import {
   buildAddedConfirmation,
   buildCreatedConfirmation,
+  computePreviewDigest,
   countItems,
   EMPTY_INPUT,
   type ImportInput,
@@ -92,7 +94,9 @@ export async function registerImportRoutes(
       const input: ImportInput = {
         text: normalizeLineEndings(rawValue(fields, TEXT_FIELD)),
         name: rawValue(fields, 'name'),
-        to: rawValue(fields, 'to')
+        to: rawValue(fields, 'to'),
+        decimal: getChosenDecimal(fields),
+        newShops: getNewShops(fields)
       }
       const page = (formErrors: FormErrors) => renderImportPage(reply, input, formErrors)
       const rejectField = (field: string, fieldError: FieldError) =>
@@ -114,13 +118,13 @@ export async function registerImportRoutes(
       const knownShops = await shopService.findKnownNames(request.db, accountId)
       input.targets = await loadImportTargets(request, listService)
       const target = input.targets.find(({ id }) => String(id) === input.to)
-      if (target)
-        input.aisleNames = await itemService.getAisleNames(request.db, await checkListAccess(request, target.id))
+      const access = target && (await checkListAccess(request, target.id))
+      if (access) input.aisleNames = await itemService.getAisleNames(request.db, access)
       input.choices = parseColumnChoices(fields)
       const parseOptions = {
-        ...getDecimalOption(fields),
+        ...(input.decimal && { decimal: input.decimal }),
         sheetNotes: input.sheetNotes,
-        shops: knownShops,
+        shops: [...knownShops, ...(input.newShops ?? [])],
         aisleNames: input.aisleNames,
         columns: input.choices.roles,
         expectedCurrency: getExpectedCurrency(request, input.targets, input.to),
@@ -147,8 +151,13 @@ export async function registerImportRoutes(
       input.name ||= getRequestTranslator(request)('lists.new')
       input.tables = tables
       if (parsed.status === 'rejected') return rejectField(sourceField, parsed.why)
-      input.parsed = parsed
+      input.parsed = access
+        ? { ...parsed, lists: await importService.withListChoices(request.db, access, parsed.lists) }
+        : parsed
       if (!importRequest) return page(NO_ERRORS)
+      // The text, the file, the target list or the account's shops may have changed since the preview.
+      if (fields.previewed !== undefined && fields.previewed !== computePreviewDigest(request, input))
+        return page({ errors: {}, formError: getRequestTranslator(request)('import.changed') })
       if (parsed.lists.length === 0) return rejectField(TEXT_FIELD, { key: 'import.nothing' })
       if (input.to !== '') {
         if (!target) return rejectField('to', { key: 'import.noTarget' })

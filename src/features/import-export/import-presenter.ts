@@ -1,7 +1,7 @@
-import type { FastifyReply } from 'fastify'
+import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { ColumnSummary } from '../../formats/parsers/tables/summary.ts'
 import { isSheetRemark, toSheetRemark } from '../../formats/parsers/workbooks/sheet-notes.ts'
-import type { ImportExportItem, ListData, ParsedFile, SheetNote } from '../../formats/types.ts'
+import type { DecimalSeparator, ImportExportItem, ListData, ParsedFile, SheetNote } from '../../formats/types.ts'
 import { type ColumnChoices, isLayoutDoubt, presentColumnChooser } from '../../http/request/column-choices.ts'
 import { getRequestLanguage, getRequestMoneyLocale } from '../../http/request/language.ts'
 import type { Confirmation } from '../../http/response/confirmation.ts'
@@ -17,10 +17,12 @@ import { withItemFieldDefaults } from '../../model/items/fields.ts'
 import { MAX_IMPORT_MB } from '../../model/limits.ts'
 import { formatMoney, type MoneyFormat } from '../../model/prices/currency.ts'
 import { computeRowTotal } from '../../model/prices/price.ts'
-import { generateRandomId } from '../../shared/crypto.ts'
+import { computeSha256Digest, generateRandomId } from '../../shared/crypto.ts'
+import { validateItemNameAndShop } from '../../text/items/line.ts'
+import type { LineRemark } from '../../text/remarks.ts'
 import { formatSheetNotes, SHEET_NOTES_FIELD } from './carried-sheet-notes.ts'
 import { PACKED_TEXT_FIELD, toCarriedText } from './carried-text.ts'
-import { FILE_FIELD, IMPORT_PATH, TEXT_FIELD } from './import-form.ts'
+import { FILE_FIELD, IMPORT_PATH, SHOP_BUTTON_PREFIX, TEXT_FIELD } from './import-form.ts'
 import { getExpectedCurrency, type ImportTarget } from './import-targets.ts'
 
 /** The maximum number of items per list, and of unparsed lines, that the preview shows. It counts the rest. */
@@ -35,6 +37,9 @@ export interface ImportInput {
   to: string
   sheetNotes?: readonly SheetNote[] | undefined
   choices?: ColumnChoices
+  decimal?: DecimalSeparator | undefined
+  /** The headings that the user has made shops. */
+  newShops?: string[]
   tables?: ColumnSummary[][]
   parsed?: ParsedFile
   targets?: ImportTarget[]
@@ -62,13 +67,30 @@ function presentItem(item: ImportExportItem, format: PreviewFormat, aisleNames: 
 export const countItems = (lists: readonly ListData[]): number =>
   lists.reduce((sum, { items }) => sum + items.length, 0)
 
-function presentPreview(parsed: ParsedFile, format: PreviewFormat, targetNames?: AisleNames) {
+/** Offers to make an unknown heading a shop, unless the doubt has only the start of it. */
+function presentDoubt(doubt: LineRemark) {
+  const { text, why } = doubt
+  const mayBeShop =
+    why.key === 'doubt.js.label' && !text.endsWith('…') && !validateItemNameAndShop({ name: text, shop: '' }).error
+  return { ...doubt, shopButton: mayBeShop && SHOP_BUTTON_PREFIX + text }
+}
+
+function presentPreview(
+  request: FastifyRequest,
+  parsed: ParsedFile,
+  { targets = [], to, aisleNames: targetNames }: ImportInput
+) {
+  const format = {
+    currency: getExpectedCurrency(request, targets, to),
+    moneyLocale: getRequestMoneyLocale(request),
+    language: getRequestLanguage(request)
+  }
   const getAisleNames = ({ layout }: ListData): AisleNames =>
     new Map([...(layout?.aisles ?? []).map(({ id, name }) => [id, name] as const), ...(targetNames ?? [])])
   return {
     ...parsed,
     layoutDoubt: parsed.doubts.find(isLayoutDoubt)?.why,
-    doubts: parsed.doubts.filter(doubt => !isLayoutDoubt(doubt) && !isSheetRemark(doubt)),
+    doubts: parsed.doubts.filter(doubt => !isLayoutDoubt(doubt) && !isSheetRemark(doubt)).map(presentDoubt),
     unread: parsed.unread.filter(remark => !isSheetRemark(remark)),
     count: countItems(parsed.lists),
     isNameless: parsed.lists.some(list => list.name === ''),
@@ -82,18 +104,24 @@ function presentPreview(parsed: ParsedFile, format: PreviewFormat, targetNames?:
   }
 }
 
+/** Identifies the rows that a preview shows, so that an import can tell whether it would save others. */
+export function computePreviewDigest(request: FastifyRequest, input: ImportInput): string {
+  const { lists = [] } = input.parsed ? presentPreview(request, input.parsed, input) : {}
+  const shown = lists.map(({ name, isTemplate, isArchived, more, items }) => [
+    [name, isTemplate, isArchived, more],
+    items.map(item => [item.name, item.amount, item.shop, item.aisle, item.total, item.done, item.note])
+  ])
+  return computeSha256Digest(JSON.stringify(shown))
+}
+
 export async function renderImportPage(
   reply: FastifyReply,
-  { text, name, to, sheetNotes = [], choices, tables = [], parsed, targets = [], aisleNames }: ImportInput,
+  input: ImportInput,
   formErrors: FormErrors,
   isLost = false
 ) {
   const { request } = reply
-  const format = {
-    currency: getExpectedCurrency(request, targets, to),
-    moneyLocale: getRequestMoneyLocale(request),
-    language: getRequestLanguage(request)
-  }
+  const { text, name, to, sheetNotes = [], choices, decimal, newShops, tables = [], parsed, targets = [] } = input
   return reply.page('lists/import', {
     ...(await toCarriedText(text)),
     packedField: PACKED_TEXT_FIELD,
@@ -108,7 +136,10 @@ export async function renderImportPage(
     form: { name, to },
     targets,
     columns: presentColumnChooser(tables, choices),
-    read: parsed && presentPreview(parsed, format, aisleNames),
+    decimal,
+    newShops,
+    read: parsed && presentPreview(request, parsed, input),
+    previewed: parsed && computePreviewDigest(request, input),
     ...formErrors
   })
 }

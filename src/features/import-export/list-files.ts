@@ -39,6 +39,7 @@ export async function loadListForExport(
   return {
     name: listDisplayName(request, view.list),
     isTemplate: view.list.isTemplate,
+    ...(view.list.putAwayAt !== null && { isArchived: true }),
     ...(view.list.currency && { currency: view.list.currency }),
     ...toOptionalLayoutMember(view.layout),
     items: view.items.map(item => ({

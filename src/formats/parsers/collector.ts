@@ -21,11 +21,16 @@ import type { ImportExportItem, ImportParseOptions, ListData, ParsedFile, ParseF
 /** An item of a file, before it is validated. */
 export type FileItem = Omit<ParsedLine, 'explicit' | 'line'> & { ownAisleId?: string | undefined }
 
+export interface ListFlags {
+  isTemplate?: boolean
+  isArchived?: boolean
+}
+
 /** A line of a file, with what only an export or a table can say about it. */
 export interface FileLine extends ClassifiedLine {
   marks?: ItemMarks
   listMark?: Partial<ListData> | undefined
-  namedList?: { key: string; name: string; isTemplate: boolean } | undefined
+  namedList?: (ListFlags & { key: string; name: string }) | undefined
   /** The cells of the fields that were added after release 1.0, by their form names. */
   laterFields?: RawFormValues | undefined
   /** Returns what the file says about the row of the validated item. */
@@ -114,9 +119,9 @@ export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: 
     reportWarning,
 
     /** Starts a new, empty list and returns it. */
-    addList(name: string, isTemplate = false): ListData {
+    addList(name: string, { isTemplate = false, isArchived }: ListFlags = {}): ListData {
       const cleaned = cleanName(name)
-      const list = { name: sanitizeListName(cleaned), isTemplate, items: [] }
+      const list = { name: sanitizeListName(cleaned), isTemplate, items: [], ...(isArchived && { isArchived }) }
       if (list.name !== cleaned) reportWarning(cleaned, { key: 'field.tooLong', params: { max: MAX_LIST_NAME_LENGTH } })
       parsed.lists.push(list)
       return list

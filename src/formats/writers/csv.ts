@@ -45,7 +45,8 @@ const COLUMNS = [
   'template',
   'number',
   ...POST_V1_ITEM_FIELD_KEYS.flatMap(key => (key === 'pricePer' ? ([key, 'currency'] as const) : key)),
-  ...TIMING_COLUMNS
+  ...TIMING_COLUMNS,
+  'archived'
 ] as const
 type CsvRow = Partial<Record<CsvColumn, string>>
 
@@ -64,12 +65,18 @@ export function* iterateCsvChunks(lists: readonly ListData[], language: Language
   const usedColumns = COLUMNS.filter(
     column =>
       (column !== 'template' || hasTemplates) &&
+      (column !== 'archived' || lists.some(({ isArchived }) => isArchived)) &&
       !unusedTimings.includes(column) &&
       (column !== 'number' || areNumbered) &&
       (!isShelfPriceField(column) || hasShelfPrices)
   )
-  const rows = lists.flatMap(({ name, isTemplate, items, currency = '' }, index): CsvRow | CsvRow[] => {
-    const listCells: CsvRow = { list: escapeFormula(name), template: isTemplate ? 'x' : '', number: String(index + 1) }
+  const rows = lists.flatMap(({ name, isTemplate, isArchived, items, currency = '' }, index): CsvRow | CsvRow[] => {
+    const listCells: CsvRow = {
+      list: escapeFormula(name),
+      template: isTemplate ? 'x' : '',
+      archived: isArchived ? 'x' : '',
+      number: String(index + 1)
+    }
     if (items.length === 0) return listCells
     return items.map(item => ({
       ...buildRecordFromItemFields(key => [key, formatCell(key, item, language)]),

@@ -51,9 +51,10 @@ const toItemExportJson = (item: ImportExportItem) => ({
 })
 
 /** Converts a list to the JSON of exports and import previews, which has the API's field names. */
-export const toListExportJson = ({ name, isTemplate, currency, layout, items }: ListData) => ({
+export const toListExportJson = ({ name, isTemplate, isArchived, currency, layout, items }: ListData) => ({
   name,
   isTemplate,
+  ...(isArchived && { isArchived }),
   ...(currency && { currency }),
   ...(layout && { settings: layout }),
   items: items.map(toItemExportJson)

@@ -2,12 +2,14 @@ import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { ImportExportItem, ListData } from '../../formats/types.ts'
 import type { Language } from '../../i18n/index.ts'
 import { withItemFieldDefaults } from '../../model/items/fields.ts'
+import { toPricePer } from '../../model/prices/basis.ts'
 import { FALLBACK_CURRENCY } from '../../model/prices/currency.ts'
 import { hasAnyPrice } from '../../model/prices/price.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { createOwnerListAccess, type ListAccess } from '../access.ts'
 import { withGuessedAisle } from '../aisles/assign.ts'
+import { findCorrectedAisle, readAisleCorrections } from '../aisles/corrections.ts'
 import { createChangeRequest } from '../changes/change-log.ts'
 import type { ItemContent } from '../changes/diff.ts'
 import { listWriter } from '../changes/list-writer.ts'
@@ -20,6 +22,7 @@ import type { NewItem } from '../items/add/types.ts'
 import { hasDishTitles, withoutDishTitles } from '../items/dish-titles.ts'
 import type { LayoutRejection } from '../layout/queries.ts'
 import { assertCanOwnMoreLists, type ListLimitExceeded } from '../list-quota.ts'
+import { findPriceBasisChoice, readPriceBases } from '../prices/basis-choices.ts'
 import type { ListService } from '../service.ts'
 import type { ListStore } from '../store.ts'
 import { splitIntoChanges } from './change-batches.ts'
@@ -84,11 +87,36 @@ const toImportedContent = (item: ImportExportItem, at: number, language: Languag
 
 /** Creates the service that imports lists atomically and undoes imports. */
 export function createImportService(store: ListStore, { remove }: Pick<ListService, 'remove'>) {
-  const { lists, changes, history, members } = store
+  const { lists, items: itemQueries, changes, history, members } = store
   const { addOnce } = createRetryRecognizer(store)
 
   return {
     ...createImportReplayOperations(store),
+
+    /** Returns a file's lists with the aisles and price bases that the users of `access` chose, which an import applies. */
+    async withListChoices(db: DbSession, access: ListAccess, fileLists: readonly ListData[]): Promise<ListData[]> {
+      const { language } = access
+      const listId = (await itemQueries.findList(db, access))?.id ?? 0
+      const all = fileLists.flatMap(({ items }) => items)
+      const corrections = await readAisleCorrections(
+        db,
+        listId,
+        all.flatMap(({ name, aisle }) => (aisle ? name : [])),
+        language
+      )
+      const bases = await readPriceBases(
+        db,
+        listId,
+        all.filter(({ isBasisAssumed }) => isBasisAssumed),
+        language
+      )
+      const withChoices = (item: ImportExportItem): ImportExportItem => {
+        const aisle = item.aisle && findCorrectedAisle(corrections, item.name, language)
+        const basis = item.isBasisAssumed && findPriceBasisChoice(bases, item, language)
+        return { ...item, ...(aisle && { aisle }), ...(basis && { pricePer: toPricePer(basis, item) }) }
+      }
+      return fileLists.map(list => ({ ...list, items: list.items.map(withChoices) }))
+    },
 
     /** Merges the items and aisles of a file's lists into an existing list, as one change. */
     async importIntoList(db: DbSession, list: ListAccess, importedLists: readonly ListData[], request: ImportRequest) {
@@ -137,13 +165,14 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
         const allContents: ItemContent[] = []
         let lastChange: RecordedChange | undefined
         for (const listData of completedLists) {
-          const { name, isTemplate, items, currency } = listData
+          const { name, isTemplate, isArchived, items, currency } = listData
           let additions = toAdditions(listData)
           const list = await lists.add(tx, {
             ownerId: accountId,
             createdAt: changeRequest.at,
             name,
             isTemplate,
+            putAwayAt: isArchived ? changeRequest.at : null,
             currency: items.some(hasAnyPrice) ? (currency ?? localeCurrency) : '',
             version: 1 + additions.length
           })

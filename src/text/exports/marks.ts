@@ -17,7 +17,9 @@ export type ItemMarks = Pick<ParsedLine, 'aisle' | 'pricePer'>
 export const AISLES_BY_NAME = new Map(
   Object.values(EXPORTED_AISLE_NAMES).flatMap(names => AISLES.map(aisle => [names[aisle], aisle] as const))
 )
-const LIST_MARKS = Object.values(EXPORT_WORDS).map(({ pricesIn, template }) => `${pricesIn} [A-Z]{3}|${template}`)
+const LIST_MARKS = Object.values(EXPORT_WORDS).map(
+  words => `${words.pricesIn} [A-Z]{3}|${words.template}|${words.archived}`
+)
 const LIST_MARK = new RegExp(`^\\*(?:${LIST_MARKS.join('|')})\\*`, 'm')
 const PRICE_PER_MARK = / — \*\?\/([\d.,]{1,8})\*$/
 const AISLE_MARK = / — \*([^*]{1,40})\*$/

@@ -67,7 +67,7 @@ export function formatExportedAisle(aisle: string, language: Language): string {
 
 /** `pricesIn` precedes a list's currency, and `each` follows the price of one piece. */
 export const EXPORT_WORDS = {
-  pt: { template: 'Modelo', pricesIn: 'Preços em', each: 'cada' },
-  en: { template: 'Template', pricesIn: 'Prices in', each: 'each' },
-  es: { template: 'Plantilla', pricesIn: 'Precios en', each: 'c/u' }
+  pt: { template: 'Modelo', archived: 'Arquivada', pricesIn: 'Preços em', each: 'cada' },
+  en: { template: 'Template', archived: 'Archived', pricesIn: 'Prices in', each: 'each' },
+  es: { template: 'Plantilla', archived: 'Archivada', pricesIn: 'Precios en', each: 'c/u' }
 } as const satisfies Record<ParserLanguage, object>

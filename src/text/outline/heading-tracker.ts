@@ -69,6 +69,12 @@ export function createHeadingTracker() {
   }
 }
 
+/** Returns a doubt for each unknown heading that went into notes. */
+export const findLabelDoubts = (headings: readonly TrackedHeading[]): LineRemark[] =>
+  headings
+    .filter(({ kind, isUsed, text }) => kind === 'label' && isUsed && labelToNote(text))
+    .map(({ line, text }) => ({ line, text, why: { key: 'doubt.js.label' } }))
+
 /** Returns a doubt for each heading that became a shop only because of the text's layout. */
 export function findNewShopDoubts(headings: readonly TrackedHeading[], shops: readonly string[] = []): LineRemark[] {
   const used = headings.filter(heading => heading.kind === 'shop' && heading.isUsed && isExplicit(heading))

@@ -119,11 +119,8 @@ export const isListTitle = (text: string): boolean =>
   getListTitleRegex().test(toHeadingWords(text)) && !/^\d|["@:,;]/.test(text)
 export const isNameHeader = (text: string): boolean => OUTLINE_WORDS.nameHeaders.has(foldCaseAndAccents(text))
 
-/**
- * A heading is a known place first, then a part of a recipe, then a built-in aisle, and otherwise a label.
- * @param acceptsNewShop makes an unknown heading with explicit marks a shop
- */
-export function classifyHeading(heading: MarkedHeading, places = createKnownPlaces(), acceptsNewShop = false): Heading {
+/** A heading is a known place first, then a part of a recipe, then a built-in aisle, and otherwise a label. */
+export function classifyHeading(heading: MarkedHeading, places = createKnownPlaces()): Heading {
   const { text, mark } = heading
   if (mark === 'atSign' || places.isShop(text)) return { ...heading, kind: 'shop' }
   const aisle = places.findNamedAisle(text)
@@ -133,7 +130,7 @@ export function classifyHeading(heading: MarkedHeading, places = createKnownPlac
     return { ...heading, kind: 'section' }
   const aisles = findAislesByHeading(text)
   if (aisles.length > 0 || isAisleNumber(text)) return { ...heading, kind: 'aisle', aisle: pickOnlyAisle(aisles) }
-  return { ...heading, kind: acceptsNewShop && isExplicit(heading) ? 'shop' : 'label' }
+  return { ...heading, kind: 'label' }
 }
 
 /** Returns what a text without marks can name, if a shop or an aisle is among its meanings. */
@@ -155,6 +152,9 @@ export function classifyPlace(
 
 export const namesAisle = (text: string, places: KnownPlaces): boolean =>
   Boolean(places.findNamedAisle(text) ?? findAisleByHeading(text))
+
+/** Returns whether an aisle's name is more often a product: `bread`, `queijo`. */
+export const isStaple = (text: string): boolean => OUTLINE_WORDS.staples.has(toHeadingWords(text))
 
 export const isOnlyAisle = (text: string, places: KnownPlaces): boolean =>
   isOnlyPlace(text, { ...places, isShop: () => false })

@@ -7,6 +7,7 @@ import {
   isListTitle,
   isNameHeader,
   isOnlyPlace,
+  isStaple,
   type KnownPlaces,
   parseHeadingMarks,
   toTitle,
@@ -19,7 +20,7 @@ import { classifyUnmarkedAisles } from './unmarked-headings.ts'
 
 interface OutlineOptions {
   places: KnownPlaces
-  /** In a file, an unknown heading is a new shop, and a likely title names the list. Typed text needs more evidence. */
+  /** In a file, a likely title names the list. Typed text needs more evidence. */
   isFile: boolean
   ownLayout: OwnLayout | undefined
   classifyRecipeLines(lines: Lines, places: KnownPlaces): void
@@ -44,11 +45,9 @@ function classifyMarkedHeadings(lines: Lines, { places, isFile, ownLayout }: Out
     const isEmphasisOnly = marked.mark === 'emphasis' && !/:\**$/.test(line.content)
     if (isEmphasisOnly && !(next && (isFile || next.item || isListEntry(next) || isOnlyPlace(marked.text, places))))
       continue
-    // Mealie writes its categories with a hash, directly above checkboxes.
-    const isCategory = marked.mark === 'hashes' && hasCheckboxes && !hashesNameLists
     const isTitle = (index === 0 || marked.mark === 'colon') && marked.mark !== 'atSign' && isListTitle(marked.text)
     const isKnown = places.isShop(marked.text) || places.findNamedAisle(marked.text)
-    line.heading = isTitle && !isKnown ? toTitle(marked) : classifyHeading(marked, places, isFile && !isCategory)
+    line.heading = isTitle && !isKnown ? toTitle(marked) : classifyHeading(marked, places)
   }
   const keepsPlaces = topLevel.filter(({ heading }) => heading?.kind === 'aisle').length > 1
   for (const line of hashesNameLists ? topLevel : []) {
@@ -128,6 +127,23 @@ function classifyLaidOutHeadings(lines: Lines, { places }: OutlineOptions): void
   }
 }
 
+/** Finds the headings of a text in which each unindented line has indented ones below it. */
+function classifyIndentedHeadings(lines: Lines, { places }: OutlineOptions): void {
+  const outer = lines.flatMap((line, index) => (line.indent === 0 && isPlainLine(line) ? { line, index } : []))
+  const isIndented = (index: number) => (lines[index]?.indent ?? 0) > 0
+  if (
+    outer.length < 2 ||
+    !outer.every(({ line, index }) => isIndented(index + 1) && /^\p{Lu}[^@"]*$/u.test(line.content))
+  )
+    return
+  // A single line may only describe the product above it.
+  const areGroups = outer.some(({ index }) => isIndented(index + 2))
+  for (const { line } of outer) {
+    if (areGroups && !isStaple(line.content)) line.heading = classifyHeading(toUnmarkedHeading(line.content), places)
+    else line.mayBeHeading = true
+  }
+}
+
 const IMAGE = /^(?:[-*+] )?\[?!\[[^\]]*\]\([^()]*\)(?:\]\([^()]*\))?$/
 
 export function classifyLines(textLines: readonly TextLine[], options: OutlineOptions): ClassifiedLine[] {
@@ -145,5 +161,6 @@ export function classifyLines(textLines: readonly TextLine[], options: OutlineOp
   classifyFirstLine(lines, options)
   classifyBareHeadings(lines, options)
   classifyLaidOutHeadings(lines, options)
+  classifyIndentedHeadings(lines, options)
   return lines
 }

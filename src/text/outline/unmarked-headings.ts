@@ -7,7 +7,7 @@ import { parseAmountOnlyText } from '../amounts/amount.ts'
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from '../markup/bullets-and-checkboxes.ts'
 import { stripPrice } from '../prices/prices.ts'
 import { isAisleNumber } from './aisle-names.ts'
-import { classifyHeading, isOnlyAisle, type KnownPlaces, namesAisle, toUnmarkedHeading } from './headings.ts'
+import { classifyHeading, isOnlyAisle, isStaple, type KnownPlaces, namesAisle, toUnmarkedHeading } from './headings.ts'
 import { type ClassifiedLine, isCapitalised, isInCapitals, isListEntry, isPlainLine } from './line-roles.ts'
 
 const AISLE_NUMBER = /^(?:aisle|corredor|pasillo) ?\d/i
@@ -45,7 +45,10 @@ function toCandidate(line: ClassifiedLine, layout: Layout, places: KnownPlaces):
   const [, text = '', inlineItems = ''] = INLINE_ITEMS.exec(plain) ?? []
   const named = namesAisle(text, places) ? stripPrice(`_ ${inlineItems}`).slice(2) : ''
   // `Carne: 2 kg` is an item.
-  return /\p{L}/u.test(named) && !parseAmountOnlyText(named) ? { line, text, inlineItems } : undefined
+  if (!/\p{L}/u.test(named) || parseAmountOnlyText(named)) return undefined
+  // So are `Fish: smoked` and `Bread: brown, sliced`, but not `Fish: cod, prawns`.
+  const isProduct = !isOnlyAisle(text, places) && (isStaple(text) || !/[,;]\D/.test(named))
+  return isProduct ? undefined : { line, text, inlineItems }
 }
 
 /** Where aisles are underlined or in capitals, other lines of that layout are headings too. */
@@ -65,7 +68,7 @@ export function classifyUnmarkedAisles(lines: readonly ClassifiedLine[], places:
     const aisles = candidates.filter(({ text }) => namesAisle(text, places))
     const isWeak = WEAK_LAYOUTS.some(weak => weak === layout)
     const placeCount = aisles.filter(({ text }) => isOnlyAisle(text, places)).length
-    const isRepeated = aisles.filter(({ text }) => isCapitalised(text)).length > 1
+    const isRepeated = aisles.filter(({ text }) => isCapitalised(text) && !isStaple(text)).length > 1
     // `1 Produce`, `2 Dairy`. Other numbers are more likely quantities.
     const areCounted = aisles.length > 1 && aisles.every(({ text }, index) => Number.parseInt(text, 10) === index + 1)
     const isCertain = isWeak ? placeCount > 1 && (layout !== 'counted' || areCounted) : placeCount > 0 || isRepeated

@@ -5,7 +5,7 @@ import { getInputLanguage, getRequestTranslator } from '../../../http/request/la
 import type { FormErrors } from '../../../http/response/respond.ts'
 import type { Language } from '../../../i18n/index.ts'
 import { hasRole } from '../../../lists/access.ts'
-import { toContent } from '../../../lists/items/add/complete.ts'
+import { completeItems, toContent } from '../../../lists/items/add/complete.ts'
 import { type ItemTarget, mergeAdditions } from '../../../lists/items/merge.ts'
 import { type ItemService, type NewItem, toNewItem } from '../../../lists/items/service.ts'
 import { findListedDishes } from '../../../lists/recipes/keeping.ts'
@@ -84,7 +84,16 @@ export async function renderRecipePreview(
   const view = await itemService.findListView(db, list)
   if (!view) throw notFoundError()
   const [language, t] = [getInputLanguage(request), getRequestTranslator(request)]
-  const ingredients = listIngredients(state, language)
+  const written = listIngredients(state, language)
+  // As an addition does, this gives the items their usual shops and the names of listed rows.
+  const addition = { items: written.map(({ item }) => item), ifListed: 'report', viewedShop: state.viewedShop } as const
+  const remembered = await itemService.findRememberedNames(
+    db,
+    list,
+    addition.items.map(({ name }) => name)
+  )
+  const completed = completeItems(addition, { listed: view.items, replaced: [], remembered, language })
+  const ingredients = written.map((ingredient, index) => ({ ...ingredient, item: completed[index] as NewItem }))
 
   const describe = (part: readonly Ingredient[]) => {
     const lines = part.map(({ item, isChecked }) => ({ ...item, content: toContent(item), addsUp: isChecked }))
@@ -117,14 +126,18 @@ export async function renderRecipePreview(
     // A line has one checkbox, even if it names two products.
     rows: Array.from(groupBy(ingredients, ({ index }) => index).values(), group => {
       const ingredient = group[0] as Ingredient
-      const { thousandths, unit, note, shop } = ingredient.item
       return {
         ...ingredient,
         isInCupboard: group.every(({ isInCupboard }) => isInCupboard),
-        name: group.map(({ item }) => item.name).join(', '),
-        amount: formatItemQuantityLabel(thousandths, unit, language),
-        details: [...note.split('\n'), shop && `@${shop}`].filter(Boolean).join(' · '),
-        remark: remarks.get(ingredient) ?? '',
+        products: group.map(product => {
+          const { name, thousandths, unit, note, shop } = product.item
+          return {
+            name,
+            amount: formatItemQuantityLabel(thousandths, unit, language),
+            details: [...note.split('\n'), shop && `@${shop}`].filter(Boolean).join(' · '),
+            remark: remarks.get(product)
+          }
+        }),
         doubts: ingredient.doubts.map(({ key, params }) => t(key, params))
       }
     }),

@@ -33,6 +33,8 @@ import {
 export interface ItemGroup {
   shop: string
   category: string
+  /** An unknown heading, which goes into the notes. */
+  label?: string
   done?: boolean
   /** A sign or code. */
   currency: string
@@ -111,7 +113,7 @@ export function collectJsonItem(collector: ImportCollector, list: ListData, valu
     [...categories, group.category].find(name => /\p{L}/u.test(name))
   // The key `pantry` of an export does not name an own aisle `Pantry`.
   const { aisle, label } = interpretCategory(category ?? '', isAisle(object.aisle) ? undefined : group.places)
-  notes.push(label)
+  notes.push(label, group.label ?? '')
   const price = { ...parsePrice(members, item, expectedCurrency, reportDoubt), ...parseShelfPrice(object, reportDoubt) }
   const done = parseDone(members, reportDoubt) || item.done || group.done === true
   const shop = getText('shop') || getText('shops') || item.shop || group.shop

@@ -70,8 +70,14 @@ function fromAccount(root: JsonObject): JsonList[] | undefined {
   if (!Array.isArray(root.items) || !rows.some(({ id }) => id !== undefined)) return undefined
   const lists = new Map<unknown, JsonList>()
   // A deleted list has no items.
-  for (const { id, name, isTemplate, currency, firstOf } of rows.filter(({ removedAt }) => !removedAt))
-    lists.set(typeof firstOf === 'number' ? 0 : id, { name, isTemplate: Boolean(isTemplate), currency, items: [] })
+  for (const { id, name, isTemplate, currency, firstOf, putAwayAt } of rows.filter(({ removedAt }) => !removedAt))
+    lists.set(typeof firstOf === 'number' ? 0 : id, {
+      name,
+      isTemplate: Boolean(isTemplate),
+      isArchived: Boolean(putAwayAt),
+      currency,
+      items: []
+    })
   for (const item of root.items) {
     const row = isJsonObject(item) ? item : { listId: 0 }
     getItemsOfList(lists, row.listId).push('thousandths' in row ? fromStoredPrice(row) : item)

@@ -4,7 +4,7 @@ import { hasVisibleCharacters } from '../../../shared/text.ts'
 import { createKnownPlaces, namesAisle } from '../../../text/outline/headings.ts'
 import { toOptionalLayoutMember } from '../../file-layout.ts'
 import type { FileLayout, ImportParseOptions, ListData } from '../../types.ts'
-import type { ImportCollector } from '../collector.ts'
+import type { ImportCollector, ListFlags } from '../collector.ts'
 import { collectJsonItem, findNameKind, hasItemDetails, type ItemGroup, joinValues, toKeyedItems } from './items.ts'
 import { parseJsonLayout } from './layout.ts'
 import {
@@ -20,7 +20,7 @@ import {
 /** Collects the lists of any JSON, in which items may be grouped by list, shop and category, in any order. */
 
 /** What the name of a group of items is. */
-type GroupRole = 'list' | 'shop' | 'category'
+type GroupRole = 'list' | 'shop' | 'category' | 'label'
 
 /** A member that holds items, or groups of them. */
 interface Branch {
@@ -37,7 +37,7 @@ interface Branch {
 
 interface Context extends ItemGroup {
   /** Gets its `data` on first use, so that an object around other lists does not become one. */
-  list: { name: string; isTemplate?: boolean; layout?: FileLayout; data?: ListData }
+  list: ListFlags & { name: string; layout?: FileLayout; data?: ListData }
 }
 
 const BRANCH_KINDS: Partial<Record<JsonMemberKind, Partial<Branch>>> = {
@@ -55,7 +55,7 @@ const MAX_DEPTH = 12
 /** Matches the names of members that programs generate, such as Home Assistant's `todo.shopping_list`. */
 const GENERATED_NAME = /^[a-z_]+\.\w+$/
 
-const isUngrouped = ({ list, shop, category }: Context): boolean => !list.name && !shop && !category
+const isUngrouped = ({ list, shop, category, label }: Context): boolean => !list.name && !shop && !category && !label
 const isItemLike = (value: unknown) => typeof value === 'string' || findNameKind(pickJsonMembers(value))
 const isDetailedItem = (value: unknown) => hasItemDetails(pickJsonMembers(value)) && isItemLike(value)
 
@@ -66,9 +66,9 @@ function findUnknownKeys(object: JsonObject, branches: readonly Branch[]): strin
   return Object.keys(object).filter(key => !used.has(key) && !findJsonMemberKind(key) && !isEmpty(object[key]))
 }
 
-const enter = (context: Context, role: GroupRole, name: string, isTemplate = false): Context => ({
+const enter = (context: Context, role: GroupRole, name: string, flags?: ListFlags): Context => ({
   ...context,
-  [role]: role === 'list' ? { name, isTemplate } : name
+  [role]: role === 'list' ? { name, ...flags } : name
 })
 
 export function collectJsonLists(root: JsonObject, collector: ImportCollector, options: ImportParseOptions): void {
@@ -129,14 +129,14 @@ export function collectJsonLists(root: JsonObject, collector: ImportCollector, o
   }
 
   function openList({ list, currency }: Context): ListData {
-    list.data ??= collector.addList(list.name, list.isTemplate)
+    list.data ??= collector.addList(list.name, list)
     if (list.layout) list.data.layout ??= list.layout
     if (currency) list.data.currency ??= resolveCurrency(currency, expectedCurrency)
     return list.data
   }
 
   function collectArray(values: readonly unknown[], context: Context, role?: GroupRole): void {
-    if (values.length === 0 && !context.shop && !context.category) openList(context)
+    if (values.length === 0 && !context.shop && !context.category && !context.label) openList(context)
     for (const value of values) {
       if (collector.isFull()) return
       if (isJsonObject(value) && isGroup(value)) collectGroup(value, context, role)
@@ -164,7 +164,10 @@ export function collectJsonLists(root: JsonObject, collector: ImportCollector, o
     const isList = role ? role === 'list' : Array.isArray(object.items) && isUngrouped(context)
     if (name === '' && !isList) return context
     const nameRole = role ?? findPlaceRole(name) ?? (outer.list.name ? 'category' : 'list')
-    return enter(context, nameRole, name, object.isTemplate === true)
+    return enter(context, nameRole, name, {
+      isTemplate: object.isTemplate === true,
+      isArchived: object.isArchived === true
+    })
   }
 
   /**
@@ -185,7 +188,9 @@ export function collectJsonLists(root: JsonObject, collector: ImportCollector, o
     const categories = branches.filter(({ key, isHeading }) => isHeading && findPlaceRole(key) === 'category')
     const guessRole = (heading: string): GroupRole => {
       if ((branches.length === 1 && isUngrouped(context)) || !/\p{L}/u.test(heading)) return 'list'
-      return context.shop || 2 * categories.length >= branches.length ? 'category' : 'shop'
+      if (context.shop || context.label || 2 * categories.length >= branches.length) return 'category'
+      collector.reportWarning(heading, { key: 'doubt.js.label' })
+      return 'label'
     }
     for (const { key, value, isHeading, role: innerRole, isDone } of branches) {
       if (collector.isFull()) return

@@ -139,7 +139,7 @@ function assignByTitles({ columns, open, find, assign }: Assignment, places: Kno
   assignTitled('name', ['list'])
   assignTitled('list', ['list'])
   // `Modelo` means a template only next to a list column; otherwise it is a product's model.
-  if (find('list')) assignTitled('template', ['template'])
+  if (find('list')) for (const kind of ['template', 'archived'] as const) assignTitled(kind, [kind])
   assignTitled('quantity', ['quantity'], (cells, { isCertain }) =>
     isMostly(cells, hasCurrency) ? false : isCertain || areAmounts(cells)
   )

@@ -43,7 +43,7 @@ export interface TableSection {
 export const joinCells = (cells: readonly string[]): string => cells.filter(Boolean).join(' ')
 
 /** Columns that hold no item data. */
-const NON_ITEM_COLUMNS = new Set<ImportColumnKind | undefined>(['list', 'template', 'number', 'nothing'])
+const NON_ITEM_COLUMNS = new Set<ImportColumnKind | undefined>(['list', 'template', 'archived', 'number', 'nothing'])
 
 /** Matches the apostrophe that our CSV export adds to stop spreadsheets from treating a cell as a formula. */
 const FORMULA_ESCAPE = /^'(?='*[=+\-@\t\r＝＋－＠])/

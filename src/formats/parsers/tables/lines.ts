@@ -45,12 +45,13 @@ function findNamedList({ getCell }: TableRow): FileLine['namedList'] {
   const [name, number] = [getCell('list'), getCell('number')]
   const isTemplate = parseBoughtCell(getCell('template')) !== false
   if (!name && !number && !isTemplate) return undefined
-  return { key: JSON.stringify([number, name, isTemplate]), name, isTemplate }
+  const isArchived = parseBoughtCell(getCell('archived')) !== false
+  return { key: JSON.stringify([number, name, isTemplate]), name, isTemplate, isArchived }
 }
 
 /**
  * Returns undefined for a table with too many rows.
- * @param isFile makes an unknown Markdown heading a shop, as in a text
+ * @param isFile raises that limit, and reports a row without a name as invalid
  */
 export function readTable(
   table: DetectedImportTable,
@@ -79,7 +80,7 @@ export function readTable(
   function toHeadingLine(source: TableLine, isShop = places.isShop): FileLine {
     const line = toLine(source)
     const marked = parseHeadingMarks(line.content) ?? toUnmarkedHeading(line.content)
-    return { ...line, heading: classifyHeading(marked, { ...places, isShop }, isFile && marked.mark === 'hashes') }
+    return { ...line, heading: classifyHeading(marked, { ...places, isShop }) }
   }
 
   /** Text outside the tables is a title, a heading or an aside, unless it is written like an item. */

@@ -54,7 +54,7 @@ const getKindsByPhrase = cacheByVocabulary(
         ['item uncertain', 'unsure'] as const,
         ['list icon', 'nothing'] as const,
         ...Object.values(COLUMN_TITLES).flatMap(titles =>
-          (['list', 'template', 'number', ...TIMING_COLUMNS, ...POST_V1_ITEM_FIELD_KEYS] as const).map(
+          (['list', 'template', 'archived', 'number', ...TIMING_COLUMNS, ...POST_V1_ITEM_FIELD_KEYS] as const).map(
             column => [titles[column], column] as const
           )
         )

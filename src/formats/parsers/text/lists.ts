@@ -2,11 +2,11 @@
 
 import { MAX_ITEMS_PER_LIST } from '../../../model/limits.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
-import { parseLineMarks } from '../../../text/exports/marks.ts'
+import { hasExportMarks, parseLineMarks } from '../../../text/exports/marks.ts'
 import { decodeTextLines } from '../../../text/markup/text-lines.ts'
-import { findNewShopDoubts } from '../../../text/outline/heading-tracker.ts'
-import { isNameHeader } from '../../../text/outline/headings.ts'
-import { isInCapitals } from '../../../text/outline/line-roles.ts'
+import { findLabelDoubts, findNewShopDoubts } from '../../../text/outline/heading-tracker.ts'
+import { isNameHeader, isStaple } from '../../../text/outline/headings.ts'
+import { isLikelyShop } from '../../../text/outline/own-layouts.ts'
 import { readText, type TextReading } from '../../../text/reader.ts'
 import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../../types.ts'
 import { createImportCollector, type FileLine, TOO_MANY_ITEMS_FAILURE } from '../collector.ts'
@@ -32,8 +32,7 @@ function collectLists(lines: readonly FileLine[], reading: TextReading, options:
       title.isUsed = true
     }
     if (list) Object.assign(list, listMark)
-    if (namedList && !listsByKey.has(namedList.key))
-      listsByKey.set(namedList.key, addList(namedList.name, namedList.isTemplate))
+    if (namedList && !listsByKey.has(namedList.key)) listsByKey.set(namedList.key, addList(namedList.name, namedList))
     for (let entry = entries.at(-1); entry?.line === line; entry = entries.at(-1)) {
       if (!namedList) list ??= addList('')
       const target = (namedList ? listsByKey.get(namedList.key) : list) as ListData
@@ -41,25 +40,23 @@ function collectLists(lines: readonly FileLine[], reading: TextReading, options:
       entries.pop()
     }
   }
-  for (const { kind, mark, text, line, isUsed } of reading.headings) {
+  for (const { kind, text, line, isUsed } of reading.headings)
     if (!isUsed)
       reportSkipped(text, { key: kind === 'section' || kind === 'title' ? 'file.aside' : 'file.onlyHeading' }, line)
-    // Capitals alone may also be a brand.
-    else if (kind === 'label' && mark === 'none' && isInCapitals(text))
-      reportWarning(text, { key: 'import.heading' }, line)
-  }
+    // `Cheese:` may have been meant as an item.
+    else if (kind === 'aisle' && isStaple(text)) reportSkipped(text, { key: 'file.aside' }, line)
   for (const { text, why, line } of reading.invalidLines)
     reportSkipped(text, why.key === 'quick.onlyShop' ? { key: 'file.onlyHeading' } : why, line)
   // A chat repeats its senders.
   for (const { text, line, kind } of new Map(reading.asides.map(aside => [aside.text, aside])).values())
     if (kind === 'aside' && !isNameHeader(text)) reportSkipped(text, { key: 'file.aside' }, line)
-  const shopDoubts = lines.some(({ listMark }) => listMark) ? [] : findNewShopDoubts(reading.headings, options.shops)
-  for (const { text, why, line } of [...shopDoubts, ...reading.doubts]) reportWarning(text, why, line)
+  const headingDoubts = [...findNewShopDoubts(reading.headings, options.shops), ...findLabelDoubts(reading.headings)]
+  for (const { text, why, line } of [...headingDoubts, ...reading.doubts]) reportWarning(text, why, line)
   return collector.result()
 }
 
 /** Parses lists with one item per line, in plain text or Markdown. An edited export may still have its marks. */
-export function parsePlainTextImport(text: string, options: ImportParseOptions): ParsedFile | ParseFailure {
+export function parsePlainTextImport(text: string, fileOptions: ImportParseOptions): ParsedFile | ParseFailure {
   const decoded = decodeTextLines(text)
   if (decoded.lines.filter(({ content }) => !content.startsWith('#')).length > MAX_ITEM_LINES)
     return TOO_MANY_ITEMS_FAILURE
@@ -67,6 +64,9 @@ export function parsePlainTextImport(text: string, options: ImportParseOptions):
     const listMark = line.notes.length === 0 ? parseListMark(line.content) : undefined
     return { ...parseLineMarks(line), listMark }
   })
+  // Such marks show that the subheadings are shops, unless someone has added one of an aisle.
+  const subheadings = hasExportMarks(text) ? lines.flatMap(({ content }) => /^## (.+)/.exec(content)?.[1] ?? []) : []
+  const options = { ...fileOptions, shops: [...(fileOptions.shops ?? []), ...subheadings.filter(isLikelyShop)] }
   const reading = readText({ ...decoded, lines: lines.filter(({ listMark }) => !listMark) }, options, true)
   for (const { line, content, notes } of decoded.longLines) {
     reading.invalidLines.push({

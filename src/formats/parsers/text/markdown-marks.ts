@@ -21,12 +21,13 @@ const MARKUP_OPENER = /<(?=[A-Za-z/!?])|\](?=[(:])/g
  */
 export const escapeMarkup = (text: string): string => text.replace(MARKUP_OPENER, `$&${WORD_JOINER}`)
 
-type ListMarks = Partial<Pick<ListData, 'isTemplate' | 'currency'>>
+type ListMarks = Partial<Pick<ListData, 'isTemplate' | 'isArchived' | 'currency'>>
 
-/** Returns the lines below a list's name that mark it as a template, and name its currency. */
-export function formatListMarks({ isTemplate, currency }: ListMarks, language: Language): string[] {
-  const { template, pricesIn } = EXPORT_WORDS[toParserLanguage(language)]
-  return [...(isTemplate ? [`*${template}*`] : []), ...(currency ? [`*${pricesIn} ${currency}*`] : [])]
+/** Returns the lines below a list's name that mark it as a template or as archived, and name its currency. */
+export function formatListMarks({ isTemplate, isArchived, currency }: ListMarks, language: Language): string[] {
+  const { template, archived, pricesIn } = EXPORT_WORDS[toParserLanguage(language)]
+  const marks = [isTemplate && template, isArchived && archived, currency && `${pricesIn} ${currency}`]
+  return marks.flatMap(mark => (mark ? `*${mark}*` : []))
 }
 
 /** Returns what a line of `formatListMarks` sets, or undefined for any other line. */
@@ -34,8 +35,10 @@ export function parseListMark(line: string): ListMarks | undefined {
   const mark = line.trim()
   if (!mark.endsWith('*')) return undefined
   const currency = mark.slice(-4, -1)
-  const marks = isCurrencyCode(currency) ? { currency } : { isTemplate: true }
-  return PARSER_LANGUAGES.some(language => formatListMarks(marks, language).includes(mark)) ? marks : undefined
+  const candidates: ListMarks[] = isCurrencyCode(currency)
+    ? [{ currency }]
+    : [{ isTemplate: true }, { isArchived: true }]
+  return candidates.find(marks => PARSER_LANGUAGES.some(language => formatListMarks(marks, language).includes(mark)))
 }
 
 /**

@@ -17,7 +17,7 @@ import { MAX_GUESSED_ITEMS, parseListMark } from './markdown-marks.ts'
 // Editors may leave a few spaces at the end of a line.
 const EOL = String.raw`(?: {0,4}\n)`
 const LIST_MARK = String.raw`\*.{1,60}\*(?:${EOL}{2}|$)`
-const LIST = String.raw`${EOL}{0,2}#(?: (?<name>\S.{0,400}))?(?:${EOL}{2}|$)(?<listMarks>(?:${LIST_MARK}){0,2})`
+const LIST = String.raw`${EOL}{0,2}#(?: (?<name>\S.{0,400}))?(?:${EOL}{2}|$)(?<listMarks>(?:${LIST_MARK}){0,3})`
 const SHOP = String.raw`${EOL}?##(?: (?<heading>\S.{0,600}))?${EOL}{2}(?=- \[)`
 const NOTE = String.raw`(?<note> {2}>[^]*?)(?:\n(?! {2}>)|$)`
 const ITEM = String.raw`(?<line>- \[[ xX]\] \S.{0,${MAX_QUICK_ENTRY_LINE_LENGTH}})(?:\n|$)(?:${NOTE})?`

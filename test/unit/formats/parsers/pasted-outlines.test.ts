@@ -36,13 +36,55 @@ test('items that resemble the lines of a recipe stay', () =>
     'milk\nIngredients:\nflour': '«milk», «flour» | doubt.js.mayBeHeading'
   }))
 
-test('a typed unknown heading goes into the notes, and becomes a shop once it is known', () => {
+test('a pasted or imported unknown heading goes into the notes, and becomes a shop once it is known', () => {
   for (const heading of ['Lemon drizzle', 'Bolo de anos', 'Cena del sábado', 'Tesco']) {
     for (const text of [`${heading}:\nsal`, `## ${heading}\nsal`, `--- ${heading} ---\nsal`]) {
       assertPastes({ [text]: `«sal» (${heading}) | doubt.js.label` })
       assertPastes({ [text]: `«sal» @${heading}` }, { shops: [heading] })
-      assert.equal(describeImport(text), `«sal» @${heading} | doubt.js.newShop`)
+      assert.equal(describeImport(text), `«sal» (${heading}) | doubt.js.label`)
+      assert.equal(describeImport(text, { shops: [heading] }), `«sal» @${heading}`)
     }
+  }
+})
+
+test('a product before a colon keeps its name among inline aisles', () => {
+  for (const [language, text, expected] of [
+    ['en', 'Dairy: milk, butter\nBakery: rolls', '«milk» #dairy, «butter» #dairy, «rolls» #bakery'],
+    ['de', 'Obst: Äpfel, Birnen\nGetränke: Saft', '«Äpfel» #produce, «Birnen» #produce, «Saft» #drinks'],
+    ['pt', 'Frutas: uvas\nBebidas: água', '«uvas» #produce, «água» #drinks'],
+    ['es', 'Lácteos: nata\nLimpieza: lejía', '«nata» #dairy, «lejía» #household']
+  ] as const) {
+    const products = {
+      en: ['Cheese: ~300 g', 'Bread: wholemeal', 'Wine: red, dry', 'Fish: smoked', 'Pasta: 2 big bags'],
+      de: ['Käse: ca. 300 g', 'Brot: Vollkorn', 'Wein: rot, trocken', 'Wurst: dünn geschnitten'],
+      pt: ['Queijo: ~300 g', 'Pão: integral', 'Vinho: tinto, seco', 'Carne: picada'],
+      es: ['Queso: curado', 'Pan: integral, cortado', 'Pescado: fresco']
+    }[language]
+    for (const product of products) {
+      const alone = describeImport(`sal\n${product}`, { language }).replace('«sal»', '')
+      assert.equal(describeImport(`${text}\n${product}`, { language }), expected + alone)
+      assertPastes({ [`${text}\n${product}`]: expected + alone }, { language })
+    }
+  }
+  assertPastes({
+    'Dairy: milk\nFrozen: peas\nFish: cod, hake': '«milk» #dairy, «peas» #frozen, «cod» #fish, «hake» #fish'
+  })
+})
+
+test('an import names a heading that may have been meant as a product', () =>
+  assert.equal(describeImport('Dairy:\nmilk\nBread:\nwholemeal'), '«milk» #dairy, «wholemeal» #bakery | file.aside'))
+
+test('lines above indented groups are headings, and a doubt if they may be products', () => {
+  for (const [text, expected] of Object.entries({
+    'Curry\n  rice\n  onions\nSoup\n  leeks':
+      '«rice» (Curry), «onions» (Curry), «leeks» (Soup) | doubt.js.label | doubt.js.label',
+    'Milk\n  skimmed\nBread\n  brown':
+      '«Milk», «skimmed», «Bread», «brown» | doubt.js.mayBeHeading | doubt.js.mayBeHeading',
+    'Rice\n  onions\n  leeks': '«Rice», «onions», «leeks»',
+    'Tea\nJam\n  figs\n  leeks': '«Tea», «Jam», «figs», «leeks»'
+  })) {
+    assertPastes({ [text]: expected })
+    assert.equal(describeImport(text), expected)
   }
 })
 

@@ -66,8 +66,11 @@ const CASES: Record<string, [json: unknown, expected: string][]> = {
       '5 «kiwis» #produce, «natas» #dairy, «velas» (Festa)'
     ],
     [{ title: 'Week', date: 'today', items: { produce: ['figs'] } }, 'Week: «figs» #produce'],
-    [{ Lidl: ['sal'], Mercado: { Peixaria: ['polvo'] } }, '«sal» @Lidl, «polvo» @Mercado #fish'],
-    [{ Groceries: ['tea'], Hardware: ['nails'] }, '«tea», «nails» @Hardware'],
+    [
+      { Lidl: ['sal'], Mercado: { Peixaria: ['polvo'] } },
+      '«sal» (Lidl), «polvo» #fish (Mercado) | doubt.js.label | doubt.js.label'
+    ],
+    [{ Groceries: ['tea'], Hardware: ['nails'] }, '«tea», «nails» (Hardware) | doubt.js.label'],
     [{ categorias: [{ nombre: 'Limpieza', productos: ['lejía'] }] }, '«lejía» #household'],
     [[{ category: 'Frozen', items: ['peas'] }], '«peas» #frozen'],
     [[{ name: 'Dairy', items: ['kefir'] }], '«kefir» #dairy'],

@@ -162,10 +162,10 @@ describe('items side by side', () => {
       ],
       [
         'Weekly shop,,\nMeat,Dairy,Party\nham,2 l milk,hats',
-        '1 ham #meat; 2 l milk #dairy; 1 hats (Party) ! 3 import.layout'
+        '1 ham #meat; 2 l milk #dairy; 1 hats (Party) ! 2 doubt.js.label ! 3 import.layout'
       ],
       ['Frutas;Limpeza;Notas\nmaçã;sabão;azul', '1 maçã #produce; 1 sabão #household (azul)'],
-      ['Bread,Meat,Fish\nbagels,beef,cod', '1 bagels #bakery; 1 beef #meat; 1 cod #fish'],
+      ['Bread,Meat,Fish\nbagels,beef,cod', '1 bagels #bakery; 1 beef #meat; 1 cod #fish ! 1 file.aside'],
       ['Lidl\tMercadona\nsal\tmiel', '1 sal @Lidl; 1 miel @Mercadona'],
       [
         'Frutas;Limpieza\npera;lejía\n;\nBebidas;Congelados\nzumo;pizza',
@@ -209,7 +209,7 @@ describe('rows of headings', () => {
       ['Producto;Cantidad\nLácteos;\nyogur;4\nleche;\nqueso;1', '4 yogur #dairy; 1 leche #dairy; 1 queso #dairy'],
       [
         'Item,Qty,Done\nPRODUCE,,FALSE\nkale,1,TRUE\nPARTY,,FALSE\nhats,6,FALSE',
-        '1 kale #produce ✓; 6 hats (PARTY) ! 4 import.heading'
+        '1 kale #produce ✓; 6 hats (PARTY) ! 4 doubt.js.label'
       ],
       ['Produto;Qtd\nLIDL;\nBebidas:;\nsumo;2\nALDI;\nsal;1', '2 sumo @LIDL #drinks; 1 sal @ALDI'],
       ['Produto;Qtd\n🥛 Laticínios;\nleite;1\n2. Bebidas;\nsumo;2', '1 leite #dairy; 2 sumo #drinks'],
@@ -239,7 +239,7 @@ describe('several tables in a text', () => {
       ['| Item | Qty |\n|---|---|\n| milk | 2 |\n\n| Qty | Product |\n|--:|:--|\n| 3 | pears |', '2 milk; 3 pears'],
       [
         '# Semana\n\n## Zé\n\nProduto | Qtd\n--- | ---\nsal \\| fino | 2\n\n## Bebidas\n\n| Produto | Qtd |\n|-|-|\n| sumo | 1 |\n\n- [x] 2 águas\n\nBoas compras!',
-        '2 sal | fino @Zé; 1 sumo #drinks; 2 águas #drinks ✓ ! 17 file.aside ! 3 doubt.js.newShop'
+        '2 sal | fino (Zé); 1 sumo #drinks; 2 águas #drinks ✓ ! 17 file.aside ! 3 doubt.js.label'
       ],
       ['Lidl;\nProducto;Cantidad\nsal;2\n;\nLimpieza;\nProducto;Cantidad\nlejía;1', '2 sal @Lidl; 1 lejía #household'],
       ['With name, quantity, price\n\n| Item | Qty |\n|-|-|\n| milk | 2 |', '2 milk'],

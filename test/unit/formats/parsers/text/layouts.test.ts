@@ -20,29 +20,32 @@ const CASES: Record<string, [text: string, expected: string][]> = {
     ['### **Meat & Fish**\n- cod\n### 🧀 Dairy\n- brie', '«cod», «brie» #dairy'],
     ['*Padaria:*\n- broa\n\n**Bebidas**\n- água', '«broa» #bakery, «água» #drinks']
   ],
-  'combines shops, aisles and the headings of recipes': [
+  'combines unknown headings, aisles and the headings of recipes': [
     [
       '# Casa\n\n## Lidl\n### Frutas\n- uvas\n### Bebidas\n- sumo\n## Aldi\n- sal',
-      'Casa: «uvas» @Lidl #produce, «sumo» @Lidl #drinks, «sal» @Aldi | doubt.js.newShop | doubt.js.newShop'
+      'Casa: «uvas» #produce (Lidl), «sumo» #drinks (Lidl), «sal» (Aldi) | doubt.js.label | doubt.js.label'
     ],
     [
       'Lidl:\nFrutas:\n- uvas\nBebidas:\n- sumo\nAldi:\n- sal',
-      '«uvas» @Lidl #produce, «sumo» @Lidl #drinks, «sal» @Aldi | doubt.js.newShop | doubt.js.newShop'
+      '«uvas» #produce (Lidl), «sumo» #drinks (Lidl), «sal» (Aldi) | doubt.js.label | doubt.js.label'
     ],
-    ['Lidl:\n- sal\n\nFrutas:\n- uvas', '«sal» @Lidl, «uvas» #produce | doubt.js.newShop'],
+    ['Lidl:\n- sal\n\nFrutas:\n- uvas', '«sal» (Lidl), «uvas» #produce | doubt.js.label'],
     ['# Pasta\n\n## For the sauce\n- 2 onions', 'Pasta: 2 «onions» | file.aside'],
-    ['# Semana\n\n## Frutaria da Esquina\n- 5 kiwis', 'Semana: 5 «kiwis» @Frutaria da Esquina | doubt.js.newShop']
+    ['# Semana\n\n## Frutaria da Esquina\n- 5 kiwis', 'Semana: 5 «kiwis» (Frutaria da Esquina) | doubt.js.label']
   ],
   'reads an aisle that only the layout shows as a heading': [
     ['Groceries\n\nDAIRY\n• Milk (2)\n\nPRODUCE\n• Pears (3)', 'Groceries: 2 «Milk» #dairy, 3 «Pears» #produce'],
     ['Compras\nFRUTAS\nmaçã\npera\nLIMPEZA\nsabão', 'Compras: «maçã» #produce, «pera» #produce, «sabão» #household'],
-    ['LÁCTEOS\n2 yogures\n\nFIESTA\nvelas', '2 «yogures» #dairy, «velas» (FIESTA) | import.heading'],
+    ['LÁCTEOS\n2 yogures\n\nFIESTA\nvelas', '2 «yogures» #dairy, «velas» (FIESTA) | doubt.js.label'],
     ['Aisle 3 - Dairy\nmilk\nAisle 7: Frozen\npeas', '«milk» #dairy, «peas» #frozen'],
     ['Produce\napples\n\nFrozen\npeas', '«apples» #produce, «peas» #frozen'],
     ['Padaria\n- broa\nBebidas\n- água', '«broa» #bakery, «água» #drinks'],
     ['- Dairy\n  - kefir\n- Bakery\n  - rolls', '«kefir» #dairy, «rolls» #bakery'],
     ['1. Frutas\n- uvas\n2. Limpieza\n- lejía', '«uvas» #produce, «lejía» #household'],
-    ['Week\n====\n\nDairy\n-----\nkefir\n\nParty\n-----\nhats', 'Week: «kefir» #dairy, «hats» (Party)'],
+    [
+      'Week\n====\n\nDairy\n-----\nkefir\n\nParty\n-----\nhats',
+      'Week: «kefir» #dairy, «hats» (Party) | doubt.js.label'
+    ],
     [
       '- **Dairy:** milk, 2 yogurts\n- **Frozen:** peas\n- tape',
       '«milk» #dairy, 2 «yogurts» #dairy, «peas» #frozen, «tape»'
@@ -68,7 +71,7 @@ const CASES: Record<string, [text: string, expected: string][]> = {
       '- Total 0% iogurte\n- Colgate Total\n- Total\n- 2 Total',
       '«Total 0% iogurte», «Colgate Total», «Total», 2 «Total»'
     ],
-    ['Lidl:\n- sal\n\nTotal:\n- óleo', '«sal» @Lidl, «óleo» @Total | doubt.js.newShop | doubt.js.newShop']
+    ['Lidl:\n- sal\n\nTotal:\n- óleo', '«sal» (Lidl), «óleo» (Total) | doubt.js.label | doubt.js.label']
   ],
   'leaves out front matter, and takes its title': [
     ['---\ntags: casa\n---\n- fósforos\n- velas', '«fósforos», «velas» | file.aside'],
@@ -76,7 +79,7 @@ const CASES: Record<string, [text: string, expected: string][]> = {
     ['---\nTags:\n  - a\n  - b\nDate: 2026-01-02\n...\n# Week\n\n- tea', 'Week: «tea» | file.aside'],
     ['+++\ndraft = true\n+++\ntea\njam', '«tea», «jam» | file.aside'],
     ['---\nloja: Lidl\n---\nsal\nmel', '«sal», «mel» | file.aside'],
-    ['---\nLidl:\n- sal\n---\n- mel', '«sal» @Lidl, «mel» @Lidl | doubt.js.newShop'],
+    ['---\nLidl:\n- sal\n---\n- mel', '«sal» (Lidl), «mel» (Lidl) | doubt.js.label'],
     ['---\nleite: 2\n---\nmel', '2 «leite», «mel»']
   ],
   'strips code fences, but not rows that start with backticks': [
@@ -101,7 +104,8 @@ const CASES: Record<string, [text: string, expected: string][]> = {
       '# Casa  \n\n## Padaria \n  \n- [ ] chá — *Bebé*  \n- [ ] sal',
       'Casa: «chá» @Padaria #baby, «sal» @Padaria | doubt.js.newShop'
     ],
-    ['# Casa\n\n*Prices in CAD*\n\n- [ ] tea $2 — *Baby*\njam', 'Casa CAD: «tea» #baby 200¢, «jam»']
+    ['# Casa\n\n*Prices in CAD*\n\n- [ ] tea $2 — *Baby*\njam', 'Casa CAD: «tea» #baby 200¢, «jam»'],
+    ['# Casa\n\n*Archived*\n\n## Zé\n\n- [ ] tea\njam', 'Casa: «tea» @Zé, «jam» @Zé']
   ]
 }
 

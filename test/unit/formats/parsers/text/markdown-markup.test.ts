@@ -17,8 +17,8 @@ const exportAsEveryField = (text: string, listName = text): string => {
   return serializeListsForExport([{ name: listName, isTemplate: false, items: [item] }], 'md', 'en')
 }
 
-function importFields(file: string) {
-  const [list] = parseImportFileOrFail(file).lists
+function importFields(file: string, shops: string[] = []) {
+  const [list] = parseImportFileOrFail(file, { shops }).lists
   const [item] = list?.items ?? []
   return [list?.name, item?.shop, item?.name, item?.note]
 }
@@ -38,7 +38,11 @@ describe('markup in a Markdown export', () => {
   })
 
   test('imports as it was written after an edit has broken the file’s shape', () => {
-    assert.deepEqual(importFields(`${exportAsEveryField('a <b>')}\nmilk`).slice(2), ['a <b>', 'a <b>'])
+    assert.deepEqual(importFields(`${exportAsEveryField('a <b>')}\nmilk`, ['a <b>']).slice(1), [
+      'a <b>',
+      'a <b>',
+      'a <b>'
+    ])
   })
 
   test('keeps the backslashes and entities of release 1.2, which escaped nothing in items', () => {

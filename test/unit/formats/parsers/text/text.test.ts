@@ -5,14 +5,14 @@ import { formatImportedItemsForTest, formatImportRemarksForTest, parseImportFile
 describe('text import', () => {
   test('parses lines like quick entry, with the title as the list name', () => {
     assert.deepEqual(
-      formatImportedItemsForTest(parseImportFileOrFail('Lista de compras\n2 kg batatas\n\nLidl:\n- leite\n- [x] pão')),
+      formatImportedItemsForTest(parseImportFileOrFail('Lista de compras\n2 kg batatas\n\n@Lidl:\n- leite\n- [x] pão')),
       ['Lista de compras: 2 kg batatas', 'Lista de compras: 1 leite @Lidl', 'Lista de compras: 1 pão @Lidl ✓']
     )
   })
 
   test('parses several lists, with shop headings and notes', () => {
     const file = parseImportFileOrFail(
-      '# Festa\n\n- [ ] 2 balões\n  > azuis\n\n## Lidl\n\n* [x] bolo\n\n# **Casa**\n\n1. sal\n2. arroz\n'
+      '# Festa\n\n- [ ] 2 balões\n  > azuis\n\n@Lidl:\n\n* [x] bolo\n\n# **Casa**\n\n1. sal\n2. arroz\n'
     )
     assert.deepEqual(formatImportedItemsForTest(file), [
       'Festa: 2 balões (azuis)',
