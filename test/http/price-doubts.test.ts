@@ -41,6 +41,12 @@ describe('the doubt about a price for each', () => {
     assert.match(text, /bagels: 1,50\s€ no total/)
   })
 
+  test('has no button for a pasted price that says what it buys', async () => {
+    const text = await addOnPage(await createTestList(site.users.ana), '3 pizzas 2,50€ cada\n2 vinhos 2€')
+    assert.doesNotMatch(text, /pizzas: /)
+    assert.match(text, /vinhos: 2,00\s€ no total/)
+  })
+
   test('is shown to a guest', async () => {
     const { user, id } = await createTestList(site.users.ana)
     const path = `/p/${await createShareTokenViaApi(user, id, { may: 'write' }, 'guest-links')}`

@@ -6,6 +6,7 @@ import { formatItemQuantityLabel, toThousandths } from '../../src/model/amounts/
 import { formatMoney } from '../../src/model/prices/currency.ts'
 import { DomPage } from '../helper/dom-forms.ts'
 import { createTextGenerator, GENERATED_LOCALES, type GeneratedLocale } from '../helper/generated-texts.ts'
+import { buildRowXml, buildSheetXml, buildWorkbook } from '../helper/workbooks.ts'
 import {
   createTestList,
   createTestUser,
@@ -126,6 +127,64 @@ describe('what is saved equals what was previewed', () => {
       await assertSaved(user, lists, previewed, locale)
     })
   }
+
+  async function openPreview(user: TestUser, source: string | Buffer): Promise<DomPage> {
+    const page = new DomPage(user, 'en-GB')
+    await page.open(IMPORT_PATH)
+    await page.press(page.get(LOOK), { bytes: Buffer.from(source), name: 'Week.txt' })
+    return page
+  }
+
+  test('unknown headings are notes, also in the API, until the user makes them shops', async t => {
+    const user = await createTestUser(t, site)
+    for (const source of [
+      '## Tuesday\nmilk\n## Corner\ntea\n## Zé\njam',
+      '{"Tuesday":["milk"],"Corner":["tea"],"Zé":["jam"]}'
+    ]) {
+      const response = await user.api.post('/import?preview=true', undefined, { raw: source })
+      const [list] = (response.json() as { lists: { items: ItemResponseBody[] }[] }).lists
+      assert.deepEqual(
+        list?.items.map(({ shop, note }) => `${shop}|${note}`),
+        ['|Tuesday', '|Corner', '|Zé']
+      )
+      const other = await createTestUser(t, site)
+      const page = await openPreview(other, source)
+      for (const shop of ['Corner', 'Zé']) await page.press(page.get(`[aria-label="Make it a shop: ${shop}"]`))
+      await page.press(page.get('[value=import]'))
+      const expected = [
+        ['milk', '', 'Tuesday'],
+        ['tea', 'Corner', ''],
+        ['jam', 'Zé', '']
+      ]
+      await assertSaved(other, (await getLists(other)).slice(1), expected, 'en-GB')
+    }
+  })
+
+  test('each sheet keeps the decimal separator that its preview assumed', async t => {
+    const user = await createTestUser(t, site)
+    const sheets = ['rice|1.500 kg', 'ham|1.500 g'].map(row =>
+      buildSheetXml(buildRowXml('Item|Quantity') + buildRowXml(row))
+    )
+    const page = await openPreview(user, buildWorkbook({ sheets }))
+    const previewed = readImportPreview(page)
+    await page.press(page.get('[value=import]'))
+    await assertSaved(user, (await getLists(user)).slice(1), previewed, 'en-GB')
+  })
+
+  test('a list that reads the file differently gets a second preview, with its own choices', async t => {
+    const user = await createTestUser(t, site)
+    const list = await createTargetList(user, 'CAD')
+    const page = await openPreview(user, 'Dairy:\n6 bagels $2')
+    page.get('[name=to]').value = list.id
+    await page.press(page.get('[value=import]'))
+    assert.match(String(page.get('[role=alert]').textContent), /Nothing was imported yet/)
+    assert.deepEqual([readImportPreview(page), await list.getItems()], [[['bagels', '6 · Frozen · CA$2.00', '']], []])
+    await page.press(page.get('[value=import]'))
+    assert.deepEqual(
+      (await list.getItems()).map(({ aisle, total }) => [aisle, total]),
+      [['frozen', 2]]
+    )
+  })
 
   for (let index = 0; index < reduceCaseCountInQuickRun(9); index++) {
     const format = ['md', 'csv', 'json'][index % 3]

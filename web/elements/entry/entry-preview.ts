@@ -79,6 +79,7 @@ class EntryPreview extends HTMLElement {
   /** The server's reading of the current text. */
   private table: PreviewResponse['table']
   private isWaiting = false
+  private hasRequestFailed = false
   private timer?: number
   private requestId = 0
 
@@ -118,7 +119,11 @@ class EntryPreview extends HTMLElement {
       const reason = this.firstError ?? ((this.isWaiting || recipes.hasOpened) && t('preview.js.reading'))
       return reason && (this.uncheckedKeys.size > 0 || hasChoices) ? { error: reason } : {}
     }
-    if (checkedEntries.length === items.length && !hasChoices) return { rows: toOptimisticRows(checkedEntries) }
+    if (checkedEntries.length === items.length && !hasChoices) {
+      // A server that has had no part in the preview may read the text differently, with shops and names that it knows.
+      const exact = this.hasRequestFailed || !navigator.onLine ? toSubmission(checkedEntries, []) : undefined
+      return exact?.fields ? exact : { rows: toOptimisticRows(checkedEntries) }
+    }
     const isChecked = (index: number) => !this.uncheckedKeys.has(items[index]?.entry.key ?? '')
     const confirmations = recipes.shown.map(recipe =>
       confirmRecipe(
@@ -196,6 +201,7 @@ class EntryPreview extends HTMLElement {
     const response = await fetchPreview(this.getAttribute('src') ?? '', fields)
     if (ownRequestId !== this.requestId) return
     this.isWaiting = false
+    this.hasRequestFailed = !response
     if (response) {
       const { shops, listed, remembered, priceBases, cupboard, table } = response
       updateCupboard(cupboard)

@@ -47,6 +47,8 @@ export function buildPriceBasisButtons(
     if (priced.length === 0) return []
     // Such a row's price may come from a sum of totals, which has no basis to switch.
     if (!row || priced.length > 1 || listShownAmounts(row).length > 1) return []
+    // Among several items, only an assumed basis is worth a button.
+    if (items.length > 1 && !priced[0]?.requested.isBasisAssumed) return []
     const button = buildPriceBasisButton(
       base,
       { ...row, id },
