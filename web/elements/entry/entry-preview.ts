@@ -14,7 +14,7 @@ import { createElement, parseHtmlPage, querySelectorOrThrow, setElementTextIfCha
 import { getInputLanguage, t } from '../../shared/texts.ts'
 import { findItemRowElements } from '../list/item-rows.ts'
 import { isShownAtEntryField, onEntryErrorChange } from './entry-error.ts'
-import { applyKnownNames, readEntryText, toOptimisticRows } from './entry-reading.ts'
+import { applyKnownNames, readEntryText } from './entry-reading.ts'
 import { knownToAccount } from './known-to-account.ts'
 import { applyChoices, type Choice, TITLE_KEY } from './preview-choices.ts'
 import { loadCachedCupboard, updateCupboard } from './preview-cupboard.ts'
@@ -22,7 +22,7 @@ import { type OffPageItems, type PreviewEntry, type PreviewItem, toPreviewItems,
 import { confirmRecipe, isOpenedLine, type PreviewRecipe, PreviewRecipes } from './preview-recipes.ts'
 import { fetchPreview } from './preview-request.ts'
 import { createErrorRows, createLeftOutLine, createPreviewRows, createUserText, findDoubtLine } from './preview-rows.ts'
-import { type PreviewSubmission, toSubmission } from './preview-submission.ts'
+import { type PreviewSubmission, toSubmission, toUnchangedSubmission } from './preview-submission.ts'
 import { findCurrencyError, formatTotalOfLines } from './price-preview.ts'
 import { createKeepControls, createOwnDishButton, createRecipeRows } from './recipe-controls.ts'
 import { takeOffRecipe } from './take-off.ts'
@@ -119,11 +119,8 @@ class EntryPreview extends HTMLElement {
       const reason = this.firstError ?? ((this.isWaiting || recipes.hasOpened) && t('preview.js.reading'))
       return reason && (this.uncheckedKeys.size > 0 || hasChoices) ? { error: reason } : {}
     }
-    if (checkedEntries.length === items.length && !hasChoices) {
-      // A server that has had no part in the preview may read the text differently, with shops and names that it knows.
-      const exact = this.hasRequestFailed || !navigator.onLine ? toSubmission(checkedEntries, []) : undefined
-      return exact?.fields ? exact : { rows: toOptimisticRows(checkedEntries) }
-    }
+    if (checkedEntries.length === items.length && !hasChoices)
+      return toUnchangedSubmission(checkedEntries, field.value, this.hasRequestFailed || !navigator.onLine)
     const isChecked = (index: number) => !this.uncheckedKeys.has(items[index]?.entry.key ?? '')
     const confirmations = recipes.shown.map(recipe =>
       confirmRecipe(

@@ -1,4 +1,4 @@
-// What Add sends for a preview that the user has changed, or that has a recipe.
+// What Add sends for a preview.
 
 import { findNoteError, MAX_QUICK_ENTRY_LINES } from '../../../src/text/entries.ts'
 import type { EnteredNameAndAmount } from '../../outbox/entry.ts'
@@ -32,6 +32,20 @@ function findError(entries: readonly PreviewEntry[]): string | undefined {
   if (noteError) return `${t('file.column.note')}: ${t(noteError.key, noteError.params)}`
   if (entries.length > MAX_QUICK_ENTRY_LINES) return t('recipe.tooMuch')
   return entries.length === 0 ? t('preview.js.nothing') : findCurrencyError(entries)
+}
+
+/**
+ * Sends the text, which the server reads as the preview did. Offline, the preview lacked the shops and names that only
+ * the server knows, so its items are sent too.
+ */
+export function toUnchangedSubmission(
+  entries: readonly PreviewEntry[],
+  text: string,
+  isOffline: boolean
+): PreviewSubmission {
+  const rows = toOptimisticRows(entries)
+  const fields = isOffline && !findError(entries) && { ...toChosenItemFields(entries), entry: text, unchanged: '1' }
+  return fields && fitsIntoRequest(fields) ? { rows, fields } : { rows }
 }
 
 export function toSubmission(

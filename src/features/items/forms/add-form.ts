@@ -23,7 +23,7 @@ import { encodePreLoginTicks } from './row-forms.ts'
  */
 export const addForm: AnyFormDefinition = {
   fields: { ...quickEntryForm.fields, ...itemFieldsForm.fields },
-  hidden: [...itemFieldsForm.hidden, 'merge', 'chosen', 'recipes', 'ask', 'urgent'],
+  hidden: [...itemFieldsForm.hidden, 'merge', 'chosen', 'unchanged', 'recipes', 'ask', 'urgent'],
   repeated: ['boxes', 'was', 'done', 'loja', 'vista', SHOP_CHOICE_FIELD],
   afterLogin: raw => {
     const shop = raw.vista ?? raw.loja
@@ -48,7 +48,19 @@ export async function parseAddForm(request: FastifyRequest, deps: EntryTextDeps)
   if (fields.chosen !== undefined) {
     const chosen = parseChosenItems(rawValue(fields, 'chosen'))
     const { items, uses } = parseConfirmedRecipes(rawValue(fields, 'recipes') || '[]', chosen)
-    return { ok: true, isQuick: true, items, merge: true, recipes: uses, typed: { text } }
+    // A preview that was made offline and left unchanged comes with its own text, whose doubts are still to report.
+    const parsed = fields.unchanged === undefined ? undefined : await parseEntryText(request, deps, text)
+    const isReadAlike =
+      parsed?.ok && parsed.entries.map(({ name }) => name).join() === items.map(({ name }) => name).join()
+    return {
+      ok: true,
+      isQuick: true,
+      items,
+      merge: true,
+      recipes: uses,
+      typed: { text },
+      ...(isReadAlike && { parsed })
+    }
   }
   if (fields.entry !== undefined && !hasItemFields(fields)) return parseAddText(request, deps, text)
   // No page sends both, and neither may be dropped silently.
