@@ -193,7 +193,7 @@ forEachEngine('list history', engine => {
     const first = await deviceB.history.getPage(deviceB.db, access, { limit: 4 })
     assert.deepEqual(
       first.entries.map(({ version, kind, who, canUndo }) => [version, kind, who, canUndo]),
-      [7, 6, 5, 4].map(version => [version, 'adjust', 'Ana', version === 7])
+      [7, 6, 5, 4].map(version => [version, 'adjust', 'Ana', true])
     )
     const rest = await deviceB.history.getPage(deviceB.db, access, { limit: 4, before: first.older ?? 0 })
     assert.deepEqual(

@@ -50,7 +50,7 @@ function respond(
 
 /** Registers the page of shops and aisles, and the forms with which a list's writers rename shops and arrange aisles. */
 export function registerAisleRoutes(scope: FastifyInstance, deps: AisleRoutesDeps): void {
-  const { itemService, layoutService, historyService, shopService } = deps
+  const { itemService, layoutService, historyService } = deps
   const config = { form: aisleButtonForm, page: `${scope.prefix}${PATH}` }
 
   scope.get<{ Querystring: RawFormValues }>(PATH, async (request, reply) => {
@@ -93,7 +93,12 @@ export function registerAisleRoutes(scope: FastifyInstance, deps: AisleRoutesDep
     if (!to) return sendRejection(reply, { status: 400, error: 'invalid', errors: { shop_name: error }, page })
     if (to === from)
       return sendRedirect(reply, { redirectTo: buildUrl(request), flash: { kind: 'info', key: 'aisles.unchanged' } })
-    const result = await shopService.rename(db, list, { from, to }, formIdempotencyKey(fields, 'rename shop', from, to))
+    const result = await layoutService.renameShop(
+      db,
+      list,
+      { from, to },
+      formIdempotencyKey(fields, 'rename shop', from, to)
+    )
     if (!isSuccess(result)) return rejectForm(reply, result.status, { page, field: 'shop_name' })
     const { status, version } = result
     const undo = { path: buildUrl(request, '/anular'), version }

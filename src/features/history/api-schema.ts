@@ -71,7 +71,7 @@ const historyEntrySchema = Type.Object(
       Type.Boolean({ description: 'Whether the change was made through a guest link, without an account.' })
     ),
     sharesHistory: Type.Optional(Type.Boolean({ description: 'Whether `member` was given the earlier history.' })),
-    canUndo: Type.Boolean({ description: 'Whether it can be undone, as the list is now.' }),
+    canUndo: Type.Boolean({ description: 'Whether it may be undone, unless something else happened meanwhile.' }),
     undoneBy: Type.Union([Type.Integer(), Type.Null()], {
       description: 'The version of the change that undid this one.'
     }),

@@ -123,11 +123,12 @@ export function registerHistoryRoutes(
     async (request, reply) => {
       const loaded = await loadList(request)
       const before = parseListVersion(request.query.antes)
-      const { entries, older } = await historyService.getPage(
+      const { entries: recorded, older } = await historyService.getPage(
         request.db,
         request.list,
         before === undefined ? {} : { before }
       )
+      const entries = await historyService.forecastUndos(request.db, request.list, recorded)
       const { base } = request.list
       return sendPage(reply, {
         json: async () => {

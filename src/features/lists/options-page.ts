@@ -3,7 +3,7 @@ import { listDisplayName, listDistinctName, listLabel } from '../../http/auth/li
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getRequestLanguage } from '../../http/request/language.ts'
-import { toShopQuery } from '../../http/request/shop-query.ts'
+import { parseShopQuery, toShopQuery } from '../../http/request/shop-query.ts'
 import { getPendingFlashKey } from '../../http/response/flash.ts'
 import { formIdempotencyKey, rejectAction } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
@@ -19,7 +19,6 @@ import { COMMON_CURRENCIES, isCurrencyCode } from '../../model/prices/locale-cur
 import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
-import { parsePageAndShopFilter } from '../items/forms/filter.ts'
 
 const LISTS_PATH = '/listas/'
 
@@ -107,7 +106,7 @@ export function registerListOptionsRoutes(scope: FastifyInstance, { listService 
         ? others.filter(list => list.isTemplate && list.putAwayAt === null).map(toOption)
         : [],
       currencies: info.currency === '' ? [] : listCurrencyOptions(info.currency, getRequestLanguage(request)),
-      backQuery: toShopQuery(parsePageAndShopFilter(request.query).shop),
+      backQuery: toShopQuery(parseShopQuery((request.query as RawFormValues).loja)),
       fields: listNameForm.fields,
       form: raw ? listNameForm.rawValues(raw) : { name: listDisplayName(request, info) },
       flashKey: getPendingFlashKey(request),

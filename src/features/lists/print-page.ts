@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { listDisplayName, listLabel } from '../../http/auth/list-access.ts'
 import { getInputLanguage, getRequestLanguage } from '../../http/request/language.ts'
-import { toShopQuery } from '../../http/request/shop-query.ts'
+import { parseShopQuery, toShopQuery } from '../../http/request/shop-query.ts'
 import { getPriceFormat } from '../../http/response/price-format.ts'
 import { sendPage } from '../../http/response/respond.ts'
 import { getTranslatorForLanguage } from '../../i18n/index.ts'
@@ -18,7 +18,6 @@ import { findSnoozeEnd, isUrgent } from '../../model/row/timing.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { joinWithoutBlocking } from '../../shared/join-without-blocking.ts'
 import { iterateListText } from '../../text/exports/format.ts'
-import { parsePageAndShopFilter } from '../items/forms/filter.ts'
 
 /** Formats what the items will cost. Returns an empty string if none has a price. */
 function formatTotal(items: readonly Item[], format: PriceFormat): string {
@@ -52,8 +51,8 @@ export function registerPrintRoutes(scope: FastifyInstance, { itemService }: { i
     }
   }
 
-  scope.get('/imprimir', async (request, reply) => {
-    const { shop: viewedShop } = parsePageAndShopFilter(request.query)
+  scope.get<{ Querystring: { loja?: unknown } }>('/imprimir', async (request, reply) => {
+    const viewedShop = parseShopQuery(request.query.loja)
     const { base, name, groups, uniqueItems, byAisle, aisleNames, format } = await loadOpenItems(request, viewedShop)
     const lang = getRequestLanguage(request)
     return reply.page('lists/print', {

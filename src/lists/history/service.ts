@@ -83,11 +83,16 @@ export function createHistoryService(store: ListStore) {
         db,
         rows.map(({ detail }) => detail)
       )
-      const undoable = await findUndoableVersions(store, db, list, rows)
       return {
-        entries: rows.map(change => ({ ...change, canUndo: undoable.has(change.version) })),
+        entries: rows.map(change => ({ ...change, canUndo: mayAttemptUndo(change, list.role) })),
         older: hasMore ? rows.at(-1)?.version : undefined
       }
+    },
+
+    /** Leaves `canUndo` set only where an undo would succeed now, given the entries of a page. */
+    async forecastUndos(db: DbSession, list: ListAccess, page: ChangeWithUndoFlag[]): Promise<ChangeWithUndoFlag[]> {
+      const undoable = await findUndoableVersions(store, db, list, page)
+      return page.map(entry => ({ ...entry, canUndo: undoable.has(entry.version) }))
     },
 
     /** Finds the latest change up to a version. */

@@ -16,6 +16,7 @@ import type { ItemService } from '../items/service.ts'
 import { listAislesInWalkingOrder } from '../shops/sections.ts'
 import type { ListStore } from '../store.ts'
 import { type LayoutRejection, updateLayout } from './queries.ts'
+import { createShopRenamer } from './shop-renaming.ts'
 
 type Rejection = LayoutRejection | { status: 'aisleNotFound' | 'builtInAisle' }
 
@@ -51,8 +52,10 @@ async function emptyAisle(tx: Db, list: LockedList, id: string): Promise<ItemCha
   return changes
 }
 
-/** Creates the service that changes a list's aisles. Each write is a change of the list, and can be undone. */
-export function createLayoutService({ changes }: ListStore, { findListView }: Pick<ItemService, 'findListView'>) {
+/** Creates the service that changes a list's aisles and shops. Each write is a change of the list, and can be undone. */
+export function createLayoutService(store: ListStore, { findListView }: Pick<ItemService, 'findListView'>) {
+  const { changes } = store
+
   async function change(
     db: DbSession,
     list: ListAccess,
@@ -85,6 +88,8 @@ export function createLayoutService({ changes }: ListStore, { findListView }: Pi
   }
 
   return {
+    ...createShopRenamer(store),
+
     add: (db: DbSession, list: ListAccess, name: string, key?: string): Promise<LayoutResult> =>
       change(db, list, { key, digestParts: ['add', name] }, layout =>
         setName(layout, generateOwnAisleId(), name, list)

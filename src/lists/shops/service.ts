@@ -20,7 +20,6 @@ import type { ListStore } from '../store.ts'
 import { canStoreShopSortOrder, createShopOrderLearner } from './learning.ts'
 import { moveInOrder } from './move-in-order.ts'
 import type { ShopSortOrderRow } from './queries.ts'
-import { createShopRenamer } from './rename.ts'
 import type { ReorderTarget } from './schema.ts'
 import {
   createShopSortOrderUpdater,
@@ -113,7 +112,6 @@ export function createShopService(store: ListStore, onError: (error: unknown) =>
 
   return {
     ...createShopOrderLearner(store, onError),
-    ...createShopRenamer(store),
 
     /** Returns the account's shops: those with an order and those on its lists. */
     async getOverview(db: DbSession, accountId: number, listItems?: ListItems): Promise<ShopsView> {

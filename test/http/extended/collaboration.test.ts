@@ -179,7 +179,7 @@ forEachEngine('two users on one list', engine => {
     await submit(ines, `${party}/`, { entry: 'velas' })
     await acceptInvitationViaForm(rui, await createInvitationLinkViaForm(ines, {}, party))
     await submit(ines, `${party}/guardar`, {})
-    for (const client of [ines, rui]) assert.match(await getPageText(client, '/procurar?q=velas'), /lista arquivada/)
+    for (const client of [ines, rui]) assert.match(await getPageText(client, '/procurar?q=velas'), /Arquivada: Festa/)
   })
 
   test('concurrent edits of different fields both apply', async t => {

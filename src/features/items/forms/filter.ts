@@ -1,7 +1,6 @@
+import { parseShopQuery } from '../../../http/request/shop-query.ts'
 import { parseNumericId } from '../../../lists/ids.ts'
-import { badRequestError } from '../../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
-import { isTextTooLongToClean, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 
 /** Selects the part of a list that is shown: a page number and, optionally, one shop. */
 export interface PageAndShopFilter {
@@ -17,10 +16,7 @@ export interface PageAndShopFilter {
  */
 export function parsePageAndShopFilter(fields: unknown): PageAndShopFilter {
   const values = fields as RawFormValues
-  const shop = values.vista ?? values.loja
-  // No shop has such a long name, and comparing it would be slow.
-  if (typeof shop === 'string' && isTextTooLongToClean(shop, MAX_TEXT_FIELD_LENGTH)) throw badRequestError('bad_field')
-  return { page: parseNumericId(values.pagina) ?? 1, shop: typeof shop === 'string' ? shop : undefined }
+  return { page: parseNumericId(values.pagina) ?? 1, shop: parseShopQuery(values.vista ?? values.loja) }
 }
 
 /**

@@ -12,12 +12,12 @@ import { createChangeRequest } from '../changes/change-log.ts'
 import { type ItemChange, isEffectiveChange } from '../changes/diff.ts'
 import { type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, isSuccess, toChangeResult } from '../changes/results.ts'
-import { type LayoutRejection, updateLayout } from '../layout/queries.ts'
 import { renameLastPriceShops } from '../prices/last-price-queries.ts'
+import { canStoreShopSortOrder } from '../shops/learning.ts'
+import { createShopSortOrderUpdater, parseShopSortOrderNames } from '../shops/sort-order-storage.ts'
+import { renameUsualShops } from '../shops/usual-shops.ts'
 import type { ListStore } from '../store.ts'
-import { canStoreShopSortOrder } from './learning.ts'
-import { createShopSortOrderUpdater, parseShopSortOrderNames } from './sort-order-storage.ts'
-import { renameUsualShops } from './usual-shops.ts'
+import { type LayoutRejection, updateLayout } from './queries.ts'
 
 /** Purchases from before the oldest of these show their shop's former name. */
 const MAX_STORED_RENAMES = 50
@@ -79,7 +79,7 @@ export function createShopRenamer(store: ListStore) {
 
   return {
     /** Renames a shop as one change. If the list has a shop of the new name, the two become one. */
-    async rename(
+    async renameShop(
       db: DbSession,
       access: ListAccess,
       rename: ShopRename,
