@@ -311,6 +311,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await directInvitations.closeAll(db, id, id)
   await lastLists.find(db, id)
   await lastLists.findFirstJoined(db, id)
+  await lastLists.findOldestOwned(db, id)
   await lastLists.set(db, id, other.id)
 
   const session = { idHash: 'a', accountId: id, createdAt: now, lastSeenAt: now, expiresAt: now }

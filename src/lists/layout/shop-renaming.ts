@@ -13,8 +13,11 @@ import { type ItemChange, isEffectiveChange } from '../changes/diff.ts'
 import { type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, isSuccess, toChangeResult } from '../changes/results.ts'
 import { renameLastPriceShops } from '../prices/last-price-queries.ts'
-import { canStoreShopSortOrder } from '../shops/learning.ts'
-import { createShopSortOrderUpdater, parseShopSortOrderNames } from '../shops/sort-order-storage.ts'
+import {
+  canStoreShopSortOrder,
+  createShopSortOrderUpdater,
+  parseShopSortOrderNames
+} from '../shops/sort-order-storage.ts'
 import { renameUsualShops } from '../shops/usual-shops.ts'
 import type { ListStore } from '../store.ts'
 import { type LayoutRejection, updateLayout } from './queries.ts'

@@ -1,5 +1,4 @@
 import { toNameKey } from '../../model/aisles/name-key.ts'
-import { MAX_SHOPS_WITH_SORT_ORDER } from '../../model/limits.ts'
 import {
   groupTicksIntoTrips,
   learnItemOrderFromTrips,
@@ -16,6 +15,7 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
 import type { ListStore } from '../store.ts'
 import {
+  canStoreShopSortOrder,
   createShopSortOrderUpdater,
   dedupeProductNames,
   parseShopSortOrderNames,
@@ -27,15 +27,6 @@ const MAX_STOPS = 150
 /** The maximum number of names in one trip. A single stop holds all items that were ticked at once. */
 const MAX_NAMES_PER_TRIP = 1000
 const LEARN_TIMEOUT_MS = 5000
-
-/**
- * Returns whether an account that has orders for the shops `known` may store one for `shop`. The order of the shops
- * themselves, and that of the items without a shop, are not counted.
- */
-export const canStoreShopSortOrder = (shop: string, known: readonly string[]): boolean =>
-  !isShopRowKey(shop) || known.includes(shop) || known.filter(isShopRowKey).length < MAX_SHOPS_WITH_SORT_ORDER
-
-const isShopRowKey = (key: string): boolean => key !== ORDER_OF_SHOPS_ROW_KEY && key !== ANY_SHOP_ROW_KEY
 
 /** A ticked item from a `clear` change. An item that the change left on the list has none of these fields. */
 interface TickedItem {

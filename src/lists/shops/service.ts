@@ -17,11 +17,12 @@ import {
   toPreconditionDigestInput
 } from '../changes/change-log.ts'
 import type { ListStore } from '../store.ts'
-import { canStoreShopSortOrder, createShopOrderLearner } from './learning.ts'
+import { createShopOrderLearner } from './learning.ts'
 import { moveInOrder } from './move-in-order.ts'
 import type { ShopSortOrderRow } from './queries.ts'
 import type { ReorderTarget } from './schema.ts'
 import {
+  canStoreShopSortOrder,
   createShopSortOrderUpdater,
   dedupeProductNames,
   parseAppliedReorderRequests,

@@ -1,7 +1,10 @@
 import { toNameKey } from '../../model/aisles/name-key.ts'
+import { MAX_SHOPS_WITH_SORT_ORDER } from '../../model/limits.ts'
 import type { ShoppingTrip } from '../../model/shops/item-order-from-trips.ts'
 import {
+  ANY_SHOP_ROW_KEY,
   type AppliedReorderRequest,
+  ORDER_OF_SHOPS_ROW_KEY,
   parseShopSortOrder,
   serializeShopSortOrder
 } from '../../model/shops/sort-order-format.ts'
@@ -28,6 +31,15 @@ export function parseStoredShoppingTrips(json: string): ShoppingTrip[] {
   // An older release may have folded names differently.
   return trips.map(trip => ({ ...trip, stops: trip.stops.map(stop => stop.map(foldCaseAndAccents)) }))
 }
+
+/**
+ * Returns whether an account that has orders for the shops `known` may store one for `shop`. The order of the shops
+ * themselves, and that of the items without a shop, are not counted.
+ */
+export const canStoreShopSortOrder = (shop: string, known: readonly string[]): boolean =>
+  !isShopRowKey(shop) || known.includes(shop) || known.filter(isShopRowKey).length < MAX_SHOPS_WITH_SORT_ORDER
+
+const isShopRowKey = (key: string): boolean => key !== ORDER_OF_SHOPS_ROW_KEY && key !== ANY_SHOP_ROW_KEY
 
 /** Keeps the first name of each product. */
 export function dedupeProductNames(names: readonly string[]): string[] {
