@@ -205,7 +205,8 @@ describe('what is saved equals what was previewed', () => {
         }))
         if (items.length > 0) await list.add(...items)
         for (const { name } of items) if (maybe('done')) await list.edit(name, { done: true })
-        if (items.some(item => 'price' in item))
+        // CSV names a currency only beside a price.
+        if (format !== 'csv' || items.some(item => 'price' in item))
           await user.api.patch(list.apiPath, { currency: pick(['GBP', 'CZK']) }, IF_MATCH_ANY_OPTIONS)
         if (putAway) assert.equal((await list.submit('/opcoes', '/guardar')).status, 303)
       }
@@ -229,7 +230,7 @@ describe('what is saved equals what was previewed', () => {
           name,
           isTemplate,
           isArchived: putAwayAt !== null,
-          currency: items.some(({ total }) => total !== null) && currency,
+          currency,
           items: items.map(item => [
             formatAmount(item, locale),
             item.name,

@@ -1,13 +1,16 @@
 import type { MessageKey } from '../../i18n/index.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES } from '../../model/limits.ts'
+import type { LineRemark } from '../../text/remarks.ts'
 import { stripMarkup } from '../../text/strip-markup.ts'
+import { SAMPLE_ROWS } from '../../text/table-hint.ts'
 import { withVocabulary } from '../../text/words/vocabulary.ts'
-import type { ImportParseOptions, ParsedFile, ParseFailure } from '../types.ts'
+import type { ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
 import { findExceededLimit, rejectFile, sanitizeListName, toExcerpt } from './collector.ts'
 import { parseJsonImport } from './json/json.ts'
 import { normalizeLineEndings } from './line-endings.ts'
 import { checkImportSize, parseOwnExport, TOO_LARGE_FAILURE } from './own-exports.ts'
 import { detectImportTable } from './tables/detection.ts'
+import { isProduct } from './tables/headings.ts'
 import { parseListsFromTable, parsePlainTextImport } from './text/lists.ts'
 import { isLeftOut, NOTHING_VISIBLE_FAILURE, restoreRowNumbers, withSheetRemarks } from './workbooks/sheet-notes.ts'
 import { MAX_SHEETS, splitTextIntoWorksheets, type WorksheetText } from './workbooks/sheets.ts'
@@ -69,6 +72,12 @@ function parseSheet(text: string, options: ImportParseOptions): ParsedFile | Par
 /** A sheet that exceeds one of these limits rejects the whole file. */
 const FILE_LIMITS: readonly MessageKey[] = ['file.tooMany', 'file.tooManyLists', 'file.tooManyUnread']
 
+/** Doubts a sheet that has only phrases and no known product, as a workbook's instructions have. */
+function findProseDoubt({ items }: ListData): LineRemark[] {
+  const isProse = items.slice(0, SAMPLE_ROWS).every(({ name }) => /\S \S+ \S/.test(name) && !isProduct(name))
+  return items[0] && isProse ? [{ text: toExcerpt(items[0].name), why: { key: 'doubt.js.mayBeHeading' } }] : []
+}
+
 /** Combines the lists of all sheets. A sheet that cannot be parsed is reported as skipped. */
 function parseSheets(sheets: WorksheetText[], title: string, options: ImportParseOptions): ParsedFile | ParseFailure {
   if (sheets.length > MAX_SHEETS) return rejectFile('import.workbook.tooManySheets', MAX_SHEETS)
@@ -82,6 +91,7 @@ function parseSheets(sheets: WorksheetText[], title: string, options: ImportPars
       combined.unread.push({ text: toExcerpt(name || title), why: file.why })
       continue
     }
+    if (sheets.length > 1) file.doubts.push(...file.lists.flatMap(findProseDoubt))
     restoreRowNumbers(file, tabName, options.sheetNotes)
     combined.lists.push(...file.lists.map(list => ({ ...list, name: list.name || sanitizeListName(name || title) })))
     combined.unread = combined.unread.concat(file.unread)

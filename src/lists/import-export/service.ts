@@ -173,7 +173,7 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
             name,
             isTemplate,
             putAwayAt: isArchived ? changeRequest.at : null,
-            currency: items.some(hasAnyPrice) ? (currency ?? localeCurrency) : '',
+            currency: currency ?? (items.some(hasAnyPrice) ? localeCurrency : ''),
             version: 1 + additions.length
           })
           listIds.push(list.id)

@@ -84,7 +84,9 @@ export function collectJsonLists(root: JsonObject, collector: ImportCollector, o
     if (kind === 'noteText' && typeof value === 'string')
       return { key, value: value.split('\n', MAX_IMPORT_LINES).filter(hasVisibleCharacters) }
     if (typeof value !== 'object' || kind === 'unrelated' || depth > MAX_DEPTH) return undefined
-    const branch = (kind && BRANCH_KINDS[kind]) ?? { isHeading: true, isUnsure: !findPlaceRole(key) }
+    // The German `Artikel` is also a plural.
+    const plural = kind === 'name' && Array.isArray(value) ? 'items' : kind
+    const branch = (plural && BRANCH_KINDS[plural]) ?? { isHeading: true, isUnsure: !findPlaceRole(key) }
     const isInnerGroup = (inner: unknown) => isJsonObject(inner) && isGroup(inner, depth + 1)
     if (isJsonObject(value)) {
       if (isInnerGroup(value)) return { ...branch, key, value, isUnsure: false }

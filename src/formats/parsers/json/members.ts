@@ -40,7 +40,7 @@ const listMemberNames = () => ({
   open: words.pending,
   status: words.status,
   /** A plural is the title of a column, but here holds the prices of several shops or days. */
-  price: [...words.price].filter(word => !word.endsWith('s')),
+  price: [...words.price].filter(word => !(word.endsWith('s') && words.price.has(word.slice(0, -1)))),
   pricePer: ['price per'],
   total: words.total,
   currency: words.currency,

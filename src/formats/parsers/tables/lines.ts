@@ -123,7 +123,16 @@ export function readTable(
   }
 
   for (const { preamble, header, blocks } of sections) {
-    for (const line of preamble) lines.push(decodeOutsideLine(line, line === preamble.at(-1) && blocks.length > 0))
+    // Several lines such as `Exported: 2026-01-08` describe the file, and none of them is its title.
+    const facts = new Set(preamble.filter(({ text }) => /^[# ]*[\p{L} ]{2,30}: \S/u.test(text.slice(0, 100))))
+    for (const line of preamble) {
+      const isAboveTable = line === preamble.at(-1) && blocks.length > 0
+      const decoded =
+        facts.size > 1 && facts.has(line) && canHaveTitle && blocks.length > 0
+          ? { ...toLine(line), isAside: true }
+          : decodeOutsideLine(line, isAboveTable)
+      lines.push(decoded)
+    }
     canHaveTitle = false
     const [first] = blocks.flatMap(({ rows }) => rows.slice(0, 1))
     if (header && header.kind !== 'places') asides.push({ ...header, kind: 'section' })
