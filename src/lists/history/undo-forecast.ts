@@ -34,7 +34,9 @@ export async function findUndoableVersions(
   // As the undo would lock it.
   const list = toLockedList({ ...current.list, version: current.list.version + 1 }, access)
   const items = new Map(current.items.map(item => [item.id, item]))
-  const later = await readLaterChanges(db, list, page[0]?.version ?? 0)
+  // Only an edit depends on the changes after the page, which may be large.
+  const hasEdits = [...candidates].some(({ detail }) => detail.items.some(({ before, after }) => before && after))
+  const later = await readLaterChanges(db, list, (hasEdits && page[0]?.version) || current.list.version)
 
   /** Returns undefined unless the change is a move that would be undone on both lists. */
   async function canRevertMove({ detail: { pair, items: entries } }: HistoryChange): Promise<boolean | undefined> {
