@@ -123,9 +123,10 @@ async function recover(world: SimulationWorld): Promise<void> {
     await sendEverything()
   }
   for (const user of new Set(ledger.actions.map(action => action.user))) {
-    // Each list shows only its own notices.
-    const listIds = SIMULATED_LIST_IDS.filter(id => world.desktopUsers.findRole(id, user) !== undefined)
-    for (const path of new Set(['/carrinho/', ...listIds.map(id => world.desktopUsers.getListPath(id, user))])) {
+    // Each list shows only its own notices. The overview has those of a list that the user has lost.
+    const getPath = (id: number) =>
+      world.desktopUsers.findRole(id, user) === undefined ? '/listas/' : world.desktopUsers.getListPath(id, user)
+    for (const path of new Set(['/carrinho/', ...SIMULATED_LIST_IDS.map(getPath)])) {
       for (const device of devices) {
         const hasOpenActions = ledger.actions.some(action => action.device === device && action.user === user)
         if (hasOpenActions) await openList(world, device, user, path)
