@@ -25,7 +25,7 @@ export class SimulatedDesktopUsers {
   }
 
   async createAccountsAndLists(): Promise<void> {
-    for (const user of SIMULATED_USER_NAMES) await this.post(user, '/signup', { name: user, ...getCredentials(user) })
+    for (const user of SIMULATED_USER_NAMES) await this.signUp(user)
     const lines = (...names: string[]) => names.map(name => formatSimulatedQuickEntry(name, 2)).join('\n')
     await this.post('Ana', '/carrinho/', { entry: lines('milk', 'bread', 'jam', 'salt') })
     await this.post('Ana', '/listas/', { name: 'Party' })
@@ -33,6 +33,10 @@ export class SimulatedDesktopUsers {
     for (const listId of SIMULATED_LIST_IDS) for (const user of ['Rui', 'Eva'] as const) await this.invite(listId, user)
     assert.equal(this.site.items().length, 6)
     assert.equal(this.site.query('select * from list_members').length, 4)
+  }
+
+  async signUp(user: SimulatedUserName): Promise<void> {
+    await this.post(user, '/signup', { name: user, ...getCredentials(user) })
   }
 
   /** Signs in on a device, whose session is replaced. */

@@ -24,6 +24,8 @@ export type SimulationInvariantName =
   | 'nothing held'
   /** Once the network is back, every tab shows the server's list, name and role, or says that its session has ended. */
   | 'convergence'
+  /** The offline page has the rows, counts and Undo that the server then gives (offline/comparison.ts). */
+  | 'offline equals online'
   | 'no script error'
 
 export interface SimulationInvariantViolation {

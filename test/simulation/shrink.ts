@@ -1,13 +1,12 @@
 import type { SimulationInvariantName } from './ledger.ts'
 import type { Simulation } from './simulation.ts'
-import type { SimulationPlan } from './steps.ts'
 
 /** Removes steps for as long as the plan still violates the invariant, in halves first and one by one at the end. */
-export async function minimizeFailingSimulationPlan(
-  simulation: Simulation,
-  plan: SimulationPlan,
+export async function minimizeFailingSimulationPlan<Plan extends { steps: unknown[] }>(
+  simulation: Simulation<Plan>,
+  plan: Plan,
   invariant: SimulationInvariantName
-): Promise<SimulationPlan> {
+): Promise<Plan> {
   let { steps } = plan
   for (let size = Math.ceil(steps.length / 2); size > 0; size = Math.floor(size / 2)) {
     for (let end = steps.length; end > 0; end -= size) {

@@ -22,10 +22,14 @@ export interface SimulationResult {
   actionCount: number
 }
 
-export type Simulation = Awaited<ReturnType<typeof startSimulation>>
+export interface Simulation<Plan> {
+  /** Runs a plan. The result is deterministic. With `isVerbose`, the trace includes requests. */
+  run(plan: Plan, isVerbose?: boolean): Promise<SimulationResult>
+  close(): Promise<void>
+}
 
 /** Starts the server. From here on `Date.now` is the virtual time, for the server and the client alike. */
-export async function startSimulation() {
+export async function startSimulation(): Promise<Simulation<SimulationPlan>> {
   let current: SimulationWorld | undefined
   const realNow = Date.now
   Date.now = () => current?.clock.now ?? SIMULATION_START_EPOCH_MS
@@ -37,13 +41,16 @@ export async function startSimulation() {
   process.on('unhandledRejection', onRejection)
 
   return {
-    /** Runs a plan. The result is deterministic. With `isVerbose`, the trace includes requests. */
-    async run(plan: SimulationPlan, isVerbose = false): Promise<SimulationResult> {
+    async run(plan, isVerbose = false) {
       site.restore(initial)
       const world = new SimulationWorld(site, desktopUsers, initial, plan)
       current = world
       const trace: string[] = []
       const log = (line: string) => trace.push(`${(world.elapsedMs / 1000).toFixed(2).padStart(9)} s  ${line}`)
+      const devices = plan.hasHttps.map(
+        (hasHttps, index) => `phone ${index + 1} ${hasHttps ? 'with' : 'without'} HTTPS`
+      )
+      log([...devices, ...(plan.hasBackForwardCache ? ['with a back/forward cache'] : [])].join(', '))
       if (isVerbose) world.onRequest = line => log(`      ${line}`)
 
       for (const [index, device] of world.devices.entries())

@@ -130,6 +130,11 @@ export class SimulatedPage {
     window.Element.prototype.scrollIntoView = () => {}
     // jsdom lacks `CSS`. idiomorph escapes an id only between the quotes of an attribute selector.
     Object.assign(window, { CSS: { escape: (id: string) => id.replace(/["\\]/g, '\\$&') } })
+    // jsdom fetches no stylesheets, and scripts wait for those that they add.
+    new window.MutationObserver(records => {
+      for (const node of records.flatMap(({ addedNodes }) => Array.from(addedNodes)))
+        if (node.nodeName === 'LINK') realm.setTimeout(() => node.dispatchEvent(new window.Event('load')), 0)
+    }).observe(window.document.head, { childList: true })
     window.HTMLFormElement.prototype.submit = function (this: HTMLFormElement) {
       navigateTo(this.getAttribute('action') ?? '', { method: 'POST', body: new URLSearchParams(readForm(this)) })
     }
@@ -151,7 +156,9 @@ export class SimulatedPage {
           if (target !== undefined) url.href = new URL(target, url).href
         }
       },
-      FormData: new Proxy(FormData, { construct: (_target, [form]) => (form ? readForm(form) : new FormData()) }),
+      FormData: new Proxy(FormData, {
+        construct: (_target, [form]) => (form ? new window.FormData(form) : new FormData())
+      }),
       EventSource: new Proxy(Object, {
         construct: () => new FakeEventSource(realm, host.network, () => host.writeCount()),
         get: (_target, name) => (name === 'CLOSED' ? EVENT_SOURCE_CLOSED : undefined)
