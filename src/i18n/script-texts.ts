@@ -65,9 +65,8 @@ const PREFIXES_BY_SCRIPT = {
     'trips.js.',
     'trips.paid',
     'offer.tryAt',
-    'timing.later',
-    'timing.notAt',
-    'timing.returns'
+    'flash.filled',
+    'timing.'
   ],
   // The sheet brings its own texts, but the script needs the input language's words to tell products apart.
   tiles: [],

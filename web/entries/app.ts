@@ -124,13 +124,13 @@ lastChange?.closest('details')?.addEventListener('toggle', async ({ target }) =>
   lastChange.hidden = true
   if (list && (target as HTMLDetailsElement).open) await (await loadHints()).showLastChange?.(list, lastChange)
 })
-/** Sums and rows that come back need the hints, and so does an untick that joins a purchase with its product's other row. */
+/** Sums and rows that move need the hints, and so does an untick that joins a purchase with its product's other row. */
 const loadHintsForRows = () => {
   const readNames = (rows: string) => Array.from(document.querySelectorAll(rows), readItemNameFromRow)
   const bought = new Set(readNames('.done li'))
   if (
     hasListPrices() ||
-    list?.querySelector('#later') ||
+    list?.querySelector('#later, [data-own]') ||
     readNames('.items:not(.done) li').some(name => bought.has(name))
   )
     void loadHints()

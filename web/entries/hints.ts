@@ -1,12 +1,11 @@
-// Loads the quick-entry hints and preview, recipe links, the editor, *Urgent* and *Later*, the sum of prices, the menu's Undo, and the shop filter and aisles for offline
-// use. Fetched when the field gets the focus, or when one of those is needed.
+// Loads the quick-entry hints and preview, recipe links, the editor, *Urgent* and *Later*, the sum of prices, the menu's Undo, and the shop filter and the rows' places for
+// offline use. Fetched when the field gets the focus, or when one of those is needed.
 
 import '../shared/bundled-texts.ts'
 // This comes before price-sum.ts, which draws the unsent changes again.
 import '../elements/list/amount-labels.ts'
 import '../elements/entry/entry-preview.ts'
 import '../elements/entry/only-here.ts'
-import '../elements/list/offline-aisles.ts'
 import '../elements/list/paid-field.ts'
 import '../elements/list/price-sum.ts'
 import '../elements/entry/quick-hints.ts'

@@ -76,7 +76,7 @@ export interface ExpectedResult {
   remark: string
 }
 
-type RowFactsOnPage = Partial<Pick<RowFacts, 'needs' | 'amountFact' | 'priceFact'> & Omit<ItemTiming, 'usualShop'>>
+type RowFactsOnPage = Partial<Pick<RowFacts, 'needs' | 'amountFact' | 'priceFact'> & ItemTiming>
 
 /** The server's result for one line of an addition. */
 export interface AddedItemResult extends RowFactsOnPage {
@@ -109,6 +109,8 @@ export interface ItemRowTargetState extends RowFactsOnPage {
   shelfPrice?: number | null
   shelfUnit?: string
   isTicked?: boolean
+  /** The server's time of the tick; null for a tick that it has not seen. */
+  tickedAt?: number | null
   /** False also creates the row if the list lacks it. */
   isRemoved?: boolean
 }

@@ -60,7 +60,14 @@ function toExpectedRow(key: string, { line, before, after }: ExpectedResult): Op
 function getAddedRows({ key, rows = [], outcome }: OutboxEntry): (OptimisticRowUpdate & Partial<AddedItemResult>)[] {
   const { ids = [], rows: results } = (outcome?.json ?? {}) as { ids?: unknown[]; rows?: AddedItemResult[] }
   const getId = (index: number) => String(ids[index] ?? createTemporaryItemId(key, index))
-  if (results) return results.map((result, index) => ({ ...result, id: getId(index) }))
+  // A result does not name its shop.
+  const findShop = (index: number) => results?.length === rows.length && rows[index]?.expected?.after.shop
+  if (results)
+    return results.map((result, index) => ({
+      ...result,
+      id: getId(index),
+      ...(findShop(index) && { shop: findShop(index) as string })
+    }))
   return rows.map(({ type, amount, expected, ...details }, index) =>
     expected && !outcome
       ? toExpectedRow(key, expected)
@@ -76,7 +83,7 @@ export function getOptimisticRowUpdates(entry: OutboxEntry): OptimisticRowUpdate
   if (json.isOvertaken) return []
   if (typeof json.thousandths === 'number') return [{ ...after?.[0], id, thousandths: json.thousandths }]
   if (after) return after
-  if (action === '' || action === 'mais') return getAddedRows(entry).map(row => ({ ...row, isRemoved: false }))
+  if (entry.rows || action === 'mais') return getAddedRows(entry).map(row => ({ ...row, isRemoved: false }))
   if (action === 'marcar') return ids.map(itemId => ({ id: itemId, isTicked: itemId !== fields.open }))
   if (action === 'apagar') return [{ id, isRemoved: true }]
   if (action === 'limpar')
@@ -92,8 +99,8 @@ export function getOptimisticRowUpdates(entry: OutboxEntry): OptimisticRowUpdate
 
 /** Returns the row changes that undo an outbox entry. */
 export function getRowStatesToUndoEntry(entry: OutboxEntry): ItemRowTargetState[] {
-  const { action, before, rows = [] } = entry
-  if (before || action !== '') return before ?? []
+  const { before, rows } = entry
+  if (before || !rows) return before ?? []
   return getAddedRows(entry).flatMap(({ id, outcome = 'created' }): ItemRowTargetState | [] => {
     const listed = rows.find(({ expected }) => expected?.before?.id === id)?.expected?.before
     if (listed) return listed

@@ -7,12 +7,12 @@ import type { FormErrors } from '../../http/response/respond.ts'
 import { presentThisWeek, toRecipeJson } from '../../http/response/this-week.ts'
 import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
 import { formatTimeAgo } from '../../i18n/time-ago.ts'
-import type { ItemService } from '../../lists/items/service.ts'
+import type { ItemService, NewItem } from '../../lists/items/service.ts'
 import { getProductKey } from '../../lists/product-key.ts'
 import type { KeptRecipeService } from '../../lists/recipes/service.ts'
 import { findLastBoughtAt, selectFirstPurchases } from '../../lists/suggestions/bought-products.ts'
 import { toOfferKey } from '../../lists/suggestions/offers.ts'
-import type { TripPurchase } from '../../lists/suggestions/purchases.ts'
+import type { Purchase, TripPurchase } from '../../lists/suggestions/purchases.ts'
 import { filterByNamePrefix, type PurchasedItem } from '../../lists/suggestions/service.ts'
 import type { TileService, TileSheet } from '../../lists/suggestions/tile-service.ts'
 import type { TileProduct, TileSection } from '../../lists/suggestions/tiles.ts'
@@ -22,6 +22,7 @@ import { formatAisle } from '../../model/aisles/labels.ts'
 import { toNameKey } from '../../model/aisles/name-key.ts'
 import { splitIcon } from '../../model/aisles/product-pictures.ts'
 import { formatItemQuantityLabel } from '../../model/amounts/quantity.ts'
+import { toDisplayedColumns } from '../../model/row/columns.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
@@ -84,8 +85,16 @@ function presentTile(product: TileProduct, repeat: number, sheet: TileSheet, lan
   }
 }
 
+/** Returns the item that *Same as last time* adds for a purchase. */
+export function toRepeatedItem(purchase: Purchase, language: Language): NewItem {
+  const { name, thousandths, unit, shop } = purchase
+  const { note, needs, amountFact } = toDisplayedColumns(purchase, language)
+  return { name, thousandths, unit, shop, note, needs, amountFact }
+}
+
 const presentPurchase = (purchase: TripPurchase, { listedKeys }: TileSheet, language: Language) => ({
   id: purchase.id,
+  json: JSON.stringify(toRepeatedItem(purchase, language)),
   name: purchase.name,
   amount: formatItemQuantityLabel(purchase.thousandths, purchase.unit, language),
   details: purchase.note.split('\n').filter(Boolean).join(' · '),
@@ -118,6 +127,11 @@ export async function renderTileSheet(
   const { week, others } = presentThisWeek(dishes, await keptRecipeService.findAll(db, list), language)
   const recipes = others.map(recipe => ({ id: recipe.id, name: recipe.title, json: toRecipeJson(recipe) }))
   const matching = filterByNamePrefix(recipes, state.query)
+  const remembered = await itemService.findRememberedNames(
+    db,
+    list,
+    regulars.map(({ name }) => name)
+  )
   return reply.page('items/suggestions', {
     base: list.base,
     listName: listLabel(request, view.list),
@@ -135,6 +149,7 @@ export async function renderTileSheet(
     week,
     mayWrite: true,
     cupboardJson: JSON.stringify(await keptRecipeService.readCupboard(db, list)),
+    usualShopsJson: JSON.stringify(remembered.flatMap(({ name, shop }) => (shop ? [[name, shop]] : []))),
     recentRecipes: matching.slice(0, RECENT_RECIPE_COUNT),
     otherRecipes: matching.slice(RECENT_RECIPE_COUNT).sort((a, b) => a.name.localeCompare(b.name, language)),
     groceriesKey: findGroceriesKey(sheet.sections),

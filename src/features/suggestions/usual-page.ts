@@ -3,6 +3,7 @@ import { requireExistingList } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
 import { getInputLanguage, getRequestTranslator } from '../../http/request/language.ts'
 import { toShopQuery } from '../../http/request/shop-query.ts'
+import { toAddedRowsJson } from '../../http/response/added-rows.ts'
 import { sendConfirmation } from '../../http/response/confirmation.ts'
 import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/response/form-actions.ts'
 import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
@@ -22,7 +23,7 @@ import type { ListSuggestionService } from '../../lists/suggestions/list-service
 import { listOfferKeys, toOfferKey } from '../../lists/suggestions/offers.ts'
 import { parseEpochMs } from '../../lists/suggestions/schema.ts'
 import { MAX_SHOWN_REGULARS } from '../../lists/suggestions/tiles.ts'
-import { decodeRow, toDisplayedColumns } from '../../model/row/columns.ts'
+import { decodeRow } from '../../model/row/columns.ts'
 import { getOwnAmounts, listDishNeeds } from '../../model/row/row.ts'
 import { findSnoozeEnd } from '../../model/row/timing.ts'
 import { isInShopView } from '../../model/shops/shop-view.ts'
@@ -31,7 +32,7 @@ import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shar
 import { MAX_QUICK_ENTRY_LINES, parseQuickEntryText } from '../../text/entries.ts'
 import type { ParsedLine } from '../../text/items/line.ts'
 import { removeSuggestedNames, type SuggestionRemovalDeps } from './remove-names.ts'
-import { renderTileSheet, type TileSheetDeps } from './sheet-html.ts'
+import { renderTileSheet, type TileSheetDeps, toRepeatedItem } from './sheet-html.ts'
 import { buildSheetUrl, parseSheetState, SHEET_PATH, toTileId, withAddedVersion } from './sheet-state.ts'
 
 /**
@@ -107,14 +108,19 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
           redirectTo,
           message: describeAddedRegulars(result.items, viewedShop),
           undoVersion: result.version,
-          json: message => ({ status: result.status, version: result.version, message })
+          json: message => ({
+            status: result.status,
+            version: result.version,
+            message,
+            ...toAddedRowsJson(result.items)
+          })
         })
       case 'allDuplicates':
         // Another user added them first, or the page was out of date.
         return sendConfirmation(reply, {
           redirectTo,
           message: { key: 'flash.usualThere' },
-          json: message => ({ status: result.status, message })
+          json: message => ({ status: result.status, message, ...toAddedRowsJson(result.items) })
         })
       default:
         return rejectForm(reply, result.status, { page: renderWithErrors(request, reply) })
@@ -196,11 +202,11 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const picked = parsePickedIds(fields)
     const selection = fields.trip === undefined ? undefined : picked
     const purchases = await listSuggestionService.findLastTrip(request.db, request.list, version, selection)
-    const items = purchases.map(purchase => {
-      const { name, thousandths, unit, shop } = purchase
-      const { note, needs, amountFact } = toDisplayedColumns(purchase, getInputLanguage(request))
-      return { name, thousandths, unit, shop, note, needs, amountFact }
-    })
+    // A page that has shown the items offline expects their ids in its own order.
+    const order = [...picked]
+    const items = purchases
+      .toSorted((a, b) => order.indexOf(a.id) - order.indexOf(b.id))
+      .map(purchase => toRepeatedItem(purchase, getInputLanguage(request)))
     return addTrip(request, reply, items, formIdempotencyKey(fields, 'last trip', version, ...picked))
   })
 

@@ -1,7 +1,9 @@
 // The property "offline equals online": one device acts without a connection, and its page is then compared with the
 // one that the server gives once the changes have arrived.
 
+import { setTimeout as sleep } from 'node:timers/promises'
 import { inspect } from 'node:util'
+import { UNDO_WINDOW_MS } from '../../../src/lists/history/undo.ts'
 import { DAY_MS, HOUR_MS } from '../../../src/shared/time.ts'
 import { SimulatedDevice } from '../browser/device.ts'
 import type { SimulatedPage } from '../browser/page.ts'
@@ -32,12 +34,18 @@ export const generateOfflinePlan = (seed: number): OfflinePlan => ({
   steps: Array.from({ length: STEP_COUNT }, (_, index) => ({ index }))
 })
 
+/** The server learns usual shops after its response, with real timers, which the virtual clock would overtake. */
+async function waitForBackgroundWrites(): Promise<void> {
+  do await sleep(1)
+  while (process.getActiveResourcesInfo().filter(type => type === 'Timeout').length > 1)
+}
+
 /** Gives Ana's list a past trip, a purchase of yesterday in its basket, and items for several shops. */
 async function fillList(site: SimulatedSite, users: SimulatedDesktopUsers, clock: VirtualClock): Promise<void> {
   const post = (action: string, fields: Record<string, string | number>) =>
     users.post('Ana', LIST_PATH + action, fields)
   await users.signUp('Ana')
-  await post('', { entry: '2 l milk @Lidl\n6 eggs\n500 g rice @Aldi\ntea (green) @Market\n3 lemons' })
+  await post('', { entry: '2 l milk @Lidl\n6 eggs\n500 g rice @Aldi\ntea @Market\n  > green\n3 lemons' })
   for (const { id } of site.items()) await post('marcar', { done: id })
   const ticked = site.query('select id_compras, version from compras')
   await post('limpar', { was: ticked.map(row => `${row.id_compras}:${row.version}`).join() })
@@ -45,6 +53,8 @@ async function fillList(site: SimulatedSite, users: SimulatedDesktopUsers, clock
   await post('', { entry: '[x] 250 g butter @Aldi' })
   clock.suspend(DAY_MS)
   await post('', { entry: '1 l milk @Lidl\n2 onions @Aldi\nlemons\nsoap @Aldi, Lidl' })
+  // The phone cannot know of these changes, so they must be too old to undo.
+  clock.suspend(UNDO_WINDOW_MS + DAY_MS)
 }
 
 class OfflineRun {
@@ -72,6 +82,7 @@ class OfflineRun {
           const response = await site.handle(request, cookie, 'phone')
           if (request.method === 'POST') {
             this.writeCount += 1
+            await waitForBackgroundWrites()
             if (isVerbose) this.result.trace.push(`      ${request.url} ${request.body} → ${response.content}`)
           }
           return { response, onDelivery() {} }
@@ -141,7 +152,10 @@ class OfflineRun {
     const online = await this.readState()
     this.device.setNetwork('offline')
     const differences = [
-      ...subtract(offline, online).map(line => `  only offline  ${line}`),
+      // A shop keeps its link until the server has said that nothing needs it.
+      ...subtract(offline, online)
+        .filter(line => !line.startsWith('shop:'))
+        .map(line => `  only offline  ${line}`),
       ...subtract(online, offline).map(line => `  only online   ${line}`)
     ]
     if (differences.length > 0)
@@ -165,6 +179,7 @@ export async function startOfflineComparison(): Promise<Simulation<OfflinePlan>>
   const site = await startSimulatedSite()
   const users = new SimulatedDesktopUsers(site)
   await fillList(site, users, clock)
+  await waitForBackgroundWrites()
   const [initial, startedAt] = [site.backUp(), clock.now]
   const onRejection = (error: unknown) => current?.reportError(error)
   process.on('unhandledRejection', onRejection)

@@ -17,7 +17,7 @@ import { getInputLanguage, getPageLanguage } from '../../shared/texts.ts'
 import { readAisleNames } from '../list/list-aisles.ts'
 import { readExpectedCurrency } from '../list/price-rows.ts'
 import { knownToAccount } from './known-to-account.ts'
-import { predictResults, readListedRows } from './planned-rows.ts'
+import { predictResults, readListedRows, withUsualShops } from './planned-rows.ts'
 import { getCurrencyOfLines } from './price-preview.ts'
 
 /** Returns the shops of the rows, and those of the links to shops whose rows are filtered out. */
@@ -69,7 +69,7 @@ export function readEntryText(text: string, hasTitle = false): QuickEntryParseRe
 /** Converts items to the rows that the list shows until the server has responded. */
 export function toOptimisticRows(entries: readonly ParsedLine[]): EnteredNameAndAmount[] {
   const currency = getCurrencyOfLines(entries)
-  const expected = predictResults(entries)
+  const expected = predictResults(withUsualShops(entries))
   return entries.map(({ name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit }, index) => ({
     type: name,
     shop,

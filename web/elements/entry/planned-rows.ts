@@ -18,12 +18,15 @@ import { guessPriceBasis } from '../../../src/text/prices/packs.ts'
 import { createProductKey } from '../../../src/text/product-names.ts'
 import type { ExpectedResult, OutboxEntry } from '../../outbox/entry.ts'
 import { getInputLanguage, getPageLanguage, t } from '../../shared/texts.ts'
-import { readDisplayedItem } from '../list/item-rows.ts'
+import { findAllRows, readDisplayedItem } from '../list/item-rows.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'
 import { knownToAccount } from './known-to-account.ts'
+import { createUsualShopFinder } from './usual-shops.ts'
 
-type EnteredItem = Pick<ParsedLine, 'name' | 'thousandths' | 'unit' | 'shop'> & Partial<ParsedLine> & IngredientFields
-type ListedRow = MergeableItem & { id: string }
+export type EnteredItem = Pick<ParsedLine, 'name' | 'thousandths' | 'unit' | 'shop'> &
+  Partial<ParsedLine> &
+  IngredientFields
+type ListedRow = MergeableItem & { id: string; tickedAt?: number | null }
 /** `remark` tells the user what the item has to do with the listed rows. It is empty for a new product. */
 export type PlannedItem = MergeTarget<MergeableItem, ListedRow> & { line: IncomingItem; remark: string }
 
@@ -41,17 +44,13 @@ export function readListedRows(offPage: PreviewResponse['listed'] = []): ListedR
   const list = document.querySelector('item-list')
   // A page of release 1.4 may load this script, and its list lacks the method.
   const current = list?.getCurrentRows?.() ?? list
-  const displayed = Array.from(current?.querySelectorAll('[data-item]:not(.going)') ?? [])
+  const displayed = current ? findAllRows(current, '[data-item]:not(.going)') : []
   const rows = [
     ...offPage.map(item => ({ ...DEFAULTS, ...item, id: String(item.id) })),
     ...displayed.map(row => {
       const item = readDisplayedItem(row)
       // A row that was ticked on this page has no time yet.
-      return {
-        ...NO_FACTS,
-        ...item,
-        doneAt: item.isTicked ? Number(row.getAttribute('data-ticked-at') ?? Date.now()) : null
-      }
+      return { ...NO_FACTS, ...item, doneAt: item.isTicked ? (item.tickedAt ?? Date.now()) : null }
     })
   ]
   const getPosition = ({ id }: ListedRow) => Number(id) || Number.MAX_SAFE_INTEGER
@@ -102,7 +101,7 @@ export function toRowState(item: MergeableItem): ExpectedResult['after'] {
   const { name, thousandths, unit, shop, note, price, pricePer, shelfPrice, shelfUnit, doneAt } = item
   const prices = { price, pricePer, shelfPrice, shelfUnit }
   const facts = { needs: item.needs, amountFact: item.amountFact, priceFact: item.priceFact }
-  const { urgentAt = null, snoozedUntil = null, shopSnoozes = null } = item
+  const { urgentAt = null, snoozedUntil = null, shopSnoozes = null, usualShop = null } = item
   return {
     name,
     thousandths,
@@ -114,8 +113,18 @@ export function toRowState(item: MergeableItem): ExpectedResult['after'] {
     urgentAt,
     snoozedUntil,
     shopSnoozes,
+    usualShop,
     isTicked: doneAt !== null
   }
+}
+
+/** Outside a shop's view, a product that has no row, and no line with a shop, gets its usual one. */
+export function withUsualShops(items: readonly EnteredItem[]): readonly EnteredItem[] {
+  if (readViewedShop() !== undefined) return items
+  const toKey = createProductKey(toDistinctFormKey, getInputLanguage())
+  const placed = new Set([...readListedRows(), ...items.filter(({ shop }) => shop)].map(toKey))
+  const findShop = createUsualShopFinder()
+  return items.map(item => (placed.has(toKey(item)) ? item : { ...item, shop: findShop(item.name) }))
 }
 
 /** Returns what the list shows for each item until the server has responded. */
@@ -133,8 +142,8 @@ export function predictResults(items: readonly EnteredItem[]): ExpectedResult[] 
 function predictUntick(id: string): Pick<OutboxEntry, 'before' | 'after'> | undefined {
   const rows = readListedRows()
   const item = rows.find(row => row.id === id)
-  const tickedAt = document.querySelector(`[data-item="${id}"]`)?.getAttribute('data-ticked-at')
-  if (!item || !isRecentPurchase({ doneAt: Number(tickedAt ?? Date.now()) }, Date.now())) return undefined
+  const tickedAt = item?.tickedAt ?? null
+  if (!item || !isRecentPurchase({ doneAt: tickedAt ?? Date.now() }, Date.now())) return undefined
   const toKey = createProductKey(toDistinctFormKey, getInputLanguage())
   const options = { language: getPageLanguage(), mode: 'join', findPriceBasis: guessPriceBasis } as const
   for (const other of rows
@@ -144,7 +153,7 @@ function predictUntick(id: string): Pick<OutboxEntry, 'before' | 'after'> | unde
     if (!merged) continue
     return {
       before: [
-        { ...toRowState(item), id, isTicked: true },
+        { ...toRowState(item), id, isTicked: true, tickedAt },
         { ...toRowState(other), id: other.id, isRemoved: false }
       ],
       after: [

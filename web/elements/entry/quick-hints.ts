@@ -12,13 +12,14 @@ import { createElement, createNonSubmitButton, querySelectorOrThrow } from '../.
 import { fetchOwnAppResponse, parseOwnAppJsonResponse } from '../../shared/request.ts'
 import { getInputLanguage, getPageLanguage, t } from '../../shared/texts.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'
-import { findCachedRecipes } from './cached-recipes.ts'
+import { findCachedRecipes, findCachedTiles } from './cached-recipes.ts'
 import { isShownAtEntryField, onEntryErrorChange } from './entry-error.ts'
 import { needsPreview } from './entry-preview.ts'
 import { readEntryText, toOptimisticRows } from './entry-reading.ts'
 import { knownToAccount } from './known-to-account.ts'
 import { fetchPriceBases } from './preview-request.ts'
 import { findPriceError, formatTotalOfLines } from './price-preview.ts'
+import { updateUsualShops } from './usual-shops.ts'
 
 const DEBOUNCE_MS = 120
 const TIMEOUT_MS = 3_000
@@ -44,6 +45,8 @@ async function suggestCachedRecipes(text: string): Promise<KeptRecipe[]> {
   return (await findCachedRecipes()).filter(isMatch).slice(0, MAX_SUGGESTIONS)
 }
 
+const loadUsualShops = (): Promise<void> => findCachedTiles().then(updateUsualShops)
+
 /** Formats an item with its note: on one line if that is read back the same, and otherwise with the note below it. */
 function formatItemWithNote(item: Omit<ParsedLine, 'explicit'>): string {
   const { name, note } = item
@@ -68,6 +71,8 @@ class QuickHints extends HTMLElement {
   connectedCallback(): void {
     this.input.addEventListener('input', this.onInput)
     document.addEventListener('item-added', this.clear)
+    this.input.addEventListener('focus', loadUsualShops)
+    if (this.input === document.activeElement) void loadUsualShops()
     onEntryErrorChange(() => needsPreview(this.input.value) || this.show(this.querySelector('.chips')))
     if (this.input.value) this.onInput()
   }

@@ -14,9 +14,9 @@ import { attachKeyboardNavigation } from './keyboard-navigation.ts'
 import type { ToastFollowUpButton } from './list-actions.ts'
 import { applyOutboxEntriesToListDom, markRowsWithUnsentChanges } from './optimistic-updates.ts'
 import { PollingListElement, type RefreshResult } from './refreshing-list.ts'
+import { placeRows, watchLaterRows } from './row-placement.ts'
 import { describeTick } from './seen-fields.ts'
 import { TAP_PAUSE_MS } from './tap-guard.ts'
-import { placeTimedRows, watchLaterRows } from './timed-rows.ts'
 
 const TIMEOUT_MS = 10_000
 /** How long an addition waits for a pending tick of the same item to be sent. */
@@ -56,7 +56,7 @@ class GuestList extends PollingListElement {
     this.startPolling()
     watchLaterRows(this, () => {
       if (this.holdMs > 0) return
-      placeTimedRows(this)
+      placeRows(this)
       this.showOutbox()
     })
     followEventStream(`${this.basePath}/eventos`, {
@@ -204,7 +204,7 @@ class GuestList extends PollingListElement {
   private show(fresh: Element, requestedAt: number): void {
     this.copy = this.toListCopy(fresh, requestedAt)
     this.applyOutbox(fresh)
-    placeTimedRows(fresh as HTMLElement)
+    placeRows(fresh as HTMLElement)
     // A guest does not get the members' names. The guest's own ticks are already in the rows.
     const findAuthor = this.isPosting ? undefined : () => ''
     // Most polls change nothing, and then leave the elements alone.

@@ -25,12 +25,9 @@ import { findEnclosingRowElement, findRowQuantityButton, readListVersion } from 
 import { attachKeyboardNavigation } from './keyboard-navigation.ts'
 import { isAmidBacklog, ListUserActionHandler } from './list-actions.ts'
 import { copyListHeaderFromFreshPage, fetchListHtmlPage } from './list-page-refresh.ts'
-import {
-  applyOutboxEntriesToListDom,
-  markRowsWithUnsentChanges,
-  moveOfflineTickedRowsToBasket
-} from './optimistic-updates.ts'
+import { applyOutboxEntriesToListDom, markRowsWithUnsentChanges } from './optimistic-updates.ts'
 import { INITIAL_RETRY_MS, RefreshingListElement, type RefreshResult } from './refreshing-list.ts'
+import type { placeRows } from './row-placement.ts'
 import { keepRowsInPlace } from './scroll-anchor.ts'
 import type { filterByShop } from './shop-filter.ts'
 import { TAP_PAUSE_MS } from './tap-guard.ts'
@@ -51,11 +48,8 @@ export class ItemListElement extends RefreshingListElement {
   /** Loads the shop filter for cached pages; app.ts sets this. */
   static loadShopFilter: () => Promise<{ filterByShop?: typeof filterByShop }> = async () => ({})
 
-  /** offline-aisles.ts sets this. */
-  moveRowsToTheirAisles?: (list: HTMLElement) => void
-
   /** timing-actions.ts sets this. */
-  placeTimedRows?: (list: HTMLElement) => void
+  placeRows?: typeof placeRows
 
   readonly changes: ListUserActionHandler = new ListUserActionHandler(this)
   private readonly panel = new ItemActionsPanel(this, this.changes)
@@ -79,7 +73,7 @@ export class ItemListElement extends RefreshingListElement {
   private lastLiveUpdate = { list: 0, version: 0 }
 
   connectedCallback(): void {
-    this.serverHtml = this.outerHTML
+    this.serverHtml = (document.getElementById('ways')?.outerHTML ?? '') + this.outerHTML
     // With scripts each tick is saved at once, so other controls need not submit the rows' form.
     for (const control of document.querySelectorAll('[form="items"]')) {
       for (const name of ['form', 'formaction']) control.removeAttribute(name)
@@ -175,7 +169,7 @@ export class ItemListElement extends RefreshingListElement {
     const shop = this.sourceUrl.includes('loja=') ? null : new URLSearchParams(location.search).get('loja')
     const { filterByShop } = shop === null ? {} : await ItemListElement.loadShopFilter()
     if (shop !== null && filterByShop && isPageFromOfflineCache()) {
-      this.serverHtml = filterByShop((document.getElementById('ways')?.outerHTML ?? '') + this.serverHtml, shop)
+      this.serverHtml = filterByShop(this.serverHtml, shop)
       for (const link of document.querySelectorAll<HTMLAnchorElement>('.fields a')) link.search = location.search
       await this.redraw()
     }
@@ -208,11 +202,7 @@ export class ItemListElement extends RefreshingListElement {
     applyOutboxEntriesToListDom(fresh, entries)
     markRowsWithUnsentChanges(fresh, entries)
     if (entries.some(({ fields }) => fields.done ?? fields.was)) fresh.querySelector('#old-basket')?.remove()
-    this.placeTimedRows?.(fresh)
-    if (this.isOffline) {
-      this.moveRowsToTheirAisles?.(fresh)
-      moveOfflineTickedRowsToBasket(fresh, entries)
-    }
+    this.placeRows?.(fresh, this.isOffline)
     showFreshRows(this, fresh, createAuthorFinder(page, this.ownEntries), () => {
       if (morph) morph(this, fresh)
       else this.replaceChildren(...fresh.childNodes)
@@ -339,6 +329,8 @@ export class ItemListElement extends RefreshingListElement {
     for (const { key } of unapplied) this.appliedKeys.add(key)
     // An addition that is shown late must not overwrite the entries after it.
     if (unapplied[0]) applyOutboxEntriesToListDom(this, entries.slice(entries.indexOf(unapplied[0])))
+    // An addition may be for another shop.
+    if (unapplied.some(({ rows }) => rows)) this.placeRows?.(this)
     markRowsWithUnsentChanges(this, entries)
     this.showPrices(entries)
     const pendingKeys = new Set(this.ownEntries.filter(isPendingOutboxEntry).map(({ key }) => key))

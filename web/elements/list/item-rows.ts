@@ -18,6 +18,16 @@ export const readListVersion = (list: Element): number => Number(list.getAttribu
 export const findItemRowElements = (list: ParentNode, id: string): Element[] =>
   Array.from(list.querySelectorAll(`[data-item="${id}"]`))
 
+/** Returns the holder of the rows that a shop's view leaves out. An unsent change may need them, or bring them into view. */
+export const getRowsOutOfView = (list: ParentNode): DocumentFragment =>
+  (list.querySelector('template') ?? list.appendChild(createElement('template'))).content
+
+/** Also finds the rows that a shop's view leaves out. */
+export const findAllRows = (list: ParentNode, selector: string): Element[] => [
+  ...list.querySelectorAll(selector),
+  ...(list.querySelector('template')?.content.querySelectorAll(selector) ?? [])
+]
+
 export const findEnclosingRowElement = (target: EventTarget | null): Element | null =>
   (target as Element | null)?.closest('li') ?? null
 
@@ -81,6 +91,8 @@ export const readDisplayedItem = (row: Element): DisplayedItem => ({
   urgentAt: readNumberAttribute(row, 'data-urgent'),
   snoozedUntil: readNumberAttribute(row, 'data-snoozed-until'),
   shopSnoozes: row.getAttribute('data-shop-snoozes'),
+  usualShop: row.getAttribute('data-usual-shop'),
+  tickedAt: readNumberAttribute(row, 'data-ticked-at'),
   isTicked: findItemRowCheckbox(row)?.checked ?? false
 })
 
@@ -160,13 +172,6 @@ export function createItemRowElement(id: string): HTMLLIElement {
 
 export const createEmptyNotice = (): HTMLElement =>
   Object.assign(createElement('p', 'empty', t('list.js.nothingHere')), { id: 'empty', tabIndex: -1 })
-
-/** Titles the basket *All done* at the end of a trip. Its Clear button is then the only one. */
-export function showBasketHeading(list: ParentNode, isAllDone: boolean): void {
-  list.querySelector('.basket .head')?.classList.toggle('all-done', isAllDone)
-  list.querySelector('.basket h2')?.replaceChildren(t(isAllDone ? 'list.js.allDone' : 'list.basket'))
-  if (isAllDone) list.querySelector('#old-basket')?.remove()
-}
 
 /** Returns the element to focus when the focused one has been removed from the list. */
 export const findFallbackFocusTarget = (list: Element): HTMLElement | null =>

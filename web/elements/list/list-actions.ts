@@ -106,9 +106,9 @@ export class ListUserActionHandler {
   tick(box: HTMLInputElement): void {
     const { value: id, checked } = box
     const item = this.readRow(id)
-    const { name } = item
+    const { name, tickedAt } = item
     const fields = describeTick(this.list, box, box.closest('li') as Element)
-    const effect = (!checked && this.predictUntick?.(id)) || { before: [{ id, name, isTicked: !checked }] }
+    const effect = (!checked && this.predictUntick?.(id)) || { before: [{ id, name, isTicked: !checked, tickedAt }] }
     const content = { action: 'marcar', fields, name, item, ...effect }
     void this.send(content).then(entry => entry?.outcome && !isAmidBacklog(entry) && this.announceTick(entry))
     if (checked) dismissRemainderNotice(id)

@@ -13,19 +13,16 @@ import { t } from '../../shared/texts.ts'
 import {
   createEmptyNotice,
   createItemRowElement,
+  findAllRows,
   findItemRowCheckbox,
-  findItemRowElements,
   ITEM_ROW_CSS_CLASSES,
-  pinShopAndAisle,
   readDisplayedQuantity,
   readItemNameFromRow,
   setDisplayedNeeds,
   setDisplayedNote,
   setDisplayedQuantity,
-  showBasketHeading,
   toggleRowDeletedStyle
 } from './item-rows.ts'
-import { countItemsLeft } from './items-left.ts'
 
 /** Returns the parent of the list's sections, which for a viewer is a disabled fieldset. */
 export const getSectionContainer = (list: ParentNode): ParentNode =>
@@ -51,8 +48,9 @@ function insertRow(list: ParentNode, id: string): Element {
 
 function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRowUpdate): void {
   const { id, name, thousandths, unit, note, shop, aisle, price, pricePer, delta, isTicked, isRemoved } = effect
-  if (effect.replaces) for (const row of findItemRowElements(list, effect.replaces)) row.remove()
-  const found = findItemRowElements(list, id)
+  const findRows = (itemId: string) => findAllRows(list, `[data-item="${itemId}"]`)
+  if (effect.replaces) for (const row of findRows(effect.replaces)) row.remove()
+  const found = findRows(id)
   for (const row of found.length === 0 && isRemoved === false ? [insertRow(list, id)] : found) {
     // Only the server knows the icon of another name.
     if (name !== undefined && name !== readItemNameFromRow(row))
@@ -76,8 +74,10 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
     updateAttribute(row, 'data-urgent', effect.urgentAt && 1)
     updateAttribute(row, 'data-snoozed-until', effect.snoozedUntil)
     updateAttribute(row, 'data-shop-snoozes', effect.shopSnoozes)
+    updateAttribute(row, 'data-usual-shop', effect.usualShop)
     const box = findItemRowCheckbox(row)
     if (box && isTicked !== undefined && isTicked !== box.defaultChecked) row.removeAttribute('data-ticked-at')
+    updateAttribute(row, 'data-ticked-at', effect.tickedAt)
     if (box && isTicked !== undefined) box.checked = box.defaultChecked = isTicked
     if (isRemoved !== undefined) {
       toggleRowDeletedStyle(row, isRemoved)
@@ -107,26 +107,6 @@ export function hideEmptyGroups(list: ParentNode): void {
   const notice = list.querySelector('#empty')
   if (!isEmpty(list)) notice?.remove()
   else if (!notice) list.querySelector('#items')?.append(createEmptyNotice())
-}
-
-/** Moves rows that were ticked offline into the basket. */
-export function moveOfflineTickedRowsToBasket(list: HTMLElement, entries: readonly OutboxEntry[]): void {
-  const ticked = entries.flatMap(getOptimisticRowUpdates).filter(({ isTicked }) => isTicked)
-  const rows = ticked
-    .flatMap(({ id }) => findItemRowElements(list, id))
-    .filter(row => findItemRowCheckbox(row)?.checked && !row.closest('.done'))
-  const container = getSectionContainer(list)
-  if (rows.length > 0 && !container.querySelector('.done')) {
-    const basket = createElement('section', 'basket')
-    const head = createElement('div', 'head')
-    head.append(createElement('h2', 'shop', t('list.basket')), createElement('button', 'second clear', t('list.clear')))
-    basket.append(head, createElement('ul', 'items done'))
-    container.append(basket)
-  }
-  for (const row of rows) pinShopAndAisle(row)
-  container.querySelector('.done')?.prepend(...rows)
-  hideEmptyGroups(list)
-  showBasketHeading(list, countItemsLeft(list) === 0)
 }
 
 /** Puts an arrow on the rows whose changes are still waiting to be sent. */

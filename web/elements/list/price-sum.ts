@@ -5,7 +5,7 @@ import { isInShopView } from '../../../src/model/shops/shop-view.ts'
 import { isTemporaryItemId, type OutboxEntry } from '../../outbox/entry.ts'
 import { getOptimisticRowUpdates } from '../../outbox/optimistic-row-states.ts'
 import { setElementTextIfChanged } from '../../shared/dom.ts'
-import type { DisplayedItem } from './item-rows.ts'
+import { type DisplayedItem, findAllRows } from './item-rows.ts'
 import {
   createPriceFormat,
   readExpectedCurrency,
@@ -20,10 +20,10 @@ import { readViewedShop } from './viewed-shop.ts'
  * Returns the sum of the items without a row on this page, with the outbox applied: offline, the user may have changed
  * them on another page.
  */
-function sumItemsElsewhere(list: Element, rows: readonly Element[], entries: readonly OutboxEntry[]): PriceSum {
+function sumItemsElsewhere(list: Element, entries: readonly OutboxEntry[]): PriceSum {
   const sum = readSumElsewhere(list)
   if (isEmptyPriceSum(sum)) return sum
-  const shownIds = new Set(rows.map(row => row.getAttribute('data-item')))
+  const shownIds = new Set(findAllRows(list, 'li').map(row => row.getAttribute('data-item')))
   const original: DisplayedItem[] = []
   const changed = new Map<string, DisplayedItem & { isRemoved?: boolean }>()
   for (const entry of entries) {
@@ -71,7 +71,7 @@ class PriceSumElement extends HTMLElement {
     for (const row of rows) if (changedIds.has(row.getAttribute('data-item'))) showRowPrice(row, format)
     const othersTicks = new Set(list.getAttribute('data-others-ticks')?.split(','))
     for (const { fields } of entries) othersTicks.delete(fields.open ?? '')
-    const sum = addPriceSums(sumRows(list, othersTicks), sumItemsElsewhere(list, rows, entries))
+    const sum = addPriceSums(sumRows(list, othersTicks), sumItemsElsewhere(list, entries))
     setElementTextIfChanged(this, formatPriceSum(sum, format))
   }
 }

@@ -1,23 +1,12 @@
-import { splitShopNames } from '../../../src/model/shops/shop-names.ts'
-import { isInShopView } from '../../../src/model/shops/shop-view.ts'
 import { mergeIntoOneWalk } from '../../../src/model/shops/walk.ts'
-import { foldCaseAndAccents } from '../../../src/shared/text.ts'
 import { createElement, parseHtmlPage, querySelectorOrThrow } from '../../shared/dom.ts'
 import { t } from '../../shared/texts.ts'
-import { createEmptyNotice, pinShopAndAisle, readDisplayedItem, showBasketHeading } from './item-rows.ts'
+import { pinShopAndAisle, readDisplayedItem } from './item-rows.ts'
 import { readAisleOrder } from './list-aisles.ts'
-
-const isSameShop = (name: string | null | undefined, other: string): boolean =>
-  foldCaseAndAccents(name ?? '') === foldCaseAndAccents(other)
-
-function createRowList(): HTMLElement {
-  const rows = createElement('ul', 'items')
-  rows.setAttribute('translate', 'no')
-  return rows
-}
+import { createRowList, createShopSection, isSameShop, placeRows } from './row-placement.ts'
 
 /** Replaces a list's sections with one walk through a shop. */
-function mergeSections(list: Element, shop: string): void {
+function mergeSections(list: HTMLElement, shop: string): void {
   const sections = Array.from(list.querySelectorAll<HTMLElement>('section[data-shop]'))
   const readRows = (name: string) =>
     sections
@@ -27,26 +16,18 @@ function mergeSections(list: Element, shop: string): void {
   const headings = new Map(Array.from(list.querySelectorAll('h3'), heading => [heading.dataset.aisle, heading]))
   const walk =
     headings.size > 0 ? mergeIntoOneWalk(ofShop, ofAnyShop, readAisleOrder(list, shop)) : [...ofShop, ...ofAnyShop]
-  for (const { row } of walk) pinShopAndAisle(row)
+  for (const row of list.querySelectorAll('li')) pinShopAndAisle(row)
 
-  const merged = createElement('section')
-  merged.dataset.shop = shop
-  merged.append(createElement('h2', 'unseen', shop || t('list.anywhere')))
+  const merged = createShopSection(shop, true)
   for (const [index, item] of walk.entries()) {
     const heading = item.aisle !== walk[index - 1]?.aisle && headings.get(item.aisle)
     if (heading) merged.append(heading)
     if (heading || index === 0) merged.append(createRowList())
-    if (splitShopNames(item.shop).length === 1)
-      item.row.querySelector('.i')?.after(' ', createElement('span', 'here', t('list.js.onlyHere')))
     merged.lastElementChild?.append(item.row)
   }
-  if (walk.length > 0) sections[0]?.before(merged)
-  for (const section of sections) section.remove()
-}
-
-function showNothingLeft(list: Element): void {
-  showBasketHeading(list, true)
-  if (!list.querySelector('.basket, #later')) list.querySelector('#items')?.replaceWith(createEmptyNotice())
+  sections[0]?.before(merged)
+  placeRows(list, true, 'li')
+  for (const group of [...sections, ...list.querySelectorAll('section[hidden]')]) group.remove()
 }
 
 function markChosenShop(page: Document, listUrl: string, shop: string): void {
@@ -60,17 +41,11 @@ function markChosenShop(page: Document, listUrl: string, shop: string): void {
 export function filterByShop(html: string, shop: string): string {
   const page = parseHtmlPage(html)
   const list = querySelectorOrThrow(page, 'item-list')
-  mergeSections(list, shop)
-  for (const row of page.querySelectorAll('.done li, #urgent li, #later li'))
-    if (!isInShopView(readDisplayedItem(row), shop)) row.remove()
-  for (const group of page.querySelectorAll('#urgent, #later')) if (!group.querySelector('li')) group.remove()
-  if (!page.querySelector('.done li')) for (const part of page.querySelectorAll('.basket, #old-basket')) part.remove()
-  if (!list.querySelector('section[data-shop], #urgent, .pages')) showNothingLeft(list)
-
   const withShop = (url: string | null) =>
     `${url}${url?.includes('?') ? '&' : '?'}${new URLSearchParams({ loja: shop })}`
   list.setAttribute('src', withShop(list.getAttribute('src')))
   for (const link of page.querySelectorAll('.pages a')) link.setAttribute('href', withShop(link.getAttribute('href')))
+  mergeSections(list, shop)
   markChosenShop(page, `${list.getAttribute('base')}/`, shop)
   return page.body.innerHTML
 }

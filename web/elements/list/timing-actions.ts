@@ -1,7 +1,14 @@
 // Sends *Urgent*, *Not today*, a later date and another shop through the outbox (src/features/items/actions/timing.ts).
 
 import { listOtherShops, TIMING_ACTION } from '../../../src/model/items/timing-fields.ts'
-import { addSnooze, findSnoozeEnd, NO_SNOOZES, SNOOZE_MS, setUrgency } from '../../../src/model/row/timing.ts'
+import {
+  addSnooze,
+  findSnoozeEnd,
+  getUsualShop,
+  NO_SNOOZES,
+  SNOOZE_MS,
+  setUrgency
+} from '../../../src/model/row/timing.ts'
 import { splitShopNames } from '../../../src/model/shops/shop-names.ts'
 import type { OutboxEntry } from '../../outbox/entry.ts'
 import { t } from '../../shared/texts.ts'
@@ -14,8 +21,8 @@ import {
   findRowQuantityButton,
   readDisplayedItem
 } from './item-rows.ts'
+import { placeRows, watchLaterRows } from './row-placement.ts'
 import { describeSeenRow } from './seen-fields.ts'
-import { placeTimedRows, watchLaterRows } from './timed-rows.ts'
 import { readViewedShop } from './viewed-shop.ts'
 
 const MAX_SHOP_OFFERS = 3
@@ -26,14 +33,14 @@ function sendWish(id: string, wish: string, getEffect: (item: DisplayedItem) => 
   const [row] = list ? findItemRowElements(list, id) : []
   if (!list || !row) return
   const item = readDisplayedItem(row)
-  const { name, shop, urgentAt, snoozedUntil, shopSnoozes } = item
+  const { name, shop, usualShop, urgentAt, snoozedUntil, shopSnoozes } = item
   const [vista, effect] = [readViewedShop(), getEffect(item)]
   const fields = {
     [TIMING_ACTION.field]: `${id}:${wish}`,
     ...describeSeenRow(list, row),
     ...(vista !== undefined && { vista })
   }
-  const before = [{ id, name, shop, urgentAt, snoozedUntil, shopSnoozes }]
+  const before = [{ id, name, shop, usualShop, urgentAt, snoozedUntil, shopSnoozes }]
   void list.changes.sendAndReport(
     { action: TIMING_ACTION.path, fields, name, item, before, after: [{ ...effect, id }] },
     () => name
@@ -41,7 +48,7 @@ function sendWish(id: string, wish: string, getEffect: (item: DisplayedItem) => 
   list.dismissPanel()
   const isFolded = findSnoozeEnd({ ...item, ...effect, doneAt: null }, Date.now(), vista) !== null
   const next = isFolded && findNextOpenCheckbox(row)
-  list.withStableScroll(() => placeTimedRows(list))
+  list.withStableScroll(() => placeRows(list))
   list.showOutbox()
   ;(isFolded ? next || list.querySelector<HTMLElement>('#later summary') : findRowQuantityButton(row))?.focus({
     preventScroll: true
@@ -73,14 +80,16 @@ function offerOtherShops({ fields, item }: OutboxEntry): ToastAction[] {
     .slice(0, MAX_SHOP_OFFERS)
     .map(shop => ({
       text: t('offer.tryAt', { shop }),
-      onClick: async () => sendWish(id, `tryAt:${shop}`, () => ({ ...NO_SNOOZES, shop }))
+      onClick: async () => sendWish(id, `tryAt:${shop}`, row => ({ ...NO_SNOOZES, shop, usualShop: getUsualShop(row) }))
     }))
 }
 
 if (list) {
-  list.placeTimedRows = placeTimedRows
+  list.placeRows = placeRows
   list.changes.waitingActionSources?.push(offerOtherShops)
-  placeTimedRows(list)
+  placeRows(list)
   list.showOutbox()
+  // The list of release 1.4 lacks the method.
+  if (list.isOffline) list.redrawWhenQuiet?.()
   watchLaterRows(list, () => list.redrawWhenQuiet())
 }

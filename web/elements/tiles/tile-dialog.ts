@@ -11,7 +11,7 @@ import type { TileSheetCopy } from './sheet-copy.ts'
 import type { TileAdditions, TileProduct } from './tile-additions.ts'
 import type { TileSheetSource } from './tile-sheet-source.ts'
 import { updateTimesAgo } from './times-ago.ts'
-import { enhanceTripPreview, readTripFields } from './trip-preview.ts'
+import { enhanceTripPreview, readTripFields, readTripItems } from './trip-preview.ts'
 
 /** A section is the current one from this distance below the top. */
 const SECTION_LEAD_PX = 60
@@ -238,7 +238,8 @@ export class TileDialog {
   private repeatLastTrip(form: HTMLFormElement): Promise<void> {
     const name = readText(this.sheet, '.last-trip summary, .tile-repeat button')
     const fields = { ...readTripFields(form), ...(this.shop !== null && { vista: this.shop }) }
-    return this.closeAndSubmit({ action: 'habituais/repetir', fields, name })
+    const rows = this.deps.additions.predictTrip(readTripItems(form))
+    return this.closeAndSubmit({ action: 'habituais/repetir', fields, name, ...(rows.length > 0 && { rows }) })
   }
 
   private markCooked(button: HTMLButtonElement): Promise<void> {
@@ -247,7 +248,7 @@ export class TileDialog {
   }
 
   /** Closes the sheet, so that the list shows the result with its Undo button. */
-  private async closeAndSubmit(content: Pick<OutboxEntry, 'action' | 'fields' | 'name'>): Promise<void> {
+  private async closeAndSubmit(content: Pick<OutboxEntry, 'action' | 'fields' | 'name' | 'rows'>): Promise<void> {
     const { list } = this.deps
     this.close()
     const entry = await list.changes.submit(createOutboxEntry({ ...list.entryTarget, ...content }))

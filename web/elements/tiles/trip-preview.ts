@@ -1,6 +1,7 @@
 // The preview of "Same as last time" in the sheet of tiles.
 
 import { createNonSubmitButton, querySelectorOrThrow } from '../../shared/dom.ts'
+import type { EnteredItem } from '../entry/planned-rows.ts'
 
 /** Turns the links that select all items or none into buttons, and shows the number of selected ones on the Add button. */
 export function enhanceTripPreview(preview: Element): void {
@@ -22,6 +23,12 @@ export function enhanceTripPreview(preview: Element): void {
   preview.addEventListener('change', showSelection)
   showSelection()
 }
+
+/** Returns the selected purchases, as src/features/suggestions/usual-page.ts adds them. */
+export const readTripItems = (form: HTMLFormElement): EnteredItem[] =>
+  Array.from(form.querySelectorAll<HTMLElement>('[data-purchase]:checked'), box =>
+    JSON.parse(box.dataset.purchase ?? '')
+  )
 
 /** Returns the form's fields for the outbox. */
 export function readTripFields(form: HTMLFormElement): Record<string, string> {

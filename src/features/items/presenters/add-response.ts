@@ -1,4 +1,5 @@
 import type { FastifyRequest } from 'fastify'
+import { toAddedRowsJson } from '../../../http/response/added-rows.ts'
 import type { Confirmation } from '../../../http/response/confirmation.ts'
 import type { FlashActionButton } from '../../../http/response/flash.ts'
 import { getPriceFormat } from '../../../http/response/price-format.ts'
@@ -7,7 +8,6 @@ import type { Addition } from '../../../lists/items/add/types.ts'
 import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import type { AcceptedAddition, AddedItem } from '../../../lists/items/service.ts'
 import { MAX_RECIPES_PER_LIST } from '../../../model/limits.ts'
-import { hasSnoozes, NO_SNOOZES } from '../../../model/row/timing.ts'
 import type { TextEntry } from '../../../text/reader.ts'
 import type { LineRemark } from '../../../text/remarks.ts'
 import { buildOnlyHereButton } from '../forms/only-here-button.ts'
@@ -32,31 +32,6 @@ import {
 import type { LegacyListJsonPresenter } from './legacy-list-json.ts'
 
 type AdditionInput = QuickEntryParseInfo & Pick<Addition, 'shop' | 'viewedShop'>
-
-/** The spelling of each item's status in the JSON. Clients depend on it, so it must not change. */
-const JSON_OUTCOMES = { created: 'created', merged: 'merged', duplicate: 'present', unknown: 'merged' } as const
-
-function toRowJson(item: AddedItem) {
-  const { completed, change, otherShop } = item
-  const row = item.status === 'duplicate' ? item.listed : (change?.row ?? change?.after)
-  const { name, thousandths, unit } = { ...completed, ...row }
-  const { price, pricePer, note, needs, amountFact, priceFact, urgentAt } = change?.after ?? {}
-  return {
-    name,
-    thousandths,
-    unit,
-    ...(typeof price === 'number' && { price, pricePer }),
-    ...((change?.before || needs) && note !== undefined && { note }),
-    ...(otherShop && { otherShop }),
-    ...((change?.before ? needs !== undefined : needs) && { needs }),
-    ...((change?.before ? amountFact !== undefined : amountFact) && { amountFact }),
-    ...(priceFact && { priceFact }),
-    ...(urgentAt && { urgentAt }),
-    ...(change?.before && hasSnoozes(change.before) && NO_SNOOZES),
-    isTicked: change?.row ? change.row.doneAt !== null : Boolean(completed.done),
-    outcome: JSON_OUTCOMES[item.status]
-  }
-}
 
 /** Builds the message that reports what happened to each requested item, or that a retry was already applied. */
 export function describeAddition(
@@ -126,8 +101,7 @@ export function buildAdditionConfirmation(
       status: isCreated ? 'added' : status,
       message,
       version,
-      ids: items.flatMap(({ id }) => id ?? []),
-      rows: items.map(toRowJson),
+      ...toAddedRowsJson(items),
       quantityDropped,
       attention: result.unkept?.[0] ?? result.twin?.title ?? findAttentionText(items, doubts),
       ...(result.unkept && { hasUnkeptRecipes: true }),

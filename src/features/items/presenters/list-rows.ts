@@ -95,6 +95,7 @@ function listRowData(item: Item, context: RowContext): RowDetails['data'] {
     ...(item.urgentAt !== null && { urgent: 1 }),
     ...(item.snoozedUntil !== null && { 'snoozed-until': item.snoozedUntil }),
     ...(item.shopSnoozes !== null && { 'shop-snoozes': item.shopSnoozes }),
+    ...(item.usualShop !== null && { 'usual-shop': item.usualShop }),
     ...(item.doneAt !== null && { version: item.version, 'ticked-at': item.doneAt, note: item.note })
   }
 }
@@ -172,7 +173,19 @@ function formatRow(
 
 /** Formats a page's rows for the templates of the list and of its guest page. */
 export function presentListRows(
-  { groups, urgent, later, viewedShop, done, left, leftElsewhere, isByAisle, isOneShop, aisleNames }: ListPageView,
+  {
+    groups,
+    urgent,
+    later,
+    outOfView,
+    viewedShop,
+    done,
+    left,
+    leftElsewhere,
+    isByAisle,
+    isOneShop,
+    aisleNames
+  }: ListPageView,
   format: PriceFormat,
   options: ListRowsOptions
 ) {
@@ -194,6 +207,12 @@ export function presentListRows(
       }
     }),
     basket: present(done, BASKET),
+    outOfView: options.member?.mayWrite
+      ? present(
+          outOfView.map(item => ({ row: `item-${item.id}`, item, startsAisle: false })),
+          BASKET
+        )
+      : [],
     was: done.map(({ item }) => `${item.id}:${item.version}`).join(),
     hasRows: groups.length + urgent.length + later.length + done.length > 0,
     left,

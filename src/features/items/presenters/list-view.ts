@@ -30,6 +30,8 @@ export interface ListPageView {
   groups: { shop: string; rows: ListPageItemRow[] }[]
   urgent: ListPageItemRow[]
   later: ListPageItemRow[]
+  /** The items that a shop's view leaves out, as many as fit on a page. */
+  outOfView: Item[]
   /** The shop whose view this is. */
   viewedShop: string | undefined
   isByAisle: boolean
@@ -140,6 +142,7 @@ export function buildListPageView(
     groups: pageGroups.filter(({ rows }) => rows.length > 0),
     urgent: urgentRows,
     later: take(later),
+    outOfView: items.filter(item => !isInShopView(item, shop)).slice(0, UNTICKED_ROWS_PER_PAGE),
     viewedShop: shop,
     isByAisle: byAisle,
     isOneShop: shop !== undefined,
