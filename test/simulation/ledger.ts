@@ -245,8 +245,13 @@ export class SimulationActionLedger {
     const { kind, parent, names } = action
     if (!parent || !withdraws(action)) return false
     if (kind === 'undo') return !parent.change?.detail.items.length
-    const putOnList = parent.change?.detail.items.filter(({ after }) => after?.doneAt === null)
-    return !putOnList?.some(({ id }) => this.items.get(id)?.name === names[0])
+    return !this.listPutOnList(parent).some(item => item?.name === names[0])
+  }
+
+  /** Returns the items that an addition created, or brought back from the basket. */
+  private listPutOnList(addition: SimulatedActionWithOutcome | undefined): (Item | undefined)[] {
+    const entries = addition?.change?.detail.items.filter(({ after }) => after?.doneAt === null) ?? []
+    return entries.map(({ id }) => this.items.get(id))
   }
 
   private hasEffect({ kind, lines = [], listId, change, rows }: SimulatedActionWithOutcome): boolean {
@@ -289,11 +294,12 @@ export class SimulationActionLedger {
     }
     if (kind === 'add' || action.kind === 'accept offer') return
     for (const item of detail.items.map(({ id }) => this.items.get(id))) {
-      // An unsent row stands for the item that its addition created or was merged into. Only the former may be deleted.
+      // An unsent row stands for the item that its addition created or was merged into. It may be deleted only
+      // if the addition put it on the list.
       const isUnsentRow = action.rows.some(({ id, name }) => id.includes('_') && name === item?.name)
       const isTargeted =
         action.items.some(target => target === item || (target && item?.relatives?.has(target))) ||
-        (isUnsentRow && (kind !== 'remove' || item?.createdBy === parent))
+        (isUnsentRow && (kind !== 'remove' || this.listPutOnList(parent).includes(item)))
       if (!isTargeted) this.report('right target', `${description}: changed another item (${item?.name})`)
     }
   }

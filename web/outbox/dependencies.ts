@@ -70,7 +70,7 @@ export function resolveOutboxEntryReferences(entry: OutboxEntry, parent: OutboxE
     after: getRowStatesToUndoEntry(parent)
   }
   if (fields.version === key) return version === undefined ? undefined : undo
-  if (fields.id?.startsWith(key)) {
+  if (fields.id?.startsWith(key) && !isExpectedRow(parent, ids, fields.id)) {
     const result = findLineOutcome(parent, fields.id)
     // An item that existed before must not be deleted. The addition may have taken it out of the basket, or given it a shop.
     if (result !== 'created' && version !== undefined && ids.length === 1) return undo
@@ -108,6 +108,12 @@ function withKnownSeenRow(entry: OutboxEntry, parent: OutboxEntry, ids: readonly
   if (!id || parent.rows?.[Number(id.split('_')[1])]?.expected) return entry
   const { shown: _shown, seen: _seen, saw: _saw, ...fields } = entry.fields
   return { ...entry, fields }
+}
+
+/** Whether a line went into the listed row that the page had shown in its place, which it brought back from the basket. */
+function isExpectedRow({ rows = [] }: OutboxEntry, ids: readonly (number | null)[], id: string): boolean {
+  const line = Number(id.split('_')[1])
+  return rows[line]?.expected?.before?.id === String(ids[line])
 }
 
 /** Returns the outcome of the line that a temporary id stands for. */

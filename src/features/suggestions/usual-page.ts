@@ -195,13 +195,15 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     })
   })
 
-  scope.post(`${SHEET_PATH}/repetir`, options, async (request, reply) => {
+  scope.post(`${SHEET_PATH}/repetir`, { config: { ...options.config, readsHistory: true } }, async (request, reply) => {
     const fields = getFormBody(request)
     const version = parseListVersion(fields.trip ?? fields.until)
     if (version === undefined) throw badRequestError('bad_field')
     const picked = parsePickedIds(fields)
     const selection = fields.trip === undefined ? undefined : picked
-    const purchases = await listSuggestionService.findLastTrip(request.db, request.list, version, selection)
+    const { db, list } = request
+    const shown = await historyService.findSnapshot(db, list, version)
+    const purchases = await listSuggestionService.findLastTrip(db, list, version, selection, shown?.items)
     // A page that has shown the items offline expects their ids in its own order.
     const order = [...picked]
     const items = purchases

@@ -205,6 +205,7 @@ export class ListUserActionHandler {
     )
     // An item with several shops has a row under each.
     const rows = Array.from(new Map(ticked.map(row => [row.getAttribute('data-item'), row])).values())
+    if (rows.length === 0) return
     const before = rows.map(row => ({ ...readDisplayedItem(row), isRemoved: false }))
     const versionedIds = rows
       .map(row => `${findItemRowCheckbox(row)?.value}:${row.getAttribute('data-version')}`)

@@ -127,7 +127,7 @@ function getPlaces(list: Element, row: Element, item: DisplayedItem): ParentNode
   if (readSnoozeEnd(item, shop)) return [getGroup(list, 'later')]
   if (item.urgentAt) return [getGroup(list, 'urgent')]
   // Only the server finds the aisle of a new row.
-  if (row.closest('.unsent, .latest')) return [row.parentElement as Element]
+  if (row.closest(item.aisle ? '.unsent' : '.unsent, .latest')) return [row.parentElement as Element]
   const shops = shop === undefined ? splitShopNames(item.shop) : [shop]
   return (shops.length > 0 ? shops : ['']).map(name => getAisle(list, name, item.aisle))
 }
@@ -154,8 +154,9 @@ function placeItem(list: Element, rows: readonly Element[]): void {
   for (const row of spare) row.remove()
 }
 
-/** Adds a link for each shop that only unsent changes name. */
-function addShopLinks(list: Element, shops: readonly string[]): void {
+/** Adds a link for each shop that the server's page did not know of. */
+function addShopLinks(list: Element, rows: readonly Element[]): void {
+  const shops = [...rows.map(row => readDisplayedItem(row).shop), readViewedShop(list)]
   const [links, url] = [list.ownerDocument.getElementById('ways'), `${list.getAttribute('base')}/`]
   for (const shop of splitShopNames(shops.join())) {
     if (!links || Array.from(links.children).some(link => isSameShop(link.textContent, shop))) continue
@@ -178,10 +179,7 @@ export function placeRows(list: HTMLElement, movesTicks = false, selector = CHAN
   const rows = findAllRows(list, selector).filter(row => !isHeld(row))
   if (rows.length === 0) return
   for (const itemRows of groupBy(rows, row => row.getAttribute('data-item')).values()) placeItem(list, itemRows)
-  addShopLinks(
-    list,
-    rows.map(row => readDisplayedItem(row).shop)
-  )
+  addShopLinks(list, rows)
   hideEmptyGroups(list)
   const count = list.querySelectorAll('#later li:not(.going)').length
   list.querySelector('#later summary')?.replaceChildren(`${t('timing.later')} (${count})`)

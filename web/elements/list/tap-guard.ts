@@ -5,6 +5,32 @@ import { findEnclosingRowElement } from './item-rows.ts'
 export const TAP_PAUSE_MS = 3_000
 /** The user's reaction time: a tap this soon after rows moved was aimed at another row. */
 const REACTION_MS = 350
+/** The most time and distance between the two taps of a double tap. */
+const DOUBLE_TAP_MS = 500
+const DOUBLE_TAP_PX = 24
+
+/**
+ * Lets the second tap of a double tap reach the list only on the control that got the first. That one may have closed
+ * or moved, and uncovered a row.
+ */
+function ignoreStraySecondTaps(list: Element): void {
+  let first: { tap: MouseEvent; control: Element | null } | undefined
+  const onClick = (tap: MouseEvent) => {
+    if (tap.detail === 0) return
+    const control = (tap.target as Element).closest('label, button, a, summary')
+    const isStray =
+      first &&
+      first.control !== control &&
+      tap.timeStamp - first.tap.timeStamp < DOUBLE_TAP_MS &&
+      Math.hypot(tap.clientX - first.tap.clientX, tap.clientY - first.tap.clientY) < DOUBLE_TAP_PX
+    if (isStray && list.contains(control)) {
+      tap.preventDefault()
+      tap.stopPropagation()
+    } else first = { tap, control }
+  }
+  // The window comes before the document, where any tap dismisses the first one's message.
+  addEventListener('click', onClick, true)
+}
 
 /**
  * Protects the user's taps on a list: decides when its rows may move, and cancels a tap on a row that has just moved.
@@ -19,6 +45,7 @@ export class MovingRowTapGuard {
 
   /** Must be created before other click listeners are added to the list. */
   constructor(list: HTMLElement) {
+    ignoreStraySecondTaps(list)
     list.addEventListener('pointerdown', event => {
       this.isPressed = true
       const row = findEnclosingRowElement(event.target)
