@@ -12,7 +12,10 @@ import {
 const TWO_SHOPS = 'bananas\nfrango\narroz\nbifes @Lidl\nlixívia @Lidl, Aldi\nsardinhas @Mercado'
 
 const getRows = (html: string) =>
-  Array.from(html.matchAll(/<label><input type="checkbox".*?<\/label>/g), ([row]) => extractVisibleText(row).trim())
+  Array.from(
+    html.replace(/<template>.*<\/template>/s, '').matchAll(/<label><input type="checkbox".*?<\/label>/g),
+    ([row]) => extractVisibleText(row).trim()
+  )
 const getShopLinks = (html: string) => extractVisibleText(/<div id="ways".*?<\/div>/s.exec(html)?.[0] ?? '').trim()
 
 describe('the list page', () => {

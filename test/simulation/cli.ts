@@ -70,5 +70,5 @@ async function runSeeds<Plan extends SeededPlan>(
   }
 }
 
-if (options.offline) await runSeeds(await startOfflineComparison(), generateOfflinePlan)
+if (options.offline) await runSeeds(startOfflineComparison(), generateOfflinePlan)
 else await runSeeds(await startSimulation(), generateSimulationPlan)

@@ -127,11 +127,6 @@ export async function renderTileSheet(
   const { week, others } = presentThisWeek(dishes, await keptRecipeService.findAll(db, list), language)
   const recipes = others.map(recipe => ({ id: recipe.id, name: recipe.title, json: toRecipeJson(recipe) }))
   const matching = filterByNamePrefix(recipes, state.query)
-  const remembered = await itemService.findRememberedNames(
-    db,
-    list,
-    regulars.map(({ name }) => name)
-  )
   return reply.page('items/suggestions', {
     base: list.base,
     listName: listLabel(request, view.list),
@@ -149,7 +144,9 @@ export async function renderTileSheet(
     week,
     mayWrite: true,
     cupboardJson: JSON.stringify(await keptRecipeService.readCupboard(db, list)),
-    usualShopsJson: JSON.stringify(remembered.flatMap(({ name, shop }) => (shop ? [[name, shop]] : []))),
+    usualShopsJson: JSON.stringify(
+      regulars.toSorted((a, b) => a.boughtAt - b.boughtAt).map(({ name, shop }) => [name, shop])
+    ),
     recentRecipes: matching.slice(0, RECENT_RECIPE_COUNT),
     otherRecipes: matching.slice(RECENT_RECIPE_COUNT).sort((a, b) => a.name.localeCompare(b.name, language)),
     groceriesKey: findGroceriesKey(sheet.sections),

@@ -53,6 +53,7 @@ async function fillList(site: SimulatedSite, users: SimulatedDesktopUsers, clock
   await post('', { entry: '[x] 250 g butter @Aldi' })
   clock.suspend(DAY_MS)
   await post('', { entry: '1 l milk @Lidl\n2 onions @Aldi\nlemons\nsoap @Aldi, Lidl' })
+  await waitForBackgroundWrites()
   // The phone cannot know of these changes, so they must be too old to undo.
   clock.suspend(UNDO_WINDOW_MS + DAY_MS)
 }
@@ -170,35 +171,36 @@ function subtract(lines: readonly string[], others: readonly string[]): string[]
   return lines.filter(line => !remaining.includes(line) || !remaining.splice(remaining.indexOf(line), 1))
 }
 
-/** Starts the server. From here on `Date.now` is the virtual time. */
-export async function startOfflineComparison(): Promise<Simulation<OfflinePlan>> {
+/** From here on `Date.now` is the virtual time. */
+export function startOfflineComparison(): Simulation<OfflinePlan> {
   let clock = new VirtualClock()
   let current: OfflineRun | undefined
   const realNow = Date.now
   Date.now = () => clock.now
-  const site = await startSimulatedSite()
-  const users = new SimulatedDesktopUsers(site)
-  await fillList(site, users, clock)
-  await waitForBackgroundWrites()
-  const [initial, startedAt] = [site.backUp(), clock.now]
   const onRejection = (error: unknown) => current?.reportError(error)
   process.on('unhandledRejection', onRejection)
 
   return {
     async run({ seed, steps }, isVerbose = false) {
-      site.restore(initial)
-      clock = Object.assign(new VirtualClock(), { now: startedAt })
-      current = new OfflineRun(site, clock, seed, isVerbose)
-      await users.signIn(current.device.network.cookies, 'Ana', 'phone')
-      await current.run(steps)
-      current.device.shutDown()
-      await drainEventLoop()
-      return current.result
+      clock = new VirtualClock()
+      // A server caches purchases by the list's version, so it cannot serve a second run from a restored database.
+      const site = await startSimulatedSite()
+      try {
+        const users = new SimulatedDesktopUsers(site)
+        await fillList(site, users, clock)
+        current = new OfflineRun(site, clock, seed, isVerbose)
+        await users.signIn(current.device.network.cookies, 'Ana', 'phone')
+        await current.run(steps)
+        current.device.shutDown()
+        await drainEventLoop()
+        return current.result
+      } finally {
+        await site.close()
+      }
     },
 
     async close() {
       process.off('unhandledRejection', onRejection)
-      await site.close()
       Date.now = realNow
     }
   }

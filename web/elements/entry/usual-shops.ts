@@ -5,11 +5,11 @@ import { parseStoredNeeds } from '../../../src/model/row/stored-needs.ts'
 import { createProductKey } from '../../../src/text/product-names.ts'
 import { getInputLanguage } from '../../shared/texts.ts'
 import { listEntriesAfter } from '../list/later-entries.ts'
-import type { TileSheetCopy } from '../tiles/sheet-copy.ts'
 
+/** The shops of the regulars, the latest last. */
 let known: { version: number; shops: [name: string, shop: string][] } = { version: 0, shops: [] }
 
-export function updateUsualShops(copy: TileSheetCopy | undefined): void {
+export function updateUsualShops(copy: { version: number; sheet: HTMLElement } | undefined): void {
   if (copy) known = { version: copy.version, shops: JSON.parse(copy.sheet.dataset.usualShops ?? '[]') }
 }
 
