@@ -58,7 +58,7 @@ describe('the offline copy of a list', BROWSER_SUITE_OPTIONS, () => {
       '5 Ovos Mercado',
       '5 Pão Mercado',
       '5 Sal Mercado',
-      '✓ Leite 5'
+      '✓ Leite 5 · Mercado'
     ])
   })
 

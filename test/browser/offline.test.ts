@@ -224,7 +224,7 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
       .setInputFiles({ name: 'IMG_1.jpg', mimeType: 'image/jpeg', buffer: await generateTestJpeg() })
     await expectUnsentChangeCount(page, 3)
     // Ticked items move to the basket automatically, and can be cleared from there.
-    await expectListRows(page, ['5 Ovos Mercado', '2 l leite magro Mercado', '5 Pão Mercado', '✓ Sal 5'])
+    await expectListRows(page, ['5 Ovos Mercado', '2 l leite magro Mercado', '5 Pão Mercado', '✓ Sal 5 · Mercado'])
     await page.locator('button.clear').click()
     await expectUnsentChangeCount(page, 4)
     await page.locator('.basket').waitFor({ state: 'hidden' })

@@ -204,11 +204,7 @@ export function registerUsualItemsRoutes(scope: FastifyInstance, deps: UsualItem
     const { db, list } = request
     const shown = await historyService.findSnapshot(db, list, version)
     const purchases = await listSuggestionService.findLastTrip(db, list, version, selection, shown?.items)
-    // A page that has shown the items offline expects their ids in its own order.
-    const order = [...picked]
-    const items = purchases
-      .toSorted((a, b) => order.indexOf(a.id) - order.indexOf(b.id))
-      .map(purchase => toRepeatedItem(purchase, getInputLanguage(request)))
+    const items = purchases.map(purchase => toRepeatedItem(purchase, getInputLanguage(request)))
     return addTrip(request, reply, items, formIdempotencyKey(fields, 'last trip', version, ...picked))
   })
 

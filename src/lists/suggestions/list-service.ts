@@ -133,8 +133,10 @@ export function createListSuggestionService(
       const oldBasket = listOldBasket(later).filter(({ doneAt }) => doneAt <= shownAt)
       // The basket may have become old only since the sheet was shown.
       const trips = [purchases, [...oldBasket, ...purchases]].flatMap(bought => selectLastTrip(bought, list.language))
+      const byId = new Map(trips.map(purchase => [purchase.id, purchase]))
       return [
-        ...new Map(trips.flatMap(purchase => (picked?.has(purchase.id) ? [[purchase.id, purchase]] : []))).values(),
+        // A page that has shown the items offline expects their ids in its own order.
+        ...[...(picked ?? [])].flatMap(id => byId.get(id) ?? []),
         ...selectLegacyTrip(purchases).filter(purchase => picked?.has(toLegacyPurchaseId(purchase)) ?? true)
       ]
     },

@@ -5,7 +5,7 @@ import type { SeededRandomGenerator } from '../random.ts'
 import { findVisibleRows } from './list-state.ts'
 
 export const SHOPS = ['Aldi', 'Lidl', 'Market'] as const
-const PRODUCTS = ['milk', 'eggs', 'butter', 'lemons', 'rice', 'onions', 'tea', 'flour', 'soap'] as const
+export const PRODUCTS = ['milk', 'eggs', 'butter', 'lemons', 'rice', 'onions', 'tea', 'flour', 'soap'] as const
 const AMOUNTS = ['', '', '', '2 ', '6 ', '500 g ', '1 kg '] as const
 const RECIPES = [
   'Pancakes\nServes 4\nIngredients\n200 g flour\n2 eggs\n300 ml milk',
@@ -15,6 +15,8 @@ const RECIPES = [
 export interface ActionContext {
   page: SimulatedPage
   random: SeededRandomGenerator
+  /** The products that the shopper prefers. The fewer they are, the more often two rows meet. */
+  products: readonly string[]
   /** Lets the page's scripts load and run. */
   pause(): Promise<void>
 }
@@ -35,10 +37,10 @@ async function press({ pause }: ActionContext, control: Element | null | undefin
 const readName = (row: Element): string => row.querySelector('.i')?.textContent ?? ''
 
 /** Prefers a product to a position, so that a step keeps its meaning when earlier ones are left out. */
-function pickRow({ page, random }: ActionContext, selector = '*'): Element | undefined {
+function pickRow({ page, random, products }: ActionContext, selector = '*'): Element | undefined {
   const rows = findVisibleRows(page).filter(row => row.matches(selector))
-  const first = random.below(PRODUCTS.length)
-  const names = [...PRODUCTS.slice(first), ...PRODUCTS.slice(0, first)]
+  const first = random.below(products.length)
+  const names = [...products.slice(first), ...products.slice(0, first)]
   const name = names.find(product => rows.some(row => readName(row) === product))
   return random.pick(rows.filter(row => name === undefined || readName(row) === name))
 }
@@ -54,9 +56,9 @@ async function add(context: ActionContext, text: string): Promise<string> {
   return `add ${JSON.stringify(text)}`
 }
 
-function createLine(random: SeededRandomGenerator): string {
+function createLine({ random, products }: ActionContext): string {
   const shop = random.chance(0.35) ? ` @${random.pick(SHOPS)}` : ''
-  return `${random.pick(AMOUNTS)}${random.pick(PRODUCTS)}${shop}${random.chance(0.1) ? ' !' : ''}`
+  return `${random.pick(AMOUNTS)}${random.pick(products)}${shop}${random.chance(0.1) ? ' !' : ''}`
 }
 
 const tick =
@@ -81,9 +83,9 @@ const usePanel =
     return isPressed ? `${label} ${name}${details}` : undefined
   }
 
-const edit = (field: string, values: readonly [string, ...string[]]): Action =>
+const edit = (field: string, values: readonly string[]): Action =>
   usePanel('edit', 'a', async (context, row) => {
-    const value = context.random.pick(values)
+    const value = context.random.pick(values) as string
     fill(context.page, row.querySelector(`.editor [name="${field}"]`), value)
     await press(context, row.querySelector('.editor .primary'))
     return `: ${field} = ${JSON.stringify(value)}`
@@ -108,7 +110,7 @@ const useSheet =
   }
 
 const tapTile = useSheet(async (context, sheet) => {
-  const name = context.random.pick(PRODUCTS)
+  const name = context.random.pick(context.products)
   const tile = Array.from(sheet.querySelectorAll('.tile-name')).find(({ textContent }) => textContent === name)
   return (await press(context, tile?.parentElement)) ? `tap the tile ${name}` : undefined
 })
@@ -145,8 +147,8 @@ const findInToast = ({ page, random }: ActionContext) =>
 
 /** Each action with its weight. */
 export const ACTIONS: [number, Action][] = [
-  [7, context => add(context, createLine(context.random))],
-  [2, context => add(context, [1, 2, 3].map(() => createLine(context.random)).join('\n'))],
+  [7, context => add(context, createLine(context))],
+  [2, context => add(context, [1, 2, 3].map(() => createLine(context)).join('\n'))],
   [2, context => add(context, context.random.pick(RECIPES))],
   [2, tapTile],
   [2, repeatTrip],
@@ -154,11 +156,12 @@ export const ACTIONS: [number, Action][] = [
   [3, tick('untick', '.done *')],
   [2, usePanel('more', '[value="1"]')],
   [1, usePanel('less', '[value="-1"]')],
-  [1, edit('product_type', PRODUCTS)],
+  [1, context => edit('product_type', context.products)(context)],
   [1, edit('quantity', ['1', '3', '250'])],
   [1, edit('unit', ['', 'g', 'packs'])],
   [1, edit('note', ['', 'organic', 'the big one'])],
   [1, edit('local', SHOPS)],
+  [1, edit('aisle', ['frozen', 'dairy'])],
   [3, pickShop],
   [2, usePanel('delete', '.bad')],
   [2, usePanel('toggle Urgent for', '.set-urgent')],

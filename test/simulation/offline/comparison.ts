@@ -13,7 +13,7 @@ import { createSimulatedRequest } from '../http.ts'
 import { SeededRandomGenerator } from '../random.ts'
 import type { Simulation, SimulationResult } from '../simulation.ts'
 import { type SimulatedSite, startSimulatedSite } from '../site.ts'
-import { ACTIONS, type ActionContext, openMenu, SHOPS } from './actions.ts'
+import { ACTIONS, type ActionContext, openMenu, PRODUCTS, SHOPS } from './actions.ts'
 import { readListState } from './list-state.ts'
 
 const STEP_COUNT = 40
@@ -101,14 +101,12 @@ class OfflineRun {
 
   private get context(): ActionContext {
     const page = this.device.activeTab.page as SimulatedPage
-    return { page, random: this.random, pause: () => this.clock.advance(400) }
+    const products = PRODUCTS.slice(0, 2 + (this.seed % (PRODUCTS.length - 1)))
+    return { page, products, random: this.random, pause: () => this.clock.advance(400) }
   }
 
   async run(steps: OfflinePlan['steps']): Promise<void> {
     await this.open(this.pickView())
-    // The first change of the device is made online, so that it also has a confirmed one to undo.
-    await ACTIONS[0]?.[1](this.context)
-    await this.clock.advance(SYNC_MS)
     this.device.setNetwork('offline')
     for (const { index } of steps) {
       this.random = new SeededRandomGenerator(`${this.seed} ${index}`)
@@ -123,10 +121,23 @@ class OfflineRun {
     const { random } = this
     if (random.chance(0.15)) return this.compare()
     if (random.chance(0.15)) return this.open(random.chance(0.3) ? this.context.page.url.href : this.pickView())
-    const description = await random.pick(WEIGHTED_ACTIONS)?.(this.context)
+    return random.chance(0.08) ? this.actOnline() : this.act()
+  }
+
+  private async act(): Promise<string | undefined> {
+    const description = await this.random.pick(WEIGHTED_ACTIONS)?.(this.context)
     if (description) this.result.actionCount += 1
-    if (random.chance(0.7)) await this.clock.advance(SETTLE_MS)
+    if (this.random.chance(0.7)) await this.clock.advance(SETTLE_MS)
     return description
+  }
+
+  /** The connection returns for a moment, and the page is not reloaded. */
+  private async actOnline(): Promise<string> {
+    this.device.setNetwork('online')
+    await this.clock.advance(SYNC_MS)
+    const description = await this.act()
+    this.device.setNetwork('offline')
+    return `online: ${description ?? 'nothing'}`
   }
 
   private pickView(): string {

@@ -132,7 +132,7 @@ export function predictResults(items: readonly EnteredItem[]): ExpectedResult[] 
   const planned = planItems(items, readListedRows())
   return planned.map(({ row, remark }) => ({
     line: planned.findIndex(other => other.row === row),
-    ...(row.item && { before: { id: row.item.id, ...toRowState(row.item) } }),
+    ...(row.item && { before: { id: row.item.id, ...toRowState(row.item), tickedAt: row.item.tickedAt ?? null } }),
     after: toRowState(row.content),
     remark
   }))

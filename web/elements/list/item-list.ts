@@ -25,9 +25,8 @@ import { findEnclosingRowElement, findRowQuantityButton, readListVersion } from 
 import { attachKeyboardNavigation } from './keyboard-navigation.ts'
 import { isAmidBacklog, ListUserActionHandler } from './list-actions.ts'
 import { copyListHeaderFromFreshPage, fetchListHtmlPage } from './list-page-refresh.ts'
-import { applyOutboxEntriesToListDom, markRowsWithUnsentChanges } from './optimistic-updates.ts'
+import { applyOutboxEntriesToListDom, markRowsWithUnsentChanges, placeTickedRows } from './optimistic-updates.ts'
 import { INITIAL_RETRY_MS, RefreshingListElement, type RefreshResult } from './refreshing-list.ts'
-import type { placeRows } from './row-placement.ts'
 import { keepRowsInPlace } from './scroll-anchor.ts'
 import type { filterByShop } from './shop-filter.ts'
 import { TAP_PAUSE_MS } from './tap-guard.ts'
@@ -48,8 +47,8 @@ export class ItemListElement extends RefreshingListElement {
   /** Loads the shop filter for cached pages; app.ts sets this. */
   static loadShopFilter: () => Promise<{ filterByShop?: typeof filterByShop }> = async () => ({})
 
-  /** timing-actions.ts sets this. */
-  placeRows?: typeof placeRows
+  /** timing-actions.ts replaces this with the function of row-placement.ts. */
+  placeRows = placeTickedRows
 
   readonly changes: ListUserActionHandler = new ListUserActionHandler(this)
   private readonly panel = new ItemActionsPanel(this, this.changes)
@@ -202,7 +201,7 @@ export class ItemListElement extends RefreshingListElement {
     applyOutboxEntriesToListDom(fresh, entries)
     markRowsWithUnsentChanges(fresh, entries)
     if (entries.some(({ fields }) => fields.done ?? fields.was)) fresh.querySelector('#old-basket')?.remove()
-    this.placeRows?.(fresh, this.isOffline)
+    this.placeRows(fresh, this.isOffline)
     showFreshRows(this, fresh, createAuthorFinder(page, this.ownEntries), () => {
       if (morph) morph(this, fresh)
       else this.replaceChildren(...fresh.childNodes)
@@ -330,7 +329,7 @@ export class ItemListElement extends RefreshingListElement {
     // An addition that is shown late must not overwrite the entries after it.
     if (unapplied[0]) applyOutboxEntriesToListDom(this, entries.slice(entries.indexOf(unapplied[0])))
     // An addition may be for another shop.
-    if (unapplied.some(({ rows }) => rows)) this.placeRows?.(this)
+    if (unapplied.some(({ rows }) => rows)) this.placeRows(this)
     markRowsWithUnsentChanges(this, entries)
     this.showPrices(entries)
     const pendingKeys = new Set(this.ownEntries.filter(isPendingOutboxEntry).map(({ key }) => key))

@@ -16,6 +16,7 @@ import {
   findAllRows,
   findItemRowCheckbox,
   ITEM_ROW_CSS_CLASSES,
+  pinShopAndAisle,
   readDisplayedQuantity,
   readItemNameFromRow,
   setDisplayedNeeds,
@@ -23,6 +24,7 @@ import {
   setDisplayedQuantity,
   toggleRowDeletedStyle
 } from './item-rows.ts'
+import { countItemsLeft } from './items-left.ts'
 
 /** Returns the parent of the list's sections, which for a viewer is a disabled fieldset. */
 export const getSectionContainer = (list: ParentNode): ParentNode =>
@@ -100,13 +102,45 @@ export function applyOutboxEntriesToListDom(list: ParentNode, entries: readonly 
 }
 
 /** Hides the headings and sections whose rows were all cleared or moved. An undo may bring the rows back. */
-export function hideEmptyGroups(list: ParentNode): void {
+function hideEmptyGroups(list: ParentNode): void {
   const isEmpty = (group: ParentNode | null) => !group?.querySelector('li:not([hidden])')
   for (const heading of list.querySelectorAll('h3')) heading.hidden = isEmpty(heading.nextElementSibling)
   for (const group of list.querySelectorAll<HTMLElement>('section, ul')) group.hidden = isEmpty(group)
   const notice = list.querySelector('#empty')
   if (!isEmpty(list)) notice?.remove()
   else if (!notice) list.querySelector('#items')?.append(createEmptyNotice())
+}
+
+/** Returns the basket's list of rows, which it creates if necessary. */
+export function getBasket(list: Element): Element {
+  if (!list.querySelector('.done')) {
+    const basket = createElement('section', 'basket')
+    const head = createElement('div', 'head')
+    head.append(createElement('h2', 'shop'), createElement('button', 'second clear', t('list.clear')))
+    basket.append(head, createElement('ul', 'items done'))
+    getSectionContainer(list).append(basket)
+  }
+  return list.querySelector('.done') as Element
+}
+
+/** Updates the headings after rows have moved. At the end of a trip, the basket's Clear button is the only one. */
+export function updateHeadings(list: HTMLElement): void {
+  const isAllDone = countItemsLeft(list) === 0
+  hideEmptyGroups(list)
+  list.querySelector('.basket .head')?.classList.toggle('all-done', isAllDone)
+  list.querySelector('.basket h2')?.replaceChildren(t(isAllDone ? 'list.js.allDone' : 'list.basket'))
+  if (isAllDone || !list.querySelector('.done li')) list.querySelector('#old-basket')?.remove()
+}
+
+/** Stands in for `placeRows`, whose script a page without a service worker may lack when the connection ends. */
+export function placeTickedRows(list: HTMLElement, movesTicks = false): void {
+  if (!movesTicks) return
+  for (const row of list.querySelectorAll('ul:not(.done) > [data-own]')) {
+    if (!findItemRowCheckbox(row)?.checked) continue
+    pinShopAndAisle(row)
+    getBasket(list).append(row)
+  }
+  updateHeadings(list)
 }
 
 /** Puts an arrow on the rows whose changes are still waiting to be sent. */

@@ -18,9 +18,8 @@ import {
   setDisplayedNeeds,
   setDisplayedNote
 } from './item-rows.ts'
-import { countItemsLeft } from './items-left.ts'
 import { readAisleNames } from './list-aisles.ts'
-import { getSectionContainer, hideEmptyGroups } from './optimistic-updates.ts'
+import { getBasket, getSectionContainer, updateHeadings } from './optimistic-updates.ts'
 import { readViewedShop } from './viewed-shop.ts'
 
 /** The rows whose place may have changed, by an unsent change or by the time. */
@@ -28,16 +27,14 @@ const CHANGING_ROWS = '[data-own], [data-snoozed-until], [data-shop-snoozes]'
 /** Timers stop while a device sleeps, so the clock is polled. */
 const POLL_INTERVAL_MS = 20_000
 
-type Group = 'basket' | 'urgent' | 'later'
-
 const readSnoozeEnd = (item: DisplayedItem, shop: string | undefined, now = Date.now()): number | null =>
   findSnoozeEnd({ ...item, doneAt: null }, now, shop)
 
 export const isSameShop = (name: string | null | undefined, other: string): boolean =>
   foldCaseAndAccents(name ?? '') === foldCaseAndAccents(other)
 
-export function createRowList(className = 'items'): HTMLElement {
-  const rows = createElement('ul', className)
+export function createRowList(): HTMLElement {
+  const rows = createElement('ul', 'items')
   rows.setAttribute('translate', 'no')
   return rows
 }
@@ -49,21 +46,15 @@ export function createShopSection(shop: string, isShopView: boolean): HTMLElemen
   return section
 }
 
-/** Returns the list of a group of views/items/list.njk, which it creates if necessary. */
-function getGroup(list: Element, group: Group): Element {
-  const selector = group === 'basket' ? '.done' : `#${group} ul`
-  if (list.querySelector(selector)) return querySelectorOrThrow(list, selector)
-  const section = createElement('section')
-  section.setAttribute(group === 'basket' ? 'class' : 'id', group)
-  const rows = createRowList(group === 'basket' ? 'items done' : 'items')
-  if (group === 'basket') {
-    const head = createElement('div', 'head')
-    head.append(createElement('h2', 'shop'), createElement('button', 'second clear', t('list.clear')))
-    section.append(head, rows)
-  } else if (group === 'urgent') section.append(createElement('h2', 'shop', t('list.js.urgent')), rows)
-  else section.appendChild(createElement('details')).append(createElement('summary', 'shop'), rows)
-  getSectionContainer(list).insertBefore(section, list.querySelector(group === 'urgent' ? 'section' : '.basket'))
-  return rows
+/** Returns the list of a group of views/partials/rows.njk, which it creates if necessary. */
+function getGroup(list: Element, id: 'urgent' | 'later'): Element {
+  if (!list.querySelector(`#${id}`)) {
+    const section = Object.assign(createElement('section'), { id })
+    const parent = id === 'urgent' ? section : section.appendChild(createElement('details'))
+    parent.append(createElement(id === 'urgent' ? 'h2' : 'summary', 'shop', t('list.js.urgent')), createRowList())
+    getSectionContainer(list).insertBefore(section, list.querySelector(id === 'urgent' ? 'section' : '.basket'))
+  }
+  return querySelectorOrThrow(list, `#${id} ul`)
 }
 
 /** Returns the list of an aisle in a shop. A new shop or aisle comes last, until the server places it. */
@@ -123,7 +114,7 @@ function setDetails(row: Element, { note, shop, needs }: DisplayedItem): void {
 function getPlaces(list: Element, row: Element, item: DisplayedItem): ParentNode[] {
   const shop = readViewedShop(list)
   if (!isInShopView(item, shop)) return [getRowsOutOfView(list)]
-  if (item.isTicked) return [getGroup(list, 'basket')]
+  if (item.isTicked) return [getBasket(list)]
   if (readSnoozeEnd(item, shop)) return [getGroup(list, 'later')]
   if (item.urgentAt) return [getGroup(list, 'urgent')]
   // Only the server finds the aisle of a new row.
@@ -144,8 +135,7 @@ function placeItem(list: Element, rows: readonly Element[]): void {
       row =
         spare.shift() ??
         Object.assign(first.cloneNode(true) as Element, { id: `${first.id}-${places.indexOf(place)}c` })
-      if (item.isTicked) place.prepend(row)
-      else place.append(row)
+      place.append(row)
     }
     row.classList.toggle('later', row.closest('#later') !== null)
     setTags(row, item, readViewedShop(list))
@@ -180,14 +170,9 @@ export function placeRows(list: HTMLElement, movesTicks = false, selector = CHAN
   if (rows.length === 0) return
   for (const itemRows of groupBy(rows, row => row.getAttribute('data-item')).values()) placeItem(list, itemRows)
   addShopLinks(list, rows)
-  hideEmptyGroups(list)
+  updateHeadings(list)
   const count = list.querySelectorAll('#later li:not(.going)').length
   list.querySelector('#later summary')?.replaceChildren(`${t('timing.later')} (${count})`)
-  // At the end of a trip, the basket's Clear button is the only one.
-  const isAllDone = countItemsLeft(list) === 0
-  list.querySelector('.basket .head')?.classList.toggle('all-done', isAllDone)
-  list.querySelector('.basket h2')?.replaceChildren(t(isAllDone ? 'list.js.allDone' : 'list.basket'))
-  if (isAllDone || !list.querySelector('.done li')) list.querySelector('#old-basket')?.remove()
 }
 
 /** Calls `onDue` when a row under *Later* is to come back, and shows all rows for printing. */
