@@ -105,14 +105,14 @@ export function createListSuggestionService(
     /**
      * Returns what *Same as last time* offered at a version of the list.
      * @param picked the ids of the purchases to return. A sheet of release 1.2 has none, and repeats its whole trip.
-     * @param itemsThen the list's items at that version, unless its history no longer has them
+     * @param itemsThen the list's items at that version, whose basket may have been edited since
      */
     async findLastTrip(
       db: DbSession,
       list: ListAccess,
       version: number,
       picked: ReadonlySet<string> | undefined,
-      itemsThen?: readonly Item[]
+      itemsThen: readonly Item[] = []
     ): Promise<Purchase[]> {
       const row = await items.findList(db, list)
       if (!row) return []
@@ -126,13 +126,12 @@ export function createListSuggestionService(
       )
       const purchases = all.filter(({ removedIn }) => Number(removedIn) <= version)
       const shownAt = (await store.history.findTime(db, row.id, version)) ?? 0
-      const later = itemsThen ?? [
-        ...all.filter(({ removedIn }) => Number(removedIn) > version),
-        ...(await findBasket(db, list))
-      ]
-      const oldBasket = listOldBasket(later).filter(({ doneAt }) => doneAt <= shownAt)
-      // The basket may have become old only since the sheet was shown.
-      const trips = [purchases, [...oldBasket, ...purchases]].flatMap(bought => selectLastTrip(bought, list.language))
+      const later = [...all.filter(({ removedIn }) => Number(removedIn) > version), ...(await findBasket(db, list))]
+      // The basket may have become old only since the sheet was shown, and an undo may have put a purchase back there.
+      const trips = [[], later, itemsThen].flatMap(basket => {
+        const oldBasket = listOldBasket(basket).filter(({ doneAt }) => doneAt <= shownAt)
+        return selectLastTrip([...oldBasket, ...purchases], list.language)
+      })
       const byId = new Map(trips.map(purchase => [purchase.id, purchase]))
       return [
         // A page that has shown the items offline expects their ids in its own order.

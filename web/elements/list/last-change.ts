@@ -3,8 +3,8 @@
 import { TIMING_ACTION } from '../../../src/model/items/timing-fields.ts'
 import {
   createOutboxEntry,
+  type EnteredNameAndAmount,
   getOutboxEntryListVersion,
-  type ItemRowTargetState,
   isPendingOutboxEntry,
   type OutboxEntry
 } from '../../outbox/entry.ts'
@@ -24,8 +24,14 @@ interface LastChange {
   undo(): unknown
 }
 
+/** Whether a line is expected to change the list. One that names what is listed already does not. */
+function changesRow({ expected }: EnteredNameAndAmount): boolean {
+  const before: Partial<Record<string, unknown>> = { ...expected?.before }
+  return !expected || Object.entries(expected.after).some(([key, value]) => before[key] !== value)
+}
+
 function describeAddition({ name, fields, rows = [] }: OutboxEntry): string {
-  const names = [...new Set(rows.map(({ type }) => type))]
+  const names = [...new Set(rows.filter(changesRow).map(({ type }) => type))]
   if (names.length > MAX_NAMES && !fields.recipes) return t('flash.filled', { count: names.length })
   return t('flash.added', { type: (!fields.recipes && names.join(', ')) || name })
 }
@@ -43,14 +49,11 @@ function describeAction(entry: OutboxEntry): string {
   return wish ? t(`timing.${wish}` as MessageKey, { type, shop }) : name
 }
 
-const differs = (before: Partial<ItemRowTargetState> | undefined, after: Partial<ItemRowTargetState>): boolean =>
-  !before || Object.entries(after).some(([key, value]) => before[key as keyof ItemRowTargetState] !== value)
-
-/** Whether an entry has changed the list, or is expected to. An addition of what is listed already does not. */
+/** Whether an entry has changed the list, or is expected to. */
 function changesList(entry: OutboxEntry): boolean {
   if (entry.action === 'anular') return false
   if (!isPendingOutboxEntry(entry)) return getOutboxEntryListVersion(entry) !== undefined
-  return entry.rows?.some(({ expected }) => !expected || differs(expected.before, expected.after)) ?? true
+  return entry.rows?.some(changesRow) ?? true
 }
 
 /** Whether the list has had no other changes since this one than those of this device, whose order Undo follows. */
