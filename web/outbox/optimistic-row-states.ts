@@ -61,13 +61,12 @@ function getAddedRows({ key, rows = [], outcome }: OutboxEntry): (OptimisticRowU
   const { ids = [], rows: results } = (outcome?.json ?? {}) as { ids?: unknown[]; rows?: AddedItemResult[] }
   const getId = (index: number) => String(ids[index] ?? createTemporaryItemId(key, index))
   // A result does not name its shop.
-  const findShop = (index: number) => results?.length === rows.length && rows[index]?.expected?.after.shop
+  const expectedRows = results?.length === rows.length ? rows.map(({ expected }) => expected?.after) : []
   if (results)
-    return results.map((result, index) => ({
-      ...result,
-      id: getId(index),
-      ...(findShop(index) && { shop: findShop(index) as string })
-    }))
+    return results.map((result, index) => {
+      const shop = expectedRows[index]?.shop
+      return { ...result, id: getId(index), ...(shop !== undefined && { shop }) }
+    })
   return rows.map(({ type, amount, expected, ...details }, index) =>
     expected && !outcome
       ? toExpectedRow(key, expected)
@@ -83,7 +82,8 @@ export function getOptimisticRowUpdates(entry: OutboxEntry): OptimisticRowUpdate
   if (json.isOvertaken) return []
   if (typeof json.thousandths === 'number') return [{ ...after?.[0], id, thousandths: json.thousandths }]
   if (after) return after
-  if (entry.rows || action === 'mais') return getAddedRows(entry).map(row => ({ ...row, isRemoved: false }))
+  if (entry.rows || action === '' || action === 'mais')
+    return getAddedRows(entry).map(row => ({ ...row, isRemoved: false }))
   if (action === 'marcar') return ids.map(itemId => ({ id: itemId, isTicked: itemId !== fields.open }))
   if (action === 'apagar') return [{ id, isRemoved: true }]
   if (action === 'limpar')
@@ -99,8 +99,8 @@ export function getOptimisticRowUpdates(entry: OutboxEntry): OptimisticRowUpdate
 
 /** Returns the row changes that undo an outbox entry. */
 export function getRowStatesToUndoEntry(entry: OutboxEntry): ItemRowTargetState[] {
-  const { before, rows } = entry
-  if (before || !rows) return before ?? []
+  const { action, before, rows = [] } = entry
+  if (before || (action !== '' && !entry.rows)) return before ?? []
   return getAddedRows(entry).flatMap(({ id, outcome = 'created' }): ItemRowTargetState | [] => {
     const listed = rows.find(({ expected }) => expected?.before?.id === id)?.expected?.before
     if (listed) return listed
