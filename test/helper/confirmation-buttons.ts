@@ -115,6 +115,14 @@ async function typeWithUsualShop({ ana, id, post, readItems, type }: ButtonList)
   return type('coffee')
 }
 
+async function pasteWithRememberedBasis({ post, readItems, type }: ButtonList) {
+  await type('4 coffee £3 @Lidl')
+  const id = (await readItems())[0]?.id ?? ''
+  await post('preco', { base: `${id}:all` })
+  await post('apagar', { id })
+  return type('4 coffee £3 @Lidl\ntea')
+}
+
 const tickRaised =
   (...names: string[]) =>
   async ({ add, post }: ButtonList) => {
@@ -171,7 +179,7 @@ const OFFERS = {
   'offer.basis.all': ['It’s £3.00 for all', typeOnce('4 coffee £3 @Lidl')],
   'offer.basis.each': ['It’s £3.00 each', typeOnce('4 coffee £3 for all @Lidl')],
   'offer.basisOfItem.all': ['coffee: £3.00 for all', typeOnce('4 coffee £3 @Lidl\ntea')],
-  'offer.basisOfItem.each': ['coffee: £3.00 each', typeOnce('4 coffee £3 for all @Lidl\ntea')]
+  'offer.basisOfItem.each': ['coffee: £3.00 each', pasteWithRememberedBasis]
 } as const
 
 export type ConfirmationButtonKey = keyof typeof OFFERS
