@@ -85,7 +85,7 @@ run_deploy_tests() {
 
 run_quick_tests() { npm test -- "--test-timeout=$TEST_FILE_TIMEOUT_MS" "$@"; }
 
-# run_fixed_simulation_seeds COUNT
+# run_fixed_simulation_seeds COUNT OFFLINE_COUNT
 run_fixed_simulation_seeds() {
-  npm run simulate -- --seed 50025 --runs "$1" && npm run simulate -- --offline --seed 1 --runs "$1"
+  npm run simulate -- --seed 50025 --runs "$1" && npm run simulate -- --offline --seed 1 --runs "$2"
 }

@@ -16,7 +16,8 @@ import type { ParsedLine } from '../../../src/text/items/line.ts'
 import type { PreviewResponse } from '../../../src/text/preview-format.ts'
 import { guessPriceBasis } from '../../../src/text/prices/packs.ts'
 import { createProductKey } from '../../../src/text/product-names.ts'
-import type { ExpectedResult, OutboxEntry } from '../../outbox/entry.ts'
+import { type ExpectedResult, isPendingOutboxEntry, isTemporaryItemId, type OutboxEntry } from '../../outbox/entry.ts'
+import { getOptimisticRowUpdates } from '../../outbox/optimistic-row-states.ts'
 import { getInputLanguage, getPageLanguage, t } from '../../shared/texts.ts'
 import { findAllRows, readDisplayedItem } from '../list/item-rows.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'
@@ -30,6 +31,10 @@ type ListedRow = MergeableItem & { id: string; tickedAt?: number | null }
 /** `remark` tells the user what the item has to do with the listed rows. It is empty for a new product. */
 export type PlannedItem = MergeTarget<MergeableItem, ListedRow> & { line: IncomingItem; remark: string }
 
+/** Both are beyond what a server has or accepts. */
+const FIRST_UNSENT_ID = 2 ** 32
+const MAX_LINES = 10_000
+
 const DEFAULTS = {
   thousandths: QUANTITY_SCALE,
   note: '',
@@ -37,6 +42,15 @@ const DEFAULTS = {
   ...NO_PRICE,
   ...NO_SHELF_PRICE,
   ...NO_FACTS
+}
+
+/** Returns a number that orders a row as its id will. An addition's first line gets its highest id. */
+function predictId(id: string, entries: readonly OutboxEntry[]): number {
+  if (!isTemporaryItemId(id)) return Number(id)
+  const [key, line] = id.split('_')
+  const index = entries.findIndex(entry => entry.key === key)
+  const replaced = entries[index]?.rows?.[Number(line)]?.expected?.before
+  return replaced ? predictId(replaced.id, entries) : FIRST_UNSENT_ID + index - Number(line) / MAX_LINES
 }
 
 /** Returns the page's items and those in `offPage`, the newest first. An item with several shops has several rows. */
@@ -53,7 +67,8 @@ export function readListedRows(offPage: PreviewResponse['listed'] = []): ListedR
       return { ...NO_FACTS, ...item, doneAt: item.isTicked ? (item.tickedAt ?? Date.now()) : null }
     })
   ]
-  const getPosition = ({ id }: ListedRow) => Number(id) || Number.MAX_SAFE_INTEGER
+  const entries = list?.ownEntries ?? []
+  const getPosition = ({ id }: ListedRow) => predictId(id, entries)
   return Array.from(new Map(rows.map(row => [row.id, row])).values()).sort((a, b) => getPosition(b) - getPosition(a))
 }
 
@@ -138,6 +153,15 @@ export function predictResults(items: readonly EnteredItem[]): ExpectedResult[] 
   }))
 }
 
+/** Returns the rows that have changed since an item's tick. Of the server's rows, it assumes that of the newer ones. */
+function listChangedSinceTick(rows: readonly ListedRow[], item: ListedRow): ListedRow[] {
+  const waiting = document.querySelector('item-list')?.ownEntries?.filter(isPendingOutboxEntry) ?? []
+  const tickIndex = waiting.map(({ fields }) => fields.done).lastIndexOf(item.id)
+  const changes = waiting.slice(tickIndex + 1).flatMap(getOptimisticRowUpdates)
+  const newer = tickIndex < 0 ? rows.slice(0, rows.indexOf(item)) : []
+  return rows.filter(row => row !== item && (newer.includes(row) || changes.some(({ id }) => id === row.id)))
+}
+
 /** Returns the effect of an untick that joins a recent purchase with its product's row to buy. */
 function predictUntick(id: string): Pick<OutboxEntry, 'before' | 'after'> | undefined {
   const rows = readListedRows()
@@ -146,9 +170,9 @@ function predictUntick(id: string): Pick<OutboxEntry, 'before' | 'after'> | unde
   if (!item || !isRecentPurchase({ doneAt: tickedAt ?? Date.now() }, Date.now())) return undefined
   const toKey = createProductKey(toDistinctFormKey, getInputLanguage())
   const options = { language: getPageLanguage(), mode: 'join', findPriceBasis: guessPriceBasis } as const
-  for (const other of rows
-    .slice(0, rows.indexOf(item))
-    .filter(row => row.doneAt === null && toKey(row) === toKey(item))) {
+  for (const other of listChangedSinceTick(rows, item).filter(
+    row => row.doneAt === null && toKey(row) === toKey(item)
+  )) {
     const merged = mergeIntoOneRow({ item, content: item }, { content: other }, options)
     if (!merged) continue
     return {

@@ -95,6 +95,9 @@ export class ListUserActionHandler {
   /** Returns the rows before and after an untick that joins two; planned-rows.ts sets this. */
   predictUntick?: (id: string) => Pick<OutboxEntry, 'before' | 'after'> | undefined
 
+  /** Returns the effect of a button that the server has offered; only-here.ts sets this. */
+  describeFollowUp?: (fields: Record<string, string>, name: string) => Pick<OutboxEntry, 'name' | 'before' | 'after'>
+
   private readonly list: ActionTarget
   /** This page's actions that can be undone, by idempotency key, in the order in which the user took them. */
   private readonly undoable = new Map<string, OutboxEntry>()
@@ -240,7 +243,13 @@ export class ListUserActionHandler {
     const fields = { ...(name && { [name]: value }), ...(shown !== undefined && { shown: String(shown) }) }
     const vista = readViewedShop()
     if (vista !== undefined) Object.assign(fields, { vista })
-    if (await this.sendAndReport({ list, action, fields, name: itemName }, () => text)) await this.list.refreshNow()
+    if (
+      await this.sendAndReport(
+        { list, action, fields, name: itemName, ...this.describeFollowUp?.(fields, itemName) },
+        () => text
+      )
+    )
+      await this.list.refreshNow()
   }
 
   /**
