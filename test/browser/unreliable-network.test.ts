@@ -64,9 +64,9 @@ describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => 
     })
     await proxy.cut()
     await addItemViaQuickEntry(page, milk)
+    await page.locator('#items .unsent', { hasText: 'Leite' }).waitFor()
     await clickRemoveItem(page, 'Sal')
     await page.locator('#items .going', { hasText: 'Sal' }).waitFor()
-    await page.locator('#items .unsent', { hasText: 'Leite' }).waitFor()
     await page
       .locator('outbox-state')
       .getByText(translateToPortuguese('list.js.unsentCount', { count: 2 }))
