@@ -8,8 +8,8 @@ import { toDistinctFormKey } from '../model/names/distinct-forms.ts'
 import { stemItemName } from '../model/names/stems.ts'
 import { memoize } from '../shared/memoize.ts'
 import { foldCaseAndAccents } from '../shared/text.ts'
+import { parseAmountText } from './amounts/amount.ts'
 import { isSpoonOrCup, toUnitKey } from './amounts/units.ts'
-import { parseMeasure } from './recipes/bracketed-measures.ts'
 import { ITEM_WORDS, PRODUCT_WORDS, toMeanings, toPattern } from './words/index.ts'
 import { cacheByVocabulary, withVocabulary } from './words/vocabulary.ts'
 
@@ -124,7 +124,7 @@ const USUAL_TIN = { min: 380, max: 460 }
 
 function removeUsualTinSize(name: string): string {
   const [, product = '', size] = (name.endsWith(')') && /^(.+) \((?:à )?([^()]+?)(?: each)?\)$/.exec(name)) || []
-  const measure = size && parseMeasure(size)
+  const measure = size && parseAmountText(size)
   if (!measure) return name
   const contents = ['g', 'ml'].map(
     unit => convertQuantity(measure.thousandths / QUANTITY_SCALE, measure.unit, unit) ?? 0

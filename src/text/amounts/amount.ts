@@ -1,25 +1,15 @@
-import { MAX_QUANTITY, parseThousandthsWithUnitHint, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
-import type { Amount, NamedAmount } from '../../model/amounts/units.ts'
+import { isValidQuantity } from '../../model/amounts/quantity.ts'
+import type { NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents, hasVisibleCharacters } from '../../shared/text.ts'
 import { getFirstWord, ITEM_WORDS, toPattern, UNIT_WORDS } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
-import {
-  type AmountContext,
-  hasEarlierCount,
-  isYear,
-  parseLeadingCount,
-  parseLeadingMultiplier,
-  parseLeadingUnit,
-  parseTrailingAmount
-} from './notations.ts'
+import { type AmountContext, parseLeadingCount, parseLeadingMultiplier, parseLeadingUnit } from './notations.ts'
 import { getNumbersByWord, isArticle, parseNumberWords, toDigits } from './number-words.ts'
-import { QUANTITY_REGEX_SOURCE } from './quantity-pattern.ts'
-import { mayBeTableware, parseRecipeMeasure } from './recipe-measures.ts'
-import { normalizeRecipeAmount } from './recipe-notation.ts'
-import { isSizeUnit, maskSizes, unmaskSizes } from './sizes.ts'
-import { findUnitByAlias, getAllUnitWords, isContainer, parseUnit } from './units.ts'
+import { parseRecipeMeasure } from './recipe-measures.ts'
+import { normalizeRecipeAmount, normalizeTypedAmount } from './recipe-notation.ts'
+import { findUnitByAlias, getAllUnitWords, isContainer } from './units.ts'
 
-/** Splits a text into an amount and a name, by trying each notation in turn. */
+/** Reads an amount before a name. One that stands anywhere else is read by putting it there. */
 
 type AmountParser = (text: string, context: AmountContext) => NamedAmount | undefined
 
@@ -52,7 +42,8 @@ function withDigits(text: string, context: AmountContext, mayBeMeasure = true): 
 
 /** Parses an amount that is in a recipe's notation: `2-3 cebolas`, `⅓ cup milk`, `1 (14 oz) can tomatoes`. */
 function parseRecipeNotation(text: string, context: AmountContext): NamedAmount | undefined {
-  const plain = context.readsPrices === false ? text : normalizeRecipeAmount(text)
+  const typed = context.isOwnFormat ? text : normalizeTypedAmount(text)
+  const plain = context.readsPrices === false ? text : normalizeRecipeAmount(typed)
   if (plain === text) return undefined
   const parsed = parseWithFirstMatch([parseRecipeMeasure, parseLeadingUnit, parseLeadingCount], plain, context)
   const isQuoted = !context.isOwnFormat && /^\p{Co}/u.test(parsed?.name ?? '')
@@ -60,7 +51,7 @@ function parseRecipeNotation(text: string, context: AmountContext): NamedAmount 
 }
 
 /** Parses a leading amount that is more than a bare number, and so cannot be part of the name. */
-function parseCertainAmount(text: string, context: AmountContext): NamedAmount | undefined {
+export function parseCertainAmount(text: string, context: AmountContext): NamedAmount | undefined {
   const plain = withDigits(text, context)
   return (
     parseRecipeNotation(text, context) ??
@@ -71,7 +62,7 @@ function parseCertainAmount(text: string, context: AmountContext): NamedAmount |
 }
 
 /** Parses a count: `3 leite`, `dois pães`, `half a melon`. `Dos Equis`, `quatro queijos` and `meia calça` are names. */
-function parseCount(text: string, context: AmountContext): NamedAmount | undefined {
+export function parseCount(text: string, context: AmountContext): NamedAmount | undefined {
   const { value, rest = '' } = parseNumber(text, context) ?? {}
   if (value === undefined) return parseLeadingCount(text, context)
   const word = getFirstWord(rest)
@@ -91,34 +82,11 @@ function parseCount(text: string, context: AmountContext): NamedAmount | undefin
   return isCount && !isName && !isExcluded ? parseLeadingCount(`${value} ${rest}`, context) : undefined
 }
 
-const BRACKETED_AMOUNT = new RegExp(
-  String.raw`^(.+?) ?[([](?:x ?)?(${QUANTITY_REGEX_SOURCE})(?: ?(\p{L}[^()[\]]*))?[)\]]$`,
-  'u'
-)
-
-/** Parses an amount in trailing brackets: `arroz (2 pacotes)`. */
-function parseBracketedAmount(text: string, context: AmountContext): NamedAmount | undefined {
-  const [, name = '', number = '', word = ''] = BRACKETED_AMOUNT.exec(text) ?? []
-  if (name === '') return undefined
-  const unit = parseUnit(word) ?? parseMeasureOnlyText(`1 ${word}`)?.unit
-  const thousandths = parseThousandthsWithUnitHint(number, unit)
-  // In `2 latas de atum (120 g)`, the quantity is 2.
-  const hasAmount = parseCertainAmount(name, { ...context, readsPrices: true }) ?? parseRecipeMeasure(text)
-  if (thousandths === undefined || unit === undefined || hasAmount || hasEarlierCount(name)) return undefined
-  const isName = word === '' ? isYear(number) : ITEM_WORDS.afterNumber.has(foldCaseAndAccents(word.split(' ')[0] ?? ''))
-  const isSize = isSizeUnit(unit) && !context.mayBeOwnLine
-  if ((isName || isSize) && name !== context.placeholder) return undefined
-  // In `6 iogurtes (125 g)`, the bracket is a size. In `19 Crimes (2)`, it is the count.
-  const counted = unit !== '' && context.readsPrices !== false ? parseCount(text, context) : undefined
-  return counted ?? { name, thousandths, unit }
-}
-
 /**
  * The separators that users put between a name and its amount. A dash or comma needs an adjacent space, unlike in
  * `coca-cola 1,5 L`.
  */
-const SEPARATOR = String.raw` ?(?:[-=]>|[:：=|;→⇒➜➔➡…]|\.{2,40}|,(?= )) ?| [-–—•·/~>»] ?|[-–—] `
-const SEPARATORS = new RegExp(SEPARATOR, 'g')
+export const SEPARATOR = String.raw` ?(?:[-=]>|[:：=|;→⇒➜➔➡…]|\.{2,40}|,(?= )) ?| [-–—•·/~>»] ?|[-–—] `
 const OUTER_SEPARATORS = new RegExp(`^(?:${SEPARATOR})|(?:${SEPARATOR}|,)$`, 'g')
 
 export const trimSeparators = (name: string): string => name.replace(OUTER_SEPARATORS, '')
@@ -131,60 +99,49 @@ export const looksLikePrice = (text: string): boolean => /^\d+[.,](?!00)\d\d$/.t
 
 /** The maximum number of characters in an amount. */
 const MAX_AMOUNT_LENGTH = 40
-/** A text is only an amount if this name, added to it, is all that remains. */
+/** A text is only an amount if this name, added to it, is all that remains, apart from the size of a pack. */
 const PRODUCT = 'produto'
+const SIZED_PRODUCT = /^(?:([\d.,]+ ?\p{L}+) (?:de )?)?produto( \([^()]*\d[^()]*\))?$/u
 
-function parseBesideProduct(parsers: AmountParser[], text: string, context: AmountContext) {
-  const parsed = parseWithFirstMatch(parsers, text, context)
-  return parsed?.name === PRODUCT ? { thousandths: parsed.thousandths, unit: parsed.unit } : undefined
-}
-
-/** Parses a text that is only an amount, such as `2 L`, `x3` or `meia dúzia`. Returns undefined for any other text. */
-export function parseAmountOnlyText(text: string, context: AmountContext = {}): Amount | undefined {
+/**
+ * Parses a text that is only an amount: `2 L`, `x3`, `meia dúzia`, `about 2-3 tbsp`. Returns undefined for any other.
+ * @param name that of the item. Only with one, the amount may have a size, as in `2 x 500 g`, which joins the name.
+ */
+export function parseAmountText(text: string, context: AmountContext = {}, name?: string): NamedAmount | undefined {
   // In `vitamina: A`, the letter is not the English article.
   if (text.length > MAX_AMOUNT_LENGTH || isArticle(text) || !mayHaveAmount(text)) return undefined
   const number = parseNumber(text, context)
+  const bare = /^[x×] ?[^ –-]+$/.test(text) ? normalizeTypedAmount(`${text} x`) : text.replace(/^[([](.+)[)\]]$/, '$1')
   // `quarto` is a room.
-  const count = number?.rest === '' && number.value >= 0.5 ? `${number.value} x` : text
-  // Measures are left out, because `6 cups` alone is an item.
-  return (
-    parseBesideProduct([parseLeadingUnit], withDigits(`${text} de ${PRODUCT}`, context, false), context) ??
-    parseBesideProduct([parseLeadingMultiplier, parseLeadingUnit, parseLeadingCount], `${count} ${PRODUCT}`, context) ??
-    parseBesideProduct([/^[x×]/.test(text) ? parseTrailingAmount : parseBracketedAmount], `${PRODUCT} ${text}`, context)
-  )
+  const phrase = number?.rest === '' && number.value >= 0.5 ? `${number.value} x` : bare
+  // Releases up to 1.4 exported a name that ends in a recipe's notation without quotes, unless that was a measure.
+  const isPlain = context.isOwnFormat && !isMeasureText(phrase, context)
+  for (const line of [`${phrase} de ${PRODUCT}`, `${phrase} ${PRODUCT}`]) {
+    const parsed = isPlain
+      ? parseWithFirstMatch(
+          [parseLeadingMultiplier, parseLeadingUnit, parseLeadingCount],
+          withDigits(line, context, false),
+          context
+        )
+      : parseWithFirstMatch([parseCertainAmount, parseLeadingCount], line, { ...context, readsPrices: true })
+    const [match, size, bracket = ''] = SIZED_PRODUCT.exec(parsed?.name ?? '') ?? []
+    if (parsed && (match === PRODUCT || (match && name && !context.isOwnFormat)))
+      return { ...parsed, name: (size ? `${size} ` : '') + (name ?? '') + bracket }
+  }
+  return undefined
 }
 
-/** Parses a text that is only a recipe's measure, such as `2 colheres de sopa`. */
-export const parseMeasureOnlyText = (text: string, context: AmountContext = {}): Amount | undefined =>
-  parseBesideProduct([parseRecipeMeasure], normalizeRecipeAmount(withDigits(`${text} de ${PRODUCT}`, context)), context)
+/** Returns whether a text is only a recipe's measure, which may also be an item: `6 cups`. */
+export const isMeasureText = (text: string, context: AmountContext = {}): boolean =>
+  parseRecipeMeasure(normalizeRecipeAmount(withDigits(`${text} de ${PRODUCT}`, context)))?.name === PRODUCT
 
-/** Parses a name and an amount with a separator between them: `leite: 2 L`, `leite – 2`, `2 L | leite`. */
-function parseSeparatedAmount(text: string, context: AmountContext): NamedAmount | undefined {
-  if (text.search(SEPARATORS) < 0) return undefined
-  const matches = Array.from(text.matchAll(SEPARATORS))
-  const [first, last] = [matches[0], matches[matches.length - 1]].map(match => {
-    const { 0: separator = '', index = 0 } = match ?? {}
-    return { separator, before: text.slice(0, index).trim(), after: text.slice(index + separator.length).trim() }
-  })
-  // Skip URLs, and lines with several items.
-  if (!first || !last || /:\/\/|[:=] ?\d.*[:=]/.test(text)) return undefined
-  // `missa 10:30` is a time and `lixa 40 - 60` a range.
-  const isNumber = /\d$/.test(last.before) && /^\d/.test(last.after) && /^(?::| ?[-–—,] ?)$/.test(last.separator)
-  // In `maçãs +/- 1 kg`, the dash is not a separator.
-  const isIncomplete = last.before === '' || /[+/]$/.test(last.before)
-  // After a comma, a measure may be the next item: `plates, 6 cups`.
-  const found = parseMeasureOnlyText(last.after, context)
-  const measure = found && last.separator.includes(',') && mayBeTableware(found) ? undefined : found
-  const mayTrail = !isIncomplete && !isNumber && !looksLikePrice(last.after)
-  const trailing = mayTrail && (parseAmountOnlyText(last.after, context) ?? measure)
-  if (trailing) return { ...trailing, name: last.before }
-  // `12: leite` may be a time.
-  const isTime = /^\d+$/.test(first.before) && /^[:,]/.test(first.separator)
-  const leading = first.after === '' || isTime ? undefined : parseAmountOnlyText(first.before, context)
-  return leading && { ...leading, name: first.after }
+/** Like `parseAmountText`, for a text that may also be an item, as `6 cups` may. */
+export function parseAmountOnlyText(text: string): NamedAmount | undefined {
+  const amount = parseAmountText(text)
+  return amount && isMeasureText(text) && !parseLeadingUnit(withDigits(`${text} de ${PRODUCT}`, {}))
+    ? undefined
+    : amount
 }
-
-const PARSERS = [parseBracketedAmount, parseCertainAmount, parseCount, parseSeparatedAmount, parseTrailingAmount]
 
 const getAmountWordRegex = cacheByVocabulary(
   () => new RegExp(`\\d|\\b${toPattern([...getNumbersByWord().keys(), ...getAllUnitWords(), 'couple'])}\\b`)
@@ -193,21 +150,20 @@ const getAmountWordRegex = cacheByVocabulary(
 export const mayHaveAmount = (text: string): boolean =>
   /\d/.test(text) || getAmountWordRegex().test(foldCaseAndAccents(text))
 
-/** Splits a text into an item name and an amount. Returns undefined if the whole text is a name. */
-export function parseNameAndAmount(text: string, context: AmountContext = {}): NamedAmount | undefined {
-  if (!mayHaveAmount(text)) return undefined
-  const masked =
-    context.isOwnFormat || (context.placeholder && text.includes(context.placeholder)) ? text : maskSizes(text)
-  const parsed = parseWithFirstMatch(PARSERS, masked, context)
-  return parsed && masked !== text ? { ...parsed, name: unmaskSizes(parsed.name) } : parsed
-}
-
-function parseWithFirstMatch(parsers: AmountParser[], text: string, context: AmountContext): NamedAmount | undefined {
+export function parseWithFirstMatch(
+  parsers: AmountParser[],
+  text: string,
+  context: AmountContext
+): NamedAmount | undefined {
   for (const parser of parsers) {
     const parsed = parser(text, context)
     const named = parsed && { ...parsed, name: trimSeparators(parsed.name) }
-    const isInRange = named && named.thousandths <= MAX_QUANTITY * QUANTITY_SCALE
-    if (isInRange && (named.name === context.placeholder || hasVisibleCharacters(named.name))) return named
+    if (
+      named &&
+      isValidQuantity(named.thousandths) &&
+      (named.name === context.placeholder || hasVisibleCharacters(named.name))
+    )
+      return named
   }
   return undefined
 }

@@ -8,7 +8,7 @@ import {
 } from '../../model/amounts/quantity.ts'
 import type { Amount, NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { isDescriptor } from '../items/descriptions.ts'
+import { isDescriptor } from '../words/descriptions.ts'
 import { createLatinRegex, ITEM_WORDS, UNIT_WORDS } from '../words/index.ts'
 import { QUANTITY_REGEX_SOURCE } from './quantity-pattern.ts'
 import { findRecipeUnitKind, toShortUnit } from './units.ts'

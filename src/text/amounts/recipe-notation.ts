@@ -54,7 +54,6 @@ const buildRemarkRewrite = (): Rewrite => [
       : undefined
 ]
 
-/** Each rewrite is tried once, in this order, on the start of the line. `…` is the rest of the line. */
 const listRewrites = (): Rewrite[] => [
   [`(?:${toPattern(ITEM_WORDS.about)}|de(?= \\d+ a \\d)|u[nm][ao]?s) ?(?=${NUMBER})`, () => ''],
   [`(?:an? )?(?=${SIZE_WORD} (?:pinch|handful|knob|bunch|sprig|splash|dash) )`, () => '1 '],
@@ -140,19 +139,51 @@ const listRewrites = (): Rewrite[] => [
   ]
 ]
 
-const getRewrites = cacheByVocabulary(() =>
-  listRewrites().map(
-    ([pattern, replace]) => [createLatinRegex(`^${pattern.replace('…', '[^\\s(].*')}`), replace] as const
+/** Releases up to 1.4 exported these notations as part of a name. */
+const listTypedRewrites = (): Rewrite[] => [
+  [`[~≈] ?(?=${NUMBER})`, () => ''],
+  // `x6`, `2-3x`, but not `x64`
+  [`([x×]) ?(${NUMBER})(?=[ –-])`, (sign, count) => (sign === 'X' || Number(count) > 50 ? undefined : count)],
+  [`(\\d+[–-]\\d+) ?[x×] `, range => `${range} `],
+  // `1'500 g`, `1 000 g`. In `1 500 g`, the first number may be a count.
+  ["([1-9])(?:['’]| (?=0))(\\d{3})(?!\\d)", (thousands, rest) => thousands + rest],
+  [
+    '(\\d{1,3})[.,](\\d{4,20})(?= )',
+    (whole, decimals) =>
+      Number(`${whole}.${decimals}`)
+        .toFixed(3)
+        .replace(/^(?!0)/, '0')
+  ],
+  // `2 1- to 2-pound lobsters`
+  [
+    `(?:([1-9]\\d?) |an? )??(${NUMBER}-?${buildRangePattern()}${NUMBER}-${UNIT}) (?=\\p{L})`,
+    (count, size) => (isSize(size) || LENGTH.test(size) ? `${count || 1} (${size}) ` : undefined)
+  ]
+]
+
+/** Creates the function that tries each rewrite once, in their order, on the start of a line. `…` is the rest of it. */
+function createRewriter(list: () => Rewrite[]): (text: string) => string {
+  const getRewrites = cacheByVocabulary(() =>
+    list().map(([pattern, replace]) => [createLatinRegex(`^${pattern.replace('…', '[^\\s(].*')}`), replace] as const)
   )
-)
+  return text =>
+    getRewrites().reduce((line, [pattern, replace]) => {
+      const match = pattern.exec(line)
+      const replacement = match ? replace(...match.slice(1).map(group => group ?? '')) : undefined
+      return match && replacement !== undefined ? replacement + line.slice(match[0].length) : line
+    }, text)
+}
 
 /**
  * Returns a line with its leading amount in plain notation. A range becomes its upper end, thirds are rounded, and a
  * size or remark moves behind the name.
  */
-export const normalizeRecipeAmount = (text: string): string =>
-  getRewrites().reduce((line, [pattern, replace]) => {
-    const match = pattern.exec(line)
-    const replacement = match ? replace(...match.slice(1).map(group => group ?? '')) : undefined
-    return match && replacement !== undefined ? replacement + line.slice(match[0].length) : line
-  }, text)
+export const normalizeRecipeAmount = createRewriter(listRewrites)
+/** Comes before that, for a line that we did not write. */
+export const normalizeTypedAmount = createRewriter(listTypedRewrites)
+
+const getRangeRegex = cacheByVocabulary(() =>
+  createLatinRegex(`[\\d¼-¾](?: ?\\p{L}+)?${buildRangePattern()}\\d+(?!\\d|[/⁄])`)
+)
+
+export const hasRange = (text: string): boolean => getRangeRegex().test(text)

@@ -31,7 +31,7 @@ export const MIN_PACK_SIZE = 4
 
 /** @param phrase the folded words from the possible number on */
 function isSize(previous: string, phrase: string, product: string): boolean {
-  const [, number, rest = '', word = ''] = /^([\d.,]+)[ -]?(([a-z]*).*)/.exec(toDigits(phrase)) ?? []
+  const [, number, rest = '', word = ''] = /^(?:[\d.,]+[–-])?([\d.,]+)[ -]?(([a-z]*).*)/.exec(toDigits(phrase)) ?? []
   if (number === undefined) return false
   if (isWeightOrVolume(word)) {
     const isVolume = ['l', 'gallon'].some(unit => areUnitsRelated(toUnitKey(word), unit))

@@ -2,7 +2,7 @@
 
 import type { NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import { parseNameAndAmount } from '../amounts/amount.ts'
+import { parseNameAndAmount } from '../amounts/named-amount.ts'
 import { normalizeRecipeAmount } from '../amounts/recipe-notation.ts'
 import { maskSizes } from '../amounts/sizes.ts'
 import { getUnitsByShorthand } from '../amounts/units.ts'

@@ -1,12 +1,13 @@
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH, stripInvisible } from '../../shared/text.ts'
-import { parseAmountOnlyText, parseMeasureOnlyText, parseNameAndAmount, startsWithAmount } from '../amounts/amount.ts'
+import { isMeasureText, parseAmountOnlyText, parseAmountText, startsWithAmount } from '../amounts/amount.ts'
+import { parseNameAndAmount } from '../amounts/named-amount.ts'
 import { getNumbersByWord, toDigits } from '../amounts/number-words.ts'
 import { mayBeTableware } from '../amounts/recipe-measures.ts'
 import { getAllUnitWords, isKitchenMeasure, isMeasureUnit, isSpoonOrCup } from '../amounts/units.ts'
 import { containsPrice, stripPrice } from '../prices/prices.ts'
+import { areOnlyDescriptorWords, isDescription, isEveryWordDescriptor, isPreparation } from '../words/descriptions.ts'
 import { getLastWord, hasCapitalisedNouns, ITEM_WORDS, UNIT_WORDS } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
-import { areOnlyDescriptorWords, isDescription, isEveryWordDescriptor, isPreparation } from './descriptions.ts'
 import type { LineParseOptions } from './line-options.ts'
 import { SHOP_MARKER, splitOffShops } from './shops.ts'
 
@@ -72,7 +73,7 @@ function splitAtEachAnd(text: string): string[] {
     const isInAmount =
       (/^\d[\d.]*$/.test(number) && !ITEM_WORDS.and.has(next.toLowerCase())) ||
       (getAllUnitWords().has(last) && /^0\.5\b/.test(toDigits(after)) && !startsWithAmount(after)) ||
-      (parseMeasureOnlyText(before) !== undefined && startsWithAmount(joined))
+      (isMeasureText(before) && startsWithAmount(joined))
     pieces.push(...(isInAmount ? [joined] : [before, after]))
   }
   return pieces
@@ -117,11 +118,11 @@ const isShort = (part: string, currency: string): boolean => {
  * uma pitada`, `1 limão, sumo`, `2 EL, gehäuft Mehl`.
  */
 function completes(previous: string, part: string): boolean {
-  if (UNIT_WORDS.sizes.has(part.split(' ')[0] ?? '') && parseMeasureOnlyText(previous)) return true
+  if (UNIT_WORDS.sizes.has(part.split(' ')[0] ?? '') && isMeasureText(previous)) return true
   const amount = parseNameAndAmount(previous)
   if (amount && isPreparation(foldCaseAndAccents(part), true, isKitchenMeasure(amount.unit))) return true
   const name = foldCaseAndAccents(amount?.name ?? '')
-  const measure = name === '' ? parseMeasureOnlyText(part) : undefined
+  const measure = name === '' && isMeasureText(part) && parseAmountText(part)
   if (measure) return !mayBeTableware(measure)
   const words = name.split(/,? /)
   const described = words.length > 1 && isMeasureUnit(words[0] ?? '') ? words.slice(1).join(' ') : name

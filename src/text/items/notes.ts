@@ -3,9 +3,14 @@
 import { MAX_NOTE_LENGTH } from '../../model/limits.ts'
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { isKitchenMeasure, isMeasureUnit } from '../amounts/units.ts'
+import {
+  areOnlyDescriptorWords,
+  isEveryWordDescriptor,
+  isPreparation,
+  stripPunctuation
+} from '../words/descriptions.ts'
 import { getFirstWord, getLastWord, ITEM_WORDS, toPattern } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
-import { areOnlyDescriptorWords, isEveryWordDescriptor, isPreparation, stripPunctuation } from './descriptions.ts'
 
 /** @param unit undefined for an item without an amount */
 type NoteSplitter = (text: string, unit?: string) => { name: string; note: string } | undefined

@@ -1,6 +1,7 @@
 import { splitShopNames } from '../../model/shops/shop-names.ts'
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import { parseAmountOnlyText, parseNameAndAmount, startsWithAmount } from '../amounts/amount.ts'
+import { parseAmountOnlyText, startsWithAmount } from '../amounts/amount.ts'
+import { parseNameAndAmount } from '../amounts/named-amount.ts'
 import { QUANTITY_REGEX_SOURCE } from '../amounts/quantity-pattern.ts'
 import { LEADING_CHECKBOX_REGEX } from '../markup/bullets-and-checkboxes.ts'
 import { ITEM_WORDS, OUTLINE_WORDS } from '../words/index.ts'

@@ -39,7 +39,7 @@ const getMoneyRegex = cacheByVocabulary(() => {
   const currencyBefore = `(${MARK}) ?([-−]?)(${number})(?: (${toPattern([...COMMON_CODES, ...listDollarNames()])})(?! ?\\d))?`
   // In `leite 2 € 1,29`, `size 4 £10` and `leche 2 PEN 4.50`, the currency belongs to the second number.
   const countBeforeMoney = String.raw`\d+ (?:${SIGN} ?\d|(?:${MARK}) \d+[.,]\d\d)[\d.,]*(?:$| @|/| [·\p{L}])`
-  const currencyAfter = String.raw`(?!${countBeforeMoney})(${number}|${SPACED_THOUSANDS.source}) ?(${MARK}|[¢pc]|\p{L}{3,8})${spokenCents}`
+  const currencyAfter = String.raw`(?!${countBeforeMoney})(${number}|${SPACED_THOUSANDS.source}) ?(${MARK}|[¢pc]|ct|\p{L}{3,8})${spokenCents}`
   return new RegExp(
     String.raw`(^|[ ([@:=;]|\p{L}[,–—-])([-−]?)(?:${currencyBefore}|${currencyAfter})(?=$|[ /)\];]|[,.!](?!\d))`,
     'gu'

@@ -39,6 +39,9 @@ const getLabelSeparatorRegex = cacheByVocabulary(
 /** Matches the price by weight or volume at the end of a row's label. */
 const LABEL_END = / · ([^·@/]+\/(?:kg|lb|l))(?=$| @)/
 
+/** Matches what stands before the price in `3 pizzas 2 for £5`. */
+const OFFER = /^(\d.*\p{L}),? ([2-9])$/u
+
 const CURRENCIES_OF_RELEASE_1_1 =
   `€ £ $ US$ CA$ AU$ NZ$ MX$ R$ ¥ ₹ ₩ ₪ ₺ ₴ ₦ ₱ ₡ ₲ zł Kč EUR USD GBP BRL CHF CAD AUD NZD
   MXN ARS CLP COP UYU AOA MZN CVE JPY CNY INR SEK NOK DKK PLN CZK HUF ZAR`.split(/\s+/)
@@ -101,7 +104,11 @@ function extractOnePrice(
     const price = { cents, currency, basis: leading.basis, leadingBasis: { number: leading.number } }
     return { value: { price, rest: joinAroundPrice(leading.rest, rest).trim() } }
   }
-  const basis = trailingBasis ?? (PRICE_WORDS.for.has(leadWord) ? 'total' : undefined)
+  const isFor = !trailingBasis && PRICE_WORDS.for.has(leadWord)
+  const [, item = '', number] = (isFor && mayLead && OFFER.exec(before)) || []
+  const isOffer = number !== undefined && !ITEM_WORDS.beforeNumber.has(getLastWord(item))
+  if (isOffer) before = item
+  const basis = trailingBasis ?? (isOffer ? { number, unit: undefined } : isFor ? 'total' : undefined)
   const isMultiplied = PRICE_WORDS.at.has(leadWord) || leadIn.includes('@')
   return { value: { price: { cents, currency, basis, isMultiplied }, rest: joinAroundPrice(before, rest).trim() } }
 }

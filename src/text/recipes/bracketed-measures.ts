@@ -7,7 +7,7 @@ import { type Amount, convertQuantity } from '../../model/amounts/units.ts'
 import { hasAnyPrice } from '../../model/prices/price.ts'
 import { isNoteTooLong, joinNote } from '../../model/row/columns.ts'
 import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import { parseNameAndAmount } from '../amounts/amount.ts'
+import { parseAmountText } from '../amounts/amount.ts'
 import { isDivisible, isInContainer, isWeightOrVolume } from '../amounts/units.ts'
 import type { ParsedLine } from '../items/line.ts'
 
@@ -16,12 +16,6 @@ const BRACKET = / ?\((plus |mais |más |\+ ?)?[~≈]? ?([^()]*[\d¼-¾⅐-⅞][^
 const ESTIMATE = /(?:^|, )((?:about|around|approx\S*|cerca de|aprox\S*) \d(?:[^,\n]|,\d)*)/
 /** Matches the size of each piece: `4 (6 oz) fillets`, `2 x 150 g steaks`, `4 fillets (6-ounce)`. */
 const SIZE_OF_EACH = /^\S+(?: ?[(x×]| \d)|\d-\p{L}/u
-
-/** Parses a text that is only an amount. */
-export function parseMeasure(text: string): Amount | undefined {
-  const parsed = parseNameAndAmount(`${text} produto`)
-  return parsed?.name === 'produto' ? { thousandths: parsed.thousandths, unit: parsed.unit } : undefined
-}
 
 type Item = Pick<ParsedLine, 'name' | 'unit' | 'explicit'>
 
@@ -48,7 +42,7 @@ export function moveMeasuresToNote<E extends ParsedLine>(entry: E, written: stri
   let restated: Amount | undefined
   const extensions: Amount[] = []
   const take = (match: string, plus: string | undefined, text: string) => {
-    const measure = parseMeasure(text.replace(/ (?:in )?total$/, ''))
+    const measure = parseAmountText(text.replace(/ (?:in )?total$/, ''))
     if (!measure || !isDivisible(measure.unit)) return match
     if (!plus && contradicts(measure, entry)) return match
     if (plus) extensions.push(measure)

@@ -2,6 +2,7 @@
 
 import type { Amount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
+import { parseAmountText } from '../amounts/amount.ts'
 import {
   isAdverb,
   isDescription,
@@ -9,10 +10,9 @@ import {
   isPreparation,
   isRemark,
   stripPunctuation
-} from '../items/descriptions.ts'
+} from '../words/descriptions.ts'
 import { ITEM_WORDS, PRODUCT_WORDS, toPattern, UNIT_WORDS, type WordSet } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
-import { parseMeasure } from './bracketed-measures.ts'
 import { isSizeWord } from './sizes.ts'
 
 /** A `variety` stays in the name, and a `remark` goes into the note. */
@@ -46,7 +46,7 @@ export const isKitchenRemark = (text: string): boolean =>
   getKitchenRemarkRegex().test(stripPunctuation(foldCaseAndAccents(text)))
 
 export const parseClauseMeasure = (text: string): Amount | undefined =>
-  parseMeasure(text.replace(/^(?:plus |mais |más |[+~≈à] ?)| (?:in )?total$/g, ''))
+  parseAmountText(text.replace(/^(?:plus |mais |más |[+~≈à] ?)| (?:in )?total$/g, ''))
 
 const startsWithAny = (words: readonly string[], list: WordSet): boolean =>
   list.has(words[0] ?? '') || list.has(words.slice(0, 2).join(' '))

@@ -1,6 +1,6 @@
 // Recipe sites lay out their ingredients as a table of amounts and names, which is copied with tabs.
 
-import { parseNameAndAmount } from '../amounts/amount.ts'
+import { parseNameAndAmount } from '../amounts/named-amount.ts'
 import { isSpoonOrCup } from '../amounts/units.ts'
 import { LINE_BREAK, MAX_QUICK_ENTRY_LINE_LENGTH } from '../markup/text-lines.ts'
 import { toHeadingWords } from '../outline/headings.ts'

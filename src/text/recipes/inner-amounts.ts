@@ -3,7 +3,7 @@
 import { inflectUnit, parseQuantityToThousandths } from '../../model/amounts/quantity.ts'
 import type { NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { parseNameAndAmount } from '../amounts/amount.ts'
+import { parseNameAndAmount } from '../amounts/named-amount.ts'
 import { QUANTITY_REGEX_SOURCE } from '../amounts/quantity-pattern.ts'
 import { maskSizes } from '../amounts/sizes.ts'
 import { isListed, toProductStem } from '../product-names.ts'

@@ -3,8 +3,8 @@
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { getNumbersByWord } from '../amounts/number-words.ts'
-import { isAdverb, isDescriptor } from '../items/descriptions.ts'
 import { isListed, toProductName } from '../product-names.ts'
+import { isAdverb, isDescriptor } from '../words/descriptions.ts'
 import { ITEM_WORDS, PRODUCT_WORDS } from '../words/index.ts'
 import { isKitchenRemark, isPreparationWord } from './clauses.ts'
 

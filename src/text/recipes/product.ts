@@ -8,15 +8,16 @@ import { hasAnyPrice } from '../../model/prices/price.ts'
 import { isNoteTooLong, splitNote } from '../../model/row/columns.ts'
 import { OPTIONAL_NOTES } from '../../model/row/merge.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
-import { parseNameAndAmount } from '../amounts/amount.ts'
+import { parseAmountText } from '../amounts/amount.ts'
+import { parseNameAndAmount } from '../amounts/named-amount.ts'
 import { isDivisible, isKitchenMeasure, isSpoonOrCup } from '../amounts/units.ts'
-import { isDescription, isDescriptor, isEveryWordDescriptor } from '../items/descriptions.ts'
 import type { ParsedLine } from '../items/line.ts'
 import { isListed, isTin, toProductName, toProductStem } from '../product-names.ts'
+import { isDescription, isDescriptor, isEveryWordDescriptor } from '../words/descriptions.ts'
 import { getFirstWord, ITEM_WORDS, PRODUCT_WORDS, toPattern } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { splitOffAlternative } from './alternatives.ts'
-import { parseMeasure, readRecipeMeasures } from './bracketed-measures.ts'
+import { readRecipeMeasures } from './bracketed-measures.ts'
 import { type Clause, joinClauses, parseClauseMeasure, splitIntoClauses, splitOffClauses } from './clauses.ts'
 import { mayHideAmount, moveTrailingUnit, parseInnerAmount } from './inner-amounts.ts'
 import { isQuality, removePreparation, splitOffQuality } from './preparation.ts'
@@ -47,10 +48,10 @@ function readLead({ head, clauses }: Parts): Parts {
   if (found) return { head: found.name, amount: found, clauses: all }
   const measured = vague ? parseNameAndAmount(`2 ${rest}`) : undefined
   // In `salt, about 1 tsp`, the clause is the amount.
-  const measure = all.find(({ kind, text }) => kind === 'measure' && parseMeasure(text))
+  const measure = all.find(({ kind, text }) => kind === 'measure' && parseAmountText(text))
   return {
     head: measured && isKitchenMeasure(measured.unit) ? measured.name : rest,
-    amount: measure && parseMeasure(measure.text),
+    amount: measure && parseAmountText(measure.text),
     clauses: all.filter(clause => clause !== measure)
   }
 }

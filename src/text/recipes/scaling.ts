@@ -12,13 +12,13 @@ import { restateAmount, sumAmounts } from '../../model/amounts/sums.ts'
 import type { Amount } from '../../model/amounts/units.ts'
 import { isNoteTooLong, joinNote, splitNote } from '../../model/row/columns.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
+import { parseAmountText } from '../amounts/amount.ts'
 import { buildRangePattern, NUMBER } from '../amounts/recipe-notation.ts'
 import { isContainer, isDivisible, isInContainer } from '../amounts/units.ts'
 import type { ParsedLine } from '../items/line.ts'
 import type { LineRemark } from '../remarks.ts'
 import { createLatinRegex, ITEM_WORDS } from '../words/index.ts'
 import { cacheByVocabulary, withVocabulary } from '../words/vocabulary.ts'
-import { parseMeasure } from './bracketed-measures.ts'
 
 /** A third is read as 0.333, so its multiples are off by a few thousandths. */
 const TOLERANCE = 10
@@ -53,7 +53,7 @@ const getFruitCountRegex = cacheByVocabulary(() =>
 function scaleMeasures(text: string, factor: number, language: Language): string {
   return text.replace(getMeasureRegex(), (written, times: string | undefined, next: string) => {
     const isSize = times || isContainer(next, true) || /^(?:each|cada)$/.test(next)
-    const measure = isSize ? undefined : parseMeasure(written)
+    const measure = isSize ? undefined : parseAmountText(written)
     return measure && isDivisible(measure.unit) ? formatAmount(scaleAmount(measure, factor), language) : written
   })
 }
@@ -61,7 +61,7 @@ function scaleMeasures(text: string, factor: number, language: Language): string
 /** Scales the count in `juice of 2 limes`, as long as that is a text or a name. */
 function scaleFruitCount(text: string, factor: number, language: Language): string {
   return text.replace(getFruitCountRegex(), (whole, start: string, written: string) => {
-    const count = parseMeasure(written)
+    const count = parseAmountText(written)
     const words = foldCaseAndAccents(start).split(' ')
     if (!count || !words.some(word => ITEM_WORDS.citrusParts.has(word))) return whole
     return start + formatAmount(scaleAmount(count, factor), language)

@@ -131,6 +131,7 @@ export const productWords = {
 
 export const priceWords = {
   noCents: '-, –, —, --',
+  cents: 'ct',
   at: 'zu, à, je, zu je, ca.',
   for: 'für',
   limit: 'unter, uber, hochstens, maximal',

@@ -16,11 +16,12 @@ import { hasAnyPrice } from '../../../src/model/prices/price.ts'
 import { decodeRow } from '../../../src/model/row/columns.ts'
 import { findSnoozeEnd } from '../../../src/model/row/timing.ts'
 import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../../src/shared/text.ts'
+import { toPlainAmountFields } from '../../../src/text/amounts/fields.ts'
 import { type ItemRowTargetState, isTemporaryItemId } from '../../outbox/entry.ts'
 import { createElement, createNonSubmitButton, setElementTextIfChanged } from '../../shared/dom.ts'
 import { isImeComposing } from '../../shared/ime-composition.ts'
 import { ACCEPTED_IMAGE_TYPES, downscaleImageBeforeUpload } from '../../shared/resize-image.ts'
-import { getPageLanguage, type MessageKey, t } from '../../shared/texts.ts'
+import { getInputLanguage, getPageLanguage, type MessageKey, t } from '../../shared/texts.ts'
 import type { DisplayedItem } from '../list/item-rows.ts'
 import { listAisles } from '../list/list-aisles.ts'
 import { putOffUntil } from '../list/timing-actions.ts'
@@ -242,12 +243,18 @@ class ItemEditor {
     setElementTextIfChanged(this.summary, parts.filter(Boolean).join(' · '))
   }
 
+  /** Returns the item's amount, and the fields of its further amounts. */
   private readAmount() {
-    const { quantity, unit } = this.controls
-    return {
-      thousandths: parseQuantityField(quantity.value.trim()).value,
-      unit: parseUnitField(unit.value.trim()).value
+    const { quantity: seen_quantity } = toFormFields(this.host.item)
+    const typed = {
+      ...this.amounts.fields,
+      seen_quantity,
+      quantity: this.controls.quantity.value,
+      unit: this.controls.unit.value
     }
+    const plain = toPlainAmountFields(typed, { page: getPageLanguage(), input: getInputLanguage() })
+    const { quantity, unit, seen_quantity: _seen, ...entries } = { ...typed, ...plain }
+    return { thousandths: parseQuantityField(quantity).value, unit: parseUnitField(unit).value, entries }
   }
 
   private reject(control: Control, text: string): void {
@@ -263,7 +270,7 @@ class ItemEditor {
     const { controls, host } = this
     for (const control of [...Object.values(controls), ...this.amounts.inputs])
       for (const name of ['aria-invalid', 'aria-describedby']) control.removeAttribute(name)
-    const { thousandths, unit } = this.readAmount()
+    const { thousandths, unit, entries } = this.readAmount()
     const price = this.prices.read()
     const texts = {
       name: controls.name.value.trim(),
@@ -271,7 +278,7 @@ class ItemEditor {
       shop: this.shops.value,
       aisle: controls.aisle.value
     }
-    const { errors } = readAmountEntries(this.amounts.fields)
+    const { errors } = readAmountEntries(entries)
     const invalid = this.amounts.inputs.find(({ name }) => name in errors)
     const error = invalid && errors[invalid.name]
     if (!hasVisibleCharacters(texts.name)) this.reject(controls.name, t('field.required'))
@@ -282,7 +289,7 @@ class ItemEditor {
       this.reject(controls.shop, t('field.tooLong', { max: MAX_TEXT_FIELD_LENGTH }))
     else if (price.error) this.reject(controls.price, price.error)
     else {
-      saveChanges(host, { ...host.item, ...texts, thousandths, unit }, price.entered, this.amounts.fields)
+      saveChanges(host, { ...host.item, ...texts, thousandths, unit }, price.entered, entries)
       const { value, defaultValue } = this.returnDay
       if (value !== defaultValue) putOffUntil(host.item.id, Math.max(Date.parse(`${value}T00:00`), 0) || undefined)
     }

@@ -1,12 +1,13 @@
 import type { FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
-import { getRequestCurrency } from '../../../http/request/language.ts'
+import { getInputLanguage, getRequestCurrency, getRequestLanguage, wantsJson } from '../../../http/request/language.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
 import { resolveShopChoices } from '../../../model/items/shop-fields.ts'
 import { resolveCurrency } from '../../../model/prices/currency.ts'
 import { formatPriceInput } from '../../../model/prices/form-fields.ts'
 import { parsePriceField, parsePriceNumber } from '../../../model/prices/price.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
+import { toPlainAmountFields } from '../../../text/amounts/fields.ts'
 import { parsePriceInput } from '../../../text/prices/input.ts'
 
 export interface ItemFormValues {
@@ -19,9 +20,12 @@ export interface ItemFormValues {
 export const loadExpectedCurrency = async (request: FastifyRequest, itemService: ItemService): Promise<string> =>
   (await itemService.getCurrency(request.db, request.list)) || getRequestCurrency(request)
 
-/** Returns an item form's values. A price that only its currency explains, such as `1.990`, becomes a plain number. */
+/** Returns an item form's values. A typed amount such as `2-3`, and a price such as `1.990`, become plain numbers. */
 export async function readItemFormValues(request: FastifyRequest, itemService: ItemService): Promise<ItemFormValues> {
-  const fields = resolveShopChoices(getFormBody(request))
+  const sent = resolveShopChoices(getFormBody(request))
+  const languages = { page: getRequestLanguage(request), input: getInputLanguage(request) }
+  // A script has read the amounts already, and `1.125` of its grams are no thousand.
+  const fields = wantsJson(request) ? sent : { ...sent, ...toPlainAmountFields(sent, languages) }
   const text = rawValue(fields, 'price')
   if (typeof fields.price === 'number' || text === '' || !parsePriceNumber(text).error) return { fields }
   const expected = await loadExpectedCurrency(request, itemService)

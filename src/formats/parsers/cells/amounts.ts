@@ -1,7 +1,7 @@
 import { MAX_UNIT_LENGTH, QUANTITY_SCALE } from '../../../model/amounts/quantity.ts'
 import { hasAnyPrice } from '../../../model/prices/price.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
-import { parseAmountOnlyText, parseMeasureOnlyText } from '../../../text/amounts/amount.ts'
+import { parseAmountText } from '../../../text/amounts/amount.ts'
 import { isSizeUnit } from '../../../text/amounts/sizes.ts'
 import { getAllUnitWords, parseUnit } from '../../../text/amounts/units.ts'
 import { type ParsedQuickEntryItem, parseItemLine } from '../../../text/items/line.ts'
@@ -55,15 +55,19 @@ export function parseItemCells(cells: ItemCells, { notation, hasPrice, ...option
   const { number, unit } = splitQuantityCell(quantity, cells.unit)
   const isSize = isSizeUnit(quantity.slice(number.length).trim())
   const parsed = number === '' || unit === undefined || isSize ? undefined : parseQuantityCell(number, notation)
-  // A typed line has further notations: `½`, `meia dúzia`, `2 x`.
+  // A typed line has further notations: `½`, `meia dúzia`, `2-3`, `about 2 kg`.
   const text = `${quantity} ${cells.unit}`.trim().slice(0, MAX_TEXT_FIELD_LENGTH)
-  const combined = parsed || !quantity ? undefined : (parseAmountOnlyText(text) ?? parseMeasureOnlyText(text))
-  const amount = parsed ? { ...parsed, unit } : quantity ? (combined ?? parseAmountOnlyText(quantity)) : undefined
+  const combined = parsed || !quantity ? undefined : parseAmountText(text, {}, name)
+  const amount = parsed
+    ? { ...parsed, unit, name }
+    : quantity
+      ? (combined ?? parseAmountText(quantity, {}, name))
+      : undefined
   const isLine = quantity === '' || hasMoreCodePointsThan(name, MAX_TEXT_FIELD_LENGTH)
   const line = isLine ? parseNameAsLine(name, !hasPrice && !unit && !quantity, options) : undefined
   const itemUnit = quantity === '' ? line?.unit || unit || '' : (amount?.unit ?? '')
   const item = {
-    ...(line ?? { name, shop: '', done: false, text: '' }),
+    ...(line ?? { name: amount?.name ?? name, shop: '', done: false, text: '' }),
     thousandths: (amount ?? line)?.thousandths ?? QUANTITY_SCALE,
     unit: itemUnit,
     explicit: { quantity: Boolean(amount ?? line?.explicit.quantity), unit: itemUnit !== '', shop: false }

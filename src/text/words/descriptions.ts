@@ -1,5 +1,5 @@
-import { ITEM_WORDS, toPattern } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { ITEM_WORDS, toPattern } from './index.ts'
+import { cacheByVocabulary } from './vocabulary.ts'
 
 /** Recognises folded text that describes an item without naming one. */
 
