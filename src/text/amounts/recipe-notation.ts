@@ -148,7 +148,7 @@ const listTypedRewrites = (): Rewrite[] => [
   // `1'500 g`, `1 000 g`. In `1 500 g`, the first number may be a count.
   ["([1-9])(?:['’]| (?=0))(\\d{3})(?!\\d)", (thousands, rest) => thousands + rest],
   [
-    '(\\d{1,3})[.,](\\d{4,20})(?= )',
+    '(\\d{1,3})[.,](\\d{6,20})(?= )',
     (whole, decimals) =>
       Number(`${whole}.${decimals}`)
         .toFixed(3)
