@@ -1,5 +1,5 @@
 import type { FastifyRequest } from 'fastify'
-import { listDisplayName } from '../../http/auth/list-access.ts'
+import { listLabel } from '../../http/auth/list-access.ts'
 import { getSignedInAccount } from '../../http/auth/require-login.ts'
 import { getRequestCurrency } from '../../http/request/language.ts'
 import { hasRole, type ListId } from '../../lists/access.ts'
@@ -28,7 +28,7 @@ export async function loadImportTargets(
     .filter(({ role }) => hasRole(role, 'writer'))
     .map(list => ({
       id: toListIdOrFirst(list),
-      name: listDisplayName(request, list),
+      name: listLabel(request, list, lists),
       currency: list.currency,
       isOffered: offered.includes(list)
     }))
