@@ -1,6 +1,7 @@
 /** Parses the text of the add field, within its limits. */
 
 import { MAX_NOTE_LENGTH } from '../model/limits.ts'
+import { FALLBACK_CURRENCY, resolveCurrency } from '../model/prices/currency.ts'
 import { isNoteTooLong } from '../model/row/columns.ts'
 import type { FieldError } from '../shared/field-error.ts'
 import { foldCaseAndAccents, hasControlCharacters, hasVisibleCharacters, truncate } from '../shared/text.ts'
@@ -10,6 +11,7 @@ import { type DecodedText, decodeTextLines, LINE_BREAK, MAX_QUICK_ENTRY_LINE_LEN
 import { findLabelDoubts, findNewShopDoubts, type TrackedHeading } from './outline/heading-tracker.ts'
 import { createKnownShopCheck, isExplicit } from './outline/headings.ts'
 import { findOwnLayout } from './outline/own-layouts.ts'
+import { noteForeignPrice } from './prices/foreign.ts'
 import { readText, type TextEntry, type TextReading, type TextReadOptions } from './reader.ts'
 import { joinIngredientColumns } from './recipes/columns.ts'
 import type { LineRemark, OutlineLine } from './remarks.ts'
@@ -30,6 +32,8 @@ export interface QuickEntryLineError {
 
 export interface QuickEntryParseOptions extends TextReadOptions {
   maxLines?: number
+  /** Set if `expectedCurrency` is the list's. Otherwise, the first price decides. */
+  hasCurrency?: boolean
 }
 
 interface QuickEntry extends Omit<TextReading, 'headings' | 'asides' | 'invalidLines'> {
@@ -68,6 +72,21 @@ function readLines(decoded: DecodedText, options: TextReadOptions): TextReading 
   const reading = readText({ ...decoded, lines }, options, false)
   for (const entry of reading.entries) Object.assign(entry, lines.find(({ line }) => line === entry.line)?.marks)
   return reading
+}
+
+/** Moves each price in another currency into its note, so that it does not keep the other lines from being added. */
+function noteForeignPrices({ entries, doubts }: TextReading, options: QuickEntryParseOptions): void {
+  const { expectedCurrency = FALLBACK_CURRENCY, hasCurrency, language = 'en' } = options
+  const first = hasCurrency ? undefined : entries.find(({ currency }) => currency)?.currency
+  const currency = resolveCurrency(first ?? expectedCurrency, expectedCurrency)
+  for (const [index, entry] of entries.entries()) {
+    const noted = noteForeignPrice(entry, currency, language)
+    if (!noted) continue
+    entries[index] = noted
+    const doubt = { line: entry.line, text: entry.name, why: { key: 'doubt.js.foreignPrice' } } as const
+    const other = doubts.findIndex(({ line, why }) => line === entry.line && why.key === 'doubt.js.priceForEach')
+    doubts[other < 0 ? doubts.length : other] = doubt
+  }
 }
 
 export function findNoteError(note: string): FieldError | undefined {
@@ -150,6 +169,7 @@ function parseText(
   }
   for (const { kind, isUsed, line, text } of headings)
     if (kind === 'shop' && isUsed) addError(line, validateItemNameAndShop({ name: text, shop: '' }).error)
+  if (entries.length > 1) noteForeignPrices(reading, options)
   for (const { line, note } of entries) addError(line, findNoteError(note))
   if (entries.length === 0 && errors.length === 0) {
     const lone = headings.find(heading => isExplicit(heading) && !['section', 'aisle'].includes(heading.kind))

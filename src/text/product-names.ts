@@ -2,7 +2,7 @@
 
 import type { Language } from '../i18n/languages.ts'
 import { QUANTITY_SCALE } from '../model/amounts/quantity.ts'
-import { convertQuantity } from '../model/amounts/units.ts'
+import { convertQuantity, toCanonicalUnit } from '../model/amounts/units.ts'
 import { MAX_ITEMS_PER_LIST } from '../model/limits.ts'
 import { toDistinctFormKey } from '../model/names/distinct-forms.ts'
 import { stemItemName } from '../model/names/stems.ts'
@@ -10,7 +10,7 @@ import { memoize } from '../shared/memoize.ts'
 import { foldCaseAndAccents } from '../shared/text.ts'
 import { parseAmountText } from './amounts/amount.ts'
 import { isSpoonOrCup, toUnitKey } from './amounts/units.ts'
-import { ITEM_WORDS, PRODUCT_WORDS, toMeanings, toPattern } from './words/index.ts'
+import { hasCapitalisedNouns, ITEM_WORDS, PRODUCT_WORDS, toMeanings, toPattern } from './words/index.ts'
 import { cacheByVocabulary, withVocabulary } from './words/vocabulary.ts'
 
 /** Every addition compares all names of its list. */
@@ -21,10 +21,13 @@ const getPluralRules = cacheByVocabulary(() => {
   return { singulars, regex: new RegExp(`${toPattern(singulars.keys())}$`) }
 })
 
+const isAdjective = (word: string): boolean => ITEM_WORDS.varieties.has(word) || ITEM_WORDS.preparations.has(word)
+
 function toBaseForm(word: string): string {
   const { singulars, regex } = getPluralRules()
-  const adjective = word.replace(/e[nrs]?$/, '')
-  if (ITEM_WORDS.varieties.has(adjective) && ITEM_WORDS.varieties.has(word)) return adjective
+  // `gemahlen` has no ending to lose.
+  const adjective = [word.replace(/e[nrs]?$/, ''), word].find(base => isAdjective(base) && isAdjective(`${base}er`))
+  if (adjective && isAdjective(word)) return adjective
   return PRODUCT_WORDS.notPlurals.has(word) ? word : word.replace(regex, ending => singulars.get(ending) ?? ending)
 }
 
@@ -45,6 +48,8 @@ type ProductList =
   | 'citrus'
   | 'freshOrGround'
   | 'withSharedNoun'
+  | 'nouns'
+  | 'leafOrSeed'
 
 const getStemsByList = cacheByVocabulary(() => new Map<ProductList, ReadonlySet<string>>())
 
@@ -63,12 +68,12 @@ const getSynonyms = cacheByVocabulary(() => {
 const getNameResolver = cacheByVocabulary(() =>
   memoize(name => {
     // `butter, unsalted` is `unsalted butter`.
-    const [, product, variety = ''] = /^([^,(]+)(?:, | \()([\p{L}-]+)\)?$/u.exec(name) ?? []
-    const isVariety = [ITEM_WORDS.varieties, ITEM_WORDS.preparations].some(words =>
-      words.has(foldCaseAndAccents(variety))
-    )
+    const [, product, gap, variety = ''] = /^([^,(]+)(, | \(| )([\p{L}-]+)\)?$/u.exec(name) ?? []
+    const isVariety =
+      isAdjective(foldCaseAndAccents(variety)) &&
+      (gap !== ' ' || (hasCapitalisedNouns() && /^\p{Lu}\S*$/u.test(product ?? '')))
     const ordered = isVariety ? `${variety} ${product}` : name
-    const singular = removeEndings(ordered).replace(/,/g, '')
+    const singular = removeEndings(ordered).replace(/[,()]/g, '').replace(/^dry /, 'dried ')
     const findSynonym = (text: string) => getSynonyms().get(toDistinctFormKey(text))
     const [, first = '', rest = ''] = /^(\S+) (.+)/.exec(singular) ?? []
     const ofVariety = ITEM_WORDS.varieties.has(first) && findSynonym(rest)
@@ -101,9 +106,7 @@ const getSpellingLister = cacheByVocabulary(() =>
     const [, product, last] = /^([^,(]+)(?:, | \()([\p{L}-]+)\)?$/u.exec(folded) ?? []
     const [, first = '', rest = ''] = /^(\S+) (.+)/.exec(product ? `${last} ${product}` : folded) ?? []
     const stem = toBaseForm(first)
-    const varieties = [first, ...['', 'e', 'er', 'es', 'en'].map(ending => stem + ending)].filter(
-      word => ITEM_WORDS.varieties.has(word) || ITEM_WORDS.preparations.has(word)
-    )
+    const varieties = [first, ...['', 'e', 'er', 'es', 'en'].map(ending => stem + ending)].filter(isAdjective)
     const varied = varieties.flatMap(word =>
       listSynonyms(rest).flatMap(noun => [`${word} ${noun}`, `${noun}, ${word}`])
     )
@@ -147,6 +150,8 @@ export const createProductKey =
       const key = toNameKey(toProductName(product))
       const isPreserved = isTinned
         ? isListed('freshOrTinned', product)
-        : unit && isSpoonOrCup(unit) && isListed('freshOrGround', product)
+        : unit &&
+          ((isSpoonOrCup(unit) && isListed('freshOrGround', product)) ||
+            (toCanonicalUnit(unit) === 'tsp' && isListed('leafOrSeed', product)))
       return isPreserved ? `${key}\npreserved` : key
     })

@@ -1,6 +1,7 @@
 /** Reads the decoded lines of a typed or imported text: classifies them, and reads each item below its headings. */
 
 import type { Language } from '../i18n/languages.ts'
+import { hasAnyPrice } from '../model/prices/price.ts'
 import type { FieldValidationResult } from '../shared/field-error.ts'
 import { foldCaseAndAccents, hasVisibleCharacters } from '../shared/text.ts'
 import { isSizeUnit } from './amounts/sizes.ts'
@@ -23,9 +24,9 @@ import { type ClassifiedLine, isItemLine, isPlainLine } from './outline/line-rol
 import { classifyLines } from './outline/outline.ts'
 import { findOwnLayout } from './outline/own-layouts.ts'
 import { isPriceForEachDoubtful, PRICE_FOR_EACH_DOUBT } from './prices/doubts.ts'
-import { extractPrice } from './prices/prices.ts'
+import { extractPrice, stripPrice } from './prices/prices.ts'
 import { moveMeasuresToNote } from './recipes/bracketed-measures.ts'
-import { dropSettledAmountDoubts, readAsIngredients, withoutForeignPrice } from './recipes/ingredient-entries.ts'
+import { dropSettledAmountDoubts, readAsIngredients } from './recipes/ingredient-entries.ts'
 import { classifyRecipeLines } from './recipes/outline.ts'
 import { looksLikeRecipe, moveRecipeSizesToNotes } from './recipes/sizes.ts'
 import { isInRecipe, readPossibleTitle, splitByRecipe, type TextRecipe } from './recipes/splitting.ts'
@@ -101,11 +102,8 @@ export function readLine(
   return { value: { items: [whole.value], others: canSplit && areSeveral ? items : [] } }
 }
 
-export function readText(
-  decoded: DecodedText,
-  { shops = [], aisleNames, language = 'en', hasTitle, ...options }: TextReadOptions,
-  isFile: boolean
-): TextReading {
+export function readText(decoded: DecodedText, readOptions: TextReadOptions, isFile: boolean): TextReading {
+  const { shops = [], aisleNames, language = 'en', hasTitle, ...options } = readOptions
   const ownLayout = findOwnLayout(decoded.lines, { shops, aisleNames })
   const ownShops = ownLayout?.shops ?? []
   const places = createKnownPlaces({ shops, aisleNames }, ownShops)
@@ -197,8 +195,17 @@ export function readText(
   const isSettled = (entry: ParsedLine, text: string) =>
     isFile || text === '' || (ownLayout && !hasInlineNotes && text.endsWith(entry.name))
   const isIngredient = (entry: ParsedLine) => recipes.some(recipe => isInRecipe(entry, recipe))
+  // A recipe's prices are those of its author's shops, for the part that it uses.
+  const priced = new Set(
+    reading.entries.flatMap(entry => (hasAnyPrice(entry) && isIngredient(entry) ? entry.line : []))
+  )
+  const unpriced = decoded.lines.map(line =>
+    priced.has(line.line) ? { ...line, content: stripPrice(line.content, options.expectedCurrency) } : line
+  )
+  if (unpriced.some(({ content }, index) => content !== decoded.lines[index]?.content))
+    return readText({ ...decoded, lines: unpriced }, readOptions, isFile)
   const entries = moveRecipeSizesToNotes(reading, lines, ownLayout !== undefined).map((entry, index) => {
-    if (isIngredient(entry)) return withoutForeignPrice(entry, options.expectedCurrency)
+    if (isIngredient(entry)) return entry
     const text = reading.texts[index] ?? ''
     // Outside a recipe, `6 yoghurts (125 g)` gives a size.
     const isMeasured = isDivisible(entry.unit) && !isSettled(entry, text)

@@ -21,13 +21,21 @@ export function mergeNotes(existing: string, added: string): string | undefined 
   return hasMoreCodePointsThan(merged, MAX_NOTE_LENGTH) ? undefined : merged
 }
 
-/** A dish's `optional` stays only if the other row says so too. */
-function dropUnsharedOptional({ note, needs }: Row, other: Row): string {
-  if (other.note.split('\n').some(line => OPTIONAL_NOTES.includes(line))) return note
-  const optional = needs.flatMap(({ words = [] }) => words.filter(line => OPTIONAL_NOTES.includes(line)))
+/** Returns whether a line of a note is the size of a dish's pieces. */
+export const isSizeNote = (line: string): boolean =>
+  /^(?:\S+[ -])?(?:small|medium|large|big|jumbo|klein|gro[ßs]|mitt(?:el|ler)|grande|peque|m[eé]di[aoi])\S*$/i.test(line)
+
+/** A dish's `optional` or `small` would seem to hold for the whole row, so it stays only if the other row agrees. */
+function dropUnsharedWords({ note, needs }: Row, other: Row): string {
+  const others = other.note.split('\n')
+  const isUnshared = (line: string) =>
+    OPTIONAL_NOTES.includes(line)
+      ? !others.some(otherLine => OPTIONAL_NOTES.includes(otherLine))
+      : isSizeNote(line) && !others.includes(line) && getTotal(other).length > 0
+  const dropped = needs.flatMap(({ words = [] }) => words.filter(isUnshared))
   return note
     .split('\n')
-    .filter(line => !optional.includes(line))
+    .filter(line => !dropped.includes(line))
     .join('\n')
 }
 
@@ -64,7 +72,7 @@ function listRemainingNeeds(row: Row, other: Row): Need[] {
 
 /** Puts the needs and notes of two rows together, and leaves the price to the caller. Undefined if the notes are too long. */
 export function mergeNeeds(row: Row, added: Row): Row | undefined {
-  const note = mergeNotes(dropUnsharedOptional(row, added), dropUnsharedOptional(added, row))
+  const note = mergeNotes(dropUnsharedWords(row, added), dropUnsharedWords(added, row))
   if (note === undefined) return undefined
   const needs = joinNeeds([...listRemainingNeeds(row, added), ...listRemainingNeeds(added, row)])
   if (!row.editedTotal && !added.editedTotal) return { needs, note }

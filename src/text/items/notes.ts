@@ -47,6 +47,8 @@ export const splitOffPreparation: NoteSplitter = (text, unit) => {
         isIngredient && areOnlyDescriptorWords(note.split(/,? /, 2).map(foldCaseAndAccents)) && isPreparation(clause)
       )
     if (/^(?:lim|lemon|[ln]aranja)/.test(last) && ITEM_WORDS.citrusParts.has(clause)) return hasAmount
+    // As in a recipe, a longer bracket is a sentence, and names no variety.
+    if (/^\((?:[^\d ,]+ ){3,}[^\d ,]+\)$/.test(note) && !ITEM_WORDS.varieties.has(getFirstWord(clause))) return true
     // `presente, para a Ana` is another item than `presente`.
     if (isMeasured && clause.includes(' ') && ITEM_WORDS.purposes.has(getFirstWord(clause))) return true
     const isVariety = !isMeasured && ITEM_WORDS.soldPrepared.has(last) && ITEM_WORDS.preparations.has(clause)

@@ -9,11 +9,20 @@ const CHOICE = /^(.*?[^\s/-])( (?:or|ou|o|oder) | ?\/ ?)(?![^(]*\))(\S.*)$/
 /** Splits `butter or ghee`, `olive oil or corn oil` and `olive or corn oil`. In doubt, both stay in the name. */
 export function splitOffAlternative(name: string): { name: string; alternative: string } | undefined {
   const [, first = '', separator = '', second = ''] = CHOICE.exec(name) ?? []
-  if (!/\p{L}{2}$/u.test(first) || isEveryWordDescriptor(foldCaseAndAccents(first))) return undefined
+  if (!/\p{L}{2}$/u.test(first)) return undefined
   const alternative = `${separator}${second}`.trim()
+  if (isEveryWordDescriptor(foldCaseAndAccents(first))) {
+    // `light or dark brown sugar`
+    const [, other = '', product] = /^(\S+) (.+)/.exec(second) ?? []
+    const isPair = product && !first.includes(' ') && isEveryWordDescriptor(foldCaseAndAccents(other))
+    return isPair ? { name: `${first} ${product}`, alternative } : undefined
+  }
   const [noun = '', ownNoun = ''] = [second, first].map(text => text.slice(text.lastIndexOf(' ') + 1))
   if (second.includes(' ') && isListed('withSharedNoun', `${first} ${noun}`))
     return { name: `${first} ${noun}`, alternative }
-  const isComplete = /^\p{L}{3,}$|^\d/u.test(second) || foldCaseAndAccents(noun) === foldCaseAndAccents(ownNoun)
+  const isComplete =
+    /^\p{L}{3,}$|^\d/u.test(second) ||
+    foldCaseAndAccents(noun) === foldCaseAndAccents(ownNoun) ||
+    isListed('nouns', ownNoun)
   return isComplete ? { name: first, alternative } : undefined
 }

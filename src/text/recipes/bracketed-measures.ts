@@ -4,7 +4,6 @@ import type { Language } from '../../i18n/languages.ts'
 import { formatQuantityWithUnit, isValidQuantity, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
 import { sumAmounts } from '../../model/amounts/sums.ts'
 import { type Amount, convertQuantity } from '../../model/amounts/units.ts'
-import { hasAnyPrice } from '../../model/prices/price.ts'
 import { isNoteTooLong, joinNote } from '../../model/row/columns.ts'
 import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { parseAmountText } from '../amounts/amount.ts'
@@ -65,6 +64,6 @@ export function readRecipeMeasures<E extends ParsedLine>(entry: E, written: stri
   if (!product || !isOneContainer || !isInContainer({ name: '', unit: container }))
     return moveMeasuresToNote(entry, written, language)
   const name = `${product} (${formatQuantityWithUnit(entry.thousandths, entry.unit, language)})`
-  const fits = !hasMoreCodePointsThan(name, MAX_TEXT_FIELD_LENGTH) && !hasAnyPrice(entry)
+  const fits = !hasMoreCodePointsThan(name, MAX_TEXT_FIELD_LENGTH)
   return fits ? { ...entry, thousandths: QUANTITY_SCALE, unit: container.toLowerCase(), name } : entry
 }

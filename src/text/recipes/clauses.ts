@@ -39,14 +39,16 @@ const getKitchenRemarkRegex = cacheByVocabulary(() => {
 })
 
 export const isPreparationWord = (word: string): boolean =>
-  ITEM_WORDS.preparations.has(word) || PRODUCT_WORDS.kitchenOnly.has(word)
+  [ITEM_WORDS.preparations, PRODUCT_WORDS.kitchenOnly, PRODUCT_WORDS.cutting].some(list => list.has(word))
 
 /** Returns whether a text starts with a purpose or an instruction: `for the pan`, `to taste`, `cut into strips`. */
 export const isKitchenRemark = (text: string): boolean =>
   getKitchenRemarkRegex().test(stripPunctuation(foldCaseAndAccents(text)))
 
 export const parseClauseMeasure = (text: string): Amount | undefined =>
-  parseAmountText(text.replace(/^(?:plus |mais |más |[+~≈à] ?)| (?:in )?total$/g, ''))
+  /[\d¼-¾⅐-⅞ ]/.test(text)
+    ? parseAmountText(text.replace(/^(?:plus |mais |más |[+à] ?)| (?:in )?total$/g, ''))
+    : undefined
 
 const startsWithAny = (words: readonly string[], list: WordSet): boolean =>
   list.has(words[0] ?? '') || list.has(words.slice(0, 2).join(' '))
@@ -56,7 +58,8 @@ function isStep(words: readonly string[]): boolean {
   const text = words.join(' ')
   const [verb = '', next] = words.filter(word => !isAdverb(word))
   const isListed = (list: WordSet) =>
-    list.has(text) || (list.has(verb) && (next === undefined || ITEM_WORDS.and.has(next)))
+    list.has(text) ||
+    (list.has(verb) && (next === undefined || ITEM_WORDS.and.has(next) || ITEM_WORDS.remarks.has(next)))
   return (
     [PRODUCT_WORDS.kitchenOnly, PRODUCT_WORDS.kitchenClauses].some(isListed) ||
     isKitchenRemark(text) ||
@@ -84,13 +87,15 @@ function classify(text: string): ClauseKind {
   const words = ITEM_WORDS.and.has(all[0] ?? '') ? all.slice(1) : all
   const folded = words.join(' ')
   const isSize = isSizeWord(text) || (UNIT_WORDS.sizes.has(text) && !isPreparationWord(folded))
-  if (PRODUCT_WORDS.optional.has(folded) || (startsWithAny(words, PRODUCT_WORDS.optional) && !/\d/.test(text)))
+  if (PRODUCT_WORDS.optional.has(folded) || (startsWithAny(words, PRODUCT_WORDS.optional) && !/\d|using/.test(text)))
     return 'optional'
   if (parseClauseMeasure(text)) return 'measure'
   if (isStep(words)) return 'kitchen'
   if (isSize || PRODUCT_WORDS.qualities.has(folded)) return 'remark'
   if (startsWithAny(words, ITEM_WORDS.remarks) || /^(?:i|we|from \d\S*) /.test(folded)) return 'remark'
-  if (isHandling(words)) return 'kitchen'
+  if (isHandling(words) || ITEM_WORDS.purposes.has(words[0] ?? '')) return 'kitchen'
+  // `salted or unsalted` leaves the choice.
+  if (words.some(word => /^(?:or|oder|ou)$/.test(word))) return 'remark'
   // An unknown participle may name a variety: `cherries, candied`.
   const isSentence = words.length > MAX_VARIETY_WORDS && !startsWithAny(words, ITEM_WORDS.varieties)
   return isSentence || isRemark(folded) ? 'remark' : 'variety'
@@ -107,6 +112,9 @@ export function splitIntoClauses(text: string): Clause[] {
     const clause = part.replace(/^[ .:–—-]+| +$/g, '').replace(AMOUNT_WITH_PURPOSE, '$1')
     if (index % 2 === 1 || clause === '') continue
     const own = classify(clause)
+    // `(basil, dill)` gives examples.
+    if (own === 'variety' && depth > 0 && previous?.kind === own && !isDescription(foldCaseAndAccents(clause)))
+      previous.kind = 'remark'
     // `such as basil, dill` is one remark, and in `plus more to serve, optional` only that is optional.
     const continues =
       own === 'variety'

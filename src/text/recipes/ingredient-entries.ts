@@ -1,7 +1,6 @@
 // Applies the step from a line to its product to the entries of a reading.
 
 import type { Language } from '../../i18n/languages.ts'
-import { resolveCurrency } from '../../model/prices/currency.ts'
 import type { ParsedLine } from '../items/line.ts'
 import type { LineRemark } from '../remarks.ts'
 import { withVocabulary } from '../words/vocabulary.ts'
@@ -29,22 +28,10 @@ export function readAsIngredients(
   return { entries: items.map(({ entry }) => entry), texts: items.map(({ text }) => text) }
 }
 
-/** A recipe from abroad may state what its ingredients cost there. */
-export function withoutForeignPrice<E extends ParsedLine>(entry: E, expectedCurrency = ''): E {
-  const { currency, price, pricePer, shelfPrice, shelfUnit, isBasisAssumed, ...unpriced } = entry
-  const isForeign = currency && expectedCurrency && resolveCurrency(currency, expectedCurrency) !== expectedCurrency
-  return isForeign ? (unpriced as E) : entry
-}
-
-/** Removes the doubts about a number in a name, where that has become the ingredient's amount, and about a dropped price. */
+/** Removes the doubts about a number in a name, where that has become the ingredient's amount. */
 export const dropSettledAmountDoubts = (doubts: readonly LineRemark[], entries: readonly ParsedLine[]): LineRemark[] =>
   doubts.filter(
     ({ line, why }) =>
-      !entries.some(
-        entry =>
-          entry.line === line &&
-          (why.key === 'doubt.js.priceForEach'
-            ? entry.price === undefined
-            : why.key === 'doubt.js.amountInName' && entry.explicit.quantity && !/[\d¼-¾]/.test(entry.name))
-      )
+      why.key !== 'doubt.js.amountInName' ||
+      !entries.some(entry => entry.line === line && entry.explicit.quantity && !/[\d¼-¾]/.test(entry.name))
   )

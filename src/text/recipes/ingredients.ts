@@ -10,6 +10,7 @@ import { type ParsedLine, type ParsedQuickEntryItem, parseItemLine, stripMarkers
 import { ONLY_LIST_MARKERS_REGEX } from '../markup/bullets-and-checkboxes.ts'
 import { decodeTextLines } from '../markup/text-lines.ts'
 import { parseHeadingMarks } from '../outline/headings.ts'
+import { stripPrice } from '../prices/prices.ts'
 import type { TextReading } from '../reader.ts'
 import { withVocabulary } from '../words/vocabulary.ts'
 import { dropSettledAmountDoubts, readAsIngredients } from './ingredient-entries.ts'
@@ -48,7 +49,7 @@ export function readIngredients(ingredients: readonly string[], language: Langua
     const heading = findSectionHeading(ingredients, index)
     if (heading) reading.asides.push({ line, text: heading.text, kind: 'section' })
     if (heading || !hasVisibleCharacters(written) || ONLY_LIST_MARKERS_REGEX.test(written)) continue
-    const { value } = withVocabulary(language, () => parseItemLine(written.replace(/:$/, '')))
+    const { value } = withVocabulary(language, () => parseItemLine(stripPrice(written).replace(/:$/, '')))
     const { text, doubt, ...item } = value ?? toLiteralItem(written)
     reading.entries.push({ note: '', ...item, done: false, line })
     reading.texts.push(text)
@@ -58,13 +59,13 @@ export function readIngredients(ingredients: readonly string[], language: Langua
   return { ...reading, ...items, doubts: dropSettledAmountDoubts(reading.doubts, items.entries) }
 }
 
-/** Returns the first text in `written` that, parsed alone, gives this item. If none does, formats the item anew. */
+/** Returns the first text in `written` that, parsed alone, gives this item. If none does, formats the item. */
 function toIngredient(entry: ParsedLine, written: string[], language: Language): string {
   const plain = formatItemAsQuickEntry({ ...entry, done: false }, language)
   const readsBack = (line: string) => {
     const [item, second] = readIngredients([line], language).entries
     const isSame = item?.name === entry.name && item.thousandths === entry.thousandths && item.unit === entry.unit
-    return !second && isSame && (entry.price !== undefined || item.price === undefined)
+    return !second && isSame
   }
   return written.map(line => line.replace(/\s+/g, ' ')).find(readsBack) ?? plain
 }

@@ -6,8 +6,9 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import { parseNameAndAmount } from '../amounts/named-amount.ts'
 import { QUANTITY_REGEX_SOURCE } from '../amounts/quantity-pattern.ts'
 import { maskSizes } from '../amounts/sizes.ts'
+import { toUnitKey } from '../amounts/units.ts'
 import { isListed, toProductStem } from '../product-names.ts'
-import { ITEM_WORDS, PRODUCT_WORDS, toPattern } from '../words/index.ts'
+import { getLastWord, ITEM_WORDS, PRODUCT_WORDS, toPattern, UNIT_WORDS } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
 
 /** `finely grated zest and juice of` has six. */
@@ -43,6 +44,16 @@ function parseLength(text: string): NamedAmount | undefined {
 
 /** Parses a name in which the reader of lines has found no amount. */
 export const parseInnerAmount = (name: string): NamedAmount | undefined => parseFruit(name) ?? parseLength(name)
+
+/** Parses a small unit without its number: `dash nutmeg`, `Zimt Prise`. */
+export function parseImpliedAmount(text: string): NamedAmount | undefined {
+  const words = text.split(' ')
+  const index = [0, words.length - 1].find(end => PRODUCT_WORDS.pinches.has(toUnitKey(words[end] ?? '')))
+  // `chocolate drops` and `lemon drizzle` are products.
+  if (index === undefined || words.length < 2 || (index > 0 && !UNIT_WORDS.impliesOne.has(getLastWord(text))))
+    return undefined
+  return parseNameAndAmount(['1', ...words.splice(index, 1), ...words].join(' '))
+}
 
 /** Returns whether a text has a number that may be an amount, unlike those of `00 flour`, `2% milk` and `5 spice`. */
 export const mayHideAmount = (text: string): boolean => /(?:^|[ (])[1-9¼-¾⅐-⅞][\d.,/]*-? ?\p{L}/u.test(maskSizes(text))

@@ -15,6 +15,7 @@ import {
 import { findServings } from '../outline/servings.ts'
 import { getFirstWord, getLastWord, hasCapitalisedNouns, OUTLINE_WORDS, toPattern } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { isStaple } from './staples.ts'
 
 const buildLead = (): string => `(?:${toPattern(OUTLINE_WORDS.factLeads)} )?`
 const getLabelledFactRegex = cacheByVocabulary(
@@ -73,6 +74,9 @@ function getSectionWords(line: ClassifiedLine): string {
   const isBare = isPlainLine(line) && !isListEntry(line) && !/^\d|["@]|:./.test(stripMarkdownEmphasis(line.content))
   return isBare || line.heading?.kind === 'section' ? toHeadingWords(line.content) : ''
 }
+
+const mayBeTitle = (line: ClassifiedLine): boolean =>
+  isPlainLine(line) && /^\p{Lu}[^\d@:,]*$/u.test(line.content) && !isSentence(line.content) && !isStaple(line.content)
 
 /** How many lines above a recipe's ingredients are searched for its title. */
 const MAX_INTRODUCTION_LINES = 20
@@ -162,7 +166,35 @@ function classifySteps(lines: Lines, start: number): void {
   }
 }
 
+/**
+ * Marks the titles that state their servings, as in `Pancakes (serves 4)`, and those of further recipes: the line above a
+ * second `Serves 2` or `Ingredients`.
+ */
+function classifyTitles(lines: Lines): void {
+  const seen = new Set<string>()
+  for (const [index, line] of lines.entries()) {
+    const [{ content }, previous, words] = [line, lines[index - 1], getSectionWords(line)]
+    const leadsToItems = lines.slice(index + 1, index + 3).some(isIngredient)
+    const fact = words ? /[(–—] ?(\p{L}.+)/u.exec(content)?.[1] : undefined
+    if (
+      fact &&
+      isRecipeFact(fact) &&
+      (index === 0 || ((seen.size > 0 || line.startsParagraph) && leadsToItems && findServings(fact)))
+    ) {
+      line.heading = toTitle(toUnmarkedHeading(content))
+      seen.add('servings')
+      continue
+    }
+    const opening = isIngredientsHeading(words) ? words : isRecipeFact(content) && findServings(content) && 'servings'
+    if (!opening) continue
+    if (seen.has(opening) && leadsToItems && previous && mayBeTitle(previous))
+      previous.heading = toTitle(toUnmarkedHeading(previous.content))
+    seen.add(opening)
+  }
+}
+
 export function classifyRecipeLines(lines: Lines, places: KnownPlaces): void {
+  classifyTitles(lines)
   let isRecipe = false
   /** `Massa` above an amount may be a part of the recipe, or an ingredient. */
   const possibleParts: ClassifiedLine[] = []
@@ -209,9 +241,8 @@ export function classifyRecipeLines(lines: Lines, places: KnownPlaces): void {
     else if (isRecipe && getNumberedStepRegex().test(content) && /^\S+ \p{Lu}.* .*\.$/u.test(content)) markAsStep(line)
     else if (isRecipe && OUTLINE_WORDS.recipeParts.has(words) && isCapitalised(content) && hasAmount(next))
       possibleParts.push(line)
-    // `Pancakes (serves 4)`
-    else if (index === 0 && words && isRecipeFact(/[(–—] ?(\p{L}.+)/u.exec(content)?.[1] ?? ''))
-      line.heading = toTitle(toUnmarkedHeading(content))
+    // A further dish, or a part of this one.
+    else if (isRecipe && line.startsParagraph && mayBeTitle(line) && hasAmount(next)) line.mayBeHeading = true
   }
   const isDivided = possibleParts.length > 1 && possibleParts[0] === lines.find(isItemLine)
   for (const line of possibleParts) {

@@ -37,8 +37,10 @@ const isSoldPrepared = (words: readonly string[]): boolean =>
 function isDoneAtHome(preparation: readonly string[], noun: string, words: readonly string[]): boolean {
   const isFresh = PRODUCT_WORDS.freshly.has(preparation[0] ?? '')
   const isCertain = [...preparation, preparation.join(' ')].some(word => PRODUCT_WORDS.kitchenOnly.has(word))
-  if (isSoldPrepared(words) && !isFresh) return false
-  return isFresh || isCertain || preparation.some(word => /.ly$/.test(word)) || isListed('preparedAtHome', noun)
+  const [hasAdverb, isKnown] = [preparation.some(word => /.ly$/.test(word)), isListed('preparedAtHome', noun)]
+  if (isFresh || (hasAdverb && isKnown)) return true
+  const isCut = preparation.every(word => PRODUCT_WORDS.cutting.has(word) || leadsToPreparation(word))
+  return !isSoldPrepared(words) && (isCertain || hasAdverb || isKnown || isCut)
 }
 
 const toWords = (name: string): string[] => name.split(' ').map(word => foldCaseAndAccents(word).replace(/,$/, ''))

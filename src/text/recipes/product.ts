@@ -2,15 +2,14 @@
 // What is done in the kitchen stays in the recipe.
 
 import type { Language } from '../../i18n/languages.ts'
-import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
-import { type Amount, ONE_PIECE } from '../../model/amounts/units.ts'
-import { hasAnyPrice } from '../../model/prices/price.ts'
+import { isValidQuantity, QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { type Amount, convertQuantity, ONE_PIECE } from '../../model/amounts/units.ts'
 import { isNoteTooLong, splitNote } from '../../model/row/columns.ts'
-import { OPTIONAL_NOTES } from '../../model/row/merge.ts'
+import { isSizeNote, OPTIONAL_NOTES } from '../../model/row/merge.ts'
 import { foldCaseAndAccents, hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { parseAmountText } from '../amounts/amount.ts'
 import { parseNameAndAmount } from '../amounts/named-amount.ts'
-import { isDivisible, isKitchenMeasure, isSpoonOrCup } from '../amounts/units.ts'
+import { isDivisible, isKitchenMeasure, isSpoonOrCup, isWeightOrVolume } from '../amounts/units.ts'
 import type { ParsedLine } from '../items/line.ts'
 import { isListed, isTin, toProductName, toProductStem } from '../product-names.ts'
 import { isDescription, isDescriptor, isEveryWordDescriptor } from '../words/descriptions.ts'
@@ -19,7 +18,7 @@ import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { splitOffAlternative } from './alternatives.ts'
 import { readRecipeMeasures } from './bracketed-measures.ts'
 import { type Clause, joinClauses, parseClauseMeasure, splitIntoClauses, splitOffClauses } from './clauses.ts'
-import { mayHideAmount, moveTrailingUnit, parseInnerAmount } from './inner-amounts.ts'
+import { mayHideAmount, moveTrailingUnit, parseImpliedAmount, parseInnerAmount } from './inner-amounts.ts'
 import { isQuality, removePreparation, splitOffQuality } from './preparation.ts'
 import { moveSizeToNote } from './sizes.ts'
 import { isSeasoning, isStaple } from './staples.ts'
@@ -44,7 +43,8 @@ function readLead({ head, clauses }: Parts): Parts {
   const [lead = '', optional, vague] = getLeadRegex().exec(head) ?? []
   const rest = head.slice(lead.length)
   const all: Clause[] = optional ? [...clauses, { text: optional, kind: 'optional', isBracketed: false }] : clauses
-  const found = parseInnerAmount(rest) ?? (lead === '' ? undefined : parseNameAndAmount(rest))
+  const found =
+    parseInnerAmount(rest) ?? parseImpliedAmount(rest) ?? (lead === '' ? undefined : parseNameAndAmount(rest))
   if (found) return { head: found.name, amount: found, clauses: all }
   const measured = vague ? parseNameAndAmount(`2 ${rest}`) : undefined
   // In `salt, about 1 tsp`, the clause is the amount.
@@ -76,6 +76,8 @@ function isSecondCount({ text, kind }: Clause, amount: Amount | undefined): bool
   return measure ? !isDivisible(measure.unit) : /^(?:\p{L}+ )?\d+ \p{L}{2}/u.test(text)
 }
 
+const LENGTH = /^thumb|[\d¼-¾ -](?:cm|in|inch|inches)$/i
+
 /** Takes everything off the head that does not name the product. */
 function readHead({ head, amount, clauses }: Parts): Parts {
   const { name: first = head, alternative = '' } = splitOffAlternative(head) ?? {}
@@ -86,8 +88,12 @@ function readHead({ head, amount, clauses }: Parts): Parts {
   // The amount of `2 egg yolks` holds for the eggs, but that of `1 tsp lemon zest` needs its note.
   const whole = getWholeProducts().get(toProductStem(product))
   const remarks = [quality, whole && amount?.unit !== '' ? product : '', alternative].filter(Boolean).map(toRemark)
+  const isLength = ({ text }: Clause) => LENGTH.test(text) && isListed('soldByLength', toProductName(product))
   const isRemark = (clause: Clause) =>
-    clause.kind !== 'kitchen' && (isQuality(clause.text, product) || isSecondCount(clause, amount))
+    clause.kind !== 'kitchen' && (isQuality(clause.text, product) || isSecondCount(clause, amount) || isLength(clause))
+  const spoons = whole && isListed('citrus', whole) && convertQuantity(counted.thousandths, counted.unit, 'tbsp')
+  // A fruit gives about a tablespoon of zest.
+  const fruits = spoons && { thousandths: Math.ceil(spoons / QUANTITY_SCALE) * QUANTITY_SCALE, unit: '' }
   // `spring onions (scallions)`
   const others = clauses.filter(
     ({ text }) => toProductStem(toProductName(text)) !== toProductStem(toProductName(product))
@@ -95,7 +101,7 @@ function readHead({ head, amount, clauses }: Parts): Parts {
   return {
     // Without an amount, `pepper` is the spice.
     head: whole ?? (amount?.unit === '' ? product.replace(/^pepper$/i, '$&s') : product),
-    amount: amount && counted,
+    amount: amount && (fruits || counted),
     clauses: [
       ...splitIntoClauses(sized.note),
       ...remarks,
@@ -113,6 +119,14 @@ function splitEntry({ name, thousandths, unit, explicit }: ParsedLine, remark: s
       : clause
   )
   const parts = { head, amount: undefined, clauses: [...clauses, ...noted] }
+  // `2 x 500 g mince` is a weight, but `2 x 150 g steaks` are counted.
+  const each = explicit.quantity && unit === '' && /^\d.*[^s]$/.test(head) && parseNameAndAmount(head)
+  if (each && isWeightOrVolume(each.unit) && isValidQuantity((each.thousandths * thousandths) / QUANTITY_SCALE))
+    return {
+      ...parts,
+      head: each.name,
+      amount: { thousandths: (each.thousandths * thousandths) / QUANTITY_SCALE, unit: each.unit }
+    }
   // `a bit of salt` has no amount.
   const isVague = unit === '' && thousandths === QUANTITY_SCALE && getLeadRegex().exec(head)?.[2]
   return explicit.quantity && !isVague ? { ...parts, amount: { thousandths, unit } } : readLead(parts)
@@ -121,16 +135,17 @@ function splitEntry({ name, thousandths, unit, explicit }: ParsedLine, remark: s
 function joinParts({ head, amount, clauses }: Parts): { name: string; lines: string[]; amount: Amount | undefined } {
   const select = (...kinds: Clause['kind'][]) => clauses.filter(({ kind }) => kinds.includes(kind))
   const name = joinClauses(head, select('variety', 'measure'))
-  const remarks = select('remark')
-    .map(({ text }) => text)
-    .join(', ')
+  const texts = select('remark').map(({ text }) => text)
+  // A size has its own line, which goes if the row gets pieces of another size.
+  const size = isSizeNote(texts[0] ?? '') ? (texts.shift() as string) : ''
+  const remarks = texts.join(', ')
   const [optional = ''] = select('optional').map(
     ({ text }) => OPTIONAL_NOTES.find(note => note === text.toLowerCase()) ?? 'optional'
   )
   // As one piece, an amount that cannot be read adds up with others, and scales.
   return {
     name,
-    lines: [remarks, optional],
+    lines: [size, remarks, optional],
     amount: amount ?? (mayHideAmount(`${name} ${remarks}`) ? ONE_PIECE : undefined)
   }
 }
@@ -187,13 +202,11 @@ function splitEach<E extends Entry>(entry: E, written: string, language: Languag
 }
 
 /**
- * Returns what to buy for an ingredient: one item, or one for each product. A quoted name stays as it is, and so does that
- * of a line with a price.
+ * Returns what to buy for an ingredient: one item, or one for each product. A quoted name stays as it is.
  * @param written the entry's text; empty for a quoted name
  */
 export function readProducts<E extends Entry>(entry: E, written: string, language: Language): E[] {
   if (written === '') return [entry]
-  if (hasAnyPrice(entry)) return [readRecipeMeasures(entry, written, language)]
   return (
     splitEach(entry, written, language) ??
     splitSeasonings(entry, written, language) ?? [readProduct(entry, written, language)]

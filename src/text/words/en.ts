@@ -49,7 +49,9 @@ export const itemWords = {
   /** Those and these can be halved: `meia melancia`, unlike `meia calça`. */
   halved: 'melon, chicken',
   /** Foods whose preparation is a variety, except in a recipe: `bread, sliced`. */
-  soldPrepared: 'bread, cheese, ham, beef',
+  soldPrepared: `bread, cheese, ham, beef, minced veal, minced venison, minced mutton, minced steak, minced clam,
+    crushed pineapple, crushed ice, sliced cheese, shredded wheat, shredded suet, toasted sesame oil, seeded bread,
+    seeded loaf, seeded mustard, peeled prawn, peeled shrimp, shaved ice`,
   /** Words that say which one to buy. Those that are also products, such as `orange`, are left out. */
   varieties: `good, fresh, frozen, whole, ground, plain, organic, dry, raw, ripe, small, medium, large, big, dark,
     white, black, brown, green, yellow, red, hard, soft, thick, thin, lean, low, low-fat, half-fat, fat-free,
@@ -77,10 +79,10 @@ export const itemWords = {
   /** These start a description, and never a name. */
   qualifiers: 'at, in, on, no, without, size, each',
   /** So do these, whose description is a note. */
-  remarks: `plus, or, such, about, approx, approximately, around, into, if, like, preferably, ideally, any, either, but,
-    not, then, see, depending, enough, minus, including, which, you, available, eg, e.g, ie, weighing, according,
+  remarks: `plus, or, such, about, approx, approximately, around, into, if, like, preferably, ideally, any, either,
+    but, not, then, see, depending, enough, minus, including, which, you, available, eg, e.g, ie, weighing, according,
     discard, keeping, kept, both, etc, zest, wedges, shavings, ready to, only, left, room temp, more to, more for,
-    more as, more if`,
+    more as, more if, urgent, urgently, important, asap, today, tomorrow, maybe, unless, when, please, on offer`,
   /** These are a note even without a comma. */
   closingRemarks: `to taste, to serve, to garnish, to decorate, to finish, as needed, as required, as necessary,
     as desired, if needed, if desired, optional, for serving, for garnish, for dusting, for greasing, for frying,
@@ -139,7 +141,8 @@ export const productWords = {
   /** As written: more sizes of a piece than ../recipes/sizes.ts has. */
   sizes: '',
   /** Before a name, these stand for an amount. */
-  vagueAmounts: 'a little, a few, some, a bit of, bit of, sprinkle of, touch of, additional, more',
+  vagueAmounts: `a little, a few, some, a bit of, bit of, sprinkle of, touch of, additional, more, few, a couple of,
+    a handful of, a tiny, tiny`,
   optional: 'optional, optionally, if desired, if you like, if using',
   /** With these, an amount holds for each of several products. */
   each: 'each',
@@ -150,31 +153,36 @@ export const productWords = {
   ground: 'ground, cracked',
   /** Nothing is sold with these preparations. Besides `itemWords.preparations`, those follow a name. */
   kitchenOnly: `melted, softened, beaten, sifted, packed, lukewarm, boiling, chilled, cooled, room temperature,
-    squeezed, heaped, heaping, level, divided`,
+    squeezed, heaped, heaping, level, divided, whisked, warmed`,
+  /** These are done at home to any product, unless `soldPrepared` has it. */
+  cutting: `chopped, sliced, diced, minced, crushed, grated, peeled, shredded, cubed, halved, quartered, mashed, trimmed,
+    drained, rinsed, washed, torn, toasted, crumbled, snipped, shaved, julienned, smashed, seeded, deseeded, cored`,
   /** These start a remark that is for the kitchen. `…ing` stands for any word with that ending. */
   kitchenRemarks: `for the, for …ing, for garnish, plus more, plus extra, plus additional, plus a little, more to,
-    more for, extra for, or to taste, to your liking, to your taste, or more, or as needed, adjust, see, note, at room,
-    room temp, cut in, cut into, torn into, broken into, to top, to coat, to grease, to fry, to dust, to brush,
-    to sprinkle, to drizzle`,
+    more for, extra for, or to taste, to your liking, to your taste, or more, or as needed, adjust, see, note,
+    at room, room temp, cut in, cut into, torn into, broken into, to top, to coat, to grease, to fry, to dust,
+    to brush, to sprinkle, to drizzle, for topping, to thin, to desired, of choice, of your choice, recipe follows,
+    refer, divided use, spooned, measured, small dice, small diced, rough chopped, extra soft`,
   /** So are these, but only as a clause of their own. */
-  kitchenClauses: `seeded, deseeded, de-seeded, cored, stemmed, hulled, julienned, thawed, defrosted, cleaned,
-    scrubbed, smashed, whisked, warmed, crumbled, snipped, bruised, pressed, soft, ground to taste, fresh ground, s,
-    es`,
+  kitchenClauses: `de-seeded, stemmed, hulled, thawed, defrosted, cleaned, scrubbed, bruised, pressed, soft,
+    ground to taste, fresh ground, s, es, generous, levelled, leveled`,
   /** A purpose after these is part of the name, unless that is a staple's: `nata para montar`. */
   namingPurposes: '',
   /** These go from the name into the note. */
   qualities: `pure, ripe, very ripe, overripe, organic, free-range, pasture-raised, unbleached, good, good-quality,
-    good quality, high-quality, unwaxed`,
+    good quality, high-quality, unwaxed, extra virgin, extra-virgin, store-bought, homemade, quality`,
   /** Any preparation of these is done at home, unless `soldPrepared` has it. */
   preparedAtHome: `onion, shallot, scallion, garlic, clove, carrot, leek, celery, ginger, potato, tomato, pepper,
     capsicum, chili, chilli, chile, jalapeno, cucumber, zucchini, courgette, eggplant, aubergine, mushroom, cabbage,
     kale, spinach, lettuce, romaine, broccoli, cauliflower, fennel, radish, squash, asparagus, avocado, apple, pear,
     banana, mango, strawberry, lemon, lime, orange, zest, parsley, cilantro, coriander, basil, mint, dill, chive,
-    thyme, rosemary, sage, oregano, tarragon, herb, leaf, egg, butter, water, milk, cream, stock, broth, walnut, pecan,
-    hazelnut, pistachio, cashew, peanut, date, nutmeg, parmesan, feta, bacon`,
+    thyme, rosemary, sage, oregano, tarragon, herb, leaf, egg, butter, water, milk, cream, stock, broth, walnut,
+    pecan, hazelnut, pistachio, cashew, peanut, date, nutmeg, parmesan, feta, bacon, buttermilk, yogurt, yoghurt`,
   /** These are fresh unless a recipe says otherwise. */
   soldFresh: `parsley, cilantro, basil, mint, dill, chive, ginger, garlic, spinach, baby spinach, mushroom, tomato,
-    lemon juice, lime juice, strawberry, blueberry, raspberry, blackberry, broccoli, asparagus, green bean, kale`,
+    lemon juice, lime juice, strawberry, blueberry, raspberry, blackberry, broccoli, asparagus, green bean, kale,
+    coriander, thyme, rosemary, sage, tarragon, herb, lemon, lime, orange, orange juice, apple, pear, carrot,
+    cranberry, chilli, jalapeno, red chilli, green chilli, egg, rhubarb, lemongrass`,
   /** The lexicon's products that the lists above would take for a preparation. A test compares the two. */
   soldPrepared: `chopped tomato, diced tomato, crushed tomato, peeled tomato, crushed chilli, crushed chili,
     crushed red pepper, diced green chile, grated parmesan, hot pepper, mashed potato, minced onion, minced beef,
@@ -183,16 +191,25 @@ export const productWords = {
   /** These may leave their noun to the second of two choices: `olive or corn oil`. */
   withSharedNoun: `olive oil, vegetable oil, canola oil, sunflower oil, rapeseed oil, avocado oil, peanut oil,
     coconut oil, chicken stock, beef stock, vegetable stock, chicken broth, beef broth, vegetable broth, plain flour,
-    all purpose flour, corn tortilla, flour tortilla, lemon juice, lime juice, cherry tomato`,
+    all purpose flour, corn tortilla, flour tortilla, lemon juice, lime juice, cherry tomato, butter bean,
+    butter lettuce, milk chocolate, cream cheese, water chestnut, kosher salt, honey mustard`,
+  /** These end a name, so that a choice after them is another product: `honey or maple syrup`. */
+  nouns: `butter, ghee, oil, honey, syrup, sugar, flour, starch, salt, vinegar, sauce, stock, broth, milk, cream, yogurt,
+    yoghurt, cheese, water, juice, extract, powder, paste`,
   tins: 'tin, can',
   /** In a tin, these are another product. */
   freshOrTinned: 'tomato, pineapple, peach, pear, pumpkin, mushroom, potato, carrot, salmon, chicken',
   /** So are these in spoons: the German `Paprika`. */
   freshOrGround: '',
+  /** And these in teaspoons. */
+  leafOrSeed: 'coriander',
   /** The units that follow these products: `garlic cloves`. */
-  parts: `clove: garlic, bulb: garlic, head: garlic, stalk: celery lemongrass, stick: celery, rib: celery,
-    rasher: bacon, slice: bacon, wedge: lemon lime, sprig: thyme rosemary parsley mint dill oregano cilantro,
-    leaf: basil mint sage parsley cilantro thyme`,
+  parts: `clove: garlic, bulb: garlic fennel, head: garlic, stalk: celery lemongrass, stick: celery, rib: celery,
+    rasher: bacon, slice: bacon lemon lime, wedge: lemon lime,
+    sprig: thyme rosemary parsley mint dill oregano cilantro coriander sage basil tarragon,
+    leaf: basil mint sage parsley cilantro thyme coriander rosemary oregano tarragon spinach lettuce kale,
+    ball: mozzarella burrata, bunch: parsley coriander cilantro mint dill basil, piece: ginger,
+    floret: broccoli cauliflower`,
   /** A length before these is an amount, and not a size. */
   soldByLength: 'ginger, galangal, turmeric, cinnamon, horseradish, cucumber',
   /** A part that is not sold alone, and the name of what is. */
@@ -221,26 +238,33 @@ export const productWords = {
     guacamole, pesto, tzatziki`,
   dried: 'dried, dry, ground, powdered, granule, granulated',
   /** Names of one product, which share a row. */
-  synonyms: `pepper = black pepper = ground pepper = ground black pepper = cracked black pepper = black pepper powder =
-    cracked pepper = coarsely ground black pepper, mayonnaise = mayo, allspice = ground allspice,
-    semisweet chocolate chip = semi sweet chocolate chip, salt = table salt = fine salt = cooking salt,
-    sugar = white sugar = granulated sugar = granulated white sugar, flour = plain flour = all purpose flour,
-    onion = yellow onion = brown onion, spring onion = scallion = green onion,
-    icing sugar = powdered sugar = confectioners sugar = confectioners' sugar, cornflour = cornstarch = corn starch,
-    baking soda = bicarbonate of soda, parmesan = parmesan cheese, cheddar = cheddar cheese, feta = feta cheese,
-    mozzarella = mozzarella cheese, heavy cream = heavy whipping cream, chicken stock = chicken broth,
-    beef stock = beef broth, vegetable stock = vegetable broth, courgette = zucchini, aubergine = eggplant,
-    beef mince = minced beef = ground beef, parsley = flat leaf parsley = italian parsley,
-    grated parmesan = grated parmesan cheese = grated parmigiano reggiano, vanilla extract = vanilla = vanilla essence,
-    brown sugar = light brown sugar = soft brown sugar = light brown soft sugar, oil = cooking oil,
-    chopped tomato = diced tomato, cinnamon = ground cinnamon = cinnamon powder, cumin = ground cumin = cumin powder,
-    nutmeg = ground nutmeg, turmeric = ground turmeric = turmeric powder, paprika = ground paprika = paprika powder,
-    cayenne = cayenne pepper, ginger = ginger root = root ginger, bay leaf = dried bay leaf, breadcrumb = bread crumb,
-    panko = panko breadcrumb = panko bread crumb, yogurt = yoghurt, chilli = chili = chile,
-    red pepper flake = crushed red pepper flake = crushed red pepper, cocoa powder = unsweetened cocoa powder,
-    chicken breast = chicken breast fillet = boneless chicken breast = skinless chicken breast =
-    boneless skinless chicken breast = skinless boneless chicken breast, garlic powder = granulated garlic,
-    toilet roll = loo roll = toilet paper = loo paper, kitchen roll = paper towel`,
+  synonyms: `pepper = black pepper = fresh black pepper = ground pepper = ground black pepper = cracked black pepper =
+    black pepper powder = cracked pepper = coarsely ground black pepper, mayonnaise = mayo, allspice =
+    ground allspice, semisweet chocolate chip = semi sweet chocolate chip, salt = table salt = fine salt =
+    cooking salt, sugar = white sugar = granulated sugar = granulated white sugar, flour = plain flour =
+    all purpose flour, onion = yellow onion = brown onion, spring onion = scallion = green onion, icing sugar =
+    powdered sugar = confectioners sugar = confectioners' sugar = confectioner's sugar, cornflour = cornstarch =
+    corn starch, baking soda = bicarbonate of soda, parmesan = parmesan cheese = parmigiano reggiano, cheddar =
+    cheddar cheese, feta = feta cheese, mozzarella = mozzarella cheese, heavy cream = heavy whipping cream =
+    double cream = double heavy cream, chicken stock = chicken broth, beef stock = beef broth, vegetable stock =
+    vegetable broth = veggie stock, courgette = zucchini, aubergine = eggplant, beef mince = minced beef =
+    ground beef, parsley = flat leaf parsley = italian parsley, vanilla extract = vanilla = vanilla essence,
+    brown sugar = light brown sugar = soft brown sugar = light brown soft sugar, oil = cooking oil, chopped tomato =
+    diced tomato, cinnamon = ground cinnamon = cinnamon powder, cumin = ground cumin = cumin powder, nutmeg =
+    ground nutmeg, turmeric = ground turmeric = turmeric powder, paprika = ground paprika = paprika powder, cayenne =
+    cayenne pepper, ginger = ginger root = root ginger, bay leaf = dried bay leaf, breadcrumb = bread crumb, panko =
+    panko breadcrumb = panko bread crumb, yogurt = yoghurt, chilli = chili = chile = chilli pepper = chili pepper,
+    chilli powder = chili powder = chile powder, red pepper flake = chilli flake = chili flake = red chilli flake =
+    red chili flake = crushed red pepper flake = chilli flake = chili flake = red chilli flake = red chili flake =
+    crushed red pepper, cocoa powder = unsweetened cocoa powder, chicken breast = chicken breast fillet =
+    boneless chicken breast = skinless chicken breast = boneless skinless chicken breast =
+    skinless boneless chicken breast, garlic powder = granulated garlic, toilet roll = loo roll = toilet paper =
+    loo paper, kitchen roll = paper towel, egg = whole egg, cilantro = coriander leaf, oregano = dried oregano,
+    jalapeno = jalapeno pepper, ricotta = ricotta cheese, sriracha = sriracha sauce, bbq sauce = barbecue sauce,
+    rolled oat = old fashioned oat = old fashioned rolled oat, greek yogurt = plain greek yogurt = greek yoghurt,
+    cider vinegar = apple cider vinegar, rice vinegar = rice wine vinegar, white vinegar = distilled white vinegar,
+    self raising flour = self rising flour, red bell pepper = red capsicum, sweet paprika = sweet paprika powder,
+    chickpea = garbanzo bean, prawn = shrimp, arugula = rocket, pork mince = minced pork = ground pork`,
   /** A singular's ending, and then those of its plural that `stemWord` lacks. The next list has the exceptions. */
   plurals: '',
   notPlurals: ''

@@ -53,11 +53,12 @@ export function applyKnownNames(parsed: QuickEntryParseResult): QuickEntryParseR
 
 export function readEntryText(text: string, hasTitle = false): QuickEntryParseResult {
   const shops = [...readShopsOnPage(), ...knownToAccount.shops]
-  const expectedCurrency = readExpectedCurrency(querySelectorOrThrow(document, 'item-list'))
+  const list = querySelectorOrThrow(document, 'item-list')
   const parsed = parseQuickEntryText(text, {
     shops,
     aisleNames: readAisleNames(),
-    expectedCurrency,
+    expectedCurrency: readExpectedCurrency(list),
+    hasCurrency: list.hasAttribute('data-currency'),
     language: getInputLanguage(),
     hasTitle
   })

@@ -39,6 +39,7 @@ export async function loadParseOptions(request: FastifyRequest, deps: EntryTextD
     shops: needsShops ? await loadKnownShops(deps, request.db, request.list) : [],
     aisleNames: hasLines ? await deps.itemService.getAisleNames(request.db, request.list) : undefined,
     expectedCurrency: currency || getRequestCurrency(request),
+    hasCurrency: currency !== '',
     language
   }
 }
