@@ -207,7 +207,9 @@ const getMarkedAmountRegex = cacheByVocabulary(
 function parseMarkedAmount(text: string, context: AmountContext): NamedAmount | undefined {
   const [, start = '', phrase = ''] = (!context.isOwnFormat && getMarkedAmountRegex().exec(text)) || []
   const name = trimSeparators(start)
-  if (name === '' || endsIncomplete(name) || hasEarlierCount(name)) return undefined
+  // In `juice of 1 lemon (about 2 tbsp)`, the bracket restates an amount.
+  const isRestated = text.endsWith(')') && mayHaveAmount(name)
+  if (name === '' || isRestated || endsIncomplete(name) || hasEarlierCount(name)) return undefined
   const [, count = '', rest = ''] = /^([x×] ?\d+|\d+ ?[x×]) (.+)/.exec(phrase) ?? []
   const parsed = ITEM_WORDS.prepositions.has(getFirstWord(rest))
     ? parseAmountText(count, context, `${name} ${rest}`)

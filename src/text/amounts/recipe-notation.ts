@@ -154,6 +154,9 @@ const listTypedRewrites = (): Rewrite[] => [
         .toFixed(3)
         .replace(/^(?!0)/, '0')
   ],
+  // `1 large (9 oz) onion`, `1 thumb-size piece ginger`
+  [`(${NUMBER} ${SIZE_WORD}) (\\([^()]*\\d[^()]*\\)) (…)`, (start, remark, name) => `${start} ${name} ${remark}`],
+  ['1 (?=thumb[ -]sized? piece )', () => ''],
   // `2 1- to 2-pound lobsters`
   [
     `(?:([1-9]\\d?) |an? )??(${NUMBER}-?${buildRangePattern()}${NUMBER}-${UNIT}) (?=\\p{L})`,

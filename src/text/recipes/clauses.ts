@@ -61,7 +61,7 @@ function isStep(words: readonly string[]): boolean {
     list.has(text) ||
     (list.has(verb) && (next === undefined || ITEM_WORDS.and.has(next) || ITEM_WORDS.remarks.has(next)))
   return (
-    [PRODUCT_WORDS.kitchenOnly, PRODUCT_WORDS.kitchenClauses].some(isListed) ||
+    [PRODUCT_WORDS.kitchenOnly, PRODUCT_WORDS.kitchenClauses, PRODUCT_WORDS.cutting].some(isListed) ||
     isKitchenRemark(text) ||
     TEMPERATURE.test(text)
   )
@@ -95,7 +95,7 @@ function classify(text: string): ClauseKind {
   if (startsWithAny(words, ITEM_WORDS.remarks) || /^(?:i|we|from \d\S*) /.test(folded)) return 'remark'
   if (isHandling(words) || ITEM_WORDS.purposes.has(words[0] ?? '')) return 'kitchen'
   // `salted or unsalted` leaves the choice.
-  if (words.some(word => /^(?:or|oder|ou)$/.test(word))) return 'remark'
+  if (words.some(word => /^(?:or|oder|bzw|ou)$/.test(word))) return 'remark'
   // An unknown participle may name a variety: `cherries, candied`.
   const isSentence = words.length > MAX_VARIETY_WORDS && !startsWithAny(words, ITEM_WORDS.varieties)
   return isSentence || isRemark(folded) ? 'remark' : 'variety'

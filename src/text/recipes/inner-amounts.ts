@@ -5,6 +5,7 @@ import type { NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { parseNameAndAmount } from '../amounts/named-amount.ts'
 import { QUANTITY_REGEX_SOURCE } from '../amounts/quantity-pattern.ts'
+import { normalizeRecipeAmount } from '../amounts/recipe-notation.ts'
 import { maskSizes } from '../amounts/sizes.ts'
 import { toUnitKey } from '../amounts/units.ts'
 import { isListed, toProductStem } from '../product-names.ts'
@@ -30,13 +31,13 @@ function parseFruit(name: string): NamedAmount | undefined {
 }
 
 const LENGTH = new RegExp(
-  `^(${QUANTITY_REGEX_SOURCE})[ -]?(?:(cm|thumb)s?|inch(?:es)?|in\\.?|["”]) (?:of |de )?(.+)`,
+  `^(${QUANTITY_REGEX_SOURCE})[ -]?(?:(cm|thumb)s?|inch(?:es)?|in\\.?|["”]) (?:\\([^()]*\\) )?(?:of |de )?(.+)`,
   'i'
 )
 
 /** In `9 inch pie crust`, the length is a size. */
 function parseLength(text: string): NamedAmount | undefined {
-  const [, number = '', unit = 'inch', name = ''] = LENGTH.exec(text) ?? []
+  const [, number = '', unit = 'inch', name = ''] = LENGTH.exec(normalizeRecipeAmount(text)) ?? []
   const thousandths = parseQuantityToThousandths(number)
   const isCut = name.split(' ').some(word => isListed('soldByLength', word))
   return thousandths && isCut ? { name, thousandths, unit: unit.toLowerCase() } : undefined

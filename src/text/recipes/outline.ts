@@ -175,7 +175,8 @@ function classifyTitles(lines: Lines): void {
   for (const [index, line] of lines.entries()) {
     const [{ content }, previous, words] = [line, lines[index - 1], getSectionWords(line)]
     const leadsToItems = lines.slice(index + 1, index + 3).some(isIngredient)
-    const fact = words ? /[(–—] ?(\p{L}.+)/u.exec(content)?.[1] : undefined
+    const mayState = words && !isIngredientsHeading(words) && !isRecipeFact(content) && !line.heading?.aisle
+    const fact = mayState ? /[(–—] ?(\p{L}.+)/u.exec(content)?.[1] : undefined
     if (
       fact &&
       isRecipeFact(fact) &&

@@ -39,7 +39,8 @@ function isDoneAtHome(preparation: readonly string[], noun: string, words: reado
   const isCertain = [...preparation, preparation.join(' ')].some(word => PRODUCT_WORDS.kitchenOnly.has(word))
   const [hasAdverb, isKnown] = [preparation.some(word => /.ly$/.test(word)), isListed('preparedAtHome', noun)]
   if (isFresh || (hasAdverb && isKnown)) return true
-  const isCut = preparation.every(word => PRODUCT_WORDS.cutting.has(word) || leadsToPreparation(word))
+  const isCut =
+    preparation.length > 0 && preparation.every(word => PRODUCT_WORDS.cutting.has(word) || leadsToPreparation(word))
   return !isSoldPrepared(words) && (isCertain || hasAdverb || isKnown || isCut)
 }
 
@@ -70,7 +71,10 @@ function removeLeadingPreparation(name: string): string {
   // `fresh chopped oregano` is still fresh.
   const start = Number(isFresh && !PRODUCT_WORDS.freshly.has(words[0] ?? ''))
   const end = start + countPreparationWords(words.slice(start))
-  const isDone = isName(words.slice(end)) && isDoneAtHome(words.slice(start, end), words[words.length - 1] ?? '', words)
+  const isDone =
+    isName(words.slice(end)) &&
+    !ITEM_WORDS.and.has(words[end] ?? '') &&
+    isDoneAtHome(words.slice(start, end), words[words.length - 1] ?? '', words)
   return isDone ? [...written.slice(0, start), ...written.slice(end)].join(' ') : name
 }
 
@@ -78,7 +82,14 @@ function removeLeadingPreparation(name: string): string {
 export function removePreparation(name: string, isTinned: boolean): string {
   const words = toWords(name)
   const end = words.findIndex((_, index) => endsName(words, index, isTinned))
-  const rest = end < 0 ? name : name.split(' ').slice(0, end).join(' ')
+  // `unsalted melted butter`
+  const isInner = (index: number) =>
+    index > 0 && PRODUCT_WORDS.kitchenOnly.has(words[index] ?? '') && ITEM_WORDS.varieties.has(words[index - 1] ?? '')
+  const rest = name
+    .split(' ')
+    .slice(0, end < 0 ? undefined : end)
+    .filter((_, index) => !isInner(index))
+    .join(' ')
   return isTinned ? rest : removeLeadingPreparation(rest)
 }
 
@@ -91,8 +102,11 @@ export function isQuality(word: string, product: string): boolean {
   )
 }
 
-/** Splits a quality off the start or the end of a name. */
+/** Splits a quality, or a brand with its mark, off the start or the end of a name. */
 export function splitOffQuality(name: string): { name: string; quality: string } | undefined {
+  const branded = /^.+[®™] (\p{L}.+)/u.exec(name)?.[1]
+  const product = branded && (splitOffQuality(branded)?.name ?? branded)
+  if (product && name.endsWith(product)) return { name: product, quality: name.slice(0, -product.length - 1) }
   const words = name.split(/ |-(?=\p{Lu})/u)
   const leading = [2, 1]
     .map(count => words.slice(0, count).join(' '))

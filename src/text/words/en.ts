@@ -49,9 +49,7 @@ export const itemWords = {
   /** Those and these can be halved: `meia melancia`, unlike `meia calça`. */
   halved: 'melon, chicken',
   /** Foods whose preparation is a variety, except in a recipe: `bread, sliced`. */
-  soldPrepared: `bread, cheese, ham, beef, minced veal, minced venison, minced mutton, minced steak, minced clam,
-    crushed pineapple, crushed ice, sliced cheese, shredded wheat, shredded suet, toasted sesame oil, seeded bread,
-    seeded loaf, seeded mustard, peeled prawn, peeled shrimp, shaved ice`,
+  soldPrepared: 'bread, cheese, ham, beef',
   /** Words that say which one to buy. Those that are also products, such as `orange`, are left out. */
   varieties: `good, fresh, frozen, whole, ground, plain, organic, dry, raw, ripe, small, medium, large, big, dark,
     white, black, brown, green, yellow, red, hard, soft, thick, thin, lean, low, low-fat, half-fat, fat-free,
@@ -94,7 +92,7 @@ export const itemWords = {
     peel, flesh, zest, tops, ends, white, whites, yolk, yolks, half`,
   /** These end one: `outer leaves removed`. */
   partHandling: `removed, discarded, reserved, separated, trimmed, picked, scraped, only, intact, attached, left on,
-    left whole, is fine, will do`,
+    left whole, is fine, will do, is best`,
   citrusParts: 'juice, zest, rind, peel',
   /** Recipes list these without an amount, so a first line of such words is no title. */
   staples: 'salt, sea, pepper, black, oil, olive, vegetable, butter, water, sugar, flour, milk, parsley, vinegar, and'
@@ -142,7 +140,7 @@ export const productWords = {
   sizes: '',
   /** Before a name, these stand for an amount. */
   vagueAmounts: `a little, a few, some, a bit of, bit of, sprinkle of, touch of, additional, more, few, a couple of,
-    a handful of, a tiny, tiny`,
+    a handful of, a tiny, tiny, squeeze of, a squeeze of, nub of, a nub of, hunk of`,
   optional: 'optional, optionally, if desired, if you like, if using',
   /** With these, an amount holds for each of several products. */
   each: 'each',
@@ -155,22 +153,25 @@ export const productWords = {
   kitchenOnly: `melted, softened, beaten, sifted, packed, lukewarm, boiling, chilled, cooled, room temperature,
     squeezed, heaped, heaping, level, divided, whisked, warmed`,
   /** These are done at home to any product, unless `soldPrepared` has it. */
-  cutting: `chopped, sliced, diced, minced, crushed, grated, peeled, shredded, cubed, halved, quartered, mashed, trimmed,
-    drained, rinsed, washed, torn, toasted, crumbled, snipped, shaved, julienned, smashed, seeded, deseeded, cored`,
+  cutting: `chopped, sliced, diced, minced, crushed, grated, peeled, shredded, cubed, halved, quartered, mashed,
+    trimmed, drained, rinsed, washed, torn, toasted, crumbled, snipped, shaved, julienned, smashed, deseeded, cored,
+    deveined`,
   /** These start a remark that is for the kitchen. `…ing` stands for any word with that ending. */
   kitchenRemarks: `for the, for …ing, for garnish, plus more, plus extra, plus additional, plus a little, more to,
     more for, extra for, or to taste, to your liking, to your taste, or more, or as needed, adjust, see, note,
     at room, room temp, cut in, cut into, torn into, broken into, to top, to coat, to grease, to fry, to dust,
     to brush, to sprinkle, to drizzle, for topping, to thin, to desired, of choice, of your choice, recipe follows,
-    refer, divided use, spooned, measured, small dice, small diced, rough chopped, extra soft`,
+    refer, divided use, spooned, measured, small dice, small diced, rough chopped, extra soft, to season, to glaze,
+    to add, footnote, sub, zested +, as a garnish, as garnish, for decoration, mixed into, mixed with, dissolved in`,
   /** So are these, but only as a clause of their own. */
-  kitchenClauses: `de-seeded, stemmed, hulled, thawed, defrosted, cleaned, scrubbed, bruised, pressed, soft,
+  kitchenClauses: `seeded, de-seeded, stemmed, hulled, thawed, defrosted, cleaned, scrubbed, bruised, pressed, soft,
     ground to taste, fresh ground, s, es, generous, levelled, leveled`,
   /** A purpose after these is part of the name, unless that is a staple's: `nata para montar`. */
   namingPurposes: '',
   /** These go from the name into the note. */
   qualities: `pure, ripe, very ripe, overripe, organic, free-range, pasture-raised, unbleached, good, good-quality,
-    good quality, high-quality, unwaxed, extra virgin, extra-virgin, store-bought, homemade, quality`,
+    good quality, high-quality, unwaxed, extra virgin, extra-virgin, store-bought, homemade, quality, free range,
+    cage-free, cage free, pasture raised`,
   /** Any preparation of these is done at home, unless `soldPrepared` has it. */
   preparedAtHome: `onion, shallot, scallion, garlic, clove, carrot, leek, celery, ginger, potato, tomato, pepper,
     capsicum, chili, chilli, chile, jalapeno, cucumber, zucchini, courgette, eggplant, aubergine, mushroom, cabbage,
@@ -182,20 +183,24 @@ export const productWords = {
   soldFresh: `parsley, cilantro, basil, mint, dill, chive, ginger, garlic, spinach, baby spinach, mushroom, tomato,
     lemon juice, lime juice, strawberry, blueberry, raspberry, blackberry, broccoli, asparagus, green bean, kale,
     coriander, thyme, rosemary, sage, tarragon, herb, lemon, lime, orange, orange juice, apple, pear, carrot,
-    cranberry, chilli, jalapeno, red chilli, green chilli, egg, rhubarb, lemongrass`,
+    cranberry, chilli, jalapeno, red chilli, green chilli, egg, rhubarb, lemongrass, parmesan`,
   /** The lexicon's products that the lists above would take for a preparation. A test compares the two. */
   soldPrepared: `chopped tomato, diced tomato, crushed tomato, peeled tomato, crushed chilli, crushed chili,
-    crushed red pepper, diced green chile, grated parmesan, hot pepper, mashed potato, minced onion, minced beef,
-    minced lamb, minced pork, minced chicken, minced turkey, minced meat, sliced almond, sliced bread, sliced ham,
-    sliced beef, sliced chicken, sliced turkey, sliced meat, grated cheese, shredded cheese, shredded coconut`,
+    crushed red pepper, diced green chile, hot pepper, mashed potato, minced beef, minced lamb, minced pork,
+    minced chicken, minced turkey, minced meat, sliced almond, sliced bread, sliced ham, sliced beef, sliced chicken,
+    sliced turkey, sliced meat, grated cheese, shredded cheese, shredded coconut, minced veal, minced venison,
+    minced mutton, minced steak, minced clam, diced beef, diced pork, diced lamb, diced game, diced chicken,
+    chopped nut, crushed pineapple, crushed ice, sliced pan, wholemeal sliced, shredded wheat, shredded suet,
+    toasted sesame oil, grated de atun`,
   /** These may leave their noun to the second of two choices: `olive or corn oil`. */
   withSharedNoun: `olive oil, vegetable oil, canola oil, sunflower oil, rapeseed oil, avocado oil, peanut oil,
     coconut oil, chicken stock, beef stock, vegetable stock, chicken broth, beef broth, vegetable broth, plain flour,
     all purpose flour, corn tortilla, flour tortilla, lemon juice, lime juice, cherry tomato, butter bean,
     butter lettuce, milk chocolate, cream cheese, water chestnut, kosher salt, honey mustard`,
   /** These end a name, so that a choice after them is another product: `honey or maple syrup`. */
-  nouns: `butter, ghee, oil, honey, syrup, sugar, flour, starch, salt, vinegar, sauce, stock, broth, milk, cream, yogurt,
-    yoghurt, cheese, water, juice, extract, powder, paste`,
+  nouns: `butter, ghee, oil, honey, syrup, sugar, flour, starch, salt, vinegar, sauce, stock, broth, milk, cream,
+    yogurt, yoghurt, cheese, water, juice, extract, powder, paste, cornstarch, paprika, parsley, cilantro, basil,
+    coriander`,
   tins: 'tin, can',
   /** In a tin, these are another product. */
   freshOrTinned: 'tomato, pineapple, peach, pear, pumpkin, mushroom, potato, carrot, salmon, chicken',
@@ -214,7 +219,7 @@ export const productWords = {
   soldByLength: 'ginger, galangal, turmeric, cinnamon, horseradish, cucumber',
   /** A part that is not sold alone, and the name of what is. */
   boughtAs: `egg yolk > eggs, yolk > eggs, lemon zest > lemon, lemon rind > lemon, lime zest > lime,
-    orange zest > orange`,
+    orange zest > orange, lemon peel > lemon, lime rind > lime`,
   citrus: 'lemon, lime, orange, grapefruit',
   /** Hardly anybody buys these, or their synonyms, for a recipe. */
   water: 'water, tap water, ice water, iced water, ice cold water, pasta water',
@@ -238,23 +243,24 @@ export const productWords = {
     guacamole, pesto, tzatziki`,
   dried: 'dried, dry, ground, powdered, granule, granulated',
   /** Names of one product, which share a row. */
-  synonyms: `pepper = black pepper = fresh black pepper = ground pepper = ground black pepper = cracked black pepper =
-    black pepper powder = cracked pepper = coarsely ground black pepper, mayonnaise = mayo, allspice =
-    ground allspice, semisweet chocolate chip = semi sweet chocolate chip, salt = table salt = fine salt =
-    cooking salt, sugar = white sugar = granulated sugar = granulated white sugar, flour = plain flour =
-    all purpose flour, onion = yellow onion = brown onion, spring onion = scallion = green onion, icing sugar =
-    powdered sugar = confectioners sugar = confectioners' sugar = confectioner's sugar, cornflour = cornstarch =
-    corn starch, baking soda = bicarbonate of soda, parmesan = parmesan cheese = parmigiano reggiano, cheddar =
-    cheddar cheese, feta = feta cheese, mozzarella = mozzarella cheese, heavy cream = heavy whipping cream =
-    double cream = double heavy cream, chicken stock = chicken broth, beef stock = beef broth, vegetable stock =
-    vegetable broth = veggie stock, courgette = zucchini, aubergine = eggplant, beef mince = minced beef =
-    ground beef, parsley = flat leaf parsley = italian parsley, vanilla extract = vanilla = vanilla essence,
-    brown sugar = light brown sugar = soft brown sugar = light brown soft sugar, oil = cooking oil, chopped tomato =
-    diced tomato, cinnamon = ground cinnamon = cinnamon powder, cumin = ground cumin = cumin powder, nutmeg =
-    ground nutmeg, turmeric = ground turmeric = turmeric powder, paprika = ground paprika = paprika powder, cayenne =
-    cayenne pepper, ginger = ginger root = root ginger, bay leaf = dried bay leaf, breadcrumb = bread crumb, panko =
-    panko breadcrumb = panko bread crumb, yogurt = yoghurt, chilli = chili = chile = chilli pepper = chili pepper,
-    chilli powder = chili powder = chile powder, red pepper flake = chilli flake = chili flake = red chilli flake =
+  synonyms: `pepper = black pepper = fresh black pepper = ground pepper = ground black pepper =
+    coarse ground black pepper = cracked black pepper = black pepper powder = cracked pepper =
+    coarsely ground black pepper, mayonnaise = mayo, allspice = ground allspice, semisweet chocolate chip =
+    semi sweet chocolate chip, salt = table salt = iodized salt = fine salt = cooking salt, sugar = white sugar =
+    granulated sugar = granulated white sugar, flour = plain flour = all purpose flour = wheat flour = white flour,
+    onion = yellow onion = brown onion, spring onion = scallion = green onion, icing sugar = powdered sugar =
+    confectioners sugar = confectioners' sugar = confectioner's sugar, cornflour = cornstarch = corn starch,
+    baking soda = bicarbonate of soda, parmesan = parmesan cheese = parmigiano reggiano, cheddar = cheddar cheese,
+    feta = feta cheese, mozzarella = mozzarella cheese, heavy cream = heavy whipping cream = double cream =
+    double heavy cream, chicken stock = chicken broth, beef stock = beef broth, vegetable stock = vegetable broth =
+    veggie stock = veg stock, courgette = zucchini, aubergine = eggplant, beef mince = minced beef = ground beef,
+    parsley = flat leaf parsley = italian parsley = italian flat leaf parsley, vanilla extract = vanilla =
+    vanilla essence, brown sugar = light brown sugar = soft brown sugar = light brown soft sugar, oil = cooking oil,
+    chopped tomato = diced tomato, cinnamon = ground cinnamon = cinnamon powder, cumin = ground cumin = cumin powder,
+    nutmeg = ground nutmeg, turmeric = ground turmeric = turmeric powder, paprika = ground paprika = paprika powder,
+    cayenne = cayenne pepper, ginger = ginger root = root ginger, bay leaf = dried bay leaf = bayleaf =
+    whole bay leaf, breadcrumb = bread crumb, panko = panko breadcrumb = panko bread crumb, yogurt = yoghurt, chilli =
+    chili = chile = chilli pepper = chili pepper, red pepper flake = chilli flake = chili flake = red chilli flake =
     red chili flake = crushed red pepper flake = chilli flake = chili flake = red chilli flake = red chili flake =
     crushed red pepper, cocoa powder = unsweetened cocoa powder, chicken breast = chicken breast fillet =
     boneless chicken breast = skinless chicken breast = boneless skinless chicken breast =
@@ -264,7 +270,9 @@ export const productWords = {
     rolled oat = old fashioned oat = old fashioned rolled oat, greek yogurt = plain greek yogurt = greek yoghurt,
     cider vinegar = apple cider vinegar, rice vinegar = rice wine vinegar, white vinegar = distilled white vinegar,
     self raising flour = self rising flour, red bell pepper = red capsicum, sweet paprika = sweet paprika powder,
-    chickpea = garbanzo bean, prawn = shrimp, arugula = rocket, pork mince = minced pork = ground pork`,
+    chickpea = garbanzo bean, prawn = shrimp, arugula = rocket, pork mince = minced pork = ground pork,
+    active dry yeast = dry yeast = dried yeast, sesame seed = sesame = white sesame seed, fine sea salt =
+    fine grain sea salt, kosher salt = coarse kosher salt`,
   /** A singular's ending, and then those of its plural that `stemWord` lacks. The next list has the exceptions. */
   plurals: '',
   notPlurals: ''

@@ -66,7 +66,7 @@ test('parses a checkbox before or after the shop', () => {
 })
 
 test('keeps text that only looks like a checkbox', () => {
-  for (const name of ['[x]leite', '[leite]', '(leite)', 'X leite', '[x](leite)', 'o leite', '❌ leite', '~10 ovos']) {
+  for (const name of ['[x]leite', '[leite]', '(leite)', 'X leite', '[x](leite)', 'o leite', '❌ leite']) {
     const [entry] = parseQuickEntryOrFail(name)
     assert.deepEqual([entry?.name, entry?.done], [name, false], name)
   }

@@ -99,12 +99,12 @@ describe('a pasted recipe', () => {
       )
     })
 
-  test('loses its prices in another currency, and keeps those in the list’s', () => {
+  test('loses its prices, in any currency', () => {
     const { parsed, recipes } = readRecipes(
       'Burgers\nServes 4\n4 burger buns ($2.99)\n1 tsp salt ($0.02)\n1 lettuce £1'
     )
-    assert.deepEqual([parsed.entries.map(({ price }) => price), parsed.doubts], [[undefined, undefined, 100], []])
-    assert.deepEqual(recipes[0]?.ingredients, ['4 burger buns', '1 tsp salt', '1 lettuce £1'])
+    assert.deepEqual([parsed.entries.map(({ price }) => price), parsed.doubts], [[undefined, undefined, undefined], []])
+    assert.deepEqual(recipes[0]?.ingredients, ['4 burger buns', '1 tsp salt', '1 lettuce'])
   })
 
   test('has no second measure in a name, however it is rounded or divided', () => {

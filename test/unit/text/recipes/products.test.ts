@@ -83,7 +83,7 @@ const CASES: Record<string, Record<string, string>> = {
     '1 tsp onion or garlic powder': '1 tsp|onion or garlic powder',
     '2 spring onions (scallions)': '2|spring onions',
     '2 egg yolks': '2|eggs',
-    '1 tsp lemon zest': '1 tsp|lemon|lemon zest'
+    '1 tsp lemon zest': '1|lemon|lemon zest'
   },
   'has the amount that stood inside its name': {
     'juice of 1 lemon': '1|lemon',

@@ -15,7 +15,7 @@ const SIZED = {
   '2 large cloves garlic': 'garlic|large',
   '1 cebola grande': 'cebola|grande',
   '1 cebola média picada': 'cebola|média',
-  '2 tomates grandes e maduros': 'tomates|grandes, maduros',
+  '2 tomates grandes e maduros': 'tomates|grandes\nmaduros',
   '3 ovos L': 'ovos|L',
   '2 huevos medianos': 'huevos|medianos',
   '1 cebolla de tamaño mediano': 'cebolla|de tamaño mediano'

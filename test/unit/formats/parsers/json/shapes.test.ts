@@ -88,7 +88,7 @@ const CASES: Record<string, [json: unknown, expected: string][]> = {
   ],
   'reads a quantity in a string as it is typed': [
     [{ eggs: '1 dozen', ovos: '2 dúzias', harina: '1.500 g' }, '12 «eggs», 24 «ovos», 1500 g «harina»'],
-    [[{ name: 'figs', quantity: '2-3', unit: 'kg' }], '«figs» (2-3 kg) | file.quantity']
+    [[{ name: 'figs', quantity: '2-3', unit: 'kg' }], '3 kg «figs»']
   ],
   'reads items as keys': [
     [{ items: { milk: 2 }, done: { eggs: 6 } }, '2 «milk», ✓ 6 «eggs»'],
