@@ -32,7 +32,11 @@ function toBaseForm(word: string): string {
 }
 
 /** Folds a name, and removes the endings that `stemWord` does not know: `rote Zwiebeln` becomes `rot zwiebel`. */
-const removeEndings = (name: string): string => foldCaseAndAccents(name).replace(/\p{L}+/gu, toBaseForm)
+function removeEndings(name: string): string {
+  const singular = foldCaseAndAccents(name).replace(/\p{L}+/gu, toBaseForm)
+  // Folding has turned `Öl` into `ol`, and `Oel` is the same word.
+  return hasCapitalisedNouns() ? singular.replace(/(^|[^aeq])([aou])e(?=\p{L})/gu, '$1$2') : singular
+}
 
 const getStemmer = cacheByVocabulary(() => memoize(name => stemItemName(removeEndings(name)), MAX_CACHED_NAMES))
 

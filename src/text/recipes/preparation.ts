@@ -26,10 +26,11 @@ function countPreparationWords(words: readonly string[]): number {
 }
 
 /** Returns whether any run of the words, or a word together with the last one, is a product that is sold prepared. */
-const isSoldPrepared = (words: readonly string[]): boolean =>
+export const isSoldPrepared = (words: readonly string[]): boolean =>
   words.some(
     (first, start) =>
-      isListed('soldPrepared', `${first} ${words[words.length - 1]}`) ||
+      (isListed('soldPrepared', `${first} ${words[words.length - 1]}`) &&
+        !isListed('preparedAtHome', words[words.length - 2] ?? '')) ||
       [2, 3, 4].some(length => isListed('soldPrepared', words.slice(start, start + length).join(' ')))
   )
 

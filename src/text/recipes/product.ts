@@ -13,13 +13,13 @@ import { isDivisible, isKitchenMeasure, isSpoonOrCup, isWeightOrVolume } from '.
 import type { ParsedLine } from '../items/line.ts'
 import { isListed, isTin, toProductName, toProductStem } from '../product-names.ts'
 import { isDescription, isDescriptor, isEveryWordDescriptor } from '../words/descriptions.ts'
-import { getFirstWord, ITEM_WORDS, PRODUCT_WORDS, toPattern } from '../words/index.ts'
+import { getFirstWord, getLastWord, ITEM_WORDS, PRODUCT_WORDS, toPattern } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { splitOffAlternative } from './alternatives.ts'
 import { readRecipeMeasures } from './bracketed-measures.ts'
 import { type Clause, joinClauses, parseClauseMeasure, splitIntoClauses, splitOffClauses } from './clauses.ts'
 import { mayHideAmount, moveTrailingUnit, parseImpliedAmount, parseInnerAmount } from './inner-amounts.ts'
-import { isQuality, removePreparation, splitOffQuality } from './preparation.ts'
+import { isQuality, isSoldPrepared, removePreparation, splitOffQuality } from './preparation.ts'
 import { moveSizeToNote } from './sizes.ts'
 import { isSeasoning, isStaple } from './staples.ts'
 
@@ -59,8 +59,12 @@ function readLead({ head, clauses }: Parts): Parts {
 /** A preparation after the name makes another product in `beef, minced` and in `1 tin tomatoes, chopped`. */
 function keepSoldPreparations(parts: Parts): Parts {
   const { head, amount, clauses } = parts
-  if (!isTin(amount?.unit) && isListed('preparedAtHome', head)) return parts
-  const isSold = ({ kind, text }: Clause) => kind === 'kitchen' && isListed('soldPrepared', `${text} ${head}`)
+  if (!isTin(amount?.unit) && isListed('preparedAtHome', getLastWord(head))) return parts
+  const isSold = ({ kind, text }: Clause) =>
+    kind === 'kitchen' &&
+    !text.includes(' ') &&
+    isSoldPrepared(`${text} ${head}`.split(' ')) &&
+    !isSoldPrepared(head.split(' '))
   return { ...parts, clauses: clauses.map(clause => (isSold(clause) ? { ...clause, kind: 'variety' } : clause)) }
 }
 

@@ -89,7 +89,7 @@ export const productWords = {
   fresh: 'frisch~',
   freshly: 'frisch',
   ground: 'gemahlen~',
-  kitchenOnly: 'zerlassen~, geschmolzen~, verquirlt~, gesiebt~, zimmerwarm~, lauwarm~, eiskalt~',
+  kitchenOnly: 'zerlassen~, geschmolzen~, verquirlt~, gesiebt~, zimmerwarm~, lauwarm~, eiskalt~, handwarm~',
   cutting: `gehackt~, geschnitten~, gewurfelt~, gerieben~, geraspelt~, gehobelt~, geschalt~, gepresst~, zerdruckt~,
     kleingeschnitten~, kleingehackt~, feingehackt~, halbiert~, geviertelt~, entkernt~, geputzt~, gewaschen~,
     abgetropft~, zerbroselt~, zerkleinert~, vierteln, halbieren, wurfeln, hacken, schneiden, reiben, sieben,
@@ -97,7 +97,7 @@ export const productWords = {
   kitchenRemarks: `zum, zur, fur den, fur die, fur das, etwas mehr, siehe, in feine, in feinen, in kleine, in kleinen,
     in dunne, in dunnen, in grobe, aus der muhle, a. d. muhle, am stuck, fur glasur, fur teig`,
   kitchenClauses: 'n, en, e, er',
-  qualities: 'reif~, bio, unbehandelt~, grosse m, grosse l, gr m, gr l',
+  qualities: 'reif~, bio, unbehandelt~, grosse m, grosse l, gr m, gr l, ungespritzt~',
   preparedAtHome: `${vegetables}, fruhlingszwiebel, lauchzwiebel, paprika, paprikaschote, chili, chilischote, gurke,
     zucchini, champignon, tomate, spinat, dill, basilikum, minze, koriander, thymian, rosmarin, krauter, ei, wasser,
     milch, sahne, walnusse, parmesan, muskatnuss, zitronensaft, limettensaft, butter`,
@@ -136,7 +136,8 @@ export const productWords = {
     cayennepfeffer = cayenne pfeffer, kreuzkummel = cumin = gemahlener kreuzkummel, kurkuma = gemahlener kurkuma,
     curry = currypulver, semmelbrosel = paniermehl, sesam = sesamsaat = sesamkorner, kirschtomate = cherrytomate =
     cocktailtomate, walnusse = walnusskerne, ingwer = ingwerwurzel, speisestarke = starke, olivenol =
-    natives olivenol = olivenol extra vergine, kakao = kakaopulver = backkakao, zitrone = biozitrone, salz = jodsalz`,
+    natives olivenol = olivenol extra vergine, kakao = kakaopulver = backkakao, zitrone = biozitrone, salz = jodsalz,
+    lorbeerblatt = lorbeer`,
   plurals: `el: eln, e: en, ei: eier, blatt: blatter, tuch: tucher, pfefferkorn: pfefferkorner, brot: brote,
     wurst: wurste, saft: safte, zweig: zweige, stift: stifte, heft: hefte, sack: sacke, frucht: fruchte, kopf: kopfe,
     stuck: stucke, ung: ungen`,

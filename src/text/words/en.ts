@@ -178,7 +178,8 @@ export const productWords = {
     kale, spinach, lettuce, romaine, broccoli, cauliflower, fennel, radish, squash, asparagus, avocado, apple, pear,
     banana, mango, strawberry, lemon, lime, orange, zest, parsley, cilantro, coriander, basil, mint, dill, chive,
     thyme, rosemary, sage, oregano, tarragon, herb, leaf, egg, butter, water, milk, cream, stock, broth, walnut,
-    pecan, hazelnut, pistachio, cashew, peanut, date, nutmeg, parmesan, feta, bacon, buttermilk, yogurt, yoghurt`,
+    pecan, hazelnut, pistachio, cashew, peanut, date, nutmeg, parmesan, feta, bacon, buttermilk, yogurt, yoghurt,
+    cheddar, mozzarella, gruyere, pecorino`,
   /** These are fresh unless a recipe says otherwise. */
   soldFresh: `parsley, cilantro, basil, mint, dill, chive, ginger, garlic, spinach, baby spinach, mushroom, tomato,
     lemon juice, lime juice, strawberry, blueberry, raspberry, blackberry, broccoli, asparagus, green bean, kale,
@@ -264,15 +265,15 @@ export const productWords = {
     red chili flake = crushed red pepper flake = chilli flake = chili flake = red chilli flake = red chili flake =
     crushed red pepper, cocoa powder = unsweetened cocoa powder, chicken breast = chicken breast fillet =
     boneless chicken breast = skinless chicken breast = boneless skinless chicken breast =
-    skinless boneless chicken breast, garlic powder = granulated garlic, toilet roll = loo roll = toilet paper =
-    loo paper, kitchen roll = paper towel, egg = whole egg, cilantro = coriander leaf, oregano = dried oregano,
-    jalapeno = jalapeno pepper, ricotta = ricotta cheese, sriracha = sriracha sauce, bbq sauce = barbecue sauce,
-    rolled oat = old fashioned oat = old fashioned rolled oat, greek yogurt = plain greek yogurt = greek yoghurt,
-    cider vinegar = apple cider vinegar, rice vinegar = rice wine vinegar, white vinegar = distilled white vinegar,
-    self raising flour = self rising flour, red bell pepper = red capsicum, sweet paprika = sweet paprika powder,
-    chickpea = garbanzo bean, prawn = shrimp, arugula = rocket, pork mince = minced pork = ground pork,
-    active dry yeast = dry yeast = dried yeast, sesame seed = sesame = white sesame seed, fine sea salt =
-    fine grain sea salt, kosher salt = coarse kosher salt`,
+    skinless boneless chicken breast, garlic powder = granulated garlic = garlic granule, toilet roll = loo roll =
+    toilet paper = loo paper, kitchen roll = paper towel, egg = whole egg, cilantro = coriander leaf, oregano =
+    dried oregano, jalapeno = jalapeno pepper, ricotta = ricotta cheese, sriracha = sriracha sauce, bbq sauce =
+    barbecue sauce, rolled oat = old fashioned oat = old fashioned rolled oat, greek yogurt = plain greek yogurt =
+    greek yoghurt, cider vinegar = apple cider vinegar, rice vinegar = rice wine vinegar, white vinegar =
+    distilled white vinegar, self raising flour = self rising flour, red bell pepper = red capsicum, sweet paprika =
+    sweet paprika powder, chickpea = garbanzo bean, prawn = shrimp, arugula = rocket, pork mince = minced pork =
+    ground pork, active dry yeast = dry yeast = dried yeast, sesame seed = sesame = white sesame seed, fine sea salt =
+    fine grain sea salt, kosher salt = coarse kosher salt, sour cream = soured cream, soy sauce = soya sauce`,
   /** A singular's ending, and then those of its plural that `stemWord` lacks. The next list has the exceptions. */
   plurals: '',
   notPlurals: ''
