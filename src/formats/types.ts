@@ -4,8 +4,8 @@ import type { RequestedTiming } from '../model/items/timing-json.ts'
 import type { AisleOrder } from '../model/layout/layout.ts'
 import type { RowFacts } from '../model/row/columns.ts'
 import type { FieldError } from '../shared/field-error.ts'
+import type { LineRemark } from '../text/markup/remarks.ts'
 import type { PlaceNames } from '../text/outline/headings.ts'
-import type { LineRemark } from '../text/remarks.ts'
 
 /** Format-independent types for importing and exporting lists. */
 

@@ -1,6 +1,6 @@
 import type { Language } from '../i18n/languages.ts'
 import { listStoredNameKeys, toNameKey } from '../model/aisles/name-key.ts'
-import { createProductKey, listProductSpellings } from '../text/product-names.ts'
+import { createProductKey, listProductSpellings } from '../text/items/product-names.ts'
 
 /** The server's `createProductKey`, for an input language. */
 export const getProductKey = (language: Language | undefined): ReturnType<typeof createProductKey> =>

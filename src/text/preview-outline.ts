@@ -1,6 +1,6 @@
 import type { QuickEntryParseResult } from './entries.ts'
+import type { OutlineLine } from './markup/remarks.ts'
 import { isInRecipe, type TextRecipe } from './recipes/splitting.ts'
-import type { OutlineLine } from './remarks.ts'
 
 /**
  * Divides the lines that are no items into the headings that apply to items, and what is left out. A recipe's servings

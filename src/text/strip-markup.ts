@@ -2,10 +2,10 @@
 
 import { extractFrontMatter, stripCodeFences } from './markup/front-matter.ts'
 import { convertHtmlToText } from './markup/html-text.ts'
+import type { OutlineLine } from './markup/remarks.ts'
 import { decodeTextLines, LINE_BREAK } from './markup/text-lines.ts'
 import { isNameHeader } from './outline/headings.ts'
 import { findOwnLayout } from './outline/own-layouts.ts'
-import type { OutlineLine } from './remarks.ts'
 
 /** An unclosed block matches up to the end, so that the text is searched only once. */
 const HIDDEN_HTML = /<!--.*?(?:(-->)|$)|<(head|style|script)[\s>].*?(?:(<\/\2>)|$)|(<!doctype[^<>]*>)/gis

@@ -128,6 +128,18 @@ describe('the server’s layers', () => {
     assertNoFolderCycle(/^src\/model\/[\w-]+\//, ({ imports }) => imports)
   })
 
+  test('the folders of src/text, and the files beside them, form no cycle, including imports of types', () => {
+    const findFolder = (path: string) => (path.startsWith('src/text/') ? posix.dirname(path) : [])
+    assertNoCycle(
+      serverFiles.flatMap(({ path }) => findFolder(path)),
+      folder =>
+        serverFiles
+          .filter(({ path }) => findFolder(path) === folder)
+          .flatMap(({ imports }) => imports.flatMap(findFolder))
+          .filter(target => target !== folder)
+    )
+  })
+
   test('only one file knows how a note shows amounts, and no rule of a row depends on it', () => {
     const decoder = 'src/model/row/columns.ts'
     assertNoViolations(

@@ -1,6 +1,6 @@
 import type { MessageKey } from '../../i18n/index.ts'
 import { MAX_IMPORT_BYTES, MAX_IMPORT_LINES } from '../../model/limits.ts'
-import type { LineRemark } from '../../text/remarks.ts'
+import type { LineRemark } from '../../text/markup/remarks.ts'
 import { stripMarkup } from '../../text/strip-markup.ts'
 import { SAMPLE_ROWS } from '../../text/table-hint.ts'
 import { withVocabulary } from '../../text/words/vocabulary.ts'

@@ -11,7 +11,7 @@ import {
 } from '../../model/items/fields.ts'
 import { formatIsoTime } from '../../model/items/timing-json.ts'
 import { hasAnyPrice } from '../../model/prices/price.ts'
-import { formatExportedAisle } from '../../text/exports/words.ts'
+import { formatExportedAisle } from '../../text/words/exports.ts'
 import { COLUMN_TITLES, type CsvColumn, TIMING_COLUMNS } from '../column-titles.ts'
 import type { ImportExportItem, ListData } from '../types.ts'
 

@@ -1,7 +1,7 @@
 import type { ColumnSummary } from '../../formats/parsers/tables/summary.ts'
 import { COLUMN_ROLES, type ColumnRole } from '../../formats/types.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
-import type { LineRemark } from '../../text/remarks.ts'
+import type { LineRemark } from '../../text/markup/remarks.ts'
 
 /**
  * The user's choices of what a table's columns hold. Each choice is a submit button with the value `column:ID:ROLE`, so

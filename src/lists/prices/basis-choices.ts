@@ -7,7 +7,7 @@ import { toStoredKey } from '../../model/names/stems.ts'
 import type { PriceBasis } from '../../model/prices/basis.ts'
 import type { Db } from '../../store/db.ts'
 import { priceBases } from '../../store/tables.ts'
-import { listProductSpellings } from '../../text/product-names.ts'
+import { listProductSpellings } from '../../text/items/product-names.ts'
 import type { LockedList } from '../changes/list-writer.ts'
 import { createChoiceQueries } from '../product-choices.ts'
 

@@ -1,4 +1,4 @@
-// The key under which a list stores what it remembers about a name. ../../text/product-names.ts builds on it.
+// The key under which a list stores what it remembers about a name. ../../text/items/product-names.ts builds on it.
 
 import { memoize } from '../../shared/memoize.ts'
 import { MAX_ITEMS_PER_LIST } from '../limits.ts'

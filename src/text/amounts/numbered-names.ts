@@ -1,7 +1,6 @@
 /** Recognises names that contain a number, which the parser would otherwise read as a quantity. */
 
-import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
-import type { NamedAmount } from '../../model/amounts/units.ts'
+import { type NamedAmount, ONE_PIECE } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { parseAmountOnlyText, trimSeparators } from './amount.ts'
 import { maskSizes } from './sizes.ts'
@@ -26,7 +25,7 @@ export function findParsesWithNumberInName(text: string): NamedAmount[] {
   const candidates = parts
     .filter(({ name }) => hasNumber(name.join(' ')))
     .map(({ amount, name }) => ({ parsed: parseAmountOnlyText(amount.join(' ')), name: name.join(' ') }))
-  if (hasNumber(text)) candidates.unshift({ parsed: { thousandths: QUANTITY_SCALE, unit: '' }, name: text })
+  if (hasNumber(text)) candidates.unshift({ parsed: { ...ONE_PIECE, name: '' }, name: text })
   return candidates.flatMap(({ parsed, name }) => (parsed ? { ...parsed, name: trimSeparators(name) } : []))
 }
 

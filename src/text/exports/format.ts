@@ -16,9 +16,9 @@ import { parseHeadingMarks } from '../outline/headings.ts'
 import { isLikelyShop } from '../outline/own-layouts.ts'
 import { containsPrice } from '../prices/prices.ts'
 import { TITLE_MARK } from '../strip-markup.ts'
+import { EXPORT_WORDS } from '../words/exports.ts'
 import { COMMON_VOCABULARY, findVocabulary, VOCABULARIES, withVocabulary } from '../words/vocabulary.ts'
 import { parsePlainLine } from './plain-line.ts'
-import { EXPORT_WORDS } from './words.ts'
 
 export interface ItemToFormatAsText
   extends Omit<ParsedLine, 'explicit' | 'line' | 'price' | 'pricePer' | 'shelfPrice' | 'urgent' | 'snoozedUntil'> {

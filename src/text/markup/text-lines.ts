@@ -1,9 +1,9 @@
 /** Decodes a text into its lines with content. Notes, empty lines, rules and the senders of a chat are taken out. */
 
 import { hasMoreCodePointsThan, stripInvisible } from '../../shared/text.ts'
-import type { OutlineLine } from '../remarks.ts'
 import { ONLY_LIST_MARKERS_REGEX } from './bullets-and-checkboxes.ts'
 import { parsePastedChatMessage } from './chat-messages.ts'
+import type { OutlineLine } from './remarks.ts'
 
 /** The maximum number of characters in a line. Parsing takes up to quadratic time in the length. */
 export const MAX_QUICK_ENTRY_LINE_LENGTH = 600

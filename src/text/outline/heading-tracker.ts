@@ -1,4 +1,4 @@
-import type { LineRemark } from '../remarks.ts'
+import type { LineRemark } from '../markup/remarks.ts'
 import { isAisleNumber } from './aisle-names.ts'
 import { createKnownShopCheck, type Heading, isExplicit, labelToNote } from './headings.ts'
 

@@ -4,7 +4,7 @@ import type { AisleNames } from '../../model/aisles/item-aisle.ts'
 import { joinShopNames } from '../../model/shops/shop-names.ts'
 import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from '../markup/bullets-and-checkboxes.ts'
-import type { HeadingKind } from '../remarks.ts'
+import type { HeadingKind } from '../markup/remarks.ts'
 import { ITEM_WORDS, OUTLINE_WORDS, toPattern } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
 import {

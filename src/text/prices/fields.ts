@@ -79,7 +79,7 @@ function assumePriceBasis(cents: number, item: NamedAmount, text: string, isSett
 /**
  * Returns the fields that a line's price gives its item; undefined if what the price buys does not fit the item.
  * @param text the item as written, which shows whether it was counted in dozens or is a pack
- * @param hasOwnPrice see `LineParseOptions`
+ * @param hasOwnPrice see `PriceOptions`
  */
 export function toPriceFields(
   { cents, currency, basis, isMultiplied = false, byMeasure }: WrittenPrice,

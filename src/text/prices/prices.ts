@@ -4,11 +4,22 @@ import { resolveCurrency } from '../../model/prices/currency.ts'
 import { parsePriceNumber } from '../../model/prices/price.ts'
 import type { FieldValidationResult } from '../../shared/field-error.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import type { LineParseOptions } from '../items/line-options.ts'
+import type { AmountContext } from '../amounts/notations.ts'
 import { getLastWord, ITEM_WORDS, PRICE_WORDS, toPattern } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
 import { parseLeadingBasis, parsePriceBasis, type WrittenBasis } from './basis.ts'
 import { findMoney, getCurrenciesByName } from './money.ts'
+
+export interface PriceOptions extends AmountContext {
+  /** Maps the folded name of each of an account's shops to its original spelling. */
+  knownShops?: ReadonlyMap<string, string>
+  /** Set if the line has a price as we write it. Without a basis, that is the price of each, even for eggs. */
+  hasOwnPrice?: boolean
+  /** False if words such as `per kg` before a price stay in the name. */
+  readsLeadingBasis?: boolean
+  /** The currency of the list, or else of the user's locale. It decides between the meanings of `$`. */
+  expectedCurrency?: string | undefined
+}
 
 export interface WrittenPrice {
   cents: number
@@ -70,7 +81,7 @@ function extractOnePrice(
     hasOwnPrice,
     mayBeOwnLine,
     readsLeadingBasis = true
-  }: LineParseOptions
+  }: PriceOptions
 ): PriceResult {
   const amounts = readsPrices
     ? findMoney(text, expectedCurrency, false, isOwnFormat ? isPriceInExports : undefined)
@@ -117,7 +128,7 @@ function extractOnePrice(
  * Takes the price out of a line. Returns undefined if the line has none, or if it is uncertain: the line has several,
  * or the amount describes the item, as in `vale de 5€`.
  */
-export function extractPrice(text: string, options: LineParseOptions = {}): PriceResult {
+export function extractPrice(text: string, options: PriceOptions = {}): PriceResult {
   const [, labelEnd] = LABEL_END.exec(text) ?? []
   // The space lets a code that is also a word count as a currency, which it does not at the start of a line.
   const second = labelEnd ? extractOnePrice(` ${labelEnd}`, options).value : undefined

@@ -1,7 +1,7 @@
 // Finds the first of the products between which a recipe leaves a choice.
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
-import { isListed } from '../product-names.ts'
+import { isListed } from '../items/product-names.ts'
 import { isEveryWordDescriptor } from '../words/descriptions.ts'
 
 const CHOICE = /^(.*?[^\s/-])( (?:or|ou|o|oder) | ?\/ ?)(?![^(]*\))(\S.*)$/

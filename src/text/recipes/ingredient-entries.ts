@@ -2,7 +2,7 @@
 
 import type { Language } from '../../i18n/languages.ts'
 import type { ParsedLine } from '../items/line.ts'
-import type { LineRemark } from '../remarks.ts'
+import type { LineRemark } from '../markup/remarks.ts'
 import { withVocabulary } from '../words/vocabulary.ts'
 import { readProducts } from './product.ts'
 

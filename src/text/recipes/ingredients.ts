@@ -1,23 +1,17 @@
-// Reads a recipe's ingredients as items, and turns the items of a pasted recipe into its ingredients.
+// Reads a recipe's ingredients as items.
 
 import type { Language } from '../../i18n/languages.ts'
 import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
-import { MAX_METHOD_LENGTH } from '../../model/limits.ts'
-import type { Recipe } from '../../model/recipes/recipe.ts'
-import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH, truncate } from '../../shared/text.ts'
-import { formatItemAsQuickEntry } from '../exports/format.ts'
-import { type ParsedLine, type ParsedQuickEntryItem, parseItemLine, stripMarkersAndNumbering } from '../items/line.ts'
+import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
+import { type ParsedLine, type ParsedQuickEntryItem, parseItemLine } from '../items/line.ts'
 import { ONLY_LIST_MARKERS_REGEX } from '../markup/bullets-and-checkboxes.ts'
-import { decodeTextLines } from '../markup/text-lines.ts'
+import type { LineRemark, OutlineLine } from '../markup/remarks.ts'
 import { parseHeadingMarks } from '../outline/headings.ts'
 import { stripPrice } from '../prices/prices.ts'
-import type { TextReading } from '../reader.ts'
 import { withVocabulary } from '../words/vocabulary.ts'
 import { dropSettledAmountDoubts, readAsIngredients } from './ingredient-entries.ts'
-import { readMethod } from './method.ts'
-import { isInRecipe, type TextRecipe } from './splitting.ts'
 
-export type IngredientReading = Pick<TextReading, 'entries' | 'texts' | 'doubts' | 'asides'>
+export type IngredientReading = { entries: ParsedLine[]; texts: string[]; doubts: LineRemark[]; asides: OutlineLine[] }
 
 /** Returns the heading that a line is, such as `For the sauce:`. A last line or one with an amount is an ingredient. */
 function findSectionHeading(ingredients: readonly string[], index: number): ReturnType<typeof parseHeadingMarks> {
@@ -57,34 +51,4 @@ export function readIngredients(ingredients: readonly string[], language: Langua
   }
   const items = readAsIngredients(reading, language)
   return { ...reading, ...items, doubts: dropSettledAmountDoubts(reading.doubts, items.entries) }
-}
-
-/** Returns the first text in `written` that, parsed alone, gives this item. If none does, formats the item. */
-function toIngredient(entry: ParsedLine, written: string[], language: Language): string {
-  const plain = formatItemAsQuickEntry({ ...entry, done: false }, language)
-  const readsBack = (line: string) => {
-    const [item, second] = readIngredients([line], language).entries
-    const isSame = item?.name === entry.name && item.thousandths === entry.thousandths && item.unit === entry.unit
-    return !second && isSame
-  }
-  return written.map(line => line.replace(/\s+/g, ' ')).find(readsBack) ?? plain
-}
-
-/** Returns a pasted recipe as a value, with one ingredient for each of its entries. */
-export function toRecipe(
-  text: string,
-  { entries, texts }: Pick<TextReading, 'entries' | 'texts'>,
-  range: TextRecipe,
-  language: Language
-): Recipe {
-  const { lines } = decodeTextLines(text)
-  const ingredients = entries.flatMap((entry, index) => {
-    if (!isInRecipe(entry, range)) return []
-    const content = lines.find(({ line }) => line === entry.line)?.content ?? ''
-    const written = [stripMarkersAndNumbering(content, /^\d+[.)] /.test(content)).text, texts[index] ?? '']
-    return toIngredient(entry, written, language)
-  })
-  const method = truncate(readMethod(text, range, language), MAX_METHOD_LENGTH)
-  const { title, url, servings } = range
-  return { title, url, servings: servings?.count ?? null, ingredients, ...(method && { method }) }
 }

@@ -8,7 +8,7 @@ import { QUANTITY_REGEX_SOURCE } from '../amounts/quantity-pattern.ts'
 import { normalizeRecipeAmount } from '../amounts/recipe-notation.ts'
 import { maskSizes } from '../amounts/sizes.ts'
 import { toUnitKey } from '../amounts/units.ts'
-import { isListed, toProductStem } from '../product-names.ts'
+import { isListed, toProductStem } from '../items/product-names.ts'
 import { getLastWord, ITEM_WORDS, PRODUCT_WORDS, toPattern, UNIT_WORDS } from '../words/index.ts'
 import { cacheByVocabulary } from '../words/vocabulary.ts'
 

@@ -3,7 +3,7 @@
 
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { getNumbersByWord } from '../amounts/number-words.ts'
-import { isListed, toProductName } from '../product-names.ts'
+import { isListed, toProductName } from '../items/product-names.ts'
 import { isAdverb, isDescriptor } from '../words/descriptions.ts'
 import { ITEM_WORDS, PRODUCT_WORDS } from '../words/index.ts'
 import { isKitchenRemark, isPreparationWord } from './clauses.ts'

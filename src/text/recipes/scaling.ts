@@ -16,7 +16,7 @@ import { parseAmountText } from '../amounts/amount.ts'
 import { buildRangePattern, NUMBER } from '../amounts/recipe-notation.ts'
 import { isContainer, isDivisible, isInContainer } from '../amounts/units.ts'
 import type { ParsedLine } from '../items/line.ts'
-import type { LineRemark } from '../remarks.ts'
+import type { LineRemark } from '../markup/remarks.ts'
 import { createLatinRegex, ITEM_WORDS } from '../words/index.ts'
 import { cacheByVocabulary, withVocabulary } from '../words/vocabulary.ts'
 

@@ -8,7 +8,7 @@ import type { CupboardChoice } from '../../model/recipes/recipe.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { isKitchenMeasure, isSpoonOrCup, toUnitKey } from '../amounts/units.ts'
 import type { ParsedLine } from '../items/line.ts'
-import { toProductName } from '../product-names.ts'
+import { toProductName } from '../items/product-names.ts'
 import { hasCapitalisedNouns, ITEM_WORDS, PRODUCT_WORDS, toPattern } from '../words/index.ts'
 import { cacheByVocabulary, withVocabulary } from '../words/vocabulary.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { parseImportText } from '../../../src/formats/parsers/parse.ts'
 import type { ImportParseOptions, ParsedFile } from '../../../src/formats/types.ts'
-import type { LineRemark } from '../../../src/text/remarks.ts'
+import type { LineRemark } from '../../../src/text/markup/remarks.ts'
 
 export function parseImportFileOrFail(text: string, options?: ImportParseOptions): ParsedFile {
   const file = parseImportText(text, options)

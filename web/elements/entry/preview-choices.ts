@@ -4,9 +4,9 @@
 import type { PriceBasis } from '../../../src/model/prices/basis.ts'
 import type { QuickEntryParseResult } from '../../../src/text/entries.ts'
 import { validateItemNameAndShop } from '../../../src/text/items/line.ts'
-import { isPriceForEachDoubtful } from '../../../src/text/prices/doubts.ts'
+import { isPriceForEachDoubtful } from '../../../src/text/items/price-doubts.ts'
+import type { LineRemark, OutlineLine } from '../../../src/text/markup/remarks.ts'
 import { joinItemNotes, type TextEntry } from '../../../src/text/reader.ts'
-import type { LineRemark, OutlineLine } from '../../../src/text/remarks.ts'
 
 type Reading = QuickEntryParseResult & { ok: true }
 export type ChoiceOption = 'shop' | 'label' | 'aside' | 'title' | PriceBasis

@@ -12,8 +12,9 @@ import {
   type Recipe
 } from '../../../src/model/recipes/recipe.ts'
 import type { QuickEntryParseResult } from '../../../src/text/entries.ts'
+import { toRecipe } from '../../../src/text/exports/recipe.ts'
 import { readAsIngredients } from '../../../src/text/recipes/ingredient-entries.ts'
-import { readIngredients, toRecipe } from '../../../src/text/recipes/ingredients.ts'
+import { readIngredients } from '../../../src/text/recipes/ingredients.ts'
 import { listScalingDoubts, scaleIngredient } from '../../../src/text/recipes/scaling.ts'
 import { isInRecipe, type TextRecipe } from '../../../src/text/recipes/splitting.ts'
 import { startsUnchecked } from '../../../src/text/recipes/staples.ts'

@@ -3,7 +3,7 @@
 import { formatItemQuantityLabel } from '../../../src/model/amounts/quantity.ts'
 import { formatItemPriceLabel, type PriceFormat } from '../../../src/model/prices/labels.ts'
 import type { QuickEntryLineError, QuickEntryParseResult } from '../../../src/text/entries.ts'
-import type { LineRemark, OutlineLine } from '../../../src/text/remarks.ts'
+import type { LineRemark, OutlineLine } from '../../../src/text/markup/remarks.ts'
 import { createElement } from '../../shared/dom.ts'
 import { type MessageKey, t } from '../../shared/texts.ts'
 import { createPriceFormat } from '../list/price-rows.ts'

@@ -2,7 +2,7 @@
 
 import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
 import { parseStoredNeeds } from '../../../src/model/row/stored-needs.ts'
-import { createProductKey } from '../../../src/text/product-names.ts'
+import { createProductKey } from '../../../src/text/items/product-names.ts'
 import { getInputLanguage } from '../../shared/texts.ts'
 import { listEntriesAfter } from '../list/later-entries.ts'
 

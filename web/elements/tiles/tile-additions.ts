@@ -4,7 +4,7 @@ import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
 import { parseStoredNeeds } from '../../../src/model/row/stored-needs.ts'
 import { toShopsComparisonKey } from '../../../src/model/shops/shop-names.ts'
 import { formatItemAsQuickEntry } from '../../../src/text/exports/format.ts'
-import { createProductKey } from '../../../src/text/product-names.ts'
+import { createProductKey } from '../../../src/text/items/product-names.ts'
 import {
   type AddedItemResult,
   createOutboxEntry,

@@ -22,8 +22,8 @@ import { type AnyFormDefinition, rawValue } from '../../../shared/form-schema.ts
 import { hasMoreCodePointsThan, MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
 import { findParsesWithNumberInName } from '../../../text/amounts/numbered-names.ts'
 import type { QuickEntryParseResult } from '../../../text/entries.ts'
+import { dropSettledPriceDoubts } from '../../../text/items/price-doubts.ts'
 import type { PreviewResponse } from '../../../text/preview-format.ts'
-import { dropSettledPriceDoubts } from '../../../text/prices/doubts.ts'
 import { mayBePastedTable } from '../../../text/table-hint.ts'
 import { type EntryTextDeps, loadParseOptions } from '../forms/entry-text.ts'
 

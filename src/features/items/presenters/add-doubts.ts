@@ -1,6 +1,6 @@
 import type { AddedItem } from '../../../lists/items/service.ts'
-import { dropSettledPriceDoubts, PRICE_FOR_EACH_DOUBT } from '../../../text/prices/doubts.ts'
-import type { LineRemark } from '../../../text/remarks.ts'
+import { dropSettledPriceDoubts, PRICE_FOR_EACH_DOUBT } from '../../../text/items/price-doubts.ts'
+import type { LineRemark } from '../../../text/markup/remarks.ts'
 import type { QuickEntryParseInfo } from './add-message.ts'
 
 /** Returns the doubts of an addition: those of its text that the list has not settled, and those that a merge raised. */

@@ -13,9 +13,9 @@ import { pickShopSpelling, toShopsComparisonKey } from '../../../model/shops/sho
 import { groupBy } from '../../../shared/group-by.ts'
 import { isolateBidi, truncate } from '../../../shared/text.ts'
 import type { QuickEntryParseResult } from '../../../text/entries.ts'
+import type { LineRemark } from '../../../text/markup/remarks.ts'
 import { isRecipeFact } from '../../../text/recipes/outline.ts'
 import { isInRecipe } from '../../../text/recipes/splitting.ts'
-import type { LineRemark } from '../../../text/remarks.ts'
 import { VOCABULARIES, withVocabulary } from '../../../text/words/vocabulary.ts'
 
 /**

@@ -5,8 +5,8 @@ import { formatItemPriceLabel, type PriceFormat } from '../../../model/prices/la
 import { computeRowTotal, hasAnyPrice } from '../../../model/prices/price.ts'
 import { listShownAmounts } from '../../../model/row/columns.ts'
 import { groupBy } from '../../../shared/group-by.ts'
-import { PRICE_FOR_EACH_DOUBT } from '../../../text/prices/doubts.ts'
-import type { LineRemark } from '../../../text/remarks.ts'
+import { PRICE_FOR_EACH_DOUBT } from '../../../text/items/price-doubts.ts'
+import type { LineRemark } from '../../../text/markup/remarks.ts'
 import { buildPriceBasisButton } from '../forms/basis-button.ts'
 import { isQuantityDropped, truncateName } from './add-message.ts'
 

@@ -7,6 +7,7 @@ import { MAX_ITEMS_PER_LIST } from '../../../model/limits.ts'
 import { createFieldErrorResult, type FieldError } from '../../../shared/field-error.ts'
 import { stripInvisible } from '../../../shared/text.ts'
 import { MAX_QUICK_ENTRY_LINES } from '../../../text/entries.ts'
+import type { LineRemark, OutlineLine } from '../../../text/markup/remarks.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../text/markup/text-lines.ts'
 import {
   classifyHeading,
@@ -19,7 +20,6 @@ import {
 import { isCapitalised, isListEntry } from '../../../text/outline/line-roles.ts'
 import { isTotalLine } from '../../../text/outline/totals.ts'
 import { readText, type TextReading } from '../../../text/reader.ts'
-import type { LineRemark, OutlineLine } from '../../../text/remarks.ts'
 import type { DecimalSeparator, ImportParseOptions } from '../../types.ts'
 import { parseBoughtCell } from '../cells/bought.ts'
 import type { FileLine } from '../collector.ts'

@@ -2,8 +2,8 @@
 
 import { MAX_ITEMS_PER_LIST } from '../../../model/limits.ts'
 import { MAX_TEXT_FIELD_LENGTH } from '../../../shared/text.ts'
-import { hasExportMarks, parseLineMarks } from '../../../text/exports/marks.ts'
 import { decodeTextLines } from '../../../text/markup/text-lines.ts'
+import { hasExportMarks, parseLineMarks } from '../../../text/outline/export-marks.ts'
 import { findLabelDoubts, findNewShopDoubts } from '../../../text/outline/heading-tracker.ts'
 import { isNameHeader, isStaple } from '../../../text/outline/headings.ts'
 import { isLikelyShop } from '../../../text/outline/own-layouts.ts'

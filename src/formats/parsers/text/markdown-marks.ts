@@ -1,8 +1,8 @@
 import { type Language, PARSER_LANGUAGES, toParserLanguage } from '../../../i18n/languages.ts'
 import { formatQuantity } from '../../../model/amounts/quantity.ts'
 import { isCurrencyCode } from '../../../model/prices/locale-currency.ts'
-import type { ItemMarks } from '../../../text/exports/marks.ts'
-import { EXPORT_WORDS, formatExportedAisle } from '../../../text/exports/words.ts'
+import type { ItemMarks } from '../../../text/outline/export-marks.ts'
+import { EXPORT_WORDS, formatExportedAisle } from '../../../text/words/exports.ts'
 import type { ListData } from '../../types.ts'
 
 /** Writes the escapes and italic marks with which Markdown holds what a typed line cannot, and parses a list's. */

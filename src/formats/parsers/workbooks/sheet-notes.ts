@@ -1,7 +1,7 @@
 /** Tells the user where a workbook's text differs from its cells. */
 
 import type { FieldError } from '../../../shared/field-error.ts'
-import type { LineRemark } from '../../../text/remarks.ts'
+import type { LineRemark } from '../../../text/markup/remarks.ts'
 import { type ParsedFile, SHEET_NOTE_KINDS, type SheetNote } from '../../types.ts'
 import { rejectFile, toExcerpt } from '../collector.ts'
 import { MAX_CELLS } from '../tables/cells.ts'

@@ -1,7 +1,7 @@
 import type { FastifyRequest } from 'fastify'
 import Type from 'typebox'
 import { getTranslatorForLanguage } from '../../../i18n/index.ts'
-import type { LineRemark } from '../../../text/remarks.ts'
+import type { LineRemark } from '../../../text/markup/remarks.ts'
 import { getApiLanguage } from '../problem.ts'
 
 export const remarkSchema = Type.Object({

@@ -3,7 +3,7 @@ import { describe, test } from 'node:test'
 import { parsePastedText } from '../../../../src/formats/parsers/pasted-text.ts'
 import { computeRowTotal } from '../../../../src/model/prices/price.ts'
 import { formatListAsText } from '../../../../src/text/exports/format.ts'
-import type { LineRemark } from '../../../../src/text/remarks.ts'
+import type { LineRemark } from '../../../../src/text/markup/remarks.ts'
 import { formatImportedItemsForTest, parseImportFileOrFail } from '../../formats/parse-helpers.ts'
 import { assertEachQuickEntryParsesTo, parseQuickEntryOrFail } from '../entry-helpers.ts'
 

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { parseQuickEntryText } from '../../../../src/text/entries.ts'
-import { readIngredients, toRecipe } from '../../../../src/text/recipes/ingredients.ts'
+import { toRecipe } from '../../../../src/text/exports/recipe.ts'
+import { readIngredients } from '../../../../src/text/recipes/ingredients.ts'
 import { isCupboardGood } from '../../../../src/text/recipes/staples.ts'
 
 const read = (line: string, language = 'en') => readIngredients([line], language).entries[0] ?? assert.fail(line)

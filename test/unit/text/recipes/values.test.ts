@@ -2,7 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { formatItemQuantityLabel } from '../../../../src/model/amounts/quantity.ts'
 import { parseQuickEntryText } from '../../../../src/text/entries.ts'
-import { readIngredients, toRecipe } from '../../../../src/text/recipes/ingredients.ts'
+import { toRecipe } from '../../../../src/text/exports/recipe.ts'
+import { readIngredients } from '../../../../src/text/recipes/ingredients.ts'
 import { listScalingDoubts, scaleIngredient } from '../../../../src/text/recipes/scaling.ts'
 
 /** Returns the title, servings and ingredients of each recipe in a text. */

@@ -4,7 +4,7 @@ import { AISLES } from '../../model/aisles/aisle.ts'
 import { parseQuantityToThousandths } from '../../model/amounts/quantity.ts'
 import type { ParsedLine } from '../items/line.ts'
 import type { TextLine } from '../markup/text-lines.ts'
-import { EXPORT_WORDS, EXPORTED_AISLE_NAMES } from './words.ts'
+import { EXPORT_WORDS, EXPORTED_AISLE_NAMES } from '../words/exports.ts'
 
 /** Strips Markdown from a heading: enclosing bold markers and backslash escapes. */
 export const unescapeMarkdownHeading = (text: string): string =>

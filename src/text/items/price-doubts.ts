@@ -5,8 +5,8 @@ import type { Amount } from '../../model/amounts/units.ts'
 import { getPricePer, type PricedAmount } from '../../model/prices/price.ts'
 import { MIN_PACK_SIZE } from '../amounts/sizes.ts'
 import { getAllUnitWords, getUnitsByShorthand, toUnitKey } from '../amounts/units.ts'
-import type { ParsedLine } from '../items/line.ts'
-import type { LineRemark } from '../remarks.ts'
+import type { LineRemark } from '../markup/remarks.ts'
+import type { ParsedLine } from './line.ts'
 
 export const PRICE_FOR_EACH_DOUBT = { key: 'doubt.js.priceForEach' } as const
 const MIN_DOUBTFUL_COUNT = 6

@@ -1,4 +1,4 @@
-import type { FieldError } from '../shared/field-error.ts'
+import type { FieldError } from '../../shared/field-error.ts'
 
 /** A line that the user should review, because it was skipped or is ambiguous. */
 export interface LineRemark {

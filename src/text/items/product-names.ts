@@ -1,17 +1,17 @@
 // Decides when two items are the same product. That goes beyond their stored name keys, by further plurals and synonyms.
 
-import type { Language } from '../i18n/languages.ts'
-import { QUANTITY_SCALE } from '../model/amounts/quantity.ts'
-import { convertQuantity, toCanonicalUnit } from '../model/amounts/units.ts'
-import { MAX_ITEMS_PER_LIST } from '../model/limits.ts'
-import { toDistinctFormKey } from '../model/names/distinct-forms.ts'
-import { stemItemName } from '../model/names/stems.ts'
-import { memoize } from '../shared/memoize.ts'
-import { foldCaseAndAccents } from '../shared/text.ts'
-import { parseAmountText } from './amounts/amount.ts'
-import { isSpoonOrCup, toUnitKey } from './amounts/units.ts'
-import { hasCapitalisedNouns, ITEM_WORDS, PRODUCT_WORDS, toMeanings, toPattern } from './words/index.ts'
-import { cacheByVocabulary, withVocabulary } from './words/vocabulary.ts'
+import type { Language } from '../../i18n/languages.ts'
+import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
+import { convertQuantity, toCanonicalUnit } from '../../model/amounts/units.ts'
+import { MAX_ITEMS_PER_LIST } from '../../model/limits.ts'
+import { toDistinctFormKey } from '../../model/names/distinct-forms.ts'
+import { stemItemName } from '../../model/names/stems.ts'
+import { memoize } from '../../shared/memoize.ts'
+import { foldCaseAndAccents } from '../../shared/text.ts'
+import { parseAmountText } from '../amounts/amount.ts'
+import { isSpoonOrCup, toUnitKey } from '../amounts/units.ts'
+import { hasCapitalisedNouns, ITEM_WORDS, PRODUCT_WORDS, toMeanings, toPattern } from '../words/index.ts'
+import { cacheByVocabulary, withVocabulary } from '../words/vocabulary.ts'
 
 /** Every addition compares all names of its list. */
 const MAX_CACHED_NAMES = 2 * MAX_ITEMS_PER_LIST
