@@ -29,7 +29,7 @@ import { extractPrice, stripPrice } from './prices/prices.ts'
 import { moveMeasuresToNote } from './recipes/bracketed-measures.ts'
 import { dropSettledAmountDoubts, readAsIngredients } from './recipes/ingredient-entries.ts'
 import { classifyRecipeLines } from './recipes/outline.ts'
-import { looksLikeRecipe, moveRecipeSizesToNotes } from './recipes/sizes.ts'
+import { looksLikeRecipe } from './recipes/sizes.ts'
 import { isInRecipe, readPossibleTitle, splitByRecipe, type TextRecipe } from './recipes/splitting.ts'
 import { ITEM_WORDS, toPattern } from './words/index.ts'
 import { cacheByVocabulary } from './words/vocabulary.ts'
@@ -204,7 +204,7 @@ export function readText(decoded: DecodedText, readOptions: TextReadOptions, isF
   )
   if (unpriced.some(({ content }, index) => content !== decoded.lines[index]?.content))
     return readText({ ...decoded, lines: unpriced }, readOptions, isFile)
-  const entries = moveRecipeSizesToNotes(reading, lines, ownLayout !== undefined).map((entry, index) => {
+  const entries = reading.entries.map((entry, index) => {
     if (isIngredient(entry)) return entry
     const text = reading.texts[index] ?? ''
     // Outside a recipe, `6 yoghurts (125 g)` gives a size.

@@ -47,6 +47,21 @@ async function save(editor: Locator, values: Record<string, string>): Promise<vo
 describe('the editor in a row', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
 
+  test('reads an amount as the add field does', async t => {
+    const { page } = await openFamilyList(t, site, WEEKLY_LIST)
+    const typed: [Record<string, string>, string][] = [
+      [{ quantity: '1,500', unit: 'g' }, '1500 g'],
+      [{ quantity: 'cerca de 2-3 kg' }, '3 kg'],
+      [{ quantity: 'x6', unit: '' }, '6']
+    ]
+    for (const [values, label] of typed) {
+      await save(await openRowEditor(page, 'café'), values)
+      await expectOutboxDrained(page)
+      await refreshListNow(page)
+      await expectText(locateRow(page, 'café').locator('.n'), label)
+    }
+  })
+
   test('saves name, quantity and note without losing the place or the focus, and can be undone', async t => {
     const { page, ana } = await openFamilyList(t, site, WEEKLY_LIST)
     await setNoReloadMarker(page)

@@ -60,3 +60,27 @@ export function readAmountEntries(fields: Fields): { edits: NoteAmountEdit[]; er
   }
   return { edits, errors }
 }
+
+export type AmountFields = Record<'quantity' | 'unit', string>
+
+/** Returns the amounts that the user has changed in an item's form, each as `read` rewrites it. */
+export function rewriteChangedAmounts(
+  fields: Fields,
+  language: Language,
+  read: (typed: AmountFields) => AmountFields | undefined
+): Record<string, string> {
+  const entries = [
+    { names: { quantity: 'quantity', unit: 'unit' }, shown: fields.seen_quantity },
+    ...listAmountEntries(fields).map(({ names, seen }) => ({
+      names,
+      shown: formatQuantity(seen.thousandths, language)
+    }))
+  ]
+  const pairs = entries.flatMap(({ names, shown }) => {
+    const [quantity, unit = ''] = [fields[names.quantity], fields[names.unit]]
+    const plain =
+      typeof quantity === 'string' && typeof unit === 'string' && quantity !== shown && read({ quantity, unit })
+    return plain ? Object.entries({ [names.quantity]: plain.quantity, [names.unit]: plain.unit }) : []
+  })
+  return Object.fromEntries(pairs)
+}

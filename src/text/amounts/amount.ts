@@ -136,9 +136,11 @@ export const isMeasureText = (text: string, context: AmountContext = {}): boolea
   parseRecipeMeasure(normalizeRecipeAmount(withDigits(`${text} de ${PRODUCT}`, context)))?.name === PRODUCT
 
 /** Like `parseAmountText`, for a text that may also be an item, as `6 cups` may. */
-export function parseAmountOnlyText(text: string): NamedAmount | undefined {
-  const amount = parseAmountText(text)
-  return amount && isMeasureText(text) && !parseLeadingUnit(withDigits(`${text} de ${PRODUCT}`, {}))
+export function parseAmountOnlyText(text: string, context: AmountContext = {}): NamedAmount | undefined {
+  const amount = parseAmountText(text, context)
+  return amount &&
+    isMeasureText(text, context) &&
+    !parseLeadingUnit(withDigits(`${text} de ${PRODUCT}`, context, false), context)
     ? undefined
     : amount
 }

@@ -191,7 +191,7 @@ function parseSeparatedAmount(text: string, context: AmountContext): NamedAmount
   if (trailing && !isItem && !isSizeRange(last.after, trailing, hasColon)) return trailing
   // `12: leite` may be a time.
   const isTime = /^\d+$/.test(first.before) && /^[:,]/.test(first.separator)
-  const mayLead = first.after !== '' && !isTime && parseAmountOnlyText(first.before)
+  const mayLead = first.after !== '' && !isTime && parseAmountOnlyText(first.before, context)
   return mayLead ? parseAmountText(first.before, context, first.after) : undefined
 }
 

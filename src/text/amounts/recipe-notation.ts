@@ -143,7 +143,10 @@ const listRewrites = (): Rewrite[] => [
 const listTypedRewrites = (): Rewrite[] => [
   [`[~≈] ?(?=${NUMBER})`, () => ''],
   // `x6`, `2-3x`, but not `x64`
-  [`([x×]) ?(${NUMBER})(?=[ –-])`, (sign, count) => (sign === 'X' || Number(count) > 50 ? undefined : count)],
+  [
+    `([x×] ?)(${NUMBER})(?=[ –-])`,
+    (sign, count) => (/X/.test(sign) || (sign === 'x' && Number(count) > 50) ? undefined : count)
+  ],
   [`(\\d+[–-]\\d+) ?[x×] `, range => `${range} `],
   // `1'500 g`, `1 000 g`. In `1 500 g`, the first number may be a count.
   ["([1-9])(?:['’]| (?=0))(\\d{3})(?!\\d)", (thousands, rest) => thousands + rest],

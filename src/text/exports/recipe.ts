@@ -6,6 +6,7 @@ import type { Recipe } from '../../model/recipes/recipe.ts'
 import { truncate } from '../../shared/text.ts'
 import { type ParsedLine, stripMarkersAndNumbering } from '../items/line.ts'
 import { decodeTextLines } from '../markup/text-lines.ts'
+import { stripPrice } from '../prices/prices.ts'
 import type { TextReading } from '../reader.ts'
 import { readIngredients } from '../recipes/ingredients.ts'
 import { readMethod } from '../recipes/method.ts'
@@ -20,7 +21,7 @@ function toIngredient(entry: ParsedLine, written: string[], language: Language):
     const isSame = item?.name === entry.name && item.thousandths === entry.thousandths && item.unit === entry.unit
     return !second && isSame
   }
-  return written.map(line => line.replace(/\s+/g, ' ')).find(readsBack) ?? plain
+  return written.map(line => stripPrice(line.replace(/\s+/g, ' '))).find(readsBack) ?? plain
 }
 
 /** Returns a pasted recipe as a value, with one ingredient for each of its entries. */

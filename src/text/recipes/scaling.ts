@@ -11,13 +11,12 @@ import {
 import { restateAmount, sumAmounts } from '../../model/amounts/sums.ts'
 import type { Amount } from '../../model/amounts/units.ts'
 import { isNoteTooLong, joinNote, splitNote } from '../../model/row/columns.ts'
-import { foldCaseAndAccents } from '../../shared/text.ts'
 import { parseAmountText } from '../amounts/amount.ts'
 import { buildRangePattern, NUMBER } from '../amounts/recipe-notation.ts'
 import { isContainer, isDivisible, isInContainer } from '../amounts/units.ts'
 import type { ParsedLine } from '../items/line.ts'
 import type { LineRemark } from '../markup/remarks.ts'
-import { createLatinRegex, ITEM_WORDS } from '../words/index.ts'
+import { createLatinRegex } from '../words/index.ts'
 import { cacheByVocabulary, withVocabulary } from '../words/vocabulary.ts'
 
 /** A third is read as 0.333, so its multiples are off by a few thousandths. */
@@ -45,9 +44,6 @@ const getMeasureRegex = cacheByVocabulary(
   () =>
     new RegExp(createLatinRegex(`(\\d+ ?[x×] ?)?${buildAmountPattern()} ?(?:fl\\.? )?\\p{L}+(?=\\W*(\\p{L}*))`), 'gi')
 )
-const getFruitCountRegex = cacheByVocabulary(() =>
-  createLatinRegex(`^(\\D+ (?:of|from|de) )(${buildAmountPattern()})(?= )`)
-)
 
 /** Scales the measures in a text: `water (240 ml)`, but not `tomatoes (two 14 oz cans)`. */
 function scaleMeasures(text: string, factor: number, language: Language): string {
@@ -58,18 +54,8 @@ function scaleMeasures(text: string, factor: number, language: Language): string
   })
 }
 
-/** Scales the count in `juice of 2 limes`, as long as that is a text or a name. */
-function scaleFruitCount(text: string, factor: number, language: Language): string {
-  return text.replace(getFruitCountRegex(), (whole, start: string, written: string) => {
-    const count = parseAmountText(written)
-    const words = foldCaseAndAccents(start).split(' ')
-    if (!count || !words.some(word => ITEM_WORDS.citrusParts.has(word))) return whole
-    return start + formatAmount(scaleAmount(count, factor), language)
-  })
-}
-
 function scaleEntry<E extends ParsedLine>(entry: E, factor: number, language: Language): E {
-  if (!entry.explicit.quantity) return { ...entry, name: scaleFruitCount(entry.name, factor, language) }
+  if (!entry.explicit.quantity) return entry
   // After a count, a measure may be the size of one piece.
   const scale = (text: string) => (isDivisible(entry.unit) ? scaleMeasures(text, factor, language) : text)
   const { words, restated, further } = splitNote(entry.note)

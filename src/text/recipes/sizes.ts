@@ -25,9 +25,6 @@ const getSizeInNoteRegex = cacheByVocabulary(
   () => new RegExp(`^(?:${SIZE_AFTER}|${buildSizeBefore()})(?=$|[,\n])`, 'i')
 )
 const getIngredientsRegex = cacheByVocabulary(() => new RegExp(toPattern(OUTLINE_WORDS.ingredients)))
-const getRecipePartRegex = cacheByVocabulary(
-  () => new RegExp(`\\b${toPattern([...OUTLINE_WORDS.method, ...OUTLINE_WORDS.recipeParts])}$`)
-)
 
 const hasWord = (text: string, words: WordSet): boolean =>
   foldCaseAndAccents(text)
@@ -73,30 +70,3 @@ export function looksLikeRecipe(entries: readonly Entry[]): boolean {
 export const introducesIngredients = ({ heading, isAside, content, isChosenTitle = false }: ClassifiedLine): boolean =>
   isChosenTitle ||
   (isAside ? isRecipeFact(content) : heading?.kind === 'section' && getIngredientsRegex().test(toHeadingWords(content)))
-
-/**
- * Returns the entries with their sizes in the notes, as far as they are a recipe's.
- * @param mayBeOwn set for a text in the layout of our lists, whose measures and notes are no sign of a recipe
- */
-export function moveRecipeSizesToNotes(
-  { entries, texts }: { entries: Entry[]; texts: string[] },
-  lines: readonly ClassifiedLine[],
-  mayBeOwn: boolean
-): Entry[] {
-  const annotated = new Set(lines.flatMap(({ line, notes, item }) => (item || notes.length > 0 ? line : [])))
-  const isIngredient = (entry: Entry) =>
-    (!mayBeOwn && hasRecipeMeasure(entry)) || (!annotated.has(entry.line) && hasPreparation(entry))
-  const start = lines.find(introducesIngredients)?.line ?? 0
-  const hasSections = lines.some(
-    ({ heading }) => heading?.kind === 'section' && getRecipePartRegex().test(toHeadingWords(heading.text))
-  )
-  if (!start && !hasSections && !(entries.length > 1 && entries.some(isIngredient))) return entries
-  // What stands above a recipe is no part of it, but its servings may also come last.
-  const firstLine = entries.some(({ line }) => line >= start) ? start : 0
-  // A quoted name has no text.
-  return entries.map((entry, index) =>
-    entry.line >= firstLine && entry.explicit.quantity && texts[index] && entry.price === undefined
-      ? moveSizeToNote(entry)
-      : entry
-  )
-}

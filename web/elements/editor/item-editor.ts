@@ -8,7 +8,7 @@ import {
   parseQuantityField
 } from '../../../src/model/amounts/quantity.ts'
 import { parseUnitField } from '../../../src/model/amounts/standard-units.ts'
-import { readAmountEntries } from '../../../src/model/items/amount-fields.ts'
+import { readAmountEntries, rewriteChangedAmounts } from '../../../src/model/items/amount-fields.ts'
 import { MAX_NOTE_LENGTH } from '../../../src/model/limits.ts'
 import type { EnteredPrice } from '../../../src/model/prices/entered-price.ts'
 import { buildPriceEditFields, PRICE_CHOICE_FIELD } from '../../../src/model/prices/form-fields.ts'
@@ -16,7 +16,7 @@ import { hasAnyPrice } from '../../../src/model/prices/price.ts'
 import { decodeRow } from '../../../src/model/row/columns.ts'
 import { findSnoozeEnd } from '../../../src/model/row/timing.ts'
 import { hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from '../../../src/shared/text.ts'
-import { toPlainAmountFields } from '../../../src/text/amounts/fields.ts'
+import { readTypedAmount } from '../../../src/text/amounts/fields.ts'
 import { type ItemRowTargetState, isTemporaryItemId } from '../../outbox/entry.ts'
 import { createElement, createNonSubmitButton, setElementTextIfChanged } from '../../shared/dom.ts'
 import { isImeComposing } from '../../shared/ime-composition.ts'
@@ -252,7 +252,9 @@ class ItemEditor {
       quantity: this.controls.quantity.value,
       unit: this.controls.unit.value
     }
-    const plain = toPlainAmountFields(typed, { page: getPageLanguage(), input: getInputLanguage() })
+    const plain = rewriteChangedAmounts(typed, getPageLanguage(), fields =>
+      readTypedAmount(fields, getPageLanguage(), getInputLanguage())
+    )
     const { quantity, unit, seen_quantity: _seen, ...entries } = { ...typed, ...plain }
     return { thousandths: parseQuantityField(quantity).value, unit: parseUnitField(unit).value, entries }
   }

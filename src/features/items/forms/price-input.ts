@@ -2,12 +2,13 @@ import type { FastifyRequest } from 'fastify'
 import { getFormBody } from '../../../http/request/body-parser.ts'
 import { getInputLanguage, getRequestCurrency, getRequestLanguage, wantsJson } from '../../../http/request/language.ts'
 import type { ItemService } from '../../../lists/items/service.ts'
+import { type AmountFields, rewriteChangedAmounts } from '../../../model/items/amount-fields.ts'
 import { resolveShopChoices } from '../../../model/items/shop-fields.ts'
 import { resolveCurrency } from '../../../model/prices/currency.ts'
 import { formatPriceInput } from '../../../model/prices/form-fields.ts'
 import { parsePriceField, parsePriceNumber } from '../../../model/prices/price.ts'
 import { type RawFormValues, rawValue } from '../../../shared/form-schema.ts'
-import { toPlainAmountFields } from '../../../text/amounts/fields.ts'
+import { readTypedAmount } from '../../../text/amounts/fields.ts'
 import { parsePriceInput } from '../../../text/prices/input.ts'
 
 export interface ItemFormValues {
@@ -23,9 +24,10 @@ export const loadExpectedCurrency = async (request: FastifyRequest, itemService:
 /** Returns an item form's values. A typed amount such as `2-3`, and a price such as `1.990`, become plain numbers. */
 export async function readItemFormValues(request: FastifyRequest, itemService: ItemService): Promise<ItemFormValues> {
   const sent = resolveShopChoices(getFormBody(request))
-  const languages = { page: getRequestLanguage(request), input: getInputLanguage(request) }
+  const language = getRequestLanguage(request)
+  const read = (typed: AmountFields) => readTypedAmount(typed, language, getInputLanguage(request))
   // A script has read the amounts already, and `1.125` of its grams are no thousand.
-  const fields = wantsJson(request) ? sent : { ...sent, ...toPlainAmountFields(sent, languages) }
+  const fields = wantsJson(request) ? sent : { ...sent, ...rewriteChangedAmounts(sent, language, read) }
   const text = rawValue(fields, 'price')
   if (typeof fields.price === 'number' || text === '' || !parsePriceNumber(text).error) return { fields }
   const expected = await loadExpectedCurrency(request, itemService)

@@ -84,15 +84,31 @@ const CASES: Record<string, Record<string, string>> = {
     '1 tsp onion or garlic powder': '1 tsp|onion or garlic powder',
     '2 spring onions (scallions)': '2|spring onions',
     '2 egg yolks': '2|eggs',
-    '1 tsp lemon zest': '1|lemon|lemon zest'
+    '1 tsp lemon zest': '1|lemon|lemon zest',
+    '2 tbsp orange zest': '2|orange|orange zest',
+    '1 tsp honey or maple syrup': '1 tsp|honey|or maple syrup',
+    '100 g light or dark brown sugar': '100 g|light brown sugar|or dark brown sugar',
+    '2 tbsp oil (peanut, canola)': '2 tbsp|oil|peanut, canola',
+    '1 tsp Acme® Garlic Powder': '1 tsp|Garlic Powder|Acme®',
+    '3 tbsp fish sauce (if using a salty brand, add less)': '3 tbsp|fish sauce|if using a salty brand, add less'
   },
   'has the amount that stood inside its name': {
     'juice of 1 lemon': '1|lemon',
     'finely grated zest and juice of half a lime': '0.5|lime',
     'sumo de 2 limões': '2|limões',
     '1 inch ginger': '1 inch|ginger',
+    'juice of 1 lemon (about 2 tbsp)': '1|lemon|≈ 2 tbsp',
+    '2-3 cm ginger': '3 cm|ginger',
+    '2 x 500 g beef mince': '1000 g|beef mince',
+    '0.33333334326744 cup milk': '0.333 cup|milk',
     'salt, about 1 tsp': '1 tsp|salt',
     'Optional: 2 cups spinach': '2 cups|spinach|optional'
+  },
+  'keeps a range of sizes out of its count': {
+    '3- to 4-pound chicken': '1|chicken (3- to 4-pound)',
+    '2 1/2- to 3-pound chicken': '1|chicken (2 1/2- to 3-pound)',
+    '8- to 10-inch tortillas': '1|tortillas (8- to 10-inch)',
+    '2 1- to 2-pound lobsters': '2|lobsters (1- to 2-pound)'
   },
   'counts as one piece if its amount cannot be read': {
     'Olivenöl 3 EL': '1|Olivenöl 3 EL',
@@ -160,11 +176,15 @@ describe('an ingredient', () => {
   for (const language of LEXICON_LANGUAGES) {
     test(`keeps the name of every food in the ${language} lexicon`, () => {
       const aisles = AISLES.filter(aisle => !NON_FOOD.includes(aisle))
-      // Oil for frying is oil.
+      // Oil for frying is oil, and a recipe's parmesan and onion are grated and minced at home.
       const changed = withVocabulary(language, () =>
         aisles
           .flatMap(aisle => listProductNames(language, aisle))
-          .filter(name => removePreparation(name, false) !== name && !/^(?:óleo|aceite) para fr/.test(name))
+          .filter(
+            name =>
+              removePreparation(name, false) !== name &&
+              !/^(?:óleo|aceite) para fr|^grated parmesan|^minced onion/.test(name)
+          )
       )
       assert.deepEqual(changed, [])
     })
@@ -209,5 +229,57 @@ describe('text that is no ingredient', () => {
 
   test('has no space before a name whose measure went into the note', () => {
     assert.equal(parse('(2 kg) 2 (2 kg)').entries[0]?.name, '2')
+  })
+})
+
+describe('a text with several recipes', () => {
+  const listTitles = (text: string, language?: string) => parse(text, language).recipes?.map(({ title }) => title)
+
+  test('has one for each title', () => {
+    for (const second of [
+      '\nOmelette (serves 1)\n3 eggs',
+      'Omelette (serves 1)\n3 eggs',
+      'Omelette\nServes 1\n3 eggs',
+      'Omelette\nIngredients\n3 eggs',
+      'Method\nMix it all well.\nOmelette\nIngredients\n3 eggs'
+    ]) {
+      const text = `Pancakes\nServes 4\nIngredients\n300 ml milk\n${second}`
+      assert.deepEqual(listTitles(text), ['Pancakes', 'Omelette'], text)
+      assert.deepEqual(parse(text).entries.map(format), ['300 ml|milk', '3|eggs'], text)
+    }
+    const german = 'Pfannkuchen (für 4 Personen)\n2 Eier\n\nOmelett (für 1 Person)\n3 Eier'
+    assert.deepEqual(listTitles(german, 'de'), ['Pfannkuchen', 'Omelett'])
+  })
+
+  test('doubts a line that may be a further title', () => {
+    const { doubts } = parse('Pancakes\nServes 4\n300 ml milk\n\nOmelette\n3 eggs')
+    assert.deepEqual(
+      doubts.map(({ text, why }) => `${text} ${why.key}`),
+      ['Omelette doubt.js.mayBeHeading']
+    )
+  })
+})
+
+describe('a typed line', () => {
+  const read = (line: string, language?: string) => parse(line, language).entries.map(format).join('; ')
+
+  test('keeps a bracket in its name only if that may be a kind or a size', () => {
+    const lines = ['coffee beans (only if on offer)', 'plasters (urgent)', 'bread (the one with seeds)', 'milk (oat)']
+    assert.deepEqual(
+      lines.map(line => read(line)),
+      ['coffee beans|only if on offer', 'plasters|urgent', 'bread|the one with seeds', 'milk (oat)']
+    )
+  })
+
+  test('has its count between a name and a description, but not within a model’s name', () => {
+    assert.equal(read('leite x6 sem lactose'), '6|leite sem lactose')
+    assert.equal(read('BMW x5 wiper blades'), 'BMW x5 wiper blades')
+  })
+
+  test('has the price of an offer, and German cents', () => {
+    const [pizzas] = parse('3 pizzas 2 for £5').entries
+    assert.deepEqual([pizzas?.name, pizzas?.thousandths, pizzas?.price, pizzas?.pricePer], ['pizzas', 3000, 500, 2000])
+    assert.equal(parse('Brötchen 35 ct', 'de').entries[0]?.price, 35)
+    assert.equal(read('eggs 12 ct'), 'eggs 12 ct')
   })
 })

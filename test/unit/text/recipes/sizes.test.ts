@@ -34,7 +34,7 @@ describe('the size of an ingredient', () => {
   })
 
   test('goes to the note in a text that is evidently a recipe', () => {
-    for (const rest of ['2 tbsp oil', '2 leeks, sliced', 'sal q.b.', 'Serves 4', '\nMethod\nFry it.'])
+    for (const rest of ['2 tbsp oil\n2 leeks, sliced', '1 tsp cumin\nsal q.b.', 'Serves 4', '\nMethod\nFry it.'])
       assert.equal(read(`1 large onion\n${rest}`)[0], 'onion|large', rest)
   })
 

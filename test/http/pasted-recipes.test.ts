@@ -1,0 +1,98 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { createTestList, setUpSuiteSite, type TestList } from '../helper.ts'
+
+describe('a paste', () => {
+  const site = setUpSuiteSite('sqlite', { household: true })
+  const readRows = async (list: TestList) =>
+    (await list.getItems())
+      .map(({ quantity, unit, name, note, price }) =>
+        [quantity, unit, name, note && `(${note})`, price].filter(Boolean).join(' ')
+      )
+      .sort()
+  async function paste(texts: string[], language = 'en'): Promise<string[]> {
+    const list = await createTestList(site.users.ana)
+    for (const text of texts) {
+      const headers = { 'accept-language': language }
+      assert.equal((await list.user.api.post(`${list.apiPath}/add`, { text }, { headers })).status, 200)
+    }
+    return readRows(list)
+  }
+
+  const PAIRS = {
+    en: [
+      ['thumb-sized piece of ginger', '2cm ginger'],
+      ['fresh coriander', 'a bunch of coriander'],
+      ['thyme sprigs', 'thyme leaves'],
+      ['50 g parmesan, grated', 'grated parmesan'],
+      ['50 g parmesan cheese, grated', '50 g grated parmesan cheese'],
+      ['2 mozzarella balls', '125 g mozzarella'],
+      ['2 x 500 g beef mince', '500 g beef mince'],
+      ['300 g prawns', '200 g prawns, thawed if frozen'],
+      ['1 tsp dried thyme', '1 tsp dry thyme'],
+      ['50 g olives, sliced', '50 g sliced olives'],
+      ['10g (½ oz) ginger root', '20g (3/4 oz) ginger root']
+    ],
+    de: [
+      ['100 g Käse, gerieben', '100 g geriebener Käse'],
+      ['1 Dose Tomaten, gehackt', '1 Dose gehackte Tomaten'],
+      ['50 g Mandeln, gehackt', '50 g gehackte Mandeln'],
+      ['50 g Speck, gewürfelt', '50 g gewürfelter Speck'],
+      ['Petersilie, gehackt', 'gehackte Petersilie'],
+      ['1 TL Zimt', 'Zimt Prise'],
+      ['2 Birnen', '1 Birne frisch'],
+      ['200 g Butter', '30 g Butter, in Flocken'],
+      ['1 Prise Pfeffer', '1 TL Pfeffer, gemahlen'],
+      ['2 EL Olivenöl', '1 EL Olivenoel']
+    ]
+  }
+  for (const [language, pairs] of Object.entries(PAIRS)) {
+    test(`of two recipes gives one row for two wordings of a product (${language})`, async () => {
+      const servings = language === 'de' ? 'Für 2 Personen' : 'Serves 2'
+      for (const pair of pairs) {
+        const rows = await paste(
+          pair.map((line, index) => `# Dish ${index}\n${servings}\n${line}`),
+          language
+        )
+        assert.equal(rows.length, 1, rows.join(' | '))
+      }
+    })
+  }
+
+  test('of two recipes keeps different products apart', async () => {
+    for (const pair of [
+      ['4 tomatoes, chopped', 'chopped tomatoes'],
+      ['500 g beef', '500 g beef, minced'],
+      ['1 tsp coriander', 'a bunch of coriander'],
+      ['1 tsp dried thyme', 'fresh thyme'],
+      ['100 ml milk', '100 ml milk (oat)'],
+      ['50 g butter', '50 g butter or cannellini beans']
+    ])
+      assert.equal((await paste(pair.map((line, index) => `# Dish ${index}\nServes 2\n${line}`))).length, 2, pair[1])
+  })
+
+  test('says that a row’s pieces are small only if all of them are', async () => {
+    const soup = '# Soup\nServes 2\n1 small onion'
+    assert.deepEqual(await paste([soup, '# Stew\nServes 2\n3 onions']), ['4 onion'])
+    assert.deepEqual(await paste([soup, '# Stew\nServes 2\n3 small onions']), ['4 onion (small)'])
+  })
+
+  test('of a recipe leaves out its prices, in any currency', async () => {
+    const rows = await paste([
+      'salt £1',
+      'Burgers\nServes 4\n4 buns ($2.99)\n500 g beef mince (£4.50)\n1 onion, diced ($0.32)'
+    ])
+    assert.deepEqual(rows, ['1 onion', '1 salt 1', '4 buns', '500 g beef mince'])
+  })
+
+  test('of a list puts a price in another currency into its note, and adds the other lines', async () => {
+    assert.deepEqual(await paste(['salt £1', 'coffee 189 CZK\n3 yoghurts for $2\nham €8.99/kg\ntea £2']), [
+      '1 coffee (189.00 CZK)',
+      '1 ham (8.99 €/kg)',
+      '1 salt 1',
+      '1 tea 2',
+      '3 yoghurts (2.00 $/3)'
+    ])
+    assert.deepEqual(await paste(['coffee $4\ntea £2']), ['1 coffee 4', '1 tea (2.00 £)'])
+  })
+})
