@@ -48,7 +48,7 @@ async function edit(list: TestList, name: string, values: Record<string, string>
 }
 
 async function editNewItem(list: TestList, name: string, values: Record<string, string>): Promise<void> {
-  await list.add(name)
+  await list.type(name)
   assert.equal((await edit(list, name, values)).status, 303)
 }
 
@@ -89,14 +89,14 @@ describe('one amount', () => {
 
   test('keeps its thousandths of a gram when another field is edited', async () => {
     const list = await createTestList(site.users.ana)
-    await list.add({ name: 'saffron', quantity: 1.125, unit: 'g' })
+    await list.type('01.125 g saffron')
     await edit(list, 'saffron', { note: 'threads' })
     assert.deepEqual(await readItems(list), ['saffron: 1.125 g'])
   })
 
   test('is rejected by the editor, with what was typed, if it cannot be read', async () => {
     const list = await createTestList(site.users.ana)
-    await list.add('rice')
+    await list.type('rice')
     const { status, text } = await edit(list, 'rice', { quantity: 'lots' })
     assert.equal(status, 400)
     assert.match(text, /name="quantity"[^>]*value="lots"|value="lots"[^>]*name="quantity"/)

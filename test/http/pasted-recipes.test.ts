@@ -14,7 +14,7 @@ describe('a paste', () => {
     const list = await createTestList(site.users.ana)
     for (const text of texts) {
       const headers = { 'accept-language': language }
-      assert.equal((await list.user.api.post(`${list.apiPath}/add`, { text }, { headers })).status, 200)
+      assert.equal((await list.user.api.post(`${list.apiPath}/add`, { text, merge: true }, { headers })).status, 200)
     }
     return readRows(list)
   }
@@ -88,11 +88,11 @@ describe('a paste', () => {
   test('of a list puts a price in another currency into its note, and adds the other lines', async () => {
     assert.deepEqual(await paste(['salt £1', 'coffee 189 CZK\n3 yoghurts for $2\nham €8.99/kg\ntea £2']), [
       '1 coffee (189.00 CZK)',
-      '1 ham (8.99 €/kg)',
+      '1 ham (8.99 EUR/kg)',
       '1 salt 1',
       '1 tea 2',
-      '3 yoghurts (2.00 $/3)'
+      '3 yoghurts (2.00 USD/3)'
     ])
-    assert.deepEqual(await paste(['coffee $4\ntea £2']), ['1 coffee 4', '1 tea (2.00 £)'])
+    assert.deepEqual(await paste(['coffee $4\ntea £2']), ['1 coffee 4', '1 tea (2.00 GBP)'])
   })
 })

@@ -19,7 +19,7 @@ import { listViewTemplatePaths, VIEWS_FOLDER } from '../../src/http/response/vie
 import { recipeForm } from '../../src/lists/recipes/schema.ts'
 import { listNameForm } from '../../src/lists/schema.ts'
 import { itemFieldsForm, quickEntryForm } from '../../src/model/items/schema.ts'
-import { aisleNameForm, aisleShopForm } from '../../src/model/layout/schema.ts'
+import { aisleNameForm, aisleShopForm, shopNameForm } from '../../src/model/layout/schema.ts'
 import type { AnyFormDefinition, FormFieldDescriptor } from '../../src/shared/form-schema.ts'
 import { fetchListPageItems } from '../helper/row-forms.ts'
 import {
@@ -105,6 +105,12 @@ function casesFor(
       page: '/carrinho/corredores',
       action: '/carrinho/corredores/nome',
       validValues: { id: 'produce', name: 'Horta' }
+    },
+    {
+      form: shopNameForm,
+      page: '/carrinho/corredores?loja=Mercado',
+      action: '/carrinho/corredores/loja',
+      validValues: { loja: 'Mercado', shop_name: 'Feira' }
     },
     { form: aisleShopForm, page: '/carrinho/corredores', action: '/carrinho/corredores', validValues: {}, isGet: true },
     {

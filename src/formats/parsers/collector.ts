@@ -14,6 +14,7 @@ import { findAislesByHeading, pickOnlyAisle } from '../../text/outline/aisle-nam
 import type { ItemMarks } from '../../text/outline/export-marks.ts'
 import { type KnownPlaces, labelToNote } from '../../text/outline/headings.ts'
 import type { ClassifiedLine } from '../../text/outline/line-roles.ts'
+import { noteForeignPrice } from '../../text/prices/foreign.ts'
 import { joinItemNotes } from '../../text/reader.ts'
 import { TIMING_COLUMNS } from '../column-titles.ts'
 import type { ImportExportItem, ImportParseOptions, ListData, ParsedFile, ParseFailure } from '../types.ts'
@@ -131,28 +132,23 @@ export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: 
      * Adds an item, or reports its text as skipped if it is invalid. The first price with a currency gives the list its
      * own; a price in another one goes into the note.
      */
-    addItem(list: ListData, item: FileItem, text: string, { line, laterFields, readFacts }: Partial<FileLine> = {}) {
-      const price = item.price === undefined ? undefined : centsToDecimal(item.price)
-      const shelfPrice = item.shelfPrice === undefined ? undefined : centsToDecimal(item.shelfPrice)
-      const currency =
-        hasAnyPrice(item) && item.currency && resolveCurrency(item.currency, list.currency ?? expectedCurrency)
-      if (currency) list.currency ??= currency
-      const isForeign = currency && currency !== list.currency
-      if (isForeign) reportWarning(text, { key: 'file.currencyInNote' }, line)
-      const foreignPrices = isForeign
-        ? [price ? `${price} ${currency}` : '', shelfPrice ? `${shelfPrice} ${currency}/${item.shelfUnit}` : '']
-        : []
+    addItem(list: ListData, written: FileItem, text: string, { line, laterFields, readFacts }: Partial<FileLine> = {}) {
+      if (hasAnyPrice(written) && written.currency)
+        list.currency ??= resolveCurrency(written.currency, expectedCurrency)
+      const noted = list.currency && noteForeignPrice(written, list.currency, 'en')
+      if (noted) reportWarning(text, { key: 'doubt.js.foreignPrice' }, line)
+      const item = noted || written
       const fields: RawFormValues = {
         name: toSingleLine(item.name),
         thousandths: item.thousandths / QUANTITY_SCALE,
         unit: item.unit,
         shop: toSingleLine(item.shop),
-        note: truncateNote(joinItemNotes(item.note, ...foreignPrices), line),
+        note: truncateNote(joinItemNotes(item.note), line),
         aisle: item.aisle || undefined,
-        price: isForeign ? undefined : price,
-        pricePer: isForeign ? undefined : item.pricePer && item.pricePer / QUANTITY_SCALE,
-        shelfPrice: isForeign ? undefined : shelfPrice,
-        shelfUnit: isForeign ? undefined : item.shelfUnit
+        price: item.price === undefined ? undefined : centsToDecimal(item.price),
+        pricePer: item.pricePer && item.pricePer / QUANTITY_SCALE,
+        shelfPrice: item.shelfPrice === undefined ? undefined : centsToDecimal(item.shelfPrice),
+        shelfUnit: item.shelfUnit
       }
       const checked: RawFormValues = {}
       for (const key of ITEM_FIELD_KEYS) {
@@ -162,7 +158,7 @@ export function createImportCollector({ expectedCurrency = FALLBACK_CURRENCY }: 
         if (error) return reportSkipped(text, error.key === 'field.required' ? { key: 'file.noName' } : error, line)
         checked[key] = value
       }
-      if (item.isBasisAssumed && !isForeign) checked.isBasisAssumed = true
+      if (item.isBasisAssumed) checked.isBasisAssumed = true
       for (const key of TIMING_COLUMNS) if (item[key]) checked[key] = item[key]
       if (item.ownAisleId) checked.aisle = withAisleId(item.aisle ?? '', item.ownAisleId)
       count += 1

@@ -16,7 +16,7 @@ import { buildRangePattern, NUMBER } from '../amounts/recipe-notation.ts'
 import { isContainer, isDivisible, isInContainer } from '../amounts/units.ts'
 import type { ParsedLine } from '../items/line.ts'
 import type { LineRemark } from '../markup/remarks.ts'
-import { createLatinRegex } from '../words/index.ts'
+import { createLatinRegex, getLastWord, PRODUCT_WORDS, toMeanings } from '../words/index.ts'
 import { cacheByVocabulary, withVocabulary } from '../words/vocabulary.ts'
 
 /** A third is read as 0.333, so its multiples are off by a few thousandths. */
@@ -54,6 +54,8 @@ function scaleMeasures(text: string, factor: number, language: Language): string
   })
 }
 
+const getPluralEndings = cacheByVocabulary(() => toMeanings(PRODUCT_WORDS.pluralEndings))
+
 function scaleEntry<E extends ParsedLine>(entry: E, factor: number, language: Language): E {
   if (!entry.explicit.quantity) return entry
   // After a count, a measure may be the size of one piece.
@@ -66,7 +68,8 @@ function scaleEntry<E extends ParsedLine>(entry: E, factor: number, language: La
   // A note without room keeps its lines as they were written.
   const fits = !isNoteTooLong(lines) && scaled.every(part => isValidQuantity(part.thousandths))
   const [{ thousandths, unit }, note] = [amount, fits ? lines : entry.note]
-  return { ...entry, thousandths, unit: inflectUnit(thousandths, unit), name: scale(entry.name), note }
+  const ending = unit === '' && thousandths > QUANTITY_SCALE && getPluralEndings().get(getLastWord(entry.name))
+  return { ...entry, thousandths, unit: inflectUnit(thousandths, unit), name: scale(entry.name) + (ending || ''), note }
 }
 
 /** Returns an ingredient for other servings. One without an amount stays as it is. */

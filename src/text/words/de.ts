@@ -138,6 +138,7 @@ export const productWords = {
     cocktailtomate, walnusse = walnusskerne, ingwer = ingwerwurzel, speisestarke = starke, olivenol =
     natives olivenol = olivenol extra vergine, kakao = kakaopulver = backkakao, zitrone = biozitrone, salz = jodsalz,
     lorbeerblatt = lorbeer`,
+  pluralEndings: 'n: zwiebel schalotte mohre karotte kartoffel tomate gurke zitrone limette birne banane, er: ei',
   plurals: `el: eln, e: en, ei: eier, blatt: blatter, tuch: tucher, pfefferkorn: pfefferkorner, brot: brote,
     wurst: wurste, saft: safte, zweig: zweige, stift: stifte, heft: hefte, sack: sacke, frucht: fruchte, kopf: kopfe,
     stuck: stucke, ung: ungen`,

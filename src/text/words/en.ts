@@ -274,6 +274,9 @@ export const productWords = {
     sweet paprika powder, chickpea = garbanzo bean, prawn = shrimp, arugula = rocket, pork mince = minced pork =
     ground pork, active dry yeast = dry yeast = dried yeast, sesame seed = sesame = white sesame seed, fine sea salt =
     fine grain sea salt, kosher salt = coarse kosher salt, sour cream = soured cream, soy sauce = soya sauce`,
+  /** The endings that these get when they are scaled above one. */
+  pluralEndings: `s: onion shallot leek carrot courgette aubergine cucumber avocado lemon lime orange apple pear banana egg
+    breast fillet, es: tomato potato mango chilli`,
   /** A singular's ending, and then those of its plural that `stemWord` lacks. The next list has the exceptions. */
   plurals: '',
   notPlurals: ''

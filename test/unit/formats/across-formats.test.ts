@@ -54,7 +54,7 @@ test('a price in a name stays there if the item has another price or unit, and g
     ['Artigo;Preço\nvale 5€;4', '«vale 5€» 400¢ | doubt.js.priceInName'],
     ['[{"name":"vale 5€","price":4}]', '«vale 5€» 400¢ | doubt.js.priceInName'],
     ['Artigo;Unidade\naçafrão 5€;g', '1 g «açafrão 5€» | doubt.js.priceInName'],
-    ['Artigo;Preço\nsal;1€\nchá £2;', 'EUR: «sal» 100¢, «chá» (2.00 GBP) | file.currencyInNote']
+    ['Artigo;Preço\nsal;1€\nchá £2;', 'EUR: «sal» 100¢, «chá» (2.00 GBP) | doubt.js.foreignPrice']
   ] as const)
     assert.equal(describeImport(text), expected)
 })

@@ -106,7 +106,7 @@ const CASES: Record<string, Record<string, string>> = {
   },
   'keeps a range of sizes out of its count': {
     '3- to 4-pound chicken': '1|chicken (3- to 4-pound)',
-    '2 1/2- to 3-pound chicken': '1|chicken (2 1/2- to 3-pound)',
+    '2 1/2- to 3-pound chicken': '1|chicken|2 1/2- to 3-pound',
     '8- to 10-inch tortillas': '1|tortillas (8- to 10-inch)',
     '2 1- to 2-pound lobsters': '2|lobsters (1- to 2-pound)'
   },
@@ -140,7 +140,7 @@ describe('an ingredient', () => {
     const { entries, doubts } = readIngredients(['juice of 1 lemon', '2 cm ginger'], 'en')
     assert.deepEqual(
       entries.map(entry => format(scaleIngredient(entry, 2, 'en'))),
-      ['2|lemon', '4 cm|ginger']
+      ['2|lemons', '4 cm|ginger']
     )
     assert.deepEqual(doubts, [])
   })

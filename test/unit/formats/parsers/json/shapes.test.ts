@@ -45,7 +45,7 @@ const CASES: Record<string, [json: unknown, expected: string][]> = {
     [[{ name: 'tea', price: -1 }], '«tea» (-1) | file.priceInNote'],
     [[{ name: 'tea', price: 1.299 }], '«tea» (1.299) | file.priceInNote'],
     [[{ name: 'tea', done: 'maybe' }], '«tea» (maybe) | file.tick'],
-    [['tea 1€', 'jam £2'], 'EUR: «tea» 100¢, «jam» (2.00 GBP) | file.currencyInNote']
+    [['tea 1€', 'jam £2'], 'EUR: «tea» 100¢, «jam» (2.00 GBP) | doubt.js.foreignPrice']
   ],
   'finds the items wherever they are nested': [
     [{ shopping_list: ['milk', '2 eggs'] }, '«milk», 2 «eggs»'],

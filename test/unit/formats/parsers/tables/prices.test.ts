@@ -66,7 +66,7 @@ describe('prices in tables', () => {
     for (const cell of ['caro', '-2', '1-2', '2000000', '2 por 3'])
       assert.equal(read(`Item;Preço\nsal;${cell}`), `- (Preço: ${cell}) ! 2 file.priceInNote`)
     assertReads([
-      ['Item;Preço\nsal;1 €\nchá;£2', '100; - (2.00 GBP) ! EUR ! 3 file.currencyInNote'],
+      ['Item;Preço\nsal;1 €\nchá;£2', '100; - (2.00 GBP) ! EUR ! 3 doubt.js.foreignPrice'],
       ['Item;Qtd;Preço/caixa\nbananas;3;1,20', '- (Preço/caixa: 1,20) ! 2 import.price.otherUnit']
     ])
   })
