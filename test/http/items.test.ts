@@ -273,8 +273,8 @@ forEachEngine('adding, listing and deleting items', engine => {
       '0,0',
       '1e3',
       '0x10',
-      'cinco',
-      '5 kg',
+      'muitos',
+      '5 kg 3',
       '9'.repeat(400),
       'NaN',
       '٣'

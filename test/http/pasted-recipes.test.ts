@@ -14,7 +14,7 @@ describe('a paste', () => {
     const list = await createTestList(site.users.ana)
     for (const text of texts) {
       const headers = { 'accept-language': language }
-      assert.equal((await list.user.api.post(`${list.apiPath}/add`, { text, merge: true }, { headers })).status, 200)
+      assert.equal((await list.user.api.post(`${list.apiPath}/add`, { text }, { headers })).status, 200)
     }
     return readRows(list)
   }
@@ -72,9 +72,9 @@ describe('a paste', () => {
   })
 
   test('says that a row’s pieces are small only if all of them are', async () => {
-    const soup = '# Soup\nServes 2\n1 small onion'
-    assert.deepEqual(await paste([soup, '# Stew\nServes 2\n3 onions']), ['4 onion'])
-    assert.deepEqual(await paste([soup, '# Stew\nServes 2\n3 small onions']), ['4 onion (small)'])
+    const soup = '# Soup\nServes 2\n2 small onions\n\n# Stew\nServes 2\n'
+    assert.deepEqual(await paste([`${soup}3 onions`]), ['5 onions'])
+    assert.deepEqual(await paste([`${soup}3 small onions`]), ['5 onions (small)'])
   })
 
   test('of a recipe leaves out its prices, in any currency', async () => {
