@@ -1,7 +1,10 @@
 /** Classifies the lines of a text. What a line is can depend on the lines around it. */
 
+import { foldCaseAndAccents } from '../../shared/text.ts'
+import { parseAmountOnlyText } from '../amounts/amount.ts'
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from '../markup/bullets-and-checkboxes.ts'
 import type { TextLine } from '../markup/text-lines.ts'
+import { isEveryWordDescriptor } from '../words/descriptions.ts'
 import {
   classifyHeading,
   isListTitle,
@@ -144,6 +147,17 @@ function classifyIndentedHeadings(lines: Lines, { places }: OutlineOptions): voi
   }
 }
 
+/** In `Bread:` above `wholemeal` or `300 g`, the heading is the product. */
+function joinProductHeadings(lines: Lines): void {
+  for (const [index, { heading }] of lines.entries()) {
+    const next = lines[index + 1]
+    if (heading?.kind !== 'aisle' || !isStaple(heading.text) || !next || !isPlainLine(next)) continue
+    const { text } = stripBulletsAndCheckboxes(next.content)
+    if (parseAmountOnlyText(text) || isEveryWordDescriptor(foldCaseAndAccents(text)))
+      next.content = next.content.replace(text, () => `${heading.text}: ${text}`)
+  }
+}
+
 const IMAGE = /^(?:[-*+] )?\[?!\[[^\]]*\]\([^()]*\)(?:\]\([^()]*\))?$/
 
 export function classifyLines(textLines: readonly TextLine[], options: OutlineOptions): ClassifiedLine[] {
@@ -162,5 +176,6 @@ export function classifyLines(textLines: readonly TextLine[], options: OutlineOp
   classifyBareHeadings(lines, options)
   classifyLaidOutHeadings(lines, options)
   classifyIndentedHeadings(lines, options)
+  joinProductHeadings(lines)
   return lines
 }

@@ -55,8 +55,8 @@ export const itemWords = {
     white, black, brown, green, yellow, red, hard, soft, thick, thin, lean, low, low-fat, half-fat, fat-free,
     gluten-free, boneless, skinless, virgin, extra, light, zero, sparkling, still, bone-in, skin-on, fine, coarse,
     smooth, crunchy, chunky, store-bought, homemade, salted, unsalted, smoked, unsmoked, skimmed, semi-skimmed, dried,
-    tinned, canned, bottled, sweetened, unsweetened, granulated, powdered, condensed, evaporated, cured, pickled, mixed,
-    assorted, decaffeinated, unwaxed, scented, unscented, recycled`,
+    tinned, canned, bottled, sweetened, unsweetened, granulated, powdered, condensed, evaporated, cured, pickled,
+    mixed, assorted, decaffeinated, unwaxed, scented, unscented, recycled, wholemeal, wholegrain`,
   /** After these, a size is that of something else: `ham in large cubes`. */
   notBeforeSize: 'or, and, in, into, with, for, not',
   /** Before these, it is a variety, or one of two choices: `medium curry powder`, `2 large or 3 small leeks`. */

@@ -105,9 +105,11 @@ export class TileSheetSource {
     // A trip ends with an empty basket, and the next connection may be days away.
     const isTripOver = this.hadBasket && !hasBasket(this.list)
     this.hadBasket = hasBasket(this.list)
+    // An undo may take a purchase out of the last trip again.
+    const hasUndone = this.list.ownEntries.slice(-1)[0]?.action === 'anular'
     const hasNewRecipe = measureRecipeMarks(this.list) > this.recipeMarks
     this.recipeMarks = measureRecipeMarks(this.list)
-    this.isUrgent ||= isTripOver || hasNewRecipe
+    this.isUrgent ||= isTripOver || hasUndone || hasNewRecipe
     this.timer = setTimeout(() => void this.refresh(), this.isUrgent ? 0 : QUIET_MS)
   }
 }

@@ -67,6 +67,7 @@ test('a product before a colon keeps its name among inline aisles', () => {
     }
   }
   assertPastes({
+    'Bread:\nwholemeal\nCheese:\n- 300 g': '«Bread: wholemeal» #bakery, 300 g «Cheese» #dairy',
     'Dairy: milk\nFrozen: peas\nFish: cod, hake': '«milk» #dairy, «peas» #frozen, «cod» #fish, «hake» #fish'
   })
 })
