@@ -73,7 +73,7 @@ test('a product before a colon keeps its name among inline aisles', () => {
 })
 
 test('an import names a heading that may have been meant as a product', () =>
-  assert.equal(describeImport('Dairy:\nmilk\nBread:\nwholemeal'), '«milk» #dairy, «wholemeal» #bakery | file.aside'))
+  assert.equal(describeImport('Dairy:\nmilk\nBread:\nrolls'), '«milk» #dairy, «rolls» #bakery | file.aside'))
 
 test('lines above indented groups are headings, and a doubt if they may be products', () => {
   for (const [text, expected] of Object.entries({
