@@ -187,9 +187,13 @@ export function readText(decoded: DecodedText, readOptions: TextReadOptions, isF
     if (heading) end(heading.kind)
   }
   if (lineOptions.isOwnFormat) return reading
+  // A recipe has its prices in brackets, and they are left out.
+  const hasShoppersPrice = (entry: ParsedLine) =>
+    hasAnyPrice(entry) && !lines.find(({ line }) => line === entry.line)?.content.endsWith(')')
   const recipes = parts.flatMap(({ isRecipe, ...recipe }) => {
     const ingredients = reading.entries.filter(entry => isInRecipe(entry, recipe))
-    return (isRecipe && ingredients.length > 0) || looksLikeRecipe(ingredients) ? recipe : []
+    const isGuessed = looksLikeRecipe(ingredients) && !ingredients.some(hasShoppersPrice)
+    return (isRecipe && ingredients.length > 0) || isGuessed ? recipe : []
   })
   // A sent list has its names as they are stored, and its notes on lines of their own.
   const isSettled = (entry: ParsedLine, text: string) =>

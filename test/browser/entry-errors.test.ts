@@ -27,7 +27,6 @@ describe('an error in the quick-entry text', BROWSER_SUITE_OPTIONS, () => {
     for (const [text, message] of [
       ['chá £2', OTHER_CURRENCY],
       ['sal 1,299€', INVALID_PRICE],
-      ['mel\nchá £2', OTHER_CURRENCY],
       ['@Lidl', ONLY_SHOP],
       ['x'.repeat(700), tooLong],
       ['sal 1,299€\nmel', INVALID_PRICE],

@@ -87,7 +87,7 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
     await page.getByRole('heading', { level: 1, name: translateToPortuguese('list.form') }).waitFor()
     assert.deepEqual(await readAddItemForm(page), { type: 'laranjas', quantity: '2', shop: 'Lidl' })
     assert.equal(await page.locator('[name="shops"]').first().getAttribute('value'), 'Mercado')
-    await locateQuantityField(page).fill('duas')
+    await locateQuantityField(page).fill('muitas')
     const note = page.getByLabel(translateToPortuguese('label.note'), { exact: true })
     await note.fill('Do Algarve.\nDoces <b>mesmo</b>.')
     await locateAddButton(page).click()

@@ -11,7 +11,7 @@ import {
   locateQuickEntryField,
   toQuickEntryLine
 } from './list-page.ts'
-import { expectAllSavedMessage } from './outbox.ts'
+import { expectAllSavedMessage, waitUntilTappable } from './outbox.ts'
 
 describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
@@ -65,6 +65,7 @@ describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => 
     await proxy.cut()
     await addItemViaQuickEntry(page, milk)
     await page.locator('#items .unsent', { hasText: 'Leite' }).waitFor()
+    await waitUntilTappable(page)
     await clickRemoveItem(page, 'Sal')
     await page.locator('#items .going', { hasText: 'Sal' }).waitFor()
     await page

@@ -85,6 +85,12 @@ describe('a paste', () => {
     assert.deepEqual(rows, ['1 onion', '1 salt 1', '4 buns', '500 g beef mince'])
   })
 
+  test('of a list keeps its prices, even if it has a recipe’s measures', async () => {
+    const measures = '2 tbsp oil\n1 tsp cumin'
+    assert.deepEqual(await paste([`${measures}\nham £2`]), ['1 ham 2', '1 tsp cumin', '2 tbsp oil'])
+    assert.deepEqual(await paste([`${measures}\nham (£2)`]), ['1 ham', '1 tsp cumin', '2 tbsp oil'])
+  })
+
   test('of a list puts a price in another currency into its note, and adds the other lines', async () => {
     assert.deepEqual(await paste(['salt £1', 'coffee 189 CZK\n3 yoghurts for $2\nham €8.99/kg\ntea £2']), [
       '1 coffee (189.00 CZK)',

@@ -76,8 +76,10 @@ function getAisle(list: Element, shop: string, aisle: string): Element {
 }
 
 function setTag(row: Element, className: string, text: string | false): void {
-  row.querySelector(`[class="${className}"]`)?.remove()
-  if (text) row.querySelector('.i')?.after(createElement('span', className, text))
+  const earlier = row.querySelector(`[class="${className}"]`)
+  if (earlier?.previousSibling?.textContent === ' ') earlier.previousSibling.remove()
+  earlier?.remove()
+  if (text) row.querySelector('.i')?.after(' ', createElement('span', className, text))
 }
 
 function setTags(row: Element, item: DisplayedItem, viewedShop: string | undefined): void {
