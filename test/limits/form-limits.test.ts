@@ -102,7 +102,7 @@ function casesFor(
     { form: listNameForm, page: '/carrinho/opcoes', action: '/carrinho/nome', validValues: { name: 'Casa' } },
     {
       form: aisleNameForm,
-      page: '/carrinho/corredores',
+      page: '/carrinho/corredores?loja=Mercado',
       action: '/carrinho/corredores/nome',
       validValues: { id: 'produce', name: 'Horta' }
     },
@@ -112,7 +112,13 @@ function casesFor(
       action: '/carrinho/corredores/loja',
       validValues: { loja: 'Mercado', shop_name: 'Feira' }
     },
-    { form: aisleShopForm, page: '/carrinho/corredores', action: '/carrinho/corredores', validValues: {}, isGet: true },
+    {
+      form: aisleShopForm,
+      page: '/carrinho/corredores?loja=Mercado',
+      action: '/carrinho/corredores',
+      validValues: {},
+      isGet: true
+    },
     {
       form: recipeForm,
       page: '/carrinho/receitas/nova',

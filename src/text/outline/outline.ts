@@ -5,6 +5,7 @@ import { parseAmountOnlyText } from '../amounts/amount.ts'
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from '../markup/bullets-and-checkboxes.ts'
 import type { TextLine } from '../markup/text-lines.ts'
 import { isEveryWordDescriptor } from '../words/descriptions.ts'
+import { OUTLINE_WORDS } from '../words/index.ts'
 import {
   classifyHeading,
   isListTitle,
@@ -153,7 +154,8 @@ function joinProductHeadings(lines: Lines): void {
     const next = lines[index + 1]
     if (heading?.kind !== 'aisle' || !isStaple(heading.text) || !next || !isPlainLine(next)) continue
     const { text } = stripBulletsAndCheckboxes(next.content)
-    if (parseAmountOnlyText(text) || isEveryWordDescriptor(foldCaseAndAccents(text)))
+    const folded = foldCaseAndAccents(text)
+    if (parseAmountOnlyText(text) || isEveryWordDescriptor(folded) || OUTLINE_WORDS.kinds.has(folded))
       next.content = next.content.replace(text, () => `${heading.text}: ${text}`)
   }
 }

@@ -171,6 +171,7 @@ export const outlineWords = {
     getranke, haushalt, korperpflege, tierbedarf, sonstiges, backwaren, susswaren, feinkost, trockenwaren`,
   smallShops: 'backer, backerei, metzger, metzgerei, fleischer, fleischerei, drogerie',
   staples: 'brot, milch, eier, kase, wein, bier',
+  kinds: 'vollkorn',
   aisles: `produce: obst gemuse, bakery: backwaren backer backerei brot geback,
     dairy: milch eier kase milchprodukte molkereiprodukte kuhlregal kuhlung,
     deli: wurst feinkost aufschnitt wurstwaren, meat: fleisch geflugel metzger metzgerei fleischer fleischerei,

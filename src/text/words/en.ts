@@ -56,7 +56,7 @@ export const itemWords = {
     gluten-free, boneless, skinless, virgin, extra, light, zero, sparkling, still, bone-in, skin-on, fine, coarse,
     smooth, crunchy, chunky, store-bought, homemade, salted, unsalted, smoked, unsmoked, skimmed, semi-skimmed, dried,
     tinned, canned, bottled, sweetened, unsweetened, granulated, powdered, condensed, evaporated, cured, pickled,
-    mixed, assorted, decaffeinated, unwaxed, scented, unscented, recycled, wholemeal, wholegrain`,
+    mixed, assorted, decaffeinated, unwaxed, scented, unscented, recycled`,
   /** After these, a size is that of something else: `ham in large cubes`. */
   notBeforeSize: 'or, and, in, into, with, for, not',
   /** Before these, it is a variety, or one of two choices: `medium curry powder`, `2 large or 3 small leeks`. */
@@ -332,6 +332,8 @@ export const outlineWords = {
   smallShops: 'bakery, butcher, butchers, deli, fishmonger, fishmongers, greengrocer, greengrocers',
   /** Names of aisles that are more often products. */
   staples: 'bread, cake, milk, eggs, cheese, rice, wine, beer',
+  /** Below such a heading, these say which one to buy, as `itemWords.varieties` do. */
+  kinds: 'wholemeal, wholegrain, granary',
   /** Each aisle's names, for a language that ../outline/aisle-names.ts lacks. */
   aisles: '',
 

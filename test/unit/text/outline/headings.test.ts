@@ -101,7 +101,8 @@ test('a heading of several aisles, or of a number alone, leaves the aisle to be 
 })
 
 test('an aisle’s heading that could be an item is reported', () => {
-  assert.equal(parsePlaces('Pão:\nintegral'), 'integral#bakery (Pão)')
+  assert.equal(parsePlaces('Pão:\nbroa'), 'broa#bakery (Pão)')
+  assert.equal(parsePlaces('Pão:\nintegral'), 'Pão: integral#bakery (Pão)')
 })
 
 test('an aisle under a shop’s heading is in that shop, and one beside it is not', () => {

@@ -8,10 +8,10 @@ import { parseQuickEntryOrFail } from '../entry-helpers.ts'
 const read = (text: string): string[] => parseQuickEntryOrFail(text).map(({ name, note }) => `${name}|${note}`)
 
 const SIZED = {
-  '1 large onion': 'onions|large',
+  '2 large onions': 'onions|large',
   '2 medium onions, chopped': 'onions|medium',
   '3 extra-large eggs': 'eggs|extra-large',
-  '1 small to medium red onion': 'red onions|small to medium',
+  '2 small to medium red onions': 'red onions|small to medium',
   '2 large cloves garlic': 'garlic|large',
   '1 cebola grande': 'cebola|grande',
   '1 cebola média picada': 'cebola|média',
