@@ -125,7 +125,7 @@ forEachEngine('migrate --after-restore', engine => {
     assert.doesNotMatch((await ana.get(`/carrinho/historico/${last.version}`)).text, /\/repor"/)
     await postLikeOutbox(ana, '/carrinho/marcar', { done: String(ids[1]) })
     const undoButtons = (await ana.get('/carrinho/historico')).text.match(/\/historico\/\d+\/anular"/g)
-    assert.equal(undoButtons?.length, 3, 'the ticks on both sides are separate lines')
+    assert.equal(undoButtons?.length, 2, 'the ticks on both sides are separate lines, and overtake the addition')
     assert.equal((await ana.get(`/carrinho/historico/${last.version}`)).status, 200)
     assert.equal((await postLikeOutbox(ana, `/carrinho/historico/${last.version}/repor`)).code, 200)
     assert.equal((await postLikeOutbox(ana, `/listas/${deleted.id}/recuperar`)).code, 200)
