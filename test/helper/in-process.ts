@@ -5,6 +5,7 @@ import type { FastifyInstance } from 'fastify'
 import './light-hashes.mjs'
 import { createTestDatabase, type TestDatabase } from './databases.ts'
 import type { TestDatabaseEngine } from './engines.ts'
+import { forgetOpenApiDocument } from './openapi.ts'
 import { DEFAULT_TEST_SERVER_ENV, isCoverageRun, type TestEnvVariables } from './processes.ts'
 import { sendTestRequest } from './requests.ts'
 import { registerTestCleanup, type TestCleanupScope } from './scope.ts'
@@ -41,6 +42,7 @@ export async function startInProcessServer(t: TestCleanupScope, env: TestEnvVari
   serverState.markServing()
   const { port } = app.server.address() as AddressInfo
   const url = `http://127.0.0.1:${port}`
+  forgetOpenApiDocument(url)
   await eventually(async () => assert.equal((await sendTestRequest(`${url}/health/ready`)).status, 200), {
     timeoutMs: TIMEOUTS.start
   })

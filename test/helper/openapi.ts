@@ -27,6 +27,9 @@ export const fetchOpenApiDocument = (url: string): Promise<OpenApiDocument> => {
   return cached
 }
 
+/** The system may give an in-process server the port of an earlier one, which had other features. */
+export const forgetOpenApiDocument = (url: string): void => void documents.delete(url)
+
 /** The responses of each server so far, as `<operationId> <status>`. */
 const observedResponses = new Map<string, Set<string>>()
 
