@@ -25,7 +25,7 @@ import { createKnownPlaces, type PlaceNames } from './outline/headings.ts'
 import { type ClassifiedLine, isItemLine, isPlainLine } from './outline/line-roles.ts'
 import { classifyLines } from './outline/outline.ts'
 import { findOwnLayout } from './outline/own-layouts.ts'
-import { extractPrice, stripPrice } from './prices/prices.ts'
+import { containsPrice, extractPrice, stripPrice } from './prices/prices.ts'
 import { moveMeasuresToNote } from './recipes/bracketed-measures.ts'
 import { dropSettledAmountDoubts, readAsIngredients } from './recipes/ingredient-entries.ts'
 import { classifyRecipeLines } from './recipes/outline.ts'
@@ -188,8 +188,10 @@ export function readText(decoded: DecodedText, readOptions: TextReadOptions, isF
   }
   if (lineOptions.isOwnFormat) return reading
   // A recipe has its prices in brackets, and they are left out.
-  const hasShoppersPrice = (entry: ParsedLine) =>
-    hasAnyPrice(entry) && !lines.find(({ line }) => line === entry.line)?.content.endsWith(')')
+  const hasShoppersPrice = (entry: ParsedLine) => {
+    const content = hasAnyPrice(entry) && lines.find(({ line }) => line === entry.line)?.content
+    return content && containsPrice(content.replace(/\([^()]*\)/g, ''), options.expectedCurrency)
+  }
   const recipes = parts.flatMap(({ isRecipe, ...recipe }) => {
     const ingredients = reading.entries.filter(entry => isInRecipe(entry, recipe))
     const isGuessed = looksLikeRecipe(ingredients) && !ingredients.some(hasShoppersPrice)

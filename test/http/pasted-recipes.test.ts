@@ -88,6 +88,7 @@ describe('a paste', () => {
   test('of a list keeps its prices, even if it has a recipe’s measures', async () => {
     const measures = '2 tbsp oil\n1 tsp cumin'
     assert.deepEqual(await paste([`${measures}\nham £2`]), ['1 ham 2', '1 tsp cumin', '2 tbsp oil'])
+    assert.deepEqual(await paste([`${measures}\nham £2 (smoked)`]), ['1 ham (smoked) 2', '1 tsp cumin', '2 tbsp oil'])
     assert.deepEqual(await paste([`${measures}\nham (£2)`]), ['1 ham', '1 tsp cumin', '2 tbsp oil'])
   })
 

@@ -33,6 +33,14 @@ describe('the size of an ingredient', () => {
     }
   })
 
+  test('stays in the note of one piece, whose name scaling puts into the plural', () => {
+    const { entries } = readIngredients(['1 large onion', '1 small to medium red onion'], 'en')
+    const describeAt = (factor: number) =>
+      entries.map(entry => scaleIngredient(entry, factor, 'en')).map(({ name, note }) => `${name}|${note}`)
+    assert.deepEqual(describeAt(1), ['onion|large', 'red onion|small to medium'])
+    assert.deepEqual(describeAt(3), ['onions|large', 'red onions|small to medium'])
+  })
+
   test('goes to the note in a text that is evidently a recipe', () => {
     for (const rest of ['2 tbsp oil\n2 leeks, sliced', '1 tsp cumin\nsal q.b.', 'Serves 4', '\nMethod\nFry it.'])
       assert.equal(read(`1 large onion\n${rest}`)[0], 'onion|large', rest)
