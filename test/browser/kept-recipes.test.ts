@@ -103,7 +103,6 @@ describe('cooking a recipe again', BROWSER_SUITE_OPTIONS, () => {
       assert.match(String(await ruiPage.evaluate(cached(`${rui.base}/`))), /id="empty"/)
     })
 
-    const requestCount = recipeSite.requests.length
     dropAllRequests(proxy)
     await ruiPage.clock.setSystemTime(Date.now() + WEEK_MS)
     await ruiPage.reload()
@@ -126,7 +125,7 @@ describe('cooking a recipe again', BROWSER_SUITE_OPTIONS, () => {
     proxy.intercept()
     await ruiPage.evaluate(`dispatchEvent(new Event('online'))`)
     await expectRows(ana, ['2.45 l milk', '3 eggs', '300 g flour', '75 g butter'])
-    assert.equal(recipeSite.requests.length, requestCount)
+    assert.equal(recipeSite.countRequests(url), 1)
   })
 
   test('cooking it offline gives a short message, although its ingredients are listed', async t => {

@@ -37,7 +37,10 @@ describe('a shop’s view', BROWSER_SUITE_OPTIONS, () => {
     test(`${javaScriptEnabled ? 'with' : 'without'} scripts, clears an old basket, and tags only on request`, async t => {
       const lines = ['[x] sal @Lidl', '[x] mel @Aldi', 'chá @Aldi', 'uvas @Lidl']
       const { page, ana } = await openFamilyList(t, site, lines, { javaScriptEnabled, viewport })
-      await site.database.query('update compras set done_at = 1 where done_at is not null')
+      await site.database.query(
+        'update compras set done_at = 1 where done_at is not null and id_cliente = (select id_cliente from clientes where email = ?)',
+        [ana.account.email]
+      )
       await page.goto(LIDL)
       if (javaScriptEnabled)
         assert.deepEqual([await findAxeViolations(page), await findOverflowingElements(page)], [[], []])

@@ -8,6 +8,8 @@ export interface MockRecipeSite {
   env: { OUTBOUND_ALLOW: string }
   /** The requests received so far. */
   requests: IncomingMessage[]
+  /** Counts the requests for one page. The tests of a browser suite run at once, and share the site. */
+  countRequests(url: string): number
   /** Adds a page with its own handler, and returns its URL. */
   handle(listener: RequestListener): string
   /** Adds a page, by default as HTML with status 200, and returns its URL. */
@@ -38,6 +40,7 @@ export async function startMockRecipeSite(scope: TestCleanupScope): Promise<Mock
   const site: MockRecipeSite = {
     env: { OUTBOUND_ALLOW: host },
     requests: [],
+    countRequests: url => site.requests.filter(request => request.url === new URL(url).pathname).length,
     handle(listener) {
       const path = `/receita-${listeners.size + 1}`
       listeners.set(path, listener)
