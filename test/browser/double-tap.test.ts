@@ -2,28 +2,31 @@ import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
 import { eventually, setUpSuiteSite } from '../helper.ts'
-import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage } from './browser.ts'
+import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } from './browser.ts'
 import { locateItemCheckbox, locateQuantityButton, openLastChange, openRowEditor } from './list-page.ts'
 import { expectOutboxDrained } from './outbox.ts'
 
 const PAUSE_SECONDS = 0.2
 
-/** Taps twice on one spot. The taps carry their own times, so a slow machine does not part them. */
+/**
+ * Taps twice on one spot. The taps carry their own times, so a slow machine does not part them. Those are in the future,
+ * because no event of a page can be older than the page.
+ */
 async function doubleTap(page: Page, control: Locator, between: () => Promise<unknown>): Promise<void> {
   await control.tap({ trial: true })
   const { x, y, width, height } = (await control.boundingBox()) ?? assert.fail()
   const point = { x: x + width / 2, y: y + height / 2 }
   const devtools = await page.context().newCDPSession(page)
-  const start = Date.now() / 1000
+  const start = Date.now() / 1000 + 600
   const tap = async (timestamp: number) => {
     await devtools.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [point], timestamp })
     await devtools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [], timestamp })
   }
-  await page.evaluate("window.tapped = []; addEventListener('click', e => tapped.push(e.target), true)")
   await tap(start)
   await between()
+  await page.evaluate("window.tapped = []; addEventListener('click', e => tapped.push(e.target), true)")
   await tap(start + PAUSE_SECONDS)
-  await eventually(async () => assert.ok(await page.evaluate("tapped.slice(1).some(target => target.closest('li'))")))
+  await eventually(async () => assert.ok(await page.evaluate("tapped.some(target => target.closest('li'))")))
 }
 
 describe('a double tap', BROWSER_SUITE_OPTIONS, () => {
@@ -62,6 +65,16 @@ describe('a double tap', BROWSER_SUITE_OPTIONS, () => {
 
     await locateQuantityButton(page, 'Coisa cx').click()
     await doubleTap(page, page.locator('.panel .bad'), waitForPanelToClose)
+    await expectNoRowReached(page)
+  })
+
+  test('on Save on an item’s page does not reach the list that then opens', async t => {
+    const page = await openLongList(t)
+    const id = await page.locator('#items li').first().getAttribute('data-item')
+    await page.goto(`/carrinho/artigo/${id}`)
+    const save = page.getByRole('button', { name: translateToPortuguese('item.save'), exact: true })
+    await save.evaluate(button => button.scrollIntoView({ block: 'center' }))
+    await doubleTap(page, save, () => page.waitForURL(/\/carrinho\/(?:$|[?#])/))
     await expectNoRowReached(page)
   })
 

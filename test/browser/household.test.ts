@@ -70,10 +70,11 @@ describe('shopping while a partner changes the list', BROWSER_SUITE_OPTIONS, () 
     await rui.add('sabonete')
     await locateNewsButton(page).waitFor()
     await page.goto(new URL('/logout', page.url()).href)
-    assert.equal(await page.evaluate('sessionStorage.length'), 1)
+    const countStored = () => page.evaluate(`Object.keys(sessionStorage).filter(key => key !== 'carrinho-tap').length`)
+    assert.equal(await countStored(), 1)
     await page.route('**/logout', route => route.fulfill({ status: 204 }))
     await page.locator('form[action="/logout"] button').first().tap()
-    assert.equal(await page.evaluate('sessionStorage.length'), 0)
+    assert.equal(await countStored(), 0)
   })
 
   test('a row keeps its mark until it has been on the screen for a while', async t => {
