@@ -79,6 +79,23 @@ describe('with scripts, what is saved equals what was previewed', BROWSER_SUITE_
     })
   }
 
+  test('when Add is tapped before the server has sent the account’s shops', async t => {
+    const user = await createTestUser(t, site)
+    const other = await createTestList(user)
+    await other.add({ name: 'wine', shop: 'Corner' })
+    const list = await createTestList(user)
+    const page = await openIsolatedPage(t, site, { as: user, locale: 'en-GB', blocksEventStream: true })
+    await page.goto(`${list.base}/`)
+    const preview = page.locator('entry-preview')
+    await page.route(`**${await preview.getAttribute('src')}`, () => {})
+    await page.locator('#f-entry').fill('milk\nbread at Corner')
+    await preview.getByRole('checkbox', { name: 'bread at Corner' }).waitFor()
+    await preview.locator('.pinned button').click()
+    await eventually(async () =>
+      assert.deepEqual((await list.getItems()).map(({ name }) => name).sort(), ['bread at Corner', 'milk'])
+    )
+  })
+
   test('in an import, after which Back opens the import page', async t => {
     const user = await createTestUser(t, site)
     const page = await openIsolatedPage(t, site, { as: user })

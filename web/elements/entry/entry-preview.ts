@@ -120,7 +120,7 @@ class EntryPreview extends HTMLElement {
       return reason && (this.uncheckedKeys.size > 0 || hasChoices) ? { error: reason } : {}
     }
     if (checkedEntries.length === items.length && !hasChoices)
-      return toUnchangedSubmission(checkedEntries, field.value, this.hasRequestFailed || !navigator.onLine)
+      return toUnchangedSubmission(checkedEntries, field.value, this.isWaiting || this.hasRequestFailed)
     const isChecked = (index: number) => !this.uncheckedKeys.has(items[index]?.entry.key ?? '')
     const confirmations = recipes.shown.map(recipe =>
       confirmRecipe(

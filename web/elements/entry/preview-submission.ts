@@ -35,16 +35,16 @@ function findError(entries: readonly PreviewEntry[]): string | undefined {
 }
 
 /**
- * Sends the text, which the server reads as the preview did. Offline, the preview lacked the shops and names that only
- * the server knows, so its items are sent too.
+ * Sends the text, which the server reads as the preview did. Without the server's response, the preview lacked the shops
+ * and names that only the server knows, so its items are sent too.
  */
 export function toUnchangedSubmission(
   entries: readonly PreviewEntry[],
   text: string,
-  isOffline: boolean
+  lacksResponse: boolean
 ): PreviewSubmission {
   const rows = toOptimisticRows(entries)
-  const fields = isOffline && !findError(entries) && { ...toChosenItemFields(entries), entry: text, unchanged: '1' }
+  const fields = lacksResponse && !findError(entries) && { ...toChosenItemFields(entries), entry: text, unchanged: '1' }
   return fields && fitsIntoRequest(fields) ? { rows, fields } : { rows }
 }
 

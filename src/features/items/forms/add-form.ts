@@ -48,7 +48,7 @@ export async function parseAddForm(request: FastifyRequest, deps: EntryTextDeps)
   if (fields.chosen !== undefined) {
     const chosen = parseChosenItems(rawValue(fields, 'chosen'))
     const { items, uses } = parseConfirmedRecipes(rawValue(fields, 'recipes') || '[]', chosen)
-    // A preview that was made offline and left unchanged comes with its own text, whose doubts are still to report.
+    // An unchanged preview that was made without the server comes with its text, whose doubts are still to report.
     const parsed = fields.unchanged === undefined ? undefined : await parseEntryText(request, deps, text)
     const isReadAlike =
       parsed?.ok && parsed.entries.map(({ name }) => name).join() === items.map(({ name }) => name).join()
