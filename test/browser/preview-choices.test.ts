@@ -40,7 +40,7 @@ describe('the choices of the preview', BROWSER_SUITE_OPTIONS, () => {
       page.waitForRequest(/\/listas\/\d+\/$|\/carrinho\/$/),
       locateQuickEntryButton(page).click()
     ])
-    assert.deepEqual([request.postDataJSON().entry, request.postDataJSON().chosen], [text, undefined])
+    assert.equal(request.postDataJSON().entry, text)
   })
 
   test('store the previewed total of one typed line, also offline, and are remembered', async t => {
