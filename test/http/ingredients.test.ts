@@ -46,7 +46,13 @@ forEachEngine('the ingredients of several recipes', engine => {
       '1 x 400g tin tomatoes',
       '1 x 800g tin tomatoes',
       '1 pepper',
-      'pepper'
+      'pepper',
+      '1 stick cinnamon',
+      '1 tsp ground cinnamon',
+      '2 sprigs oregano',
+      '1 tsp dried oregano',
+      '1 cup hot basil',
+      '20 g basil'
     ]
     assert.equal((await cookAll(...lines)).length, lines.length)
   })

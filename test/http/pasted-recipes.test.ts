@@ -31,7 +31,13 @@ describe('a paste', () => {
       ['300 g prawns', '200 g prawns, thawed if frozen'],
       ['1 tsp dried thyme', '1 tsp dry thyme'],
       ['50 g olives, sliced', '50 g sliced olives'],
-      ['10g (½ oz) ginger root', '20g (3/4 oz) ginger root']
+      ['10g (½ oz) ginger root', '20g (3/4 oz) ginger root'],
+      ['1" piece of ginger', '20 g ginger'],
+      ['Freshly-ground black pepper', '1 tsp pepper'],
+      ['1 tbsp plain ﬂour', '100 g flour'],
+      ['1 cup warm water (110–115º F)', '100 ml water'],
+      ['120 ml dry white wine', '100 ml white wine'],
+      ['400 g spaghetti or other pasta', '200 g uncooked spaghetti']
     ],
     de: [
       ['100 g Käse, gerieben', '100 g geriebener Käse'],
@@ -43,7 +49,11 @@ describe('a paste', () => {
       ['2 Birnen', '1 Birne frisch'],
       ['200 g Butter', '30 g Butter, in Flocken'],
       ['1 Prise Pfeffer', '1 TL Pfeffer, gemahlen'],
-      ['2 EL Olivenöl', '1 EL Olivenoel']
+      ['2 EL Olivenöl', '1 EL Olivenoel'],
+      ['1 TL Chili-Pulver', '1 TL Chilipulver'],
+      ['2 EL Soja-Sauce', '1 EL Sojasoße'],
+      ['Milch oder Wasser zum Einweichen', '1 l Milch'],
+      ['mind. 4 Lorbeerblätter', '1 Lorbeerblatt']
     ]
   }
   for (const [language, pairs] of Object.entries(PAIRS)) {

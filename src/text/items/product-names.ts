@@ -33,9 +33,15 @@ function toBaseForm(word: string): string {
 
 /** Folds a name, and removes the endings that `stemWord` does not know: `rote Zwiebeln` becomes `rot zwiebel`. */
 function removeEndings(name: string): string {
-  const singular = foldCaseAndAccents(name).replace(/\p{L}+/gu, toBaseForm)
-  // Folding has turned `Öl` into `ol`, and `Oel` is the same word.
-  return hasCapitalisedNouns() ? singular.replace(/(^|[^aeq])([aou])e(?=\p{L})/gu, '$1$2') : singular
+  // Normalising resolves the ligatures of a PDF.
+  const singular = foldCaseAndAccents(name.normalize('NFKC'))
+    .replace(/^dry /, 'dried ')
+    .replace(/\p{L}+/gu, toBaseForm)
+  if (!hasCapitalisedNouns()) return singular
+  // `Chili-Pulver` is one word. Folding has turned `Öl` into `ol`, and `Oel` is the same word.
+  return singular
+    .replace(/-(\p{L}+)$/u, (end, head) => (PRODUCT_WORDS.cupboardHeads.has(head) ? head : end))
+    .replace(/(^|[^aeq])([aou])e(?=\p{L})/gu, '$1$2')
 }
 
 const getStemmer = cacheByVocabulary(() => memoize(name => stemItemName(removeEndings(name)), MAX_CACHED_NAMES))
@@ -43,17 +49,7 @@ const getStemmer = cacheByVocabulary(() => memoize(name => stemItemName(removeEn
 /** Returns the key by which a name is looked up in a list of products. */
 export const toProductStem = (name: string): string => getStemmer()(name)
 
-type ProductList =
-  | 'preparedAtHome'
-  | 'soldFresh'
-  | 'soldPrepared'
-  | 'freshOrTinned'
-  | 'soldByLength'
-  | 'citrus'
-  | 'freshOrGround'
-  | 'withSharedNoun'
-  | 'nouns'
-  | 'leafOrSeed'
+type ProductList = keyof typeof PRODUCT_WORDS
 
 const getStemsByList = cacheByVocabulary(() => new Map<ProductList, ReadonlySet<string>>())
 
@@ -73,11 +69,12 @@ const getNameResolver = cacheByVocabulary(() =>
   memoize(name => {
     // `butter, unsalted` is `unsalted butter`.
     const [, product, gap, variety = ''] = /^([^,(]+)(, | \(| )([\p{L}-]+)\)?$/u.exec(name) ?? []
-    const isVariety =
-      isAdjective(foldCaseAndAccents(variety)) &&
-      (gap !== ' ' || (hasCapitalisedNouns() && /^\p{Lu}\S*$/u.test(product ?? '')))
+    const followsNoun = hasCapitalisedNouns() && /^\p{Lu}\S*$/u.test(product ?? '')
+    const isVariety = isAdjective(foldCaseAndAccents(variety))
+      ? gap !== ' ' || followsNoun
+      : gap === ', ' && followsNoun && /^\p{Ll}+e[rs]?$/u.test(variety)
     const ordered = isVariety ? `${variety} ${product}` : name
-    const singular = removeEndings(ordered).replace(/[,()]/g, '').replace(/^dry /, 'dried ')
+    const singular = removeEndings(ordered).replace(/[,()]/g, '')
     const findSynonym = (text: string) => getSynonyms().get(toDistinctFormKey(text))
     const [, first = '', rest = ''] = /^(\S+) (.+)/.exec(singular) ?? []
     const ofVariety = ITEM_WORDS.varieties.has(first) && findSynonym(rest)
@@ -139,6 +136,13 @@ function removeUsualTinSize(name: string): string {
   return contents.some(content => content >= USUAL_TIN.min && content <= USUAL_TIN.max) ? product : name
 }
 
+/** Returns the lists of the products that are another one in this unit. */
+function findOtherForms(unit: string): ProductList[] {
+  if (isTin(unit)) return ['freshOrTinned']
+  if (isSpoonOrCup(unit)) return toCanonicalUnit(unit) === 'tsp' ? ['freshOrGround', 'leafOrSeed'] : ['freshOrGround']
+  return PRODUCT_WORDS.wholeUnits.has(toUnitKey(unit)) ? ['groundOrWhole'] : []
+}
+
 /**
  * Creates the function whose result is equal for two items of one product. The usual tin is the same as a tin of no size,
  * but tinned tomatoes are not fresh ones. Without a unit, the result is equal for all names that may be one product. It is
@@ -149,13 +153,7 @@ export const createProductKey =
   (toNameKey: (name: string) => string, language: Language | undefined) =>
   ({ name, unit }: { name: string; unit?: string }): string =>
     withVocabulary(language, () => {
-      const isTinned = Boolean(unit) && isTin(unit)
-      const product = isTinned || unit === undefined ? removeUsualTinSize(name) : name
+      const product = unit === undefined || (unit && isTin(unit)) ? removeUsualTinSize(name) : name
       const key = toNameKey(toProductName(product))
-      const isPreserved = isTinned
-        ? isListed('freshOrTinned', product)
-        : unit &&
-          ((isSpoonOrCup(unit) && isListed('freshOrGround', product)) ||
-            (toCanonicalUnit(unit) === 'tsp' && isListed('leafOrSeed', product)))
-      return isPreserved ? `${key}\npreserved` : key
+      return unit && findOtherForms(unit).some(list => isListed(list, product)) ? `${key}\nother` : key
     })

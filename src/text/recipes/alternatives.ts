@@ -3,6 +3,7 @@
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { isListed } from '../items/product-names.ts'
 import { isEveryWordDescriptor } from '../words/descriptions.ts'
+import { removePreparation } from './preparation.ts'
 
 const CHOICE = /^(.*?[^\s/-])( (?:or|ou|o|oder) | ?\/ ?)(?![^(]*\))(\S.*)$/
 
@@ -13,15 +14,16 @@ export function splitOffAlternative(name: string): { name: string; alternative: 
   const alternative = `${separator}${second}`.trim()
   if (isEveryWordDescriptor(foldCaseAndAccents(first))) {
     // `light or dark brown sugar`
-    const [, other = '', product] = /^(\S+) (.+)/.exec(second) ?? []
-    const isPair = product && !first.includes(' ') && isEveryWordDescriptor(foldCaseAndAccents(other))
+    const [, variety = '', product] = /^(\S+) (.+)/.exec(second) ?? []
+    const isPair = product && !first.includes(' ') && isEveryWordDescriptor(foldCaseAndAccents(variety))
     return isPair ? { name: `${first} ${product}`, alternative } : undefined
   }
-  const [noun = '', ownNoun = ''] = [second, first].map(text => text.slice(text.lastIndexOf(' ') + 1))
+  const other = removePreparation(second, false)
+  const [noun = '', ownNoun = ''] = [other, first].map(text => text.slice(text.lastIndexOf(' ') + 1))
   if (second.includes(' ') && isListed('withSharedNoun', `${first} ${noun}`))
     return { name: `${first} ${noun}`, alternative }
   const isComplete =
-    /^\p{L}{3,}$|^\d/u.test(second) ||
+    /^\p{L}{3,}$|^\d|^(?:(?:any |an)?other|andere[nrs]?) /u.test(other) ||
     foldCaseAndAccents(noun) === foldCaseAndAccents(ownNoun) ||
     isListed('nouns', ownNoun)
   return isComplete ? { name: first, alternative } : undefined

@@ -31,7 +31,8 @@ const SEPARATOR =
 
 const AMOUNT_WITH_PURPOSE = /^(plus [\d¼-¾]\S*(?: \w+)?) (?:extra |more )?(?:for|to) .*/
 
-const TEMPERATURE = /\d ?(?:[°º]|degrees|grad\b)/
+/** Folding has turned `º` into a letter. */
+const TEMPERATURE = /\d ?(?:[°º]|o ?[cf]\b|degrees|grad\b)/
 
 const getKitchenRemarkRegex = cacheByVocabulary(() => {
   const starts = toPattern([...PRODUCT_WORDS.kitchenRemarks, ...ITEM_WORDS.closingRemarks]).replace(/…/g, '\\w+')

@@ -31,7 +31,7 @@ function parseFruit(name: string): NamedAmount | undefined {
 }
 
 const LENGTH = new RegExp(
-  `^(${QUANTITY_REGEX_SOURCE})[ -]?(?:(cm|thumb)s?|inch(?:es)?|in\\.?|["”]) (?:\\([^()]*\\) )?(?:of |de )?(.+)`,
+  `^(${QUANTITY_REGEX_SOURCE})[ -]?(?:(cm|thumb)s?|inch(?:es)?|in\\.?|["”]) (?:\\([^()]*\\) )?(?:piece )?(?:of |de )?(.+)`,
   'i'
 )
 

@@ -178,19 +178,24 @@ const getListSeparator = cacheByVocabulary(
   () => new RegExp(`(?:, | ?[&/+] ?| ${toPattern(ITEM_WORDS.and)} )(?![^(]*\\))`, 'i')
 )
 
+const isProduct = (name: string): boolean =>
+  splitIntoClauses(name)[0]?.kind === 'variety' && !isDescription(foldCaseAndAccents(name.replace(/, .*/, '')))
+
 /** Splits `salt and pepper` and `salt, cumin, paprika`, but not `salt and vinegar crisps`. */
 function splitSeasonings<E extends Entry>(entry: E, written: string, language: Language): E[] | undefined {
   const names = isSpoonOrCup(entry.unit) ? [] : entry.name.split(getListSeparator())
+  // In `salt and pepper, white`, the last part describes the one before it.
+  if (names.length > 2 && !isProduct(names[names.length - 1] ?? '')) names.push(names.splice(-2).join(', '))
   if (names.length < 2 || names.length > MAX_PRODUCTS_PER_LINE) return undefined
   const parts = names.map(name => readProduct({ ...entry, name }, written, language))
-  const isProduct = (name: string) =>
-    splitIntoClauses(name)[0]?.kind === 'variety' && !isDescription(foldCaseAndAccents(name))
   const [first, second] = parts as [E, E]
-  const isList =
-    isSeasoning(second) ||
-    (isStaple(second.name) && !entry.name.includes(',')) ||
-    (names.length > 2 && isProduct(second.name))
-  return isSeasoning(first) && isList && names.slice(2).every(isProduct) ? parts : undefined
+  const isPair =
+    isSeasoning({ ...second, name: splitOffClauses(second.name).head }) ||
+    (entry.name.includes(',') ? isListed('nouns', second.name) : isStaple(second.name))
+  // In `crisps, salt and vinegar`, the seasoning is a flavour.
+  const isSeasoned = names.length === entry.name.split(', ').length ? parts.some(isSeasoning) : isSeasoning(first)
+  const isList = (isSeasoning(first) && isPair) || (isSeasoned && names.length > 2 && isProduct(second.name))
+  return isList && names.slice(2).every(isProduct) ? parts : undefined
 }
 
 /** Splits `1 tsp each cumin and salt` and `je 1 rote und gelbe Paprika`, whose amount is that of each product. */
@@ -200,8 +205,12 @@ function splitEach<E extends Entry>(entry: E, written: string, language: Languag
   if (!entry.explicit.quantity || !(isInName || isBeforeAmount)) return undefined
   const names = (isInName ? rest.join(' ') : entry.name).replace(/, (?=and )/, ' ').split(getListSeparator())
   if (names.length > MAX_PRODUCTS_PER_LINE || names.some(name => name.endsWith('-'))) return undefined
-  const complete = (name: string) =>
-    isEveryWordDescriptor(foldCaseAndAccents(name)) ? `${name} ${rest[rest.length - 1]}` : name
+  // In `each ground cumin and coriander`, neither is fresh.
+  const shared = PRODUCT_WORDS.dried.has(getFirstWord(names[0] ?? '')) && names[0]?.split(' ')[0]
+  const complete = (name: string) => {
+    if (isEveryWordDescriptor(foldCaseAndAccents(name))) return `${name} ${rest[rest.length - 1]}`
+    return shared && isListed('soldFresh', splitOffClauses(name).head) ? `${shared} ${name}` : name
+  }
   return names.map(name => readProduct({ ...entry, name: complete(name) }, written, language))
 }
 

@@ -33,7 +33,7 @@ export const itemWords = {
   soldPrepared: 'brot, kase, schinken, mandeln, haselnusse, tomaten',
   varieties: `frisch~, gross~, klein~, mittel, mittelgross~, ganz~, gemahlen~, getrocknet~, gerauchert~, gesalzen~,
     ungesalzen~, passiert~, stuckig~, tiefgekuhlt~, tk, reif~, rot~, grun~, gelb~, weiss~, schwarz~, braun~, hell~,
-    dunkel, mild~, scharf~, suss~, sauer, edelsuss, trocken~, glatt~, kraus~, mager~, fettarm~, laktosefrei~,
+    dunkel, mild~, scharf~, suss~, sauer, edelsuss~, trocken~, glatt~, kraus~, mager~, fettarm~, laktosefrei~,
     glutenfrei~, zuckerfrei~, alkoholfrei~, vegan~, festkochend~, mehligkochend~, vorwiegend, unbehandelt~, gemischt~,
     natur, still~, haltbar~, gunstig~, sauerlich~, mehlig~, mittelscharf~, wurzig~, cremig~, zart~, kernlos~,
     entsteint~, gekocht~, gegart~, ungarisch~`,
@@ -83,7 +83,8 @@ export const unitWords = {
 
 export const productWords = {
   sizes: 'groß~, gross~, klein~, mittelgroß~, mittelgross~, m.-groß~, mittlere, mittlerer, mittel, kl.',
-  vagueAmounts: 'etwas, einige, ein paar, ein wenig, wenig, reichlich, n. b., nach belieben, nach geschmack',
+  vagueAmounts:
+    'etwas, einige, ein paar, ein wenig, wenig, ein bisschen, bisschen, mindestens, mind., reichlich, n. b., nach belieben, nach geschmack',
   optional: 'evtl, eventuell, ggf, wer mag',
   each: 'je',
   fresh: 'frisch~',
@@ -103,7 +104,7 @@ export const productWords = {
     milch, sahne, walnusse, parmesan, muskatnuss, zitronensaft, limettensaft, butter`,
   soldFresh: `tomate, champignon, erdbeere, petersilie, schnittlauch, ingwer, knoblauch, dill, basilikum, minze,
     zitronensaft, limettensaft, koriander, thymian, rosmarin, salbei, krauter, birne, apfel, zitrone, limette, orange,
-    mohre, paprika, spinat, blattspinat, chili, ei, feige, pilze`,
+    mohre, paprika, spinat, blattspinat, chili, rote chili, grune chili, ei, feige, pilze`,
   soldPrepared: `gehackt~ tomate, geschalt~ tomate, tomate gehackt, tomate geschalt, gerostet~ zwiebel,
     gerostet~ paprika, gehackt~ rindfleisch, gehackt~ schweinefleisch, gehackt~ lammfleisch, gehackt~ fleisch,
     gehackt~ mandel, gehobelt~ mandel, gehackt~ haselnusse, gerieben~ kase, geraspelt~ kokos, gehackt~ kalbfleisch,
@@ -112,10 +113,13 @@ export const productWords = {
   freshOrTinned: 'tomate, champignon, ananas, pfirsich, mandarine, birne',
   freshOrGround: 'paprika',
   leafOrSeed: 'koriander',
+  groundOrWhole: 'zimt, kurkuma',
+  wholeUnits: 'stange, zweig, bund',
   parts: `zehe: knoblauch, stange: lauch porree sellerie, zweig: thymian rosmarin,
     blatt: basilikum minze salbei koriander petersilie, kugel: mozzarella, knolle: fenchel knoblauch, stuck: ingwer`,
   soldByLength: 'ingwer, ingwerwurzel, galgant, kurkuma, meerrettich',
-  boughtAs: 'eigelb > Eier, eidotter > Eier, zitronenabrieb > Zitrone, zitronenzeste > Zitrone',
+  boughtAs:
+    'eigelb > Eier, eidotter > Eier, zitronenabrieb > Zitrone, zitronenzeste > Zitrone, limettenabrieb > Limette, limettenschale > Limette, orangenabrieb > Orange',
   citrus: 'zitrone, limette, orange',
   water: 'wasser, leitungswasser',
   seasonings: 'salz, meersalz, jodsalz, pfeffer',
@@ -129,19 +133,23 @@ export const productWords = {
   synonyms: `mohre = karotte = mohrrube, lauch = porree, fruhlingszwiebel = lauchzwiebel = fruhlingslauch, sahne =
     schlagsahne = susse sahne = rahm, mehl = weizenmehl = mehl type 405 = weizenmehl type 405 = weizenmehl 405,
     toilettenpapier = klopapier, vanillezucker = vanillinzucker, muskat = muskatnuss = gemahlener muskat =
-    gemahlene muskatnuss, sojasauce = sojasosse, gurke = salatgurke, paprika = paprikaschote, chili = chilischote,
+    gemahlene muskatnuss, gurke = salatgurke, paprika = paprikaschote, chili = chilischote,
     zimt = zimtpulver = gemahlener zimt, gemusebruhe = gemusebouillon, hackfleisch = hack = gehacktes, ei = huhnerei,
     zucker = weisser zucker, ol = speiseol = pflanzenol = neutrales ol, pfeffer = schwarzer pfeffer =
     gemahlener pfeffer = gemahlener schwarzer pfeffer, zwiebel = gelbe zwiebel, petersilie = glatte petersilie,
-    cayennepfeffer = cayenne pfeffer, kreuzkummel = cumin = gemahlener kreuzkummel, kurkuma = gemahlener kurkuma,
+    cayennepfeffer = cayenne pfeffer, kreuzkummel = cumin = gemahlener kreuzkummel = kreuzkummelpulver, kurkuma = curcuma = gemahlener kurkuma,
     curry = currypulver, semmelbrosel = paniermehl, sesam = sesamsaat = sesamkorner, kirschtomate = cherrytomate =
     cocktailtomate, walnusse = walnusskerne, ingwer = ingwerwurzel, speisestarke = starke, olivenol =
     natives olivenol = olivenol extra vergine, kakao = kakaopulver = backkakao, zitrone = biozitrone, salz = jodsalz,
-    lorbeerblatt = lorbeer`,
+    lorbeerblatt = lorbeer, paprikapulver = edelsusses paprikapulver = susses paprikapulver, hahnchenbrust =
+    hahnchenbrustfilet = huhnerbrust = huhnerbrustfilet, staudensellerie = stangensellerie, rinderhack =
+    rinderhackfleisch, frische hefe = frischhefe, balsamico = balsamicoessig = aceto balsamico, geriebener kase =
+    reibekase, gehackte tomate = stuckige tomate = gestuckelte tomate, oregano = getrockneter oregano, gemahlene nelke =
+    nelkenpulver, gemahlener ingwer = ingwerpulver, weisswein = trockener weisswein, rotwein = trockener rotwein`,
   pluralEndings: 'n: zwiebel schalotte mohre karotte kartoffel tomate gurke zitrone limette birne banane, er: ei',
   plurals: `el: eln, e: en, ei: eier, blatt: blatter, tuch: tucher, pfefferkorn: pfefferkorner, brot: brote,
     wurst: wurste, saft: safte, zweig: zweige, stift: stifte, heft: hefte, sack: sacke, frucht: fruchte, kopf: kopfe,
-    stuck: stucke, ung: ungen`,
+    stuck: stucke, ung: ungen, sauce: sosse sossen`,
   notPlurals: 'kuchen, topfen, rosen, leinen, laken, linen'
 }
 

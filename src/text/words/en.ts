@@ -140,7 +140,7 @@ export const productWords = {
   sizes: '',
   /** Before a name, these stand for an amount. */
   vagueAmounts: `a little, a few, some, a bit of, bit of, sprinkle of, touch of, additional, more, few, a couple of,
-    a handful of, a tiny, tiny, squeeze of, a squeeze of, nub of, a nub of, hunk of`,
+    a handful of, a tiny, tiny, squeeze of, a squeeze of, nub of, a nub of, hunk of, at least`,
   optional: 'optional, optionally, if desired, if you like, if using',
   /** With these, an amount holds for each of several products. */
   each: 'each',
@@ -164,14 +164,14 @@ export const productWords = {
     refer, divided use, spooned, measured, small dice, small diced, rough chopped, extra soft, to season, to glaze,
     to add, footnote, sub, zested +, as a garnish, as garnish, for decoration, mixed into, mixed with, dissolved in`,
   /** So are these, but only as a clause of their own. */
-  kitchenClauses: `seeded, de-seeded, stemmed, hulled, thawed, defrosted, cleaned, scrubbed, bruised, pressed, soft,
+  kitchenClauses: `unpeeled, seeded, de-seeded, stemmed, hulled, thawed, defrosted, cleaned, scrubbed, bruised, pressed, soft,
     ground to taste, fresh ground, s, es, generous, levelled, leveled`,
   /** A purpose after these is part of the name, unless that is a staple's: `nata para montar`. */
   namingPurposes: '',
   /** These go from the name into the note. */
   qualities: `pure, ripe, very ripe, overripe, organic, free-range, pasture-raised, unbleached, good, good-quality,
     good quality, high-quality, unwaxed, extra virgin, extra-virgin, store-bought, homemade, quality, free range,
-    cage-free, cage free, pasture raised`,
+    cage-free, cage free, pasture raised, uncooked`,
   /** Any preparation of these is done at home, unless `soldPrepared` has it. */
   preparedAtHome: `onion, shallot, scallion, garlic, clove, carrot, leek, celery, ginger, potato, tomato, pepper,
     capsicum, chili, chilli, chile, jalapeno, cucumber, zucchini, courgette, eggplant, aubergine, mushroom, cabbage,
@@ -187,7 +187,7 @@ export const productWords = {
     cranberry, chilli, jalapeno, red chilli, green chilli, egg, rhubarb, lemongrass, parmesan`,
   /** The lexicon's products that the lists above would take for a preparation. A test compares the two. */
   soldPrepared: `chopped tomato, diced tomato, crushed tomato, peeled tomato, crushed chilli, crushed chili,
-    crushed red pepper, diced green chile, hot pepper, mashed potato, minced beef, minced lamb, minced pork,
+    crushed red pepper, diced green chile, hot pepper, hot basil, mashed potato, minced beef, minced lamb, minced pork,
     minced chicken, minced turkey, minced meat, sliced almond, sliced bread, sliced ham, sliced beef, sliced chicken,
     sliced turkey, sliced meat, grated cheese, shredded cheese, shredded coconut, minced veal, minced venison,
     minced mutton, minced steak, minced clam, diced beef, diced pork, diced lamb, diced game, diced chicken,
@@ -209,6 +209,9 @@ export const productWords = {
   freshOrGround: '',
   /** And these in teaspoons. */
   leafOrSeed: 'coriander',
+  /** These are ground or dried, except in those units. */
+  groundOrWhole: 'cinnamon, turmeric, oregano',
+  wholeUnits: 'stick, piece, inch, cm, sprig, bunch',
   /** The units that follow these products: `garlic cloves`. */
   parts: `clove: garlic, bulb: garlic fennel, head: garlic, stalk: celery lemongrass, stick: celery, rib: celery,
     rasher: bacon, slice: bacon lemon lime, wedge: lemon lime,
@@ -246,7 +249,8 @@ export const productWords = {
   /** Names of one product, which share a row. */
   synonyms: `pepper = black pepper = fresh black pepper = ground pepper = ground black pepper =
     coarse ground black pepper = cracked black pepper = black pepper powder = cracked pepper =
-    coarsely ground black pepper, mayonnaise = mayo, allspice = ground allspice, semisweet chocolate chip =
+    coarsely ground black pepper = freshly ground black pepper, white wine = dry white wine, red wine = dry red wine,
+    ground coriander = coriander powder, ground ginger = ginger powder, whole milk = full fat milk, mayonnaise = mayo, allspice = ground allspice, semisweet chocolate chip =
     semi sweet chocolate chip, salt = table salt = iodized salt = fine salt = cooking salt, sugar = white sugar =
     granulated sugar = granulated white sugar, flour = plain flour = all purpose flour = wheat flour = white flour,
     onion = yellow onion = brown onion, spring onion = scallion = green onion, icing sugar = powdered sugar =
@@ -255,15 +259,15 @@ export const productWords = {
     feta = feta cheese, mozzarella = mozzarella cheese, heavy cream = heavy whipping cream = double cream =
     double heavy cream, chicken stock = chicken broth, beef stock = beef broth, vegetable stock = vegetable broth =
     veggie stock = veg stock, courgette = zucchini, aubergine = eggplant, beef mince = minced beef = ground beef,
-    parsley = flat leaf parsley = italian parsley = italian flat leaf parsley, vanilla extract = vanilla =
-    vanilla essence, brown sugar = light brown sugar = soft brown sugar = light brown soft sugar, oil = cooking oil,
+    parsley = flat leaf parsley = flat leafed parsley = italian parsley = italian flat leaf parsley, vanilla extract = vanilla =
+    vanilla essence, brown sugar = light brown sugar = soft brown sugar = light brown soft sugar, oil = cooking oil =
+    vegetable oil = neutral oil, pesto = basil pesto = green pesto, shortening = vegetable shortening,
     chopped tomato = diced tomato, cinnamon = ground cinnamon = cinnamon powder, cumin = ground cumin = cumin powder,
     nutmeg = ground nutmeg, turmeric = ground turmeric = turmeric powder, paprika = ground paprika = paprika powder,
-    cayenne = cayenne pepper, ginger = ginger root = root ginger, bay leaf = dried bay leaf = bayleaf =
+    cayenne = cayenne pepper, ginger = ginger root = root ginger = gingerroot, bay leaf = dried bay leaf = bayleaf =
     whole bay leaf, breadcrumb = bread crumb, panko = panko breadcrumb = panko bread crumb, yogurt = yoghurt, chilli =
     chili = chile = chilli pepper = chili pepper, red pepper flake = chilli flake = chili flake = red chilli flake =
-    red chili flake = crushed red pepper flake = chilli flake = chili flake = red chilli flake = red chili flake =
-    crushed red pepper, cocoa powder = unsweetened cocoa powder, chicken breast = chicken breast fillet =
+    red chili flake = crushed red pepper flake = crushed red pepper, cocoa powder = unsweetened cocoa powder, chicken breast = chicken breast fillet =
     boneless chicken breast = skinless chicken breast = boneless skinless chicken breast =
     skinless boneless chicken breast, garlic powder = granulated garlic = garlic granule, toilet roll = loo roll =
     toilet paper = loo paper, kitchen roll = paper towel, egg = whole egg, cilantro = coriander leaf, oregano =

@@ -222,7 +222,8 @@ describe('German names', () => {
       'Tomate/Tomaten',
       'Ei/Eier',
       'Bratwurst/Bratwürste',
-      'rote Paprika/Paprika, rot'
+      'rote Paprika/Paprika, rot',
+      'durchwachsener Speck/Speck, durchwachsener'
     ]) {
       const [a = '', b = ''] = pair.split('/')
       assert.equal(toKey(a), toKey(b), pair)

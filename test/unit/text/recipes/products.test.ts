@@ -118,7 +118,14 @@ const CASES: Record<string, Record<string, string>> = {
   },
   'is one item for each product': {
     '1 tsp each cumin and paprika': '1 tsp|cumin; 1 tsp|paprika',
+    '1 tsp each ground cumin and coriander': '1 tsp|ground cumin; 1 tsp|ground coriander',
+    '1 tsp each ground cumin and salt': '1 tsp|ground cumin; 1 tsp|salt',
     'salt and pepper': 'salt; pepper',
+    'salt and pepper, white': 'salt; pepper, white',
+    'cumin, salt, paprika': 'cumin; salt; paprika',
+    'salt, butter': 'salt; butter',
+    'salt, kosher': 'salt, kosher',
+    'crisps, salt and vinegar': 'crisps, salt and vinegar',
     'sea salt & freshly ground black pepper, to taste': 'sea salt; ground black pepper',
     'salt and vinegar crisps': 'salt and vinegar crisps',
     '1 pepper, sliced': '1|peppers'
