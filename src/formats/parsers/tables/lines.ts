@@ -5,7 +5,7 @@
 
 import { MAX_ITEMS_PER_LIST } from '../../../model/limits.ts'
 import { createFieldErrorResult, type FieldError } from '../../../shared/field-error.ts'
-import { stripInvisible } from '../../../shared/text.ts'
+import { normalizeText, stripInvisible } from '../../../shared/text.ts'
 import { MAX_QUICK_ENTRY_LINES } from '../../../text/entries.ts'
 import type { LineRemark, OutlineLine } from '../../../text/markup/remarks.ts'
 import { MAX_QUICK_ENTRY_LINE_LENGTH } from '../../../text/markup/text-lines.ts'
@@ -40,13 +40,17 @@ interface TableReading extends TextReading {
   decimal: DecimalSeparator | undefined
 }
 
-/** Our own exports number the lists if several have the same name. */
-function findNamedList({ getCell }: TableRow): FileLine['namedList'] {
+/**
+ * Our own exports number the lists if several have exactly the same name. In other tables, someone types the name into
+ * each row, so its case may vary. Accents still count: `Avó` is not `Avô`.
+ */
+function findNamedList({ getCell }: TableRow, isLiteral: boolean): FileLine['namedList'] {
   const [name, number] = [getCell('list'), getCell('number')]
   const isTemplate = parseBoughtCell(getCell('template')) !== false
   if (!name && !number && !isTemplate) return undefined
   const isArchived = parseBoughtCell(getCell('archived')) !== false
-  return { key: JSON.stringify([number, name, isTemplate]), name, isTemplate, isArchived }
+  const nameKey = isLiteral ? name : normalizeText(name).toLowerCase()
+  return { key: JSON.stringify([number, nameKey, isTemplate]), name, isTemplate, isArchived }
 }
 
 /**
@@ -70,7 +74,7 @@ export function readTable(
   const asides: OutlineLine[] = []
   const lines: FileLine[] = []
   const items = createItemReader(allRows, { delimiter: table.delimiter, isLiteral, places }, options, doubts)
-  let canHaveTitle = !allRows.some(findNamedList)
+  let canHaveTitle = !allRows.some(row => findNamedList(row, isLiteral))
 
   function toLine({ line, text }: TableLine): FileLine {
     const content = stripInvisible(text.slice(0, MAX_QUICK_ENTRY_LINE_LENGTH)).replace(/\s+/g, ' ').trim()
@@ -105,13 +109,17 @@ export function readTable(
 
   function decodeRow(row: TableRow, hasHeader: boolean): FileLine {
     const { getCell, text, isBare } = row
-    const [name, namedList, line] = [getCell('name'), findNamedList(row), toLine(row)]
+    const [name, namedList, line] = [getCell('name'), findNamedList(row, isLiteral), toLine(row)]
     if (getCell('list') === KOFFAN_HISTORY_MARKER && row.getColumn('unsure'))
       return { ...line, content: KOFFAN_HISTORY_MARKER, isAside: true }
     // Every row that we export has a quantity, so one without it was added in a spreadsheet.
-    const isTotal = !(isLiteral && getCell('quantity')) && isTotalRow(row, places)
+    const mayBeExported = isLiteral && getCell('quantity') !== ''
+    const isTotal = !mayBeExported && isTotalRow(row, places)
     if (isTotal) return { ...line, isAside: true }
-    if (isTotal === undefined) addDoubt(row, 'import.total')
+    // Below a named list, a last row without one is either a sum or the only item of an unnamed list.
+    const isAppended = row === allRows.at(-1) && !namedList && allRows.at(-2)?.getCell('list')
+    const mayBeSum = mayBeExported && isAppended && isTotalRow(row, places)
+    if (isTotal === undefined || mayBeSum) addDoubt(row, 'import.total')
     if (namedList) asides.push({ line: row.line, text: namedList.name, kind: 'title' })
     if (isBare && !(isLiteral && name)) return { ...toLine({ ...row, text: name }), namedList }
     if (name !== '') return { ...line, namedList, ...items.read(row) }

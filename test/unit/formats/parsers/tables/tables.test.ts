@@ -192,6 +192,15 @@ describe('rows of totals', () => {
     ])
   })
 
+  test('are a doubt in our export, if they have a quantity and lack the list of the other rows', () =>
+    assertReads([
+      [
+        'Item,Quantity,Unit,Shop,Note,Bought,List\nrolls,2,,,,,Week\ncandles,6,,,,,Week\nTotal,8,,,,,',
+        '2 rolls; 6 candles; 8 Total ! 4 import.total'
+      ],
+      ['Item,Quantity,Unit,Shop,Note,Bought,List\nrolls,2,,,,,Week\nTotal,2,,,,,Week', '2 rolls; 2 Total']
+    ]))
+
   test('are not products with the word in their name', () =>
     assertReads([
       [
@@ -257,6 +266,25 @@ test('Todoist’s tasks are items, with its sections and comments', () =>
     ],
     ['sep=;\nTYPE;CONTENT;PRIORITY;INDENT\ntask;Velas;4;1\nnote;azuis;;', '1 Velas (azuis)']
   ]))
+
+test('a Todoist task may contain another delimiter', () =>
+  assertReads([
+    ['TYPE,CONTENT,DESCRIPTION,PRIORITY\ntask,Lentils,red; not green,4', '1 Lentils (red; not green)'],
+    ['TYPE,CONTENT,DESCRIPTION,PRIORITY\ntask,Lentils,red\tsplit,4', '1 Lentils (red split)']
+  ]))
+
+test('a list’s name may be written in another case, but not with other accents', () => {
+  const countItems = (text: string) => parseImportFileOrFail(text).lists.map(list => [list.name, list.items.length])
+  assert.deepEqual(countItems('Produto;Lista\nsal;Avó\nmel;AVÓ\npão;Avo\u0301\nchá;Avô'), [
+    ['Avó', 3],
+    ['Avô', 1]
+  ])
+  // An account may have both lists.
+  assert.deepEqual(countItems('Item,Quantity,Unit,Shop,Note,Bought,List\nsalt,1,,,,,Party\ntea,1,,,,,party'), [
+    ['Party', 1],
+    ['party', 1]
+  ])
+})
 
 test('a misplaced quote affects only its own cell', () => {
   const rest = '\n"Pão; fatiado";1;Aldi\nsal;3;'
