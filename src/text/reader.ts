@@ -139,7 +139,8 @@ export function readText(decoded: DecodedText, readOptions: TextReadOptions, isF
   function readItems(line: ClassifiedLine, index: number): ReturnType<typeof readLine> | undefined {
     if (line.item) return line.item.error ? line.item : { value: { items: [line.item.value], others: [] } }
     if (line.inlineItems) return readLine(line.inlineItems, true, lineOptions)
-    const standsAlone = ![lines[index - 1], lines[index + 1]].some(other => other && isItemLine(other))
+    const isIngredient = /^\d/.test(line.content) && parts.some(part => part.isRecipe && isInRecipe(line, part))
+    const standsAlone = !isIngredient && ![lines[index - 1], lines[index + 1]].some(other => other && isItemLine(other))
     return isItemLine(line) ? readLine(line.content, standsAlone && line.notes.length === 0, lineOptions) : undefined
   }
 

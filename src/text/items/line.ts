@@ -86,9 +86,8 @@ type NormalizedLine = Record<'text' | 'quoted' | 'placeholder', string>
 function normalizeLine(line: string, { isOwnFormat }: LineParseOptions): NormalizedLine {
   const placeholder = findUnusedCharacter(line)
   const [, , quoted = ''] = QUOTED_NAME.exec(line) ?? []
-  const text = joinPrintedThousands(
-    stripMarkdownEmphasis(quoted ? line.replace(QUOTED_NAME, `$1${placeholder}`) : line)
-  )
+  const unquoted = quoted ? line.replace(QUOTED_NAME, `$1${placeholder}`) : line
+  const text = joinPrintedThousands(stripMarkdownEmphasis(isOwnFormat ? unquoted : unquoted.normalize()))
     .replace(/\s+/g, ' ')
     .trim()
     // The comma in `14,- Euro` would separate two items.

@@ -117,7 +117,8 @@ const getListTitleRegex = cacheByVocabulary(
 
 export const isListTitle = (text: string): boolean =>
   getListTitleRegex().test(toHeadingWords(text)) && !/^\d|["@:,;]/.test(text)
-export const isNameHeader = (text: string): boolean => OUTLINE_WORDS.nameHeaders.has(foldCaseAndAccents(text))
+export const isNameHeader = (text: string): boolean =>
+  OUTLINE_WORDS.nameHeaders.has(foldCaseAndAccents(text).replace('_', ' '))
 
 /** A heading is a known place first, then a part of a recipe, then a built-in aisle, and otherwise a label. */
 export function classifyHeading(heading: MarkedHeading, places = createKnownPlaces()): Heading {

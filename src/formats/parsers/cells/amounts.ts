@@ -51,12 +51,12 @@ function parseNameAsLine(
 
 /** Without a quantity, the name is read as a typed line. With one, it stays as it is, unless it is too long. */
 export function parseItemCells(cells: ItemCells, { notation, hasPrice, ...options }: CellOptions): CellReading {
-  const { name, quantity } = cells
+  const [name, quantity] = [cells.name, cells.quantity.normalize()]
   const { number, unit } = splitQuantityCell(quantity, cells.unit)
   const isSize = isSizeUnit(quantity.slice(number.length).trim())
   const parsed = number === '' || unit === undefined || isSize ? undefined : parseQuantityCell(number, notation)
   // A typed line has further notations: `½`, `meia dúzia`, `2-3`, `about 2 kg`.
-  const text = `${quantity} ${cells.unit}`.trim().slice(0, MAX_TEXT_FIELD_LENGTH)
+  const text = `${quantity} ${cells.unit.normalize()}`.trim().slice(0, MAX_TEXT_FIELD_LENGTH)
   const combined = parsed || !quantity ? undefined : parseAmountText(text, {}, name)
   const amount = parsed
     ? { ...parsed, unit, name }

@@ -2,6 +2,13 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assertEachQuickEntryParsesTo, parseQuickEntryOrFail } from '../entry-helpers.ts'
 
+test('reads a unit whose accents are separate characters', () => {
+  assertEachQuickEntryParsesTo({
+    ['meia dúzia de ovos'.normalize('NFD')]: '6|ovos',
+    ['2 chávenas de farinha'.normalize('NFD')]: '2 chávenas|farinha'
+  })
+})
+
 test('parses a quantity before the name, with or without a unit', () => {
   assertEachQuickEntryParsesTo({
     '2kg laranjas': '2 kg|laranjas',

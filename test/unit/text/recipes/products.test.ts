@@ -152,6 +152,11 @@ describe('an ingredient', () => {
     assert.deepEqual(doubts, [])
   })
 
+  test('stays one item if it is alone below its heading', () => {
+    const { entries } = parse('Zutaten\n2 Eier\nFür den Belag:\n100 g Speck, durchwachsener', 'de')
+    assert.deepEqual(entries.map(format), ['2|Eier', '100 g|Speck, durchwachsener'])
+  })
+
   test('keeps a note that the user wrote below it', () => {
     const { entries } = parse('Serves 2\n2 onions\n  > chopped (for the soup)\n1 leek, sliced\n  > to taste')
     assert.deepEqual(entries.map(format), ['2|onions|chopped (for the soup)', '1|leek|to taste'])

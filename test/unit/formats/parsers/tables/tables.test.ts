@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { type CellValue, writeXlsx } from 'hucre/xlsx'
 import { decodeImportFileToText } from '../../../../../src/formats/parsers/decode.ts'
+import { parseImportText } from '../../../../../src/formats/parsers/parse.ts'
 import { summarizeImportTables } from '../../../../../src/formats/parsers/tables/summary.ts'
 import type { ColumnRole, ImportParseOptions } from '../../../../../src/formats/types.ts'
 import { formatImportRemarksForTest, parseImportFileOrFail } from '../../parse-helpers.ts'
@@ -265,6 +266,15 @@ test('Todoist’s tasks are items, with its sections and comments', () =>
       '2 kg lentils (red\nnot split); 1 Juice #drinks'
     ],
     ['sep=;\nTYPE;CONTENT;PRIORITY;INDENT\ntask;Velas;4;1\nnote;azuis;;', '1 Velas (azuis)']
+  ]))
+
+test('the header of an empty Koffan export gives no items', () => {
+  assert.notEqual(parseImportText('list_name,list_icon,section_name,item_name,item_description\n').status, 'parsed')
+})
+
+test('an amount’s accents may be separate characters', () =>
+  assertReads([
+    ['Produto;Quantidade\novos;meia dúzia\nfarinha;2 chávenas'.normalize('NFD'), '6 ovos; 2 chávenas farinha']
   ]))
 
 test('a Todoist task may contain another delimiter', () =>
