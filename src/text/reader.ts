@@ -32,7 +32,7 @@ import { classifyRecipeLines } from './recipes/outline.ts'
 import { looksLikeRecipe } from './recipes/sizes.ts'
 import { isInRecipe, readPossibleTitle, splitByRecipe, type TextRecipe } from './recipes/splitting.ts'
 import { ITEM_WORDS, toPattern } from './words/index.ts'
-import { cacheByVocabulary } from './words/vocabulary.ts'
+import { cacheRegex } from './words/vocabulary.ts'
 
 export type TextReadOptions = PlaceNames &
   Pick<LineParseOptions, 'readsPrices' | 'expectedCurrency'> & {
@@ -72,7 +72,7 @@ export const joinItemNotes = (...notes: string[]): string => notes.filter(hasVis
 
 /** Splitting is slow, so a line among others with more separators only gets a doubt. */
 const MAX_SEPARATORS = 4
-const getSeparatorRegex = cacheByVocabulary(() => new RegExp(`[,;]\\D| ${toPattern(ITEM_WORDS.and)} `, 'gi'))
+const getSeparatorRegex = cacheRegex(() => `[,;]\\D| ${toPattern(ITEM_WORDS.and)} `, 'gi')
 
 /**
  * Reads a line as one item or as several, and returns the other interpretation too.

@@ -2,7 +2,7 @@ import { isValidQuantity } from '../../model/amounts/quantity.ts'
 import type { NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents, hasVisibleCharacters } from '../../shared/text.ts'
 import { getFirstWord, ITEM_WORDS, toPattern, UNIT_WORDS } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheRegex } from '../words/vocabulary.ts'
 import { type AmountContext, parseLeadingCount, parseLeadingMultiplier, parseLeadingUnit } from './notations.ts'
 import { getNumbersByWord, isArticle, parseNumberWords, toDigits } from './number-words.ts'
 import { parseRecipeMeasure } from './recipe-measures.ts'
@@ -145,8 +145,8 @@ export function parseAmountOnlyText(text: string, context: AmountContext = {}): 
     : amount
 }
 
-const getAmountWordRegex = cacheByVocabulary(
-  () => new RegExp(`\\d|\\b${toPattern([...getNumbersByWord().keys(), ...getAllUnitWords(), 'couple'])}\\b`)
+const getAmountWordRegex = cacheRegex(
+  () => `\\d|\\b${toPattern([...getNumbersByWord().keys(), ...getAllUnitWords(), 'couple'])}\\b`
 )
 /** A quick test that spares most names all the notations. */
 export const mayHaveAmount = (text: string): boolean =>

@@ -7,7 +7,7 @@ import {
 import type { Amount, NamedAmount } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { getFirstWord, getLastWord, ITEM_WORDS, toPattern, UNIT_WORDS } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheRegex } from '../words/vocabulary.ts'
 import {
   isMeasureText,
   looksLikePrice,
@@ -85,8 +85,8 @@ function parseTrailingCount(text: string): NamedAmount | undefined {
 }
 
 /** A quick test that spares `leite meio gordo` the notations. */
-const getUnitWordRegex = cacheByVocabulary(
-  () => new RegExp(`[\\d ]${toPattern([...getAllUnitWords(), ...getUnitsByShorthand().keys(), 'c', 'couple'])}\\b`)
+const getUnitWordRegex = cacheRegex(
+  () => `[\\d ]${toPattern([...getAllUnitWords(), ...getUnitsByShorthand().keys(), 'c', 'couple'])}\\b`
 )
 
 /** Parses a number with any unit, unless it is more likely a size: `33cl`, `6 tazas`, `12 rolos`, `80 bags`. */
@@ -196,11 +196,8 @@ function parseSeparatedAmount(text: string, context: AmountContext): NamedAmount
 }
 
 /** Matches a name, and an amount that an `x` or a word for “about” marks. */
-const getMarkedAmountRegex = cacheByVocabulary(
-  () =>
-    new RegExp(
-      String.raw`^(.*?\D) \(?((?:[x×~≈] ?|${toPattern(ITEM_WORDS.about)} ?)[\d¼-¾][^()]*|\d[^ ]* ?[x×](?: \D+)?)\)?$`
-    )
+const getMarkedAmountRegex = cacheRegex(
+  () => String.raw`^(.*?\D) \(?((?:[x×~≈] ?|${toPattern(ITEM_WORDS.about)} ?)[\d¼-¾][^()]*|\d[^ ]* ?[x×](?: \D+)?)\)?$`
 )
 
 /** Parses `ice x4 bags`, `lemons 2-3x`, `cheese about 200 g` and `leite x6 sem lactose`. */

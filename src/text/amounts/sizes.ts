@@ -3,28 +3,23 @@
 import { areUnitsRelated } from '../../model/amounts/units.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { ITEM_WORDS, toPattern } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheRegex } from '../words/vocabulary.ts'
 import { toDigits } from './number-words.ts'
 import { isWeightOrVolume, toUnitKey } from './units.ts'
 
 /** A word of no language. No notation reads the number after it as an amount. */
 const MASK = 'ʬʬ'
-const getNumberedNameRegex = cacheByVocabulary(
-  () => new RegExp(`^${toPattern(ITEM_WORDS.numberedNames).replace(/#/g, '(?!1 )\\d+')}\\b`)
-)
-const getByVolumeRegex = cacheByVocabulary(() => new RegExp(`\\b${toPattern(ITEM_WORDS.sizedByVolume)}\\b`))
-const getByWeightRegex = cacheByVocabulary(() => new RegExp(`\\b${toPattern(ITEM_WORDS.sizedByWeight)}\\b`))
+const getNumberedNameRegex = cacheRegex(() => `^${toPattern(ITEM_WORDS.numberedNames).replace(/#/g, '(?!1 )\\d+')}\\b`)
+const getByVolumeRegex = cacheRegex(() => `\\b${toPattern(ITEM_WORDS.sizedByVolume)}\\b`)
+const getByWeightRegex = cacheRegex(() => `\\b${toPattern(ITEM_WORDS.sizedByWeight)}\\b`)
 /** A quick test for a word that any of the rules needs. */
-const getKeywordRegex = cacheByVocabulary(
-  () =>
-    new RegExp(
-      toPattern([
-        ...ITEM_WORDS.numberedNames,
-        ...ITEM_WORDS.packs,
-        ...ITEM_WORDS.sizedByVolume,
-        ...ITEM_WORDS.sizedByWeight
-      ]).replace(/[#\d]+ /g, '')
-    )
+const getKeywordRegex = cacheRegex(() =>
+  toPattern([
+    ...ITEM_WORDS.numberedNames,
+    ...ITEM_WORDS.packs,
+    ...ITEM_WORDS.sizedByVolume,
+    ...ITEM_WORDS.sizedByWeight
+  ]).replace(/[#\d]+ /g, '')
 )
 /** A lower number after `box` or before `rolls` is a count. */
 export const MIN_PACK_SIZE = 4

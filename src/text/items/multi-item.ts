@@ -7,16 +7,14 @@ import { getAllUnitWords, isKitchenMeasure, isMeasureUnit, isSpoonOrCup } from '
 import { containsPrice, stripPrice } from '../prices/prices.ts'
 import { areOnlyDescriptorWords, isDescription, isEveryWordDescriptor, isPreparation } from '../words/descriptions.ts'
 import { getLastWord, hasCapitalisedNouns, ITEM_WORDS, UNIT_WORDS } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheRegex } from '../words/vocabulary.ts'
 import type { LineParseOptions } from './line-options.ts'
 import { SHOP_MARKER, splitOffShops } from './shops.ts'
 
 /** Matches a comma or semicolon between items, but not a decimal comma or one inside brackets. */
 const ITEM_SEPARATOR = /[,;](?:\s+|(?=[^\s\d]))(?![^()]*\))/
-const getAndSeparatorRegex = cacheByVocabulary(
-  () => new RegExp(` (${[...ITEM_WORDS.and].join('|')}) (?![^()]*\\))`, 'i')
-)
-const getLeadingAndRegex = cacheByVocabulary(() => new RegExp(`^(?:${[...ITEM_WORDS.and].join('|')}) `, 'i'))
+const getAndSeparatorRegex = cacheRegex(() => ` (${[...ITEM_WORDS.and].join('|')}) (?![^()]*\\))`, 'i')
+const getLeadingAndRegex = cacheRegex(() => `^(?:${[...ITEM_WORDS.and].join('|')}) `, 'i')
 /** Matches the start of a list of examples or seasonings. */
 const ENUMERATION = /\b(?:such as|e\.g\.|like|por exemplo|por ejemplo|como) |^\d.*(?:[ai]d[oa]s? co[mn]|ed with) /i
 /** Matches a line that lists alternatives for one item: `2 oz spinach, kale, or chard`. */

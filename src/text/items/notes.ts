@@ -10,15 +10,15 @@ import {
   stripPunctuation
 } from '../words/descriptions.ts'
 import { getFirstWord, getLastWord, ITEM_WORDS, toPattern } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheRegex } from '../words/vocabulary.ts'
 
 /** @param unit undefined for an item without an amount */
 type NoteSplitter = (text: string, unit?: string) => { name: string; note: string } | undefined
 
 /** Matches the punctuation or space before a word, outside brackets. A bracket counts if it ends its clause. */
 const BOUNDARY = /(?: ?,(?: |(?=\D))| [-–—] | (?=(\(\D[^()]*\)(?:$|,)))| )(?![^()]*\))/g
-const getNoteHintRegex = cacheByVocabulary(
-  () => new RegExp(`[,(]| - | q\\. | ${toPattern(ITEM_WORDS.closingRemarks)}|${toPattern(ITEM_WORDS.cutAtHome)}s? `)
+const getNoteHintRegex = cacheRegex(
+  () => `[,(]| - | q\\. | ${toPattern(ITEM_WORDS.closingRemarks)}|${toPattern(ITEM_WORDS.cutAtHome)}s? `
 )
 
 /** Splits a text at each boundary, from the first on, where the rest fits into a note. */

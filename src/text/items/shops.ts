@@ -5,7 +5,7 @@ import { parseNameAndAmount } from '../amounts/named-amount.ts'
 import { QUANTITY_REGEX_SOURCE } from '../amounts/quantity-pattern.ts'
 import { LEADING_CHECKBOX_REGEX } from '../markup/bullets-and-checkboxes.ts'
 import { ITEM_WORDS, OUTLINE_WORDS } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheRegex } from '../words/vocabulary.ts'
 import type { KnownShopNameMap } from './line-options.ts'
 
 /** Finds shop names in quick-entry text, within a line. */
@@ -23,12 +23,10 @@ type ItemAndShops = { item: string; shops: string[] }
  * Matches text that may name a shop without an at sign, or several things after one, so that parsing needs the known
  * shops.
  */
-export const getShopMentionRegex = cacheByVocabulary(
+export const getShopMentionRegex = cacheRegex(
   () =>
-    new RegExp(
-      String.raw`\s(?:${[...OUTLINE_WORDS.shopPrepositions].join('|')})\s|[:：(#\t|;\n\r]|[-=*_~–—]{2}|@[^@\n]*(?:[,;€$£]|euro|\s(?:${[...ITEM_WORDS.and].join('|')})\s)`,
-      'i'
-    )
+    String.raw`\s(?:${[...OUTLINE_WORDS.shopPrepositions].join('|')})\s|[:：(#\t|;\n\r]|[-=*_~–—]{2}|@[^@\n]*(?:[,;€$£]|euro|\s(?:${[...ITEM_WORDS.and].join('|')})\s)`,
+  'i'
 )
 
 /** Rewrites mentions of a known shop, such as `pão no Lidl`, `Lidl: pão` and `pão (Lidl)`, to the `@Lidl` form. */

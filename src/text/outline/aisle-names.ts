@@ -5,7 +5,7 @@ import type { AisleNames } from '../../model/aisles/item-aisle.ts'
 import { stemItemName } from '../../model/names/stems.ts'
 import { foldCaseAndAccents, MAX_TEXT_FIELD_LENGTH } from '../../shared/text.ts'
 import { ITEM_WORDS, OUTLINE_WORDS, toMeanings, toPattern } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheByVocabulary, cacheRegex } from '../words/vocabulary.ts'
 
 /** The folded names of each aisle besides its key, in singular or plural. A heading may combine several with "and". */
 const NAMES: Readonly<Record<Aisle, string>> = {
@@ -39,7 +39,7 @@ const NAMES: Readonly<Record<Aisle, string>> = {
 /** Folded words that add nothing to an aisle's name: `Aisle 5`, `Produtos de limpeza`, `Frozen foods`. */
 const FILLER_WORDS =
   /\b(?:aisles?|section|department|counter|corredor|seccao|secao|pasillo|seccion|fresh|fresc[oa]s?|foods?|goods|items|supplies|essentials|basics|alternatives|products|(?:produtos?|productos?|artigos|articulos|alimentos|material)(?: d[eoa]| para)?)\b/g
-const getConjunctionRegex = cacheByVocabulary(() => new RegExp(`[,&/+]|\\b${toPattern(ITEM_WORDS.and)}\\b`))
+const getConjunctionRegex = cacheRegex(() => `[,&/+]|\\b${toPattern(ITEM_WORDS.and)}\\b`)
 
 const toLookupKey = (name: string): string => stemItemName(name.replace(FILLER_WORDS, '').replace(/[^\p{L}]/gu, ' '))
 

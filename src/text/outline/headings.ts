@@ -6,7 +6,7 @@ import { foldCaseAndAccents, hasVisibleCharacters, MAX_TEXT_FIELD_LENGTH } from 
 import { stripBulletsAndCheckboxes, stripMarkdownEmphasis } from '../markup/bullets-and-checkboxes.ts'
 import type { HeadingKind } from '../markup/remarks.ts'
 import { ITEM_WORDS, OUTLINE_WORDS, toPattern } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheRegex } from '../words/vocabulary.ts'
 import {
   createNamedAisleFinder,
   findAisleByHeading,
@@ -104,15 +104,13 @@ export const formatExplicitShopHeading = (shop: string): string | undefined =>
 export const toHeadingWords = (text: string): string =>
   foldCaseAndAccents(text.replace(/\([^()]*\)|[^\p{L}\p{M}\s]/gu, ''))
 
-const getRecipeSectionRegex = cacheByVocabulary(
+const getRecipeSectionRegex = cacheRegex(
   () =>
-    new RegExp(
-      `^(?:${toPattern(OUTLINE_WORDS.forThe)} .+|(?:for )?${toPattern(OUTLINE_WORDS.recipeParts)}|(?:\\w+ )?${toPattern(OUTLINE_WORDS.ingredients)}(?: .+)?|` +
-        `${toPattern([...OUTLINE_WORDS.servingParts, ...OUTLINE_WORDS.method])})$`
-    )
+    `^(?:${toPattern(OUTLINE_WORDS.forThe)} .+|(?:for )?${toPattern(OUTLINE_WORDS.recipeParts)}|(?:\\w+ )?${toPattern(OUTLINE_WORDS.ingredients)}(?: .+)?|` +
+    `${toPattern([...OUTLINE_WORDS.servingParts, ...OUTLINE_WORDS.method])})$`
 )
-const getListTitleRegex = cacheByVocabulary(
-  () => new RegExp(`^${toPattern(OUTLINE_WORDS.listTitles)}$|^${toPattern(OUTLINE_WORDS.listTitleStarts)} `)
+const getListTitleRegex = cacheRegex(
+  () => `^${toPattern(OUTLINE_WORDS.listTitles)}$|^${toPattern(OUTLINE_WORDS.listTitleStarts)} `
 )
 
 export const isListTitle = (text: string): boolean =>

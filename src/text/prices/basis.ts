@@ -8,7 +8,7 @@ import { getNumbersByWord } from '../amounts/number-words.ts'
 import { QUANTITY_REGEX_SOURCE } from '../amounts/quantity-pattern.ts'
 import { findUnitByAlias, isKnownUnit, isWeightOrVolume, toUnitKey } from '../amounts/units.ts'
 import { createLatinRegex, PRICE_WORDS, toPattern } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheByVocabulary, cacheRegex } from '../words/vocabulary.ts'
 
 /**
  * What a line says that its price buys. A missing unit is the item's own. `mayBeSize` is set for the bare letter in
@@ -24,11 +24,9 @@ const getAmountRegex = cacheByVocabulary(() =>
       `(?:(${QUANTITY_REGEX_SOURCE})(?: ?${UNIT})?|${UNIT})${END}`
   )
 )
-const getEachRegex = cacheByVocabulary(() => new RegExp(`^(?: ?/ ?| )${toPattern(PRICE_WORDS.each)}${END}`, 'i'))
-const getTotalRegex = cacheByVocabulary(
-  () => new RegExp(`^ (?:${toPattern(PRICE_WORDS.total)}|total(?=$|[,;)]| @))${END}`, 'i')
-)
-export const getDozenWordRegex = cacheByVocabulary(() => new RegExp(String.raw`\b${toPattern(PRICE_WORDS.dozen)}\b`))
+const getEachRegex = cacheRegex(() => `^(?: ?/ ?| )${toPattern(PRICE_WORDS.each)}${END}`, 'i')
+const getTotalRegex = cacheRegex(() => `^ (?:${toPattern(PRICE_WORDS.total)}|total(?=$|[,;)]| @))${END}`, 'i')
+export const getDozenWordRegex = cacheRegex(() => String.raw`\b${toPattern(PRICE_WORDS.dozen)}\b`)
 
 /** Parses what follows a price: `/kg`, `/100 g`, `per lb`, `o quilo`, `cada`, `in total`. */
 export function parsePriceBasis(text: string): { basis?: WrittenBasis; rest: string } {
@@ -56,7 +54,7 @@ const getLeadingBasisRegex = cacheByVocabulary(() => {
   )
 })
 
-const getLeadingTotalRegex = cacheByVocabulary(() => new RegExp(`(?:^|[,;:]? )${toPattern(PRICE_WORDS.total)}$`))
+const getLeadingTotalRegex = cacheRegex(() => `(?:^|[,;:]? )${toPattern(PRICE_WORDS.total)}$`)
 
 /**
  * Parses the end of the text before a price: `per kg`, `je 100 g`, `in total`. Its first word must be in lower case,

@@ -7,7 +7,7 @@ import { foldCaseAndAccents } from '../../shared/text.ts'
 import { MIN_PACK_SIZE } from '../amounts/sizes.ts'
 import { getAllUnitWords, isContainer, toUnitKey } from '../amounts/units.ts'
 import { ITEM_WORDS, PRICE_WORDS, toPattern } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheByVocabulary, cacheRegex } from '../words/vocabulary.ts'
 
 const getPackWords = cacheByVocabulary(() => new Set([...ITEM_WORDS.packs, ...PRICE_WORDS.packs]))
 
@@ -21,7 +21,7 @@ const listPackNotations = (): string[] => [
   String.raw`\b(?:pape[rl]|toilet|loo|kitchen)\b[^(]{0,40}\(# roll?o?s\)`,
   String.raw`# (?:roll?o?s? .*\bpape[rl]|(?:toilet|loo) rolls)\b`
 ]
-const getPackNotationRegex = cacheByVocabulary(() => new RegExp(listPackNotations().join('|')))
+const getPackNotationRegex = cacheRegex(() => listPackNotations().join('|'))
 
 /** Returns whether a name has a count of its own, as in `2 x 12 eggs`, but not in `eggs size 6` or `eggs 63 g`. */
 const hasPackSize = (words: readonly string[]): boolean =>

@@ -6,7 +6,7 @@ import type { FieldValidationResult } from '../../shared/field-error.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { AmountContext } from '../amounts/notations.ts'
 import { getLastWord, ITEM_WORDS, PRICE_WORDS, toPattern } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheRegex } from '../words/vocabulary.ts'
 import { parseLeadingBasis, parsePriceBasis, type WrittenBasis } from './basis.ts'
 import { findMoney, getCurrenciesByName } from './money.ts'
 
@@ -40,13 +40,11 @@ type PriceResult = FieldValidationResult<{ price: WrittenPrice; rest: string } |
 /** Matches leading shops, and a quoted name's placeholder with its amount, whose unit may be `euros`. */
 const PREFIX_WITHOUT_PRICE = /^(?:@[^:]*: ?)?(?:\p{Co} \([\d.,]+ \p{L}[^()$]*\))?/u
 /** Matches the punctuation and the word that lead to a price: `leite - 1€`, `3 iogurtes a 0,35€`, `3 for $5`. */
-const getLeadInRegex = cacheByVocabulary(
-  () => new RegExp(`(?:(?:^| )(${toPattern([...PRICE_WORDS.at, ...PRICE_WORDS.for])}))?[ ,;:=@|~→–—-]*$`)
+const getLeadInRegex = cacheRegex(
+  () => `(?:(?:^| )(${toPattern([...PRICE_WORDS.at, ...PRICE_WORDS.for])}))?[ ,;:=@|~→–—-]*$`
 )
 /** Matches what a row's label has between its total and its price: `4,00 € · 3 por 2,00 €`. */
-const getLabelSeparatorRegex = cacheByVocabulary(
-  () => new RegExp(String.raw`^ · (?:([\d.,]+) ${toPattern(PRICE_WORDS.for)} )?$`)
-)
+const getLabelSeparatorRegex = cacheRegex(() => String.raw`^ · (?:([\d.,]+) ${toPattern(PRICE_WORDS.for)} )?$`)
 /** Matches the price by weight or volume at the end of a row's label. */
 const LABEL_END = / · ([^·@/]+\/(?:kg|lb|l))(?=$| @)/
 

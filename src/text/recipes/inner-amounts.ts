@@ -10,11 +10,11 @@ import { maskSizes } from '../amounts/sizes.ts'
 import { toUnitKey } from '../amounts/units.ts'
 import { isListed, toProductStem } from '../items/product-names.ts'
 import { getLastWord, ITEM_WORDS, PRODUCT_WORDS, toPattern, UNIT_WORDS } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheByVocabulary, cacheRegex } from '../words/vocabulary.ts'
 
 /** `finely grated zest and juice of` has six. */
 const MAX_WORDS_BEFORE_COUNT = 8
-const getFruitPartRegex = cacheByVocabulary(() => new RegExp(`${toPattern(ITEM_WORDS.citrusParts)}\\b`))
+const getFruitPartRegex = cacheRegex(() => `${toPattern(ITEM_WORDS.citrusParts)}\\b`)
 
 /** Parses the fruit of which a recipe uses the juice or zest. */
 function parseFruit(name: string): NamedAmount | undefined {

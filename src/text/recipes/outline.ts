@@ -14,41 +14,27 @@ import {
 } from '../outline/line-roles.ts'
 import { findServings } from '../outline/servings.ts'
 import { getFirstWord, getLastWord, hasCapitalisedNouns, OUTLINE_WORDS, toPattern } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheRegex } from '../words/vocabulary.ts'
 import { isStaple } from './staples.ts'
 
 const buildLead = (): string => `(?:${toPattern(OUTLINE_WORDS.factLeads)} )?`
-const getLabelledFactRegex = cacheByVocabulary(
-  () => new RegExp(`^${toPattern(OUTLINE_WORDS.factLabels)}(?: ?(:)| ${buildLead()}(\\w+))`)
+const getLabelledFactRegex = cacheRegex(() => `^${toPattern(OUTLINE_WORDS.factLabels)}(?: ?(:)| ${buildLead()}(\\w+))`)
+const getCountedFactRegex = cacheRegex(
+  () => `^${buildLead()}(\\d+|\\w+ )(?: ?(?:-|to|a) ?\\d+)? ?${toPattern(OUTLINE_WORDS.factUnits)}(?:\\W*$| [|·•\\d])`
 )
-const getCountedFactRegex = cacheByVocabulary(
+const getIngredientsRegex = cacheRegex(
   () =>
-    new RegExp(
-      `^${buildLead()}(\\d+|\\w+ )(?: ?(?:-|to|a) ?\\d+)? ?${toPattern(OUTLINE_WORDS.factUnits)}(?:\\W*$| [|·•\\d])`
-    )
+    `^${toPattern(OUTLINE_WORDS.ingredients)}(?: ${buildLead()}(?:\\w+ )?${toPattern([...OUTLINE_WORDS.factUnits, ...OUTLINE_WORDS.factLeads])})?$|` +
+    `^${toPattern(OUTLINE_WORDS.ingredients)} ${toPattern(OUTLINE_WORDS.servingsLeads)} `
 )
-const getIngredientsRegex = cacheByVocabulary(
+const getUnmarkedSectionRegex = cacheRegex(
   () =>
-    new RegExp(
-      `^${toPattern(OUTLINE_WORDS.ingredients)}(?: ${buildLead()}(?:\\w+ )?${toPattern([...OUTLINE_WORDS.factUnits, ...OUTLINE_WORDS.factLeads])})?$|` +
-        `^${toPattern(OUTLINE_WORDS.ingredients)} ${toPattern(OUTLINE_WORDS.servingsLeads)} `
-    )
+    `^(?:${toPattern(OUTLINE_WORDS.forThe)} ${toPattern(OUTLINE_WORDS.recipeParts)}|${toPattern(OUTLINE_WORDS.servingParts)})$`
 )
-const getUnmarkedSectionRegex = cacheByVocabulary(
-  () =>
-    new RegExp(
-      `^(?:${toPattern(OUTLINE_WORDS.forThe)} ${toPattern(OUTLINE_WORDS.recipeParts)}|${toPattern(OUTLINE_WORDS.servingParts)})$`
-    )
+const getSectionInRecipeRegex = cacheRegex(
+  () => `^${toPattern(OUTLINE_WORDS.forThe)}(?: \\w+){1,3}$|^(?:\\w+ )?${toPattern(OUTLINE_WORDS.ingredients)}\\b`
 )
-const getSectionInRecipeRegex = cacheByVocabulary(
-  () =>
-    new RegExp(
-      `^${toPattern(OUTLINE_WORDS.forThe)}(?: \\w+){1,3}$|^(?:\\w+ )?${toPattern(OUTLINE_WORDS.ingredients)}\\b`
-    )
-)
-const getNumberedStepRegex = cacheByVocabulary(
-  () => new RegExp(`^(?:\\d+[.)º]|${toPattern(OUTLINE_WORDS.step)} \\d)`, 'i')
-)
+const getNumberedStepRegex = cacheRegex(() => `^(?:\\d+[.)º]|${toPattern(OUTLINE_WORDS.step)} \\d)`, 'i')
 
 /** @param words those of `toHeadingWords` */
 export const isIngredientsHeading = (words: string): boolean => getIngredientsRegex().test(words)

@@ -14,7 +14,7 @@ import type { ParsedLine } from '../items/line.ts'
 import { isListed, isTin, toProductName, toProductStem } from '../items/product-names.ts'
 import { isDescription, isDescriptor, isEveryWordDescriptor } from '../words/descriptions.ts'
 import { getFirstWord, getLastWord, ITEM_WORDS, PRODUCT_WORDS, toPattern } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheByVocabulary, cacheRegex } from '../words/vocabulary.ts'
 import { splitOffAlternative } from './alternatives.ts'
 import { readRecipeMeasures } from './bracketed-measures.ts'
 import { type Clause, joinClauses, parseClauseMeasure, splitIntoClauses, splitOffClauses } from './clauses.ts'
@@ -174,9 +174,7 @@ function readProduct<E extends Entry>(entry: E, written: string, language: Langu
 /** A line with more is a sentence. */
 const MAX_PRODUCTS_PER_LINE = 5
 
-const getListSeparator = cacheByVocabulary(
-  () => new RegExp(`(?:, | ?[&/+] ?| ${toPattern(ITEM_WORDS.and)} )(?![^(]*\\))`, 'i')
-)
+const getListSeparator = cacheRegex(() => `(?:, | ?[&/+] ?| ${toPattern(ITEM_WORDS.and)} )(?![^(]*\\))`, 'i')
 
 const isProduct = (name: string): boolean =>
   splitIntoClauses(name)[0]?.kind === 'variety' && !isDescription(foldCaseAndAccents(name.replace(/, .*/, '')))

@@ -7,7 +7,7 @@ import { splitOffPreparation } from '../items/notes.ts'
 import { toHeadingWords } from '../outline/headings.ts'
 import type { ClassifiedLine } from '../outline/line-roles.ts'
 import { ITEM_WORDS, OUTLINE_WORDS, PRODUCT_WORDS, toPattern, type WordSet } from '../words/index.ts'
-import { cacheByVocabulary } from '../words/vocabulary.ts'
+import { cacheRegex } from '../words/vocabulary.ts'
 import { isRecipeFact } from './outline.ts'
 
 type Entry = ParsedLine & { label?: string }
@@ -18,13 +18,12 @@ const buildSizeBefore = (): string =>
 const SIZE_AFTER =
   '(?:(?:de )?(?:tama(?:nh|ñ)o|talla) |muito |muy |bi?e[mn] |extra[ -]?)?(?:grandes?|(?:peque[nñ]|médi|median|medi(?!o ))[oa]s?|x?l|m)'
 /** Splits a name around a size word. No Portuguese or Spanish one may start the name, because `media crema` is a product. */
-const getSizedNameRegex = cacheByVocabulary(
-  () => new RegExp(`^([^\\d(]*? )??\\(?((?!^)${SIZE_AFTER}|${buildSizeBefore()})(?:\\)|,|(?= |$))(.*)`, 'i')
+const getSizedNameRegex = cacheRegex(
+  () => `^([^\\d(]*? )??\\(?((?!^)${SIZE_AFTER}|${buildSizeBefore()})(?:\\)|,|(?= |$))(.*)`,
+  'i'
 )
-const getSizeInNoteRegex = cacheByVocabulary(
-  () => new RegExp(`^(?:${SIZE_AFTER}|${buildSizeBefore()})(?=$|[,\n])`, 'i')
-)
-const getIngredientsRegex = cacheByVocabulary(() => new RegExp(toPattern(OUTLINE_WORDS.ingredients)))
+const getSizeInNoteRegex = cacheRegex(() => `^(?:${SIZE_AFTER}|${buildSizeBefore()})(?=$|[,\n])`, 'i')
+const getIngredientsRegex = cacheRegex(() => toPattern(OUTLINE_WORDS.ingredients))
 
 const hasWord = (text: string, words: WordSet): boolean =>
   foldCaseAndAccents(text)

@@ -1,26 +1,23 @@
 import { ITEM_WORDS, toPattern } from './index.ts'
-import { cacheByVocabulary } from './vocabulary.ts'
+import { cacheRegex } from './vocabulary.ts'
 
 /** Recognises folded text that describes an item without naming one. */
 
 /** These endings do not match `seed`, `jelly` and `semente`. */
 const ENGLISH_PARTICIPLE = /[^e]ed$/
 const ADVERB = /(?:[^l]|al|ul)ly$|..[ael]mente$/
-const getRemarkRegex = cacheByVocabulary(
-  () =>
-    new RegExp(
-      [
-        `^${toPattern([...ITEM_WORDS.remarks, ...ITEM_WORDS.closingRemarks])}(?:$|[ /])`,
-        ` ${toPattern(ITEM_WORDS.partHandling)}\\b`,
-        `^(?:in|em|en|a|as|aos) ${toPattern(ITEM_WORDS.cuts)}`,
-        `^${toPattern(ITEM_WORDS.foodParts)} (?:on|off|in|and|\\w+ly|\\w+ed|cut|torn)\\b`,
-        `^(?:(?:o|a|el|la|the) )?${toPattern(ITEM_WORDS.citrusParts)} (?:(?:and|e|y) (?:\\w+ )?${toPattern(ITEM_WORDS.citrusParts)}|of(?:$| \\d| half))`,
-        '^(?:for \\w+ing|para \\w+[aei]r|(?:\\w+mente |bem |bien )?batid[oa]s?\\b(?! de )|[\\d/⁄ .]+-?(?:inch|cm) \\w+)\\b',
-        '^\\w+s (?:cut|torn|\\w+[^e]ed) (?:from|into|off|out)\\b',
-        '^(?:um pouco|un poco|a little|a few|raspas?|ralladura|leaves|pinch of)$',
-        '^(?:one|two|three|the other|the rest)(?:-(?:half|third|quarter)| \\w+ly \\w+$| \\w+ed$| cut in)'
-      ].join('|')
-    )
+const getRemarkRegex = cacheRegex(() =>
+  [
+    `^${toPattern([...ITEM_WORDS.remarks, ...ITEM_WORDS.closingRemarks])}(?:$|[ /])`,
+    ` ${toPattern(ITEM_WORDS.partHandling)}\\b`,
+    `^(?:in|em|en|a|as|aos) ${toPattern(ITEM_WORDS.cuts)}`,
+    `^${toPattern(ITEM_WORDS.foodParts)} (?:on|off|in|and|\\w+ly|\\w+ed|cut|torn)\\b`,
+    `^(?:(?:o|a|el|la|the) )?${toPattern(ITEM_WORDS.citrusParts)} (?:(?:and|e|y) (?:\\w+ )?${toPattern(ITEM_WORDS.citrusParts)}|of(?:$| \\d| half))`,
+    '^(?:for \\w+ing|para \\w+[aei]r|(?:\\w+mente |bem |bien )?batid[oa]s?\\b(?! de )|[\\d/⁄ .]+-?(?:inch|cm) \\w+)\\b',
+    '^\\w+s (?:cut|torn|\\w+[^e]ed) (?:from|into|off|out)\\b',
+    '^(?:um pouco|un poco|a little|a few|raspas?|ralladura|leaves|pinch of)$',
+    '^(?:one|two|three|the other|the rest)(?:-(?:half|third|quarter)| \\w+ly \\w+$| \\w+ed$| cut in)'
+  ].join('|')
 )
 const VARIETY = /^(?:\(|full fat$|\d+[ -]?(?:pack|pk|ct|count)$|[\d/⁄ .]+-?(?:inch|cm)\b)/
 

@@ -34,3 +34,6 @@ export function cacheByVocabulary<Value extends object>(create: (vocabulary: Lan
   const values: Partial<Record<Language, Value>> = {}
   return () => (values[active] ??= create(active))
 }
+
+export const cacheRegex = (buildSource: () => string, flags = ''): (() => RegExp) =>
+  cacheByVocabulary(() => new RegExp(buildSource(), flags))
