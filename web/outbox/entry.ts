@@ -74,6 +74,8 @@ export interface ExpectedResult {
   before?: ItemRowTargetState
   after: Omit<ItemRowTargetState, 'id'>
   remark: string
+  /** The usual shop that the line gives its product. An ingredient gives none, and neither does a duplicate. */
+  usualShop?: string
 }
 
 type RowFactsOnPage = Partial<Pick<RowFacts, 'needs' | 'amountFact' | 'priceFact'> & ItemTiming>

@@ -144,9 +144,7 @@ export async function renderTileSheet(
     week,
     mayWrite: true,
     cupboardJson: JSON.stringify(await keptRecipeService.readCupboard(db, list)),
-    usualShopsJson: JSON.stringify(
-      regulars.toSorted((a, b) => a.boughtAt - b.boughtAt).map(({ name, shop }) => [name, shop])
-    ),
+    usualShopsJson: JSON.stringify(sheet.uses.map(({ name, shop }) => [name, shop])),
     recentRecipes: matching.slice(0, RECENT_RECIPE_COUNT),
     otherRecipes: matching.slice(RECENT_RECIPE_COUNT).sort((a, b) => a.name.localeCompare(b.name, language)),
     groceriesKey: findGroceriesKey(sheet.sections),

@@ -8,7 +8,7 @@ import type { ListStore } from '../store.ts'
 import { filterProductForms, findProductForms, toRememberedKey } from './products.ts'
 import { MAX_RANKED_PURCHASES } from './purchase-summaries.ts'
 import type { SuggestionRow } from './queries.ts'
-import { listUses } from './uses.ts'
+import { listUses, type NameUse } from './uses.ts'
 
 export interface RememberedName {
   name: string
@@ -28,7 +28,7 @@ const indexLatest = <U extends { name: string; boughtAt: number }>(
 ) => new Map(uses.toSorted((a, b) => a.boughtAt - b.boughtAt).map(use => [toRememberedKey(use.name, language), use]))
 
 /** Returns the shop of a product's latest use if that was on this list, and otherwise the actor's usual one. */
-const getLatestShop = ({ listId, listShop, shop }: SuggestionRow, list: ListRow): string =>
+export const getLatestShop = ({ listId, listShop, shop }: NameUse, list: { id: number }): string =>
   listId !== 0 && listId === list.id ? listShop : shop
 
 /** Maps product keys to the shops that replace the actor's usual ones, which the list's other users must not see. */

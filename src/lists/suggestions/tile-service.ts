@@ -15,10 +15,11 @@ import type { ListStore } from '../store.ts'
 import { type BoughtProducts, indexBoughtProducts, withIngredients } from './bought-products.ts'
 import { findSharedRegulars } from './list-service.ts'
 import { listOfferKeys } from './offers.ts'
-import { toAccountOffers } from './products.ts'
+import { toAccountOffers, toRememberedKey } from './products.ts'
 import type { PurchaseSummarizer } from './purchase-summaries.ts'
 import { listOldBasket, type Purchase, selectLastTrip, type TripPurchase } from './purchases.ts'
-import { getPurchaseRecencyScore } from './queries.ts'
+import { getPurchaseRecencyScore, type SuggestionRow } from './queries.ts'
+import { getLatestShop, type RememberedName } from './remembered-names.ts'
 import { filterByNamePrefix, type ItemSuggestion, type SuggestionService, toSuggestion } from './service.ts'
 import {
   arrangeTiles,
@@ -56,6 +57,8 @@ export interface TileSheet {
   isVisibleToOthers: boolean
   sections: TileSection[]
   regulars: ItemSuggestion[]
+  /** The caller's uses of the regulars' products, the latest last. A product's latest use decides its usual shop. */
+  uses: RememberedName[]
   lastTrip: TripPurchase[]
   bought: BoughtProducts
   /** The keys of the offers that the household has listed, and that are to buy today. */
@@ -68,6 +71,32 @@ export type TileService = ReturnType<typeof createTileService>
 
 const toOpenKeys = (items: readonly ItemContent[], language: Language): Set<string> =>
   new Set(items.filter(({ doneAt }) => doneAt === null).map(getProductKey(language)))
+
+/** Returns what an account uses on any list, without the uses at the `ignoredTimes`. */
+function listAccountRegulars(
+  names: readonly SuggestionRow[],
+  { listId, language }: { listId: number; language: Language },
+  openKeys: ReadonlySet<string>,
+  ignoredTimes: ReadonlySet<number>
+): Regular[] {
+  const isOpen = (use: NameUse) => openKeys.has(getProductKey(language)(use))
+  const rows = names.map(row => {
+    const allUses = listUses(row)
+    const uses = allUses.filter(({ boughtAt }) => !ignoredTimes.has(boughtAt))
+    // An item that is still to buy does not count yet, so that the sheet looks the same when it is opened again.
+    const isToBuy = uses[0]?.listId === listId && isOpen(uses[0])
+    const counted = uses.slice(isToBuy && uses.length > 1 ? 1 : 0)
+    const ignored = allUses.filter(use => !counted.includes(use))
+    const ignoredScore = ignored.reduce((sum, { boughtAt }) => sum + getPurchaseRecencyScore(boughtAt), 0)
+    return { uses, score: row.score - ignoredScore }
+  })
+  return toAccountOffers(rows, language).map(offer => ({
+    ...toSuggestion(offer),
+    score: offer.score,
+    isFromThisList: offer.uses.some(use => use.listId === listId),
+    isNew: offer.uses.length === 1 && isOpen(offer)
+  }))
+}
 
 /** Creates the service that builds a list's sheet of tiles. Its regulars have the same sources as the list's suggestions. */
 export function createTileService(
@@ -97,32 +126,6 @@ export function createTileService(
       isFromThisList: true,
       isNew: false
     }))
-
-  /** Returns what an account uses on any list, without the uses at the `ignoredTimes`. */
-  const findAccountRegulars = async (
-    db: DbSession,
-    { accountId, listId, language }: Record<'accountId' | 'listId', number> & { language: Language },
-    openKeys: ReadonlySet<string>,
-    ignoredTimes: ReadonlySet<number>
-  ): Promise<Regular[]> => {
-    const isOpen = (use: NameUse) => openKeys.has(getProductKey(language)(use))
-    const rows = (await store.suggestions.findTop(db, accountId, MAX_CANDIDATE_NAMES)).map(row => {
-      const allUses = listUses(row)
-      const uses = allUses.filter(({ boughtAt }) => !ignoredTimes.has(boughtAt))
-      // An item that is still to buy does not count yet, so that the sheet looks the same when it is opened again.
-      const isToBuy = uses[0]?.listId === listId && isOpen(uses[0])
-      const counted = uses.slice(isToBuy && uses.length > 1 ? 1 : 0)
-      const ignored = allUses.filter(use => !counted.includes(use))
-      const ignoredScore = ignored.reduce((sum, { boughtAt }) => sum + getPurchaseRecencyScore(boughtAt), 0)
-      return { uses, score: row.score - ignoredScore }
-    })
-    return toAccountOffers(rows, language).map(offer => ({
-      ...toSuggestion(offer),
-      score: offer.score,
-      isFromThisList: offer.uses.some(use => use.listId === listId),
-      isNew: offer.uses.length === 1 && isOpen(offer)
-    }))
-  }
 
   const withAisles = async <P extends { name: string }>(
     db: DbSession,
@@ -155,33 +158,46 @@ export function createTileService(
       // A purchase whose item a tile has returned to the list is already among the past ones.
       const inBasket = items.filter(item => item.doneAt !== null) as Purchase[]
       const bought = indexBoughtProducts(listBasket(items, access), language, products)
-      const findRegulars = () =>
-        isVisibleToOthers
-          ? findListRegulars(db, list.id, [...inBasket, ...condensed], language)
-          : findAccountRegulars(
-              db,
-              { accountId: actorId, listId: list.id, language },
+      const findShared = () => findListRegulars(db, list.id, [...inBasket, ...condensed], language)
+
+      const browse = async () => {
+        const names = await store.suggestions.findTop(db, actorId, MAX_CANDIDATE_NAMES)
+        const candidates = isVisibleToOthers
+          ? await findShared()
+          : listAccountRegulars(
+              names,
+              { listId: list.id, language },
               toOpenKeys(itemsBefore, language),
               new Set(additions.map(({ at }) => at))
             )
-
-      const browse = async () => {
-        const regulars = await withAisles(db, view, rankRegulars(await findRegulars(), language), language)
+        const regulars = await withAisles(db, view, rankRegulars(candidates, language), language)
+        const keys = new Set(regulars.map(({ name }) => toRememberedKey(name, language)))
+        const uses = names
+          .filter(({ name }) => keys.has(toRememberedKey(name, language)))
+          .flatMap(row => listUses(row).reverse())
+          .filter(use => !isVisibleToOthers || use.listId === list.id)
+          .sort((a, b) => a.boughtAt - b.boughtAt)
+          .map(use => ({ name: use.name, shop: getLatestShop(use, list) }))
         const usedHere = [...regulars.filter(({ isFromThisList }) => isFromThisList), ...itemsBefore]
         return {
           regulars,
+          uses,
           sections: arrangeTiles(regulars, list.isFirst || isMostlyFood(usedHere, language), language)
         }
       }
       const search = async () => {
         const found: ItemSuggestion[] = isVisibleToOthers
-          ? filterByNamePrefix(await findRegulars(), query).slice(0, MAX_SHOWN_REGULARS)
+          ? filterByNamePrefix(await findShared(), query).slice(0, MAX_SHOWN_REGULARS)
           : await accountSuggestions.suggest(db, actorId, query, MAX_SHOWN_REGULARS, language)
         const byName = withIngredients(found, bought, query, language)
           .slice(0, MAX_SHOWN_REGULARS)
           .sort((a, b) => a.name.localeCompare(b.name, language))
         const tiles = await withAisles(db, view, byName, language)
-        return { regulars: found, sections: tiles.length > 0 ? [{ key: 'found' as const, products: tiles }] : [] }
+        return {
+          regulars: found,
+          uses: [],
+          sections: tiles.length > 0 ? [{ key: 'found' as const, products: tiles }] : []
+        }
       }
 
       const listKeys = (item: Item) => listOfferKeys(item, language)

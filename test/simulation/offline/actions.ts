@@ -22,7 +22,7 @@ export interface ActionContext {
 }
 
 /** Returns what it did, or undefined if the page did not allow it. */
-type Action = (context: ActionContext) => Promise<string | undefined>
+export type Action = (context: ActionContext) => Promise<string | undefined>
 
 function fill({ window }: SimulatedPage, field: Element | null, value: string): void {
   Object.assign(field as Element, { value }).dispatchEvent(new window.Event('input', { bubbles: true }))
@@ -45,7 +45,7 @@ function pickRow({ page, random, products }: ActionContext, selector = '*'): Ele
   return random.pick(rows.filter(row => name === undefined || readName(row) === name))
 }
 
-async function add(context: ActionContext, text: string): Promise<string> {
+export async function add(context: ActionContext, text: string): Promise<string> {
   const { page, pause } = context
   const field = page.document.querySelector<HTMLElement>('#quick textarea')
   field?.focus()
@@ -61,7 +61,7 @@ function createLine({ random, products }: ActionContext): string {
   return `${random.pick(AMOUNTS)}${random.pick(products)}${shop}${random.chance(0.1) ? ' !' : ''}`
 }
 
-const tick =
+export const tick =
   (label: string, selector: string): Action =>
   async context => {
     const row = pickRow(context, selector)
@@ -83,7 +83,7 @@ const usePanel =
     return isPressed ? `${label} ${name}${details}` : undefined
   }
 
-const edit = (field: string, values: readonly string[]): Action =>
+export const edit = (field: string, values: readonly string[]): Action =>
   usePanel('edit', 'a', async (context, row) => {
     const value = context.random.pick(values) as string
     fill(context.page, row.querySelector(`.editor [name="${field}"]`), value)
@@ -145,6 +145,10 @@ const pressButton =
 const findInToast = ({ page, random }: ActionContext) =>
   random.pick(Array.from(page.document.querySelectorAll('toast-region button')))
 
+export const remove = usePanel('delete', '.bad')
+export const clear = pressButton(({ page }) => page.document.querySelector('.basket:not([hidden]) .clear'))
+export const undo = pressButton(openMenu)
+
 /** Each action with its weight. */
 export const ACTIONS: [number, Action][] = [
   [7, context => add(context, createLine(context))],
@@ -163,10 +167,10 @@ export const ACTIONS: [number, Action][] = [
   [1, edit('local', SHOPS)],
   [1, edit('aisle', ['frozen', 'dairy'])],
   [3, pickShop],
-  [2, usePanel('delete', '.bad')],
+  [2, remove],
   [2, usePanel('toggle Urgent for', '.set-urgent')],
   [2, usePanel('toggle Not today for', '.set-later')],
-  [2, pressButton(({ page }) => page.document.querySelector('.basket:not([hidden]) .clear'))],
-  [5, pressButton(openMenu)],
+  [2, clear],
+  [5, undo],
   [3, pressButton(findInToast)]
 ]

@@ -13,7 +13,7 @@ import { createSimulatedRequest } from '../http.ts'
 import { SeededRandomGenerator } from '../random.ts'
 import type { Simulation, SimulationResult } from '../simulation.ts'
 import { type SimulatedSite, startSimulatedSite } from '../site.ts'
-import { ACTIONS, type ActionContext, openMenu, PRODUCTS, SHOPS } from './actions.ts'
+import { ACTIONS, type Action, type ActionContext, openMenu, PRODUCTS, SHOPS } from './actions.ts'
 import { readListState } from './list-state.ts'
 
 const STEP_COUNT = 40
@@ -26,7 +26,8 @@ const WEIGHTED_ACTIONS = ACTIONS.flatMap(([weight, action]) => Array.from({ leng
 
 export interface OfflinePlan {
   seed: number
-  steps: { index: number }[]
+  /** A step with a `script` does that, instead of what the seed decides. */
+  steps: { index: number; script?: (run: OfflineRun) => Promise<string | undefined> }[]
 }
 
 export const generateOfflinePlan = (seed: number): OfflinePlan => ({
@@ -58,7 +59,7 @@ async function fillList(site: SimulatedSite, users: SimulatedDesktopUsers, clock
   clock.suspend(UNDO_WINDOW_MS + DAY_MS)
 }
 
-class OfflineRun {
+export class OfflineRun {
   readonly result: SimulationResult = { violations: [], trace: [], actionCount: 0 }
   readonly device: SimulatedDevice
   private readonly clock: VirtualClock
@@ -108,9 +109,9 @@ class OfflineRun {
   async run(steps: OfflinePlan['steps']): Promise<void> {
     await this.open(this.pickView())
     this.device.setNetwork('offline')
-    for (const { index } of steps) {
+    for (const { index, script } of steps) {
       this.random = new SeededRandomGenerator(`${this.seed} ${index}`)
-      const description = await this.runStep()
+      const description = await (script ? script(this) : this.runStep())
       if (description) this.result.trace.push(`#${index} ${description}`)
       if (this.result.violations.length > 0) return
     }
@@ -124,18 +125,18 @@ class OfflineRun {
     return random.chance(0.08) ? this.actOnline() : this.act()
   }
 
-  private async act(): Promise<string | undefined> {
-    const description = await this.random.pick(WEIGHTED_ACTIONS)?.(this.context)
+  async act(action = this.random.pick(WEIGHTED_ACTIONS)): Promise<string | undefined> {
+    const description = await action?.(this.context)
     if (description) this.result.actionCount += 1
     if (this.random.chance(0.7)) await this.clock.advance(SETTLE_MS)
     return description
   }
 
   /** The connection returns for a moment, and the page is not reloaded. */
-  private async actOnline(): Promise<string> {
+  async actOnline(action?: Action): Promise<string> {
     this.device.setNetwork('online')
     await this.clock.advance(SYNC_MS)
-    const description = await this.act()
+    const description = await this.act(action)
     this.device.setNetwork('offline')
     return `online: ${description ?? 'nothing'}`
   }
@@ -144,7 +145,7 @@ class OfflineRun {
     return this.random.chance(0.4) ? LIST_PATH : `${LIST_PATH}?loja=${this.random.pick(SHOPS)}`
   }
 
-  private async open(url: string): Promise<string> {
+  async open(url: string): Promise<string> {
     void this.device.activeTab.navigate(createSimulatedRequest(url))
     await this.clock.advance(SETTLE_MS)
     return `open ${url}`
@@ -155,7 +156,7 @@ class OfflineRun {
     return readListState(this.context.page)
   }
 
-  private async compare(): Promise<string> {
+  async compare(): Promise<string> {
     await this.clock.advance(SETTLE_MS)
     const offline = await this.readState()
     this.device.setNetwork('online')

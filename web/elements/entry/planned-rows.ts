@@ -12,6 +12,7 @@ import type { IngredientFields } from '../../../src/model/recipes/adding.ts'
 import { decodeRow, NO_FACTS } from '../../../src/model/row/columns.ts'
 import { isRecentPurchase } from '../../../src/model/row/recent-purchase.ts'
 import { listOwnNeeds } from '../../../src/model/row/row.ts'
+import { getUsualShop } from '../../../src/model/row/timing.ts'
 import type { ParsedLine } from '../../../src/text/items/line.ts'
 import { createProductKey } from '../../../src/text/items/product-names.ts'
 import type { PreviewResponse } from '../../../src/text/preview-format.ts'
@@ -145,11 +146,12 @@ export function withUsualShops(items: readonly EnteredItem[]): readonly EnteredI
 /** Returns what the list shows for each item until the server has responded. */
 export function predictResults(items: readonly EnteredItem[]): ExpectedResult[] {
   const planned = planItems(items, readListedRows())
-  return planned.map(({ row, remark }) => ({
+  return planned.map(({ row, line, isDuplicate, remark }) => ({
     line: planned.findIndex(other => other.row === row),
     ...(row.item && { before: { id: row.item.id, ...toRowState(row.item), tickedAt: row.item.tickedAt ?? null } }),
     after: toRowState(row.content),
-    remark
+    remark,
+    ...(!isDuplicate && !line.dish && { usualShop: line.content.shop || getUsualShop(row.content) })
   }))
 }
 

@@ -1,10 +1,13 @@
 import { getOutboxEntryListVersion, isPendingOutboxEntry, type OutboxEntry } from '../../outbox/entry.ts'
 
+/** Whether a copy made at a list's version cannot show an entry yet. */
+export const isEntryAfter = (entry: OutboxEntry, version: number): boolean =>
+  isPendingOutboxEntry(entry) || (getOutboxEntryListVersion(entry) ?? 0) > version
+
+/** An undo names its entry by the key at first, and by the version once that is known. */
+export const isUndoOf = ({ action, fields }: OutboxEntry, entry: OutboxEntry): boolean =>
+  action === 'anular' && [entry.key, String(getOutboxEntryListVersion(entry))].includes(fields.version ?? '')
+
 /** Returns the outbox entries that a copy made at a list's version cannot show yet, except those that were undone. */
-export function listEntriesAfter(entries: readonly OutboxEntry[], version: number): OutboxEntry[] {
-  const undone = new Set(entries.flatMap(({ action, fields }) => (action === 'anular' ? fields.version : [])))
-  return entries.filter(entry => {
-    const own = getOutboxEntryListVersion(entry) ?? 0
-    return (isPendingOutboxEntry(entry) || own > version) && !undone.has(entry.key) && !undone.has(String(own))
-  })
-}
+export const listEntriesAfter = (entries: readonly OutboxEntry[], version: number): OutboxEntry[] =>
+  entries.filter(entry => isEntryAfter(entry, version) && !entries.some(undo => isUndoOf(undo, entry)))

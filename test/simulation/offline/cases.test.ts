@@ -1,0 +1,37 @@
+// Sequences of actions that few seeds produce. `fillList` in comparison.ts has the list that they start from.
+
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { type Action, add, clear, edit, remove, tick, undo } from './actions.ts'
+import { type OfflineRun, startOfflineComparison } from './comparison.ts'
+
+type Script = (run: OfflineRun) => Promise<string | undefined>
+
+const act =
+  (action: Action, product = ''): Script =>
+  run =>
+    run.act(context => action({ ...context, products: [product] }))
+const enter = (text: string): Script => act(context => add(context, text))
+const enterOnline =
+  (text: string): Script =>
+  run =>
+    run.actOnline(context => add(context, text))
+const rename = (product: string, name: string): Script => act(edit('product_type', [name]), product)
+const buy = (product: string): Script[] => [act(tick('tick', ':not(.done *)'), product), act(clear)]
+
+async function expectSameAsOnline(...scripts: Script[]): Promise<void> {
+  const openList: Script = run => run.open('/carrinho/')
+  const steps = [openList, ...scripts].map((script, index) => ({ index, script }))
+  const simulation = startOfflineComparison()
+  const { violations, trace } = await simulation.run({ seed: 1, steps }).finally(simulation.close)
+  assert.equal(violations.map(({ message }) => message).join(), '')
+  assert.equal(trace.length, steps.length, `the page did not allow every step:\n${trace.join('\n')}`)
+}
+
+describe('the offline page predicts the usual shop', () => {
+  test('after an item is renamed or deleted, with or without an earlier purchase', () =>
+    expectSameAsOnline(rename('onions', 'tea'), act(remove, 'soap'), act(remove, 'milk'), enter('onions\nsoap\nmilk')))
+
+  test('after a saved addition is undone, and after a purchase', () =>
+    expectSameAsOnline(enterOnline('rice @Lidl'), act(undo), ...buy('onions'), enter('rice\nonions')))
+})
