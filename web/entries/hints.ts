@@ -5,6 +5,7 @@ import '../shared/bundled-texts.ts'
 // This comes before price-sum.ts, which draws the unsent changes again.
 import '../elements/list/amount-labels.ts'
 import '../elements/entry/entry-preview.ts'
+import '../elements/entry/follow-ups.ts'
 import '../elements/entry/only-here.ts'
 import '../elements/list/paid-field.ts'
 import '../elements/list/price-sum.ts'

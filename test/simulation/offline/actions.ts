@@ -142,9 +142,11 @@ const pressButton =
     return (await press(context, button)) ? `press "${label}"` : undefined
   }
 
-const findInToast = ({ page, random }: ActionContext) =>
-  random.pick(Array.from(page.document.querySelectorAll('toast-region button')))
+const listMessageButtons = ({ document }: SimulatedPage) =>
+  Array.from(document.querySelectorAll('toast-region button, #questions button'))
 
+export const pressInMessage = (label: string): Action =>
+  pressButton(({ page }) => listMessageButtons(page).find(({ textContent }) => textContent?.startsWith(label)))
 export const remove = usePanel('delete', '.bad')
 export const clear = pressButton(({ page }) => page.document.querySelector('.basket:not([hidden]) .clear'))
 export const undo = pressButton(openMenu)
@@ -172,5 +174,5 @@ export const ACTIONS: [number, Action][] = [
   [2, usePanel('toggle Not today for', '.set-later')],
   [2, clear],
   [5, undo],
-  [3, pressButton(findInToast)]
+  [3, pressButton(({ page, random }) => random.pick(listMessageButtons(page)))]
 ]

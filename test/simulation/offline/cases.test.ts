@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { type Action, add, clear, edit, remove, tick, undo } from './actions.ts'
+import { type Action, add, clear, edit, pressInMessage, remove, tick, undo } from './actions.ts'
 import { type OfflineRun, startOfflineComparison } from './comparison.ts'
 
 type Script = (run: OfflineRun) => Promise<string | undefined>
@@ -16,6 +16,7 @@ const enterOnline =
   (text: string): Script =>
   run =>
     run.actOnline(context => add(context, text))
+const press = (label: string): Script => act(pressInMessage(label))
 const rename = (product: string, name: string): Script => act(edit('product_type', [name]), product)
 const buy = (product: string): Script[] => [act(tick('tick', ':not(.done *)'), product), act(clear)]
 
@@ -34,4 +35,17 @@ describe('the offline page predicts the usual shop', () => {
 
   test('after a saved addition is undone, and after a purchase', () =>
     expectSameAsOnline(enterOnline('rice @Lidl'), act(undo), ...buy('onions'), enter('rice\nonions')))
+})
+
+describe('the offline page shows the effect of a button that the server has offered', () => {
+  test('Add up, also for an item that was renamed since', () =>
+    expectSameAsOnline(
+      enterOnline('500 ml milk\nlemons'),
+      enterOnline('3 onions'),
+      rename('onions', 'tea'),
+      press('Add up the amounts'),
+      press('Add up: 5')
+    ))
+
+  test('Any shop', () => expectSameAsOnline(enterOnline('rice'), press('Any shop')))
 })

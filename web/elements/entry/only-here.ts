@@ -3,15 +3,13 @@
 import { createOutboxEntry, type OutboxEntry } from '../../outbox/entry.ts'
 import { getOptimisticRowUpdates } from '../../outbox/optimistic-row-states.ts'
 import { t } from '../../shared/texts.ts'
+import type { FollowUpEffect } from '../list/list-actions.ts'
 import type { ToastAction } from '../messages/toast-region.ts'
 
 const changes = document.querySelector('item-list')?.changes
 
 /** Returns the name and the effect of an entry with these fields, if they are those of *Only here*. */
-function describeOnlyHere(
-  { aqui }: Record<string, string>,
-  name: string
-): Pick<OutboxEntry, 'name' | 'before' | 'after'> {
+export function describeOnlyHere({ aqui }: Record<string, string>, name: string): FollowUpEffect {
   const after = Array.from(aqui?.matchAll(/([^:\t]+):([^\t]*)/g) ?? [], ([, id = '', shop = '']) => ({ id, shop }))
   if (after.length === 0) return { name }
   return { name: `${t('offer.onlyHere')}: ${name}`, before: after.map(({ id }) => ({ id, shop: '' })), after }
@@ -33,4 +31,3 @@ function offerOnlyHere(entry: OutboxEntry): ToastAction[] {
 }
 
 changes?.waitingActionSources?.push(offerOnlyHere)
-if (changes) changes.describeFollowUp = describeOnlyHere

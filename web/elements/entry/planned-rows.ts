@@ -4,7 +4,7 @@ import { QUANTITY_SCALE } from '../../../src/model/amounts/quantity.ts'
 import { areUnitsRelated } from '../../../src/model/amounts/units.ts'
 import { withRowFacts } from '../../../src/model/items/new-rows.ts'
 import type { MergeableItem } from '../../../src/model/merging/field-rules.ts'
-import { mergeIntoOneRow, type PriceBasisFinder } from '../../../src/model/merging/one-row.ts'
+import { mergeIntoOneRow, type OneRowOptions, type PriceBasisFinder } from '../../../src/model/merging/one-row.ts'
 import { findMergeTargets, hasAmount, type IncomingItem, type MergeTarget } from '../../../src/model/merging/targets.ts'
 import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
 import { NO_PRICE, NO_SHELF_PRICE, normalizePrice } from '../../../src/model/prices/conversion.ts'
@@ -17,7 +17,13 @@ import type { ParsedLine } from '../../../src/text/items/line.ts'
 import { createProductKey } from '../../../src/text/items/product-names.ts'
 import type { PreviewResponse } from '../../../src/text/preview-format.ts'
 import { guessPriceBasis } from '../../../src/text/prices/packs.ts'
-import { type ExpectedResult, isPendingOutboxEntry, isTemporaryItemId, type OutboxEntry } from '../../outbox/entry.ts'
+import {
+  type EnteredNameAndAmount,
+  type ExpectedResult,
+  isPendingOutboxEntry,
+  isTemporaryItemId,
+  type OutboxEntry
+} from '../../outbox/entry.ts'
 import { getOptimisticRowUpdates } from '../../outbox/optimistic-row-states.ts'
 import { getInputLanguage, getPageLanguage, t } from '../../shared/texts.ts'
 import { findAllRows, readDisplayedItem } from '../list/item-rows.ts'
@@ -28,7 +34,7 @@ import { createUsualShopFinder } from './usual-shops.ts'
 export type EnteredItem = Pick<ParsedLine, 'name' | 'thousandths' | 'unit' | 'shop'> &
   Partial<ParsedLine> &
   IngredientFields
-type ListedRow = MergeableItem & { id: string; tickedAt?: number | null }
+export type ListedRow = MergeableItem & { id: string; tickedAt?: number | null }
 /** `remark` tells the user what the item has to do with the listed rows. It is empty for a new product. */
 export type PlannedItem = MergeTarget<MergeableItem, ListedRow> & { line: IncomingItem; remark: string }
 
@@ -87,7 +93,11 @@ function describe({ row, isDuplicate, otherShop }: MergeTarget<MergeableItem, Li
   return t(hasAmount(line) && !isDuplicate ? 'list.js.amountAdded' : 'preview.js.listed')
 }
 
-export function planItems(items: readonly EnteredItem[], listed: readonly ListedRow[]): PlannedItem[] {
+export function planItems(
+  items: readonly EnteredItem[],
+  listed: readonly ListedRow[],
+  mode: OneRowOptions['mode'] = 'report'
+): PlannedItem[] {
   const viewedShop = readViewedShop()
   const lines = items.map(item => ({
     content: withRowFacts(
@@ -103,7 +113,7 @@ export function planItems(items: readonly EnteredItem[], listed: readonly Listed
   const rows = listed.map(item => ({ item, content: item }))
   const targets = findMergeTargets<MergeableItem, ListedRow>(rows, lines, {
     toKey: createProductKey(toDistinctFormKey, getInputLanguage()),
-    merge: (row, line) => mergeIntoOneRow(row, line, { language: getPageLanguage(), mode: 'report', findPriceBasis }),
+    merge: (row, line) => mergeIntoOneRow(row, line, { language: getPageLanguage(), mode, findPriceBasis }),
     now: Date.now(),
     keepsOneRow: true
   })
@@ -144,8 +154,8 @@ export function withUsualShops(items: readonly EnteredItem[]): readonly EnteredI
 }
 
 /** Returns what the list shows for each item until the server has responded. */
-export function predictResults(items: readonly EnteredItem[]): ExpectedResult[] {
-  const planned = planItems(items, readListedRows())
+export function predictResults(items: readonly EnteredItem[], mode?: OneRowOptions['mode']): ExpectedResult[] {
+  const planned = planItems(items, readListedRows(), mode)
   return planned.map(({ row, line, isDuplicate, remark }) => ({
     line: planned.findIndex(other => other.row === row),
     ...(row.item && { before: { id: row.item.id, ...toRowState(row.item), tickedAt: row.item.tickedAt ?? null } }),
@@ -154,6 +164,10 @@ export function predictResults(items: readonly EnteredItem[]): ExpectedResult[] 
     ...(!isDuplicate && !line.dish && { usualShop: line.content.shop || getUsualShop(row.content) })
   }))
 }
+
+/** Returns the outbox's rows for items that the user has not typed. */
+export const predictRows = (items: readonly EnteredItem[], mode?: OneRowOptions['mode']): EnteredNameAndAmount[] =>
+  predictResults(items, mode).map(expected => ({ type: expected.after.name ?? '', amount: '', expected }))
 
 /** Returns the rows that have changed since an item's tick. Of the server's rows, it assumes that of the newer ones. */
 function listChangedSinceTick(rows: readonly ListedRow[], item: ListedRow): ListedRow[] {

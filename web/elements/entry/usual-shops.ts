@@ -28,12 +28,12 @@ const toUses = (rows: readonly ItemRowTargetState[]): Use[] =>
 const isRename = ({ action, after }: OutboxEntry): boolean =>
   action.startsWith('artigo/') && after?.[0]?.name !== undefined
 
-/** An addition, a new name and a purchase are uses, and so is an item that an undo restores. */
+/** An addition, a new name, *Any shop* and a purchase are uses, and so is an item that an undo restores. */
 function listAddedUses(entry: OutboxEntry): Use[] {
   const { action, rows = [], before = [], after = [] } = entry
   if (action === 'anular') return toUses(after.filter(row => row.isRemoved === false && !row.isTicked))
   if (action === 'limpar' || action === 'apagar') return toUses(before.filter(row => row.isTicked))
-  if (isRename(entry)) return toUses(after.map(row => ({ ...before[0], ...row })))
+  if (isRename(entry) || (action === 'mais' && after[0])) return toUses(after.map(row => ({ ...before[0], ...row })))
   return rows.flatMap(({ type, expected }): Use[] =>
     expected?.usualShop === undefined ? [] : [[type, expected.usualShop]]
   )

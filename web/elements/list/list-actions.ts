@@ -7,7 +7,8 @@ import {
   isTemporaryItemId,
   listExpectedRemarks,
   type OutboxEntry,
-  type OutboxEntryContent
+  type OutboxEntryContent,
+  type OutboxEntryOutcome
 } from '../../outbox/entry.ts'
 import { getOptimisticRowUpdates, getRowStatesToUndoEntry } from '../../outbox/optimistic-row-states.ts'
 import { hasMemoryOnlyOutboxEntries, pageOutbox, pageOutboxStore } from '../../outbox/page-outbox.ts'
@@ -39,6 +40,8 @@ export interface ToastFollowUpButton {
   /** The list's version at the offer. */
   shown?: number | undefined
 }
+
+export type FollowUpEffect = Pick<OutboxEntry, 'name' | 'before' | 'after' | 'rows'>
 
 const MAX_FOLLOW_UP_BUTTONS = 3
 
@@ -95,8 +98,8 @@ export class ListUserActionHandler {
   /** Returns the rows before and after an untick that joins two; planned-rows.ts sets this. */
   predictUntick?: (id: string) => Pick<OutboxEntry, 'before' | 'after'> | undefined
 
-  /** Returns the effect of a button that the server has offered; only-here.ts sets this. */
-  describeFollowUp?: (fields: Record<string, string>, name: string) => Pick<OutboxEntry, 'name' | 'before' | 'after'>
+  /** Returns the effect of a button that the server has offered; follow-ups.ts sets this. */
+  describeFollowUp?: (fields: Record<string, string>, name: string, offer?: OutboxEntryOutcome) => FollowUpEffect
 
   private readonly list: ActionTarget
   /** This page's actions that can be undone, by idempotency key, in the order in which the user took them. */
@@ -235,7 +238,7 @@ export class ListUserActionHandler {
 
   /** Runs the follow-up action that the server offered in its response to an entry. */
   async runFollowUp(
-    { list }: Pick<OutboxEntry, 'list'>,
+    { list, outcome }: Pick<OutboxEntry, 'list' | 'outcome'>,
     { text, path, name, value, shown }: ToastFollowUpButton,
     itemName: string
   ): Promise<void> {
@@ -245,7 +248,7 @@ export class ListUserActionHandler {
     if (vista !== undefined) Object.assign(fields, { vista })
     if (
       await this.sendAndReport(
-        { list, action, fields, name: itemName, ...this.describeFollowUp?.(fields, itemName) },
+        { list, action, fields, name: itemName, ...this.describeFollowUp?.(fields, itemName, outcome) },
         () => text
       )
     )

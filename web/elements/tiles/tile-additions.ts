@@ -15,7 +15,7 @@ import {
 } from '../../outbox/entry.ts'
 import { parseQuantityLabel } from '../../outbox/optimistic-row-states.ts'
 import { getInputLanguage, getPageLanguage } from '../../shared/texts.ts'
-import { type EnteredItem, predictResults } from '../entry/planned-rows.ts'
+import { type EnteredItem, predictResults, predictRows } from '../entry/planned-rows.ts'
 import type { ItemListElement } from '../list/item-list.ts'
 import { type DisplayedItem, readDisplayedItem, readListVersion } from '../list/item-rows.ts'
 import { readViewedShop } from '../list/viewed-shop.ts'
@@ -161,7 +161,7 @@ export class TileAdditions {
 
   /** Returns the outbox's rows for *Same as last time*. */
   predictTrip(items: readonly EnteredItem[]): EnteredNameAndAmount[] {
-    return predictResults(items).map(expected => ({ type: expected.after.name ?? '', amount: '', expected }))
+    return predictRows(items)
   }
 
   /** Undoes a tile's addition, whether or not it was sent. */

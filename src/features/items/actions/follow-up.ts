@@ -1,13 +1,13 @@
 import { parseNumericIds } from '../../../lists/ids.ts'
 import type { NewItem } from '../../../lists/items/add/types.ts'
 import { toNewItem } from '../../../lists/items/service.ts'
+import { FOLLOW_UP_BUTTON_TARGET, parseFollowUpButtonValue } from '../../../model/items/follow-up-fields.ts'
 import { rawValue } from '../../../shared/form-schema.ts'
 import { parseQuickEntryText } from '../../../text/entries.ts'
 import type { TextEntry } from '../../../text/reader.ts'
 import { readButtonPress } from '../forms/button-press.ts'
 import { parseViewedShop } from '../forms/filter.ts'
 import { buildAdditionConfirmation } from '../presenters/add-response.ts'
-import { FOLLOW_UP_BUTTON_TARGET, parseFollowUpButtonValue } from '../presenters/follow-up-actions.ts'
 import { defineListAction } from './handler.ts'
 
 /** @param isCounted set for lines that add up, because *One more* is written without its quantity */

@@ -15,6 +15,7 @@ import type { HistoryService } from '../../../lists/history/service.ts'
 import { parseListVersion } from '../../../lists/ids.ts'
 import type { AcceptedAddition } from '../../../lists/items/add/service.ts'
 import type { SharingService } from '../../../lists/sharing/service.ts'
+import { FOLLOW_UP_BUTTON_TARGET, parseFollowUpButtonValue } from '../../../model/items/follow-up-fields.ts'
 import { quickEntryForm } from '../../../model/items/schema.ts'
 import { generateRandomId } from '../../../shared/crypto.ts'
 import { badRequestError, notFoundError, nothingToUndoError } from '../../../shared/errors.ts'
@@ -29,11 +30,7 @@ import { saveSubmittedTicks } from '../forms/checkboxes.ts'
 import type { EntryTextDeps } from '../forms/entry-text.ts'
 import { parsePageAndShopFilter } from '../forms/filter.ts'
 import { describeAddition } from '../presenters/add-response.ts'
-import {
-  buildDuplicateButtons,
-  FOLLOW_UP_BUTTON_TARGET,
-  parseFollowUpButtonValue
-} from '../presenters/follow-up-actions.ts'
+import { buildDuplicateButtons } from '../presenters/follow-up-actions.ts'
 import { presentListRows } from '../presenters/list-rows.ts'
 import { buildListPageView, presentPriceSum } from '../presenters/list-view.ts'
 import { buildTickButtons, toOvertakenTickJson } from '../presenters/overtaken.ts'

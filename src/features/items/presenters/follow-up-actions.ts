@@ -5,15 +5,13 @@ import type { LabelledItems } from '../../../lists/items/buttons/labels.ts'
 import type { DuplicateItem, NewItem } from '../../../lists/items/service.ts'
 import { formatAmountLabel, formatItemQuantityLabel, isValidQuantity } from '../../../model/amounts/quantity.ts'
 import { type Amount, addAmounts, areUnitsRelated } from '../../../model/amounts/units.ts'
+import { FOLLOW_UP_BUTTON_TARGET } from '../../../model/items/follow-up-fields.ts'
 import type { ItemPrice } from '../../../model/prices/price.ts'
 import { decodeRow, joinNote } from '../../../model/row/columns.ts'
 import { getFurtherAmounts, getRestatedAmount } from '../../../model/row/row.ts'
 import { formatListAsText, type ItemToFormatAsText } from '../../../text/exports/format.ts'
 import { formatLabelButtonValue, LABEL_BUTTON_TARGET } from '../forms/label-button.ts'
 import { getComparedAmount, isAmountlessIngredient } from './add-message.ts'
-
-/** The route and the field to which a flash message's follow-up button posts the items that it adds. */
-export const FOLLOW_UP_BUTTON_TARGET = { path: 'mais', field: 'linhas' }
 
 type FollowUpItem = Pick<ItemToFormatAsText, 'name' | 'thousandths' | 'unit' | 'shop'> &
   Partial<ItemPrice> &
@@ -44,15 +42,6 @@ export function buildAddItemsButton(
   }))
   const value = `${replacedIds.join()}:${formatListAsText(lines, language)}`
   return { ...label, path: `${base}/${FOLLOW_UP_BUTTON_TARGET.path}`, name: FOLLOW_UP_BUTTON_TARGET.field, value }
-}
-
-/**
- * Parses the value of a follow-up button into the ids to replace and the lines to add. Returns undefined if it is
- * malformed.
- */
-export function parseFollowUpButtonValue(value: string): { ids: string[]; text: string } | undefined {
-  const [, ids = '', text] = /^([\d,]*):(.+)$/s.exec(value) ?? []
-  return text === undefined ? undefined : { ids: ids.split(',').filter(Boolean), text }
 }
 
 /** Builds the button that gives a listed item the amount that was entered. */

@@ -3,6 +3,7 @@
 
 import type { Language } from '../../../i18n/languages.ts'
 import { areUnitsRelated } from '../../../model/amounts/units.ts'
+import { findOfferedDish } from '../../../model/items/follow-up-fields.ts'
 import { decodeRow, encodeRow, withRow } from '../../../model/row/columns.ts'
 import { splitOffRest } from '../../../model/row/rest.ts'
 import type { Row } from '../../../model/row/row.ts'
@@ -38,14 +39,6 @@ async function readNamedItems(
   return { named, guard }
 }
 
-/** Returns what makes a line an ingredient again, if it is the amount that a recipe's line has left out. */
-function findOfferedDish(item: Item, line: NewItem): Partial<NewItem> | undefined {
-  const need = decodeRow(item).needs.find(
-    ({ offered }) => offered?.thousandths === line.thousandths && areUnitsRelated(offered.unit, line.unit)
-  )
-  return need && { dish: need.dish }
-}
-
 /**
  * Gives each of a button's lines the name and shop that its item has now. A line for a ticked item is its rest, and
  * `bought` has what remains of each such item.
@@ -72,7 +65,7 @@ export async function followListedItems(
     if (isRest) guard.assertUnchanged(current, ['thousandths', 'unit'], 'amount')
     if (isRest && current.doneAt === null) throw outdatedError('item', current.name)
     const named = { ...line, name: current.name, shop: current.shop }
-    if (!isRest) return { ...named, ...findOfferedDish(current, line) }
+    if (!isRest) return { ...named, ...findOfferedDish(decodeRow(current), line) }
     const split = splitOffRest(bought.get(current) ?? decodeRow(current), [
       { thousandths: line.thousandths, unit: line.unit }
     ])
