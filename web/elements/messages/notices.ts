@@ -1,5 +1,6 @@
 // The notices above a list (`#questions`). Each stays until its cause is gone or the user has dealt with it.
 
+import { mustFollowOutboxEntry } from '../../outbox/dependencies.ts'
 import { getOutboxEntryListVersion, isOvertaken, isPendingOutboxEntry, type OutboxEntry } from '../../outbox/entry.ts'
 import {
   onOutboxChange,
@@ -130,7 +131,10 @@ function createRejectionNotice(entry: OutboxEntry): HTMLElement {
     const buttons = offers.map(
       offer => follower !== null && createResolveButton(offer.text, () => follower.runFollowUp(entry, offer, itemName))
     )
-    if (isAddition && changes && getOutboxEntryListVersion(entry) !== undefined)
+    // The server refuses to undo an addition whose items have changed again.
+    const later = pageOutbox.entries.slice(pageOutbox.entries.indexOf(entry) + 1)
+    const isLatest = !later.some(other => mustFollowOutboxEntry(other, entry))
+    if (isAddition && isLatest && changes && getOutboxEntryListVersion(entry) !== undefined)
       buttons.push(createResolveButton(t('undo.button'), () => changes.undo(entry)))
     // A tick or an edit with an offer was saved in full.
     const className = isAddition ? 'wrong' : ''
