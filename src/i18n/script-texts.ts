@@ -64,6 +64,7 @@ const PREFIXES_BY_SCRIPT = {
     'flash.added',
     'trips.js.',
     'trips.paid',
+    'offer.merge',
     'offer.tryAt',
     'flash.filled',
     'timing.'

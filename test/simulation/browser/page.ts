@@ -128,6 +128,11 @@ export class SimulatedPage {
     const readForm = (form: HTMLFormElement) => [...new window.FormData(form)] as [string, string][]
     Object.defineProperty(window.document, 'hidden', { get: () => this.isLeft || isHidden() })
     window.Element.prototype.scrollIntoView = () => {}
+    Object.defineProperty(window.HTMLButtonElement.prototype, 'formAction', {
+      get(this: HTMLButtonElement) {
+        return new URL(this.getAttribute('formaction') ?? '', url).href
+      }
+    })
     // jsdom lacks `CSS`. idiomorph escapes an id only between the quotes of an attribute selector.
     Object.assign(window, { CSS: { escape: (id: string) => id.replace(/["\\]/g, '\\$&') } })
     // jsdom fetches no stylesheets, and scripts wait for those that they add.

@@ -143,7 +143,7 @@ const pressButton =
   }
 
 const listMessageButtons = ({ document }: SimulatedPage) =>
-  Array.from(document.querySelectorAll('toast-region button, #questions button'))
+  Array.from(document.querySelectorAll('toast-region button, #questions button, #merge-offer button'))
 
 export const pressInMessage = (label: string): Action =>
   pressButton(({ page }) => listMessageButtons(page).find(({ textContent }) => textContent?.startsWith(label)))

@@ -8,14 +8,11 @@ import { type OfflineRun, startOfflineComparison } from './comparison.ts'
 type Script = (run: OfflineRun) => Promise<string | undefined>
 
 const act =
-  (action: Action, product = ''): Script =>
+  (action: Action, product = '', method: 'act' | 'actOnline' = 'act'): Script =>
   run =>
-    run.act(context => action({ ...context, products: [product] }))
+    run[method](context => action({ ...context, products: [product] }))
 const enter = (text: string): Script => act(context => add(context, text))
-const enterOnline =
-  (text: string): Script =>
-  run =>
-    run.actOnline(context => add(context, text))
+const enterOnline = (text: string): Script => act(context => add(context, text), '', 'actOnline')
 const press = (label: string): Script => act(pressInMessage(label))
 const rename = (product: string, name: string): Script => act(edit('product_type', [name]), product)
 const buy = (product: string): Script[] => [act(tick('tick', ':not(.done *)'), product), act(clear)]
@@ -48,4 +45,14 @@ describe('the offline page shows the effect of a button that the server has offe
     ))
 
   test('Any shop', () => expectSameAsOnline(enterOnline('rice'), press('Any shop')))
+
+  test('Merge them', () =>
+    expectSameAsOnline(act(edit('product_type', ['lemons']), 'onions', 'actOnline'), press('Merge them')))
 })
+
+test('the notice of an addition offers no Undo once its item has changed again', () =>
+  expectSameAsOnline(
+    enterOnline('3 onions\n2 eggs'),
+    act(tick('tick', '*'), 'eggs'),
+    act(async context => (await pressInMessage('Undo')(context)) ?? 'no Undo')
+  ))

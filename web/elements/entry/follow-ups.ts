@@ -1,18 +1,21 @@
-// Predicts the effect of the buttons that the server offers after an addition (src/lists/items/buttons/).
+// Predicts the effect of the buttons that the server offers with its messages (src/lists/items/buttons/).
 
 import {
   FOLLOW_UP_BUTTON_TARGET,
   findOfferedDish,
   parseFollowUpButtonValue
 } from '../../../src/model/items/follow-up-fields.ts'
+import { createMergeCandidates } from '../../../src/model/merging/candidates.ts'
+import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
 import { decodeRow } from '../../../src/model/row/columns.ts'
 import { parseQuickEntryText } from '../../../src/text/entries.ts'
 import type { ParsedLine } from '../../../src/text/items/line.ts'
+import { createProductKey } from '../../../src/text/items/product-names.ts'
 import type { AddedItemResult, OutboxEntryOutcome } from '../../outbox/entry.ts'
-import { t } from '../../shared/texts.ts'
+import { getInputLanguage, t } from '../../shared/texts.ts'
 import type { FollowUpEffect } from '../list/list-actions.ts'
 import { describeOnlyHere } from './only-here.ts'
-import { type EnteredItem, type ListedRow, predictRows, readListedRows, toRowState } from './planned-rows.ts'
+import { type EnteredItem, joinRows, type ListedRow, predictRows, readListedRows, toRowState } from './planned-rows.ts'
 
 /** Gives a line that adds up the name and shop that its item has now. */
 function followItem(line: ParsedLine, listed: readonly ListedRow[], offer?: OutboxEntryOutcome): EnteredItem {
@@ -25,7 +28,34 @@ function followItem(line: ParsedLine, listed: readonly ListedRow[], offer?: Outb
   return item ? { ...counted, name: item.name, shop: item.shop, ...findOfferedDish(decodeRow(item), line) } : counted
 }
 
+/** Merges each of these items into another row of its product, as src/lists/items/merge-rows.ts does. */
+function describeMerge(ids: readonly string[], name: string): FollowUpEffect {
+  const rows = readListedRows()
+    .reverse()
+    .map(item => ({ item, content: item }))
+  const others = rows.filter(({ item }) => !ids.includes(item.id))
+  const candidates = createMergeCandidates(others, ids.length, createProductKey(toDistinctFormKey, getInputLanguage()))
+  const isRemoved = new Map<(typeof rows)[number], boolean>()
+  for (const source of rows.filter(row => !others.includes(row))) {
+    const target = candidates.find(source.content).find(row => {
+      const merged = !row.content.doneAt === !source.content.doneAt && joinRows(row.content, source.content)
+      if (merged) row.content = merged
+      return merged
+    })
+    if (target) isRemoved.set(source, true).set(target, false)
+    candidates.put(target ?? source)
+  }
+  const before = Array.from(isRemoved.keys(), ({ item }) => ({ ...toRowState(item), id: item.id, isRemoved: false }))
+  const after = Array.from(isRemoved, ([{ content }, isRemoved]) => ({
+    ...toRowState(content),
+    id: content.id,
+    isRemoved
+  }))
+  return before[0] ? { name: `${t('offer.merge')}: ${before[0].name}`, before, after } : { name }
+}
+
 function describeFollowUp(fields: Record<string, string>, name: string, offer?: OutboxEntryOutcome): FollowUpEffect {
+  if (fields.artigos) return describeMerge(fields.artigos.split(','), name)
   const { ids = [], text } = parseFollowUpButtonValue(fields[FOLLOW_UP_BUTTON_TARGET.field] ?? '') ?? {}
   if (text === undefined) return describeOnlyHere(fields, name)
   const parsed = parseQuickEntryText(text)

@@ -178,6 +178,12 @@ function listChangedSinceTick(rows: readonly ListedRow[], item: ListedRow): List
   return rows.filter(row => row !== item && (newer.includes(row) || changes.some(({ id }) => id === row.id)))
 }
 
+/** Returns a row with another's amounts added. Undefined if they need two rows. */
+export function joinRows(item: ListedRow, other: ListedRow): ListedRow | undefined {
+  const options = { language: getPageLanguage(), mode: 'join', findPriceBasis: guessPriceBasis } as const
+  return mergeIntoOneRow({ item, content: item }, { content: other }, options)?.content
+}
+
 /** Returns the effect of an untick that joins a recent purchase with its product's row to buy. */
 function predictUntick(id: string): Pick<OutboxEntry, 'before' | 'after'> | undefined {
   const rows = readListedRows()
@@ -185,11 +191,10 @@ function predictUntick(id: string): Pick<OutboxEntry, 'before' | 'after'> | unde
   const tickedAt = item?.tickedAt ?? null
   if (!item || !isRecentPurchase({ doneAt: tickedAt ?? Date.now() }, Date.now())) return undefined
   const toKey = createProductKey(toDistinctFormKey, getInputLanguage())
-  const options = { language: getPageLanguage(), mode: 'join', findPriceBasis: guessPriceBasis } as const
   for (const other of listChangedSinceTick(rows, item).filter(
     row => row.doneAt === null && toKey(row) === toKey(item)
   )) {
-    const merged = mergeIntoOneRow({ item, content: item }, { content: other }, options)
+    const merged = joinRows(item, other)
     if (!merged) continue
     return {
       before: [
@@ -197,7 +202,7 @@ function predictUntick(id: string): Pick<OutboxEntry, 'before' | 'after'> | unde
         { ...toRowState(other), id: other.id, isRemoved: false }
       ],
       after: [
-        { ...toRowState(merged.content), id },
+        { ...toRowState(merged), id },
         { id: other.id, isRemoved: true }
       ]
     }

@@ -172,6 +172,9 @@ export function placeRows(list: HTMLElement, movesTicks = false, selector = CHAN
   if (rows.length === 0) return
   for (const itemRows of groupBy(rows, row => row.getAttribute('data-item')).values()) placeItem(list, itemRows)
   addShopLinks(list, rows)
+  const offer = list.querySelector<HTMLButtonElement>('#merge-offer button')
+  if (offer?.value.split(',').every(id => findAllRows(list, `[data-item="${id}"].going`)[0]))
+    offer.parentElement?.remove()
   updateHeadings(list)
   const count = list.querySelectorAll('#later li:not(.going)').length
   list.querySelector('#later summary')?.replaceChildren(`${t('timing.later')} (${count})`)
