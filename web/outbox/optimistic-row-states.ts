@@ -101,8 +101,8 @@ export function getOptimisticRowUpdates(entry: OutboxEntry): OptimisticRowUpdate
 export function getRowStatesToUndoEntry(entry: OutboxEntry): ItemRowTargetState[] {
   const { action, before, rows = [] } = entry
   if (before || (action !== '' && !entry.rows)) return before ?? []
-  return getAddedRows(entry).flatMap(({ id, outcome = 'created' }): ItemRowTargetState | [] => {
-    const listed = rows.find(({ expected }) => expected?.before?.id === id)?.expected?.before
+  return getAddedRows(entry).flatMap(({ id, replaces, outcome = 'created' }): ItemRowTargetState | [] => {
+    const listed = rows.find(({ expected }) => expected?.before?.id === (replaces ?? id))?.expected?.before
     if (listed) return listed
     if (outcome === 'created') return { id, isRemoved: true }
     // Up to release 1.2, a page's addition was merged only into a row of the basket.

@@ -56,3 +56,6 @@ test('the notice of an addition offers no Undo once its item has changed again',
     act(tick('tick', '*'), 'eggs'),
     act(async context => (await pressInMessage('Undo')(context)) ?? 'no Undo')
   ))
+
+test('Clear removes a purchase that an undone addition has put back into the basket', () =>
+  expectSameAsOnline(enter('butter'), act(undo), act(clear)))
