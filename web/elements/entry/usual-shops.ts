@@ -8,7 +8,7 @@ import { getUsualShop } from '../../../src/model/row/timing.ts'
 import { createProductKey } from '../../../src/text/items/product-names.ts'
 import type { ItemRowTargetState, OutboxEntry } from '../../outbox/entry.ts'
 import { getInputLanguage } from '../../shared/texts.ts'
-import { isEntryAfter, isUndoOf } from '../list/later-entries.ts'
+import { isEntryAfter, undoesEntry } from '../list/later-entries.ts'
 
 type Use = [name: string, shop: string]
 
@@ -42,7 +42,7 @@ function listAddedUses(entry: OutboxEntry): Use[] {
 /** An item that is deleted or renamed without being bought loses its use, and so does an undone change. */
 function listRemovedUses(entry: OutboxEntry, entries: readonly OutboxEntry[]): Use[] {
   if (entry.action === 'apagar' || isRename(entry)) return toUses(entry.before?.filter(row => !row.isTicked) ?? [])
-  return entry.action === 'anular' ? entries.filter(other => isUndoOf(entry, other)).flatMap(listAddedUses) : []
+  return entry.action === 'anular' ? entries.filter(other => undoesEntry(entry, other)).flatMap(listAddedUses) : []
 }
 
 /** Returns a lookup of the usual shops after this device's changes. */
