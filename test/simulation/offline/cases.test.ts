@@ -44,6 +44,13 @@ describe('the offline page shows the effect of a button that the server has offe
       press('Add up: 5')
     ))
 
+  test('Make it 3, beside the amount of a recipe', () =>
+    expectSameAsOnline(
+      enterOnline('3 onions'),
+      enter('Soup\nServes 2\nIngredients\n1 onion\n250 g rice'),
+      press('Make it 3')
+    ))
+
   test('Any shop', () => expectSameAsOnline(enterOnline('rice'), press('Any shop')))
 
   test('Merge them', () =>

@@ -1,5 +1,6 @@
 // Predicts the effect of the buttons that the server offers with its messages (src/lists/items/buttons/).
 
+import { completeEdit } from '../../../src/model/items/edits.ts'
 import {
   FOLLOW_UP_BUTTON_TARGET,
   findOfferedDish,
@@ -12,7 +13,7 @@ import { parseQuickEntryText } from '../../../src/text/entries.ts'
 import type { ParsedLine } from '../../../src/text/items/line.ts'
 import { createProductKey } from '../../../src/text/items/product-names.ts'
 import type { AddedItemResult, OutboxEntryOutcome } from '../../outbox/entry.ts'
-import { getInputLanguage, t } from '../../shared/texts.ts'
+import { getInputLanguage, getPageLanguage, t } from '../../shared/texts.ts'
 import type { FollowUpEffect } from '../list/list-actions.ts'
 import { describeOnlyHere } from './only-here.ts'
 import { type EnteredItem, joinRows, type ListedRow, predictRows, readListedRows, toRowState } from './planned-rows.ts'
@@ -54,7 +55,17 @@ function describeMerge(ids: readonly string[], name: string): FollowUpEffect {
   return before[0] ? { name: `${t('offer.merge')}: ${before[0].name}`, before, after } : { name }
 }
 
+/** *Make it 6* sets the household's share of an amount, and leaves that of the recipes. */
+function describeOwnAmount(step: string, name: string): FollowUpEffect {
+  const [, id = '', thousandths, unit] = /^(\d+)=(\d+)(?: (.*))?$/.exec(step) ?? []
+  const item = readListedRows().find(row => row.id === id)
+  const ownAmount = { thousandths: Number(thousandths), unit: unit ?? item?.unit ?? '' }
+  const edited = item && completeEdit(item, item, { language: getPageLanguage() }, { ownAmount })
+  return edited ? { name, before: [{ ...toRowState(item), id }], after: [{ ...toRowState(edited), id }] } : { name }
+}
+
 function describeFollowUp(fields: Record<string, string>, name: string, offer?: OutboxEntryOutcome): FollowUpEffect {
+  if (fields.step) return describeOwnAmount(fields.step, name)
   if (fields.artigos) return describeMerge(fields.artigos.split(','), name)
   const { ids = [], text } = parseFollowUpButtonValue(fields[FOLLOW_UP_BUTTON_TARGET.field] ?? '') ?? {}
   if (text === undefined) return describeOnlyHere(fields, name)
