@@ -68,13 +68,20 @@ function applySeenFields(content: ItemContent, fields: SeenFields, { language = 
 }
 
 /** Indexes changes by what they did to each item. */
-function indexChanges({ changes, purchases }: Pick<ChangesSince, 'changes' | 'purchases'>) {
+function indexChanges({ changes, purchases, earlier }: Omit<ChangesSince, 'isFound'>) {
   const tickAuthors = new Map<string, number>()
   const removed = new Map<number, ItemContent | undefined>()
+  const restoredTicks = new Set<string>()
   const oldestFirst = changes.toReversed()
-  for (const { accountId, detail } of oldestFirst)
+  for (const { accountId, kind, detail } of oldestFirst)
     for (const { id, before, after } of detail.items) {
-      if (after?.doneAt && after.doneAt !== before?.doneAt) tickAuthors.set(`${id} ${after.doneAt}`, accountId)
+      // A tick that an undo restores is no news if the item had it at the version, or is needed again afterwards.
+      const [oldTick, tick] = [`${id} ${before?.doneAt}`, `${id} ${after?.doneAt}`]
+      if (after?.doneAt && tick !== oldTick && after.doneAt !== earlier.get(id)?.doneAt) {
+        if (kind === 'undo' && !tickAuthors.has(tick)) restoredTicks.add(tick)
+        tickAuthors.set(tick, accountId)
+      }
+      if (after?.doneAt === null && restoredTicks.has(oldTick)) tickAuthors.delete(oldTick)
       if (!after) removed.set(id, detail.pair ? undefined : (before as ItemContent))
     }
   const moves = oldestFirst.flatMap(({ undoneBy, detail }) => (undoneBy === null && detail.needMoves) || [])

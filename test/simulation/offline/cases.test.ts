@@ -66,3 +66,15 @@ test('the notice of an addition offers no Undo once its item has changed again',
 
 test('Clear removes a purchase that an undone addition has put back into the basket', () =>
   expectSameAsOnline(enter('butter'), act(undo), act(clear)))
+
+test('an old tick that an undo has restored is no new purchase, so the next tick counts', () =>
+  expectSameAsOnline(enter('500 g butter'), act(undo), enter('butter'), act(tick('tick', ':not(.done *)'), 'butter')))
+
+test('a tick that an undo has restored is no new purchase once the item is needed again', () =>
+  expectSameAsOnline(
+    act(tick('untick', '.done *'), 'butter'),
+    run => run.compare(),
+    act(undo),
+    enter('butter'),
+    act(tick('tick', ':not(.done *)'), 'butter')
+  ))
