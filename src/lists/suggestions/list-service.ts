@@ -112,7 +112,7 @@ export function createListSuggestionService(
       list: ListAccess,
       version: number,
       picked: ReadonlySet<string> | undefined,
-      itemsThen: readonly Item[] = []
+      itemsThen?: readonly Item[]
     ): Promise<Purchase[]> {
       const row = await items.findList(db, list)
       if (!row) return []
@@ -127,10 +127,13 @@ export function createListSuggestionService(
       const purchases = all.filter(({ removedIn }) => Number(removedIn) <= version)
       const shownAt = (await store.history.findTime(db, row.id, version)) ?? 0
       const later = [...all.filter(({ removedIn }) => Number(removedIn) > version), ...(await findBasket(db, list))]
-      // The basket may have become old only since the sheet was shown, and an undo may have put a purchase back there.
-      const trips = [[], later, itemsThen].flatMap(basket => {
+      // An undo may have put a purchase back into the basket since the sheet was shown.
+      const ticksThen = new Set(itemsThen?.map(({ doneAt }) => doneAt))
+      const restored = itemsThen ? later.filter(({ doneAt }) => doneAt <= shownAt && !ticksThen.has(doneAt)) : []
+      // The basket may have become old only since then.
+      const trips = [[], itemsThen ?? later].flatMap(basket => {
         const oldBasket = listOldBasket(basket).filter(({ doneAt }) => doneAt <= shownAt)
-        return selectLastTrip([...oldBasket, ...purchases], list.language)
+        return selectLastTrip([...oldBasket, ...restored, ...purchases], list.language)
       })
       const byId = new Map(trips.map(purchase => [purchase.id, purchase]))
       return [

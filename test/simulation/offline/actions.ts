@@ -115,7 +115,7 @@ const tapTile = useSheet(async (context, sheet) => {
   return (await press(context, tile?.parentElement)) ? `tap the tile ${name}` : undefined
 })
 
-const repeatTrip = useSheet(async (context, sheet) => {
+export const repeatTrip = useSheet(async (context, sheet) => {
   const boxes = Array.from(sheet.querySelectorAll<HTMLElement>('.last-trip [name="picked"]'))
   for (const box of boxes.slice(1)) if (context.random.chance(0.3)) box.click()
   const names = Array.from(sheet.querySelectorAll('.last-trip :checked + span > b + bdi'), name => name.textContent)

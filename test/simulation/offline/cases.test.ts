@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { type Action, add, clear, edit, pressInMessage, remove, tick, undo } from './actions.ts'
+import { type Action, add, clear, edit, pressInMessage, remove, repeatTrip, tick, undo } from './actions.ts'
 import { type OfflineRun, startOfflineComparison } from './comparison.ts'
 
 type Script = (run: OfflineRun) => Promise<string | undefined>
@@ -77,4 +77,14 @@ test('a tick that an undo has restored is no new purchase once the item is neede
     act(undo),
     enter('butter'),
     act(tick('tick', ':not(.done *)'), 'butter')
+  ))
+
+test('Same as last time adds what its sheet showed, although the Clear was undone since', () =>
+  expectSameAsOnline(...buy('lemons'), run => run.compare(), act(undo), act(repeatTrip)))
+
+test('the menu offers no Undo for a Merge them that has nothing left to merge', () =>
+  expectSameAsOnline(
+    act(edit('product_type', ['lemons']), 'onions', 'actOnline'),
+    act(tick('tick', '*'), 'lemons'),
+    press('Merge them')
   ))

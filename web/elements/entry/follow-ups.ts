@@ -52,7 +52,7 @@ function describeMerge(ids: readonly string[], name: string): FollowUpEffect {
     id: content.id,
     isRemoved
   }))
-  return before[0] ? { name: `${t('offer.merge')}: ${before[0].name}`, before, after } : { name }
+  return { name: before[0] ? `${t('offer.merge')}: ${before[0].name}` : name, before, after }
 }
 
 /** *Make it 6* sets the household's share of an amount, and leaves that of the recipes. */

@@ -53,7 +53,7 @@ function describeAction(entry: OutboxEntry): string {
 function changesList(entry: OutboxEntry): boolean {
   if (entry.action === 'anular') return false
   if (!isPendingOutboxEntry(entry)) return getOutboxEntryListVersion(entry) !== undefined
-  return entry.rows?.some(changesRow) ?? true
+  return entry.rows?.some(changesRow) ?? entry.after?.length !== 0
 }
 
 /** Whether the list has had no other changes since this one than those of this device, whose order Undo follows. */
