@@ -81,8 +81,8 @@ forEachEngine('a household', engine => {
       }
       await countRoundTrips('/habituais')
       const [tiles, suggestions] = [await countRoundTrips('/habituais'), await countRoundTrips('/sugestoes')]
-      // Pick also reads the recipes, the cupboard, and this week's purchases with their cursor.
-      assert.ok(tiles <= suggestions + 4, `${tiles} and ${suggestions}`)
+      // Pick also reads the recipes, the cupboard, the usual shops, and this week's purchases with their cursor.
+      assert.ok(tiles <= suggestions + 5, `${tiles} and ${suggestions}`)
     })
 
     test('are not found by anybody else', async () => {
