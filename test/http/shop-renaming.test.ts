@@ -52,7 +52,13 @@ forEachEngine('renaming a shop', engine => {
     assert.deepEqual(await readTripShops(list), ['Aldi'])
     const page = await list.getPage('/corredores?loja=Aldi')
     assert.match(page.slice(page.indexOf('id="products"')), /tea.*milk/s)
-    for (const path of ['/', '/corredores', '/habituais']) assert.doesNotMatch(await list.getPage(path), /Adli/i, path)
+    for (const path of ['/', '/corredores']) assert.doesNotMatch(await list.getPage(path), /Adli/i, path)
+    // The sheet also carries earlier uses, such as that of the other list. The latest decides.
+    const sheet = await list.getPage('/habituais')
+    const [attribute = '', uses = ''] = /data-usual-shops="([^"]*)"/.exec(sheet) ?? []
+    assert.doesNotMatch(sheet.replace(attribute, ''), /Adli/i)
+    const { milk, coffee } = Object.fromEntries(JSON.parse(uses.replaceAll('&quot;', '"')))
+    assert.deepEqual([milk, coffee], ['Aldi', 'Aldi'])
     assert.match(await readListText(list, '/historico'), /Renamed the shop “.?Adli.?” to “.?Aldi.?”\./)
     await list.type('coffee')
     const { shop, price } = await list.getItem('coffee')
