@@ -131,6 +131,14 @@ describe('the list page offline', BROWSER_SUITE_OPTIONS, () => {
     await expectItemsOnServer(client, ['✓ 2 pilhas'])
   })
 
+  test('an open panel stays when the rows are rebuilt without the script that morphs them', async t => {
+    const { page } = await signUpAndOpenListPage(t, site, { items: [{ tipo: 'Sal' }], allowsNetworkErrors: true })
+    await page.context().setOffline(true)
+    await clickItemAction(page, 'Sal', 'list.more')
+    await page.evaluate(`document.querySelector('item-list').redraw()`)
+    assert.equal(await page.locator('li .panel').count(), 1)
+  })
+
   /** Joins another user's list, opens it, and waits until the service worker has cached it. */
   async function openSharedList(t: TestContext) {
     const opened = await openAndCache(t)

@@ -122,6 +122,13 @@ export class ItemActionsPanel {
     querySelectorOrThrow(panel, 'button').setAttribute('aria-disabled', String(thousandths <= getQuantityStep(unit)))
   }
 
+  /** Runs a change that replaces the rows, and moves the panel to its row's replacement. */
+  keepOpenDuring(replaceRows: () => void): void {
+    const { panel, row } = this
+    replaceRows()
+    if (panel && row) document.getElementById(row.id)?.append(panel)
+  }
+
   close(): void {
     findRowQuantityButton(this.row)?.removeAttribute('aria-expanded')
     this.panel?.remove()

@@ -204,7 +204,7 @@ export class ItemListElement extends RefreshingListElement {
     this.placeRows(fresh, this.isOffline)
     showFreshRows(this, fresh, createAuthorFinder(page, this.ownEntries), () => {
       if (morph) morph(this, fresh)
-      else this.replaceChildren(...fresh.childNodes)
+      else this.panel.keepOpenDuring(() => this.replaceChildren(...fresh.childNodes))
       this.panel.update()
       for (const box of this.querySelectorAll<HTMLInputElement>('input[name="done"]')) box.checked = box.defaultChecked
       copyListHeaderFromFreshPage(page)
