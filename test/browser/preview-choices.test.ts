@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { setUpSuiteSite } from '../helper.ts'
+import { eventually, setUpSuiteSite } from '../helper.ts'
 import { findAxeViolations, findOverflowingElements, findSmallTapTargets } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage } from './browser.ts'
 import { expectItemsOnServer, locateQuickEntryButton, locateQuickEntryField } from './list-page.ts'
@@ -36,11 +36,13 @@ describe('the choices of the preview', BROWSER_SUITE_OPTIONS, () => {
     await locateButton(page, 'Deixar de fora').click()
     assert.deepEqual(await readPreviewItems(page), ['mel puro', 'chá'])
     await locateButton(page, 'Deixar de fora').click()
+    // Until the server has responded, Add sends the previewed items too.
+    await eventually(async () => assert.ok(await page.evaluate(`!document.querySelector('entry-preview').isWaiting`)))
     const [request] = await Promise.all([
       page.waitForRequest(/\/listas\/\d+\/$|\/carrinho\/$/),
       locateQuickEntryButton(page).click()
     ])
-    assert.equal(request.postDataJSON().entry, text)
+    assert.deepEqual([request.postDataJSON().entry, request.postDataJSON().chosen], [text, undefined])
   })
 
   test('store the previewed total of one typed line, also offline, and are remembered', async t => {
