@@ -83,8 +83,8 @@ export const unitWords = {
 
 export const productWords = {
   sizes: 'groß~, gross~, klein~, mittelgroß~, mittelgross~, m.-groß~, mittlere, mittlerer, mittel, kl.',
-  vagueAmounts:
-    'etwas, einige, ein paar, ein wenig, wenig, ein bisschen, bisschen, mindestens, mind., reichlich, n. b., nach belieben, nach geschmack',
+  vagueAmounts: `etwas, einige, ein paar, ein wenig, wenig, ein bisschen, bisschen, mindestens, mind., reichlich, n. b.,
+    nach belieben, nach geschmack`,
   optional: 'evtl, eventuell, ggf, wer mag',
   each: 'je',
   fresh: 'frisch~',
@@ -118,8 +118,8 @@ export const productWords = {
   parts: `zehe: knoblauch, stange: lauch porree sellerie, zweig: thymian rosmarin,
     blatt: basilikum minze salbei koriander petersilie, kugel: mozzarella, knolle: fenchel knoblauch, stuck: ingwer`,
   soldByLength: 'ingwer, ingwerwurzel, galgant, kurkuma, meerrettich',
-  boughtAs:
-    'eigelb > Eier, eidotter > Eier, zitronenabrieb > Zitrone, zitronenzeste > Zitrone, limettenabrieb > Limette, limettenschale > Limette, orangenabrieb > Orange',
+  boughtAs: `eigelb > Eier, eidotter > Eier, zitronenabrieb > Zitrone, zitronenzeste > Zitrone, limettenabrieb >
+    Limette, limettenschale > Limette, orangenabrieb > Orange`,
   citrus: 'zitrone, limette, orange',
   water: 'wasser, leitungswasser',
   seasonings: 'salz, meersalz, jodsalz, pfeffer',
@@ -132,20 +132,20 @@ export const productWords = {
   dried: 'getrocknet~, gemahlen~, gerebelt~, granuliert~',
   synonyms: `mohre = karotte = mohrrube, lauch = porree, fruhlingszwiebel = lauchzwiebel = fruhlingslauch, sahne =
     schlagsahne = susse sahne = rahm, mehl = weizenmehl = mehl type 405 = weizenmehl type 405 = weizenmehl 405,
-    toilettenpapier = klopapier, vanillezucker = vanillinzucker, muskat = muskatnuss = gemahlener muskat =
-    gemahlene muskatnuss, gurke = salatgurke, paprika = paprikaschote, chili = chilischote,
-    zimt = zimtpulver = gemahlener zimt, gemusebruhe = gemusebouillon, hackfleisch = hack = gehacktes, ei = huhnerei,
-    zucker = weisser zucker, ol = speiseol = pflanzenol = neutrales ol, pfeffer = schwarzer pfeffer =
-    gemahlener pfeffer = gemahlener schwarzer pfeffer, zwiebel = gelbe zwiebel, petersilie = glatte petersilie,
-    cayennepfeffer = cayenne pfeffer, kreuzkummel = cumin = gemahlener kreuzkummel = kreuzkummelpulver, kurkuma = curcuma = gemahlener kurkuma,
-    curry = currypulver, semmelbrosel = paniermehl, sesam = sesamsaat = sesamkorner, kirschtomate = cherrytomate =
-    cocktailtomate, walnusse = walnusskerne, ingwer = ingwerwurzel, speisestarke = starke, olivenol =
-    natives olivenol = olivenol extra vergine, kakao = kakaopulver = backkakao, zitrone = biozitrone, salz = jodsalz,
-    lorbeerblatt = lorbeer, paprikapulver = edelsusses paprikapulver = susses paprikapulver, hahnchenbrust =
-    hahnchenbrustfilet = huhnerbrust = huhnerbrustfilet, staudensellerie = stangensellerie, rinderhack =
-    rinderhackfleisch, frische hefe = frischhefe, balsamico = balsamicoessig = aceto balsamico, geriebener kase =
-    reibekase, gehackte tomate = stuckige tomate = gestuckelte tomate, oregano = getrockneter oregano, gemahlene nelke =
-    nelkenpulver, gemahlener ingwer = ingwerpulver, weisswein = trockener weisswein, rotwein = trockener rotwein`,
+    toilettenpapier = klopapier, vanillezucker = vanillinzucker, muskat = muskatnuss = gemahlener muskat = gemahlene
+    muskatnuss, gurke = salatgurke, paprika = paprikaschote, chili = chilischote, zimt = zimtpulver = gemahlener zimt,
+    gemusebruhe = gemusebouillon, hackfleisch = hack = gehacktes, ei = huhnerei, zucker = weisser zucker, ol = speiseol
+    = pflanzenol = neutrales ol, pfeffer = schwarzer pfeffer = gemahlener pfeffer = gemahlener schwarzer pfeffer,
+    zwiebel = gelbe zwiebel, petersilie = glatte petersilie, cayennepfeffer = cayenne pfeffer, kreuzkummel = cumin =
+    gemahlener kreuzkummel = kreuzkummelpulver, kurkuma = curcuma = gemahlener kurkuma, curry = currypulver,
+    semmelbrosel = paniermehl, sesam = sesamsaat = sesamkorner, kirschtomate = cherrytomate = cocktailtomate, walnusse =
+    walnusskerne, ingwer = ingwerwurzel, speisestarke = starke, olivenol = natives olivenol = olivenol extra vergine,
+    kakao = kakaopulver = backkakao, zitrone = biozitrone, salz = jodsalz, lorbeerblatt = lorbeer, paprikapulver =
+    edelsusses paprikapulver = susses paprikapulver, hahnchenbrust = hahnchenbrustfilet = huhnerbrust =
+    huhnerbrustfilet, staudensellerie = stangensellerie, rinderhack = rinderhackfleisch, frische hefe = frischhefe,
+    balsamico = balsamicoessig = aceto balsamico, geriebener kase = reibekase, gehackte tomate = stuckige tomate =
+    gestuckelte tomate, oregano = getrockneter oregano, gemahlene nelke = nelkenpulver, gemahlener ingwer =
+    ingwerpulver, weisswein = trockener weisswein, rotwein = trockener rotwein`,
   pluralEndings: 'n: zwiebel schalotte mohre karotte kartoffel tomate gurke zitrone limette birne banane, er: ei',
   plurals: `el: eln, e: en, ei: eier, blatt: blatter, tuch: tucher, pfefferkorn: pfefferkorner, brot: brote,
     wurst: wurste, saft: safte, zweig: zweige, stift: stifte, heft: hefte, sack: sacke, frucht: fruchte, kopf: kopfe,

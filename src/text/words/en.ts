@@ -164,8 +164,8 @@ export const productWords = {
     refer, divided use, spooned, measured, small dice, small diced, rough chopped, extra soft, to season, to glaze,
     to add, footnote, sub, zested +, as a garnish, as garnish, for decoration, mixed into, mixed with, dissolved in`,
   /** So are these, but only as a clause of their own. */
-  kitchenClauses: `unpeeled, seeded, de-seeded, stemmed, hulled, thawed, defrosted, cleaned, scrubbed, bruised, pressed, soft,
-    ground to taste, fresh ground, s, es, generous, levelled, leveled`,
+  kitchenClauses: `unpeeled, seeded, de-seeded, stemmed, hulled, thawed, defrosted, cleaned, scrubbed, bruised, pressed,
+    soft, ground to taste, fresh ground, s, es, generous, levelled, leveled`,
   /** A purpose after these is part of the name, unless that is a staple's: `nata para montar`. */
   namingPurposes: '',
   /** These go from the name into the note. */
@@ -247,37 +247,37 @@ export const productWords = {
     guacamole, pesto, tzatziki`,
   dried: 'dried, dry, ground, powdered, granule, granulated',
   /** Names of one product, which share a row. */
-  synonyms: `pepper = black pepper = fresh black pepper = ground pepper = ground black pepper =
-    coarse ground black pepper = cracked black pepper = black pepper powder = cracked pepper =
-    coarsely ground black pepper = freshly ground black pepper, white wine = dry white wine, red wine = dry red wine,
-    ground coriander = coriander powder, ground ginger = ginger powder, whole milk = full fat milk, mayonnaise = mayo, allspice = ground allspice, semisweet chocolate chip =
-    semi sweet chocolate chip, salt = table salt = iodized salt = fine salt = cooking salt, sugar = white sugar =
-    granulated sugar = granulated white sugar, flour = plain flour = all purpose flour = wheat flour = white flour,
-    onion = yellow onion = brown onion, spring onion = scallion = green onion, icing sugar = powdered sugar =
-    confectioners sugar = confectioners' sugar = confectioner's sugar, cornflour = cornstarch = corn starch,
-    baking soda = bicarbonate of soda, parmesan = parmesan cheese = parmigiano reggiano, cheddar = cheddar cheese,
-    feta = feta cheese, mozzarella = mozzarella cheese, heavy cream = heavy whipping cream = double cream =
-    double heavy cream, chicken stock = chicken broth, beef stock = beef broth, vegetable stock = vegetable broth =
-    veggie stock = veg stock, courgette = zucchini, aubergine = eggplant, beef mince = minced beef = ground beef,
-    parsley = flat leaf parsley = flat leafed parsley = italian parsley = italian flat leaf parsley, vanilla extract = vanilla =
-    vanilla essence, brown sugar = light brown sugar = soft brown sugar = light brown soft sugar, oil = cooking oil =
-    vegetable oil = neutral oil, pesto = basil pesto = green pesto, shortening = vegetable shortening,
-    chopped tomato = diced tomato, cinnamon = ground cinnamon = cinnamon powder, cumin = ground cumin = cumin powder,
-    nutmeg = ground nutmeg, turmeric = ground turmeric = turmeric powder, paprika = ground paprika = paprika powder,
-    cayenne = cayenne pepper, ginger = ginger root = root ginger = gingerroot, bay leaf = dried bay leaf = bayleaf =
-    whole bay leaf, breadcrumb = bread crumb, panko = panko breadcrumb = panko bread crumb, yogurt = yoghurt, chilli =
-    chili = chile = chilli pepper = chili pepper, red pepper flake = chilli flake = chili flake = red chilli flake =
-    red chili flake = crushed red pepper flake = crushed red pepper, cocoa powder = unsweetened cocoa powder, chicken breast = chicken breast fillet =
-    boneless chicken breast = skinless chicken breast = boneless skinless chicken breast =
-    skinless boneless chicken breast, garlic powder = granulated garlic = garlic granule, toilet roll = loo roll =
-    toilet paper = loo paper, kitchen roll = paper towel, egg = whole egg, cilantro = coriander leaf, oregano =
-    dried oregano, jalapeno = jalapeno pepper, ricotta = ricotta cheese, sriracha = sriracha sauce, bbq sauce =
-    barbecue sauce, rolled oat = old fashioned oat = old fashioned rolled oat, greek yogurt = plain greek yogurt =
-    greek yoghurt, cider vinegar = apple cider vinegar, rice vinegar = rice wine vinegar, white vinegar =
-    distilled white vinegar, self raising flour = self rising flour, red bell pepper = red capsicum, sweet paprika =
-    sweet paprika powder, chickpea = garbanzo bean, prawn = shrimp, arugula = rocket, pork mince = minced pork =
-    ground pork, active dry yeast = dry yeast = dried yeast, sesame seed = sesame = white sesame seed, fine sea salt =
-    fine grain sea salt, kosher salt = coarse kosher salt, sour cream = soured cream, soy sauce = soya sauce`,
+  synonyms: `pepper = black pepper = fresh black pepper = ground pepper = ground black pepper = coarse ground black
+    pepper = cracked black pepper = black pepper powder = cracked pepper = coarsely ground black pepper = freshly ground
+    black pepper, white wine = dry white wine, red wine = dry red wine, ground coriander = coriander powder, ground
+    ginger = ginger powder, whole milk = full fat milk, mayonnaise = mayo, allspice = ground allspice, semisweet
+    chocolate chip = semi sweet chocolate chip, salt = table salt = iodized salt = fine salt = cooking salt, sugar =
+    white sugar = granulated sugar = granulated white sugar, flour = plain flour = all purpose flour = wheat flour =
+    white flour, onion = yellow onion = brown onion, spring onion = scallion = green onion, icing sugar = powdered sugar
+    = confectioners sugar = confectioners' sugar = confectioner's sugar, cornflour = cornstarch = corn starch, baking
+    soda = bicarbonate of soda, parmesan = parmesan cheese = parmigiano reggiano, cheddar = cheddar cheese, feta = feta
+    cheese, mozzarella = mozzarella cheese, heavy cream = heavy whipping cream = double cream = double heavy cream,
+    chicken stock = chicken broth, beef stock = beef broth, vegetable stock = vegetable broth = veggie stock = veg
+    stock, courgette = zucchini, aubergine = eggplant, beef mince = minced beef = ground beef, parsley = flat leaf
+    parsley = flat leafed parsley = italian parsley = italian flat leaf parsley, vanilla extract = vanilla = vanilla
+    essence, brown sugar = light brown sugar = soft brown sugar = light brown soft sugar, oil = cooking oil = vegetable
+    oil = neutral oil, pesto = basil pesto = green pesto, shortening = vegetable shortening, chopped tomato = diced
+    tomato, cinnamon = ground cinnamon = cinnamon powder, cumin = ground cumin = cumin powder, nutmeg = ground nutmeg,
+    turmeric = ground turmeric = turmeric powder, paprika = ground paprika = paprika powder, cayenne = cayenne pepper,
+    ginger = ginger root = root ginger = gingerroot, bay leaf = dried bay leaf = bayleaf = whole bay leaf, breadcrumb =
+    bread crumb, panko = panko breadcrumb = panko bread crumb, yogurt = yoghurt, chilli = chili = chile = chilli pepper
+    = chili pepper, red pepper flake = chilli flake = chili flake = red chilli flake = red chili flake = crushed red
+    pepper flake = crushed red pepper, cocoa powder = unsweetened cocoa powder, chicken breast = chicken breast fillet =
+    boneless chicken breast = skinless chicken breast = boneless skinless chicken breast = skinless boneless chicken
+    breast, garlic powder = granulated garlic = garlic granule, toilet roll = loo roll = toilet paper = loo paper,
+    kitchen roll = paper towel, egg = whole egg, cilantro = coriander leaf, oregano = dried oregano, jalapeno = jalapeno
+    pepper, ricotta = ricotta cheese, sriracha = sriracha sauce, bbq sauce = barbecue sauce, rolled oat = old fashioned
+    oat = old fashioned rolled oat, greek yogurt = plain greek yogurt = greek yoghurt, cider vinegar = apple cider
+    vinegar, rice vinegar = rice wine vinegar, white vinegar = distilled white vinegar, self raising flour = self rising
+    flour, red bell pepper = red capsicum, sweet paprika = sweet paprika powder, chickpea = garbanzo bean, prawn =
+    shrimp, arugula = rocket, pork mince = minced pork = ground pork, active dry yeast = dry yeast = dried yeast, sesame
+    seed = sesame = white sesame seed, fine sea salt = fine grain sea salt, kosher salt = coarse kosher salt, sour cream
+    = soured cream, soy sauce = soya sauce`,
   /** The endings that these get when they are scaled above one. */
   pluralEndings: `s: onion shallot leek carrot courgette aubergine cucumber avocado lemon lime orange apple pear banana egg
     breast fillet, es: tomato potato mango chilli`,
