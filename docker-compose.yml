@@ -27,7 +27,7 @@ x-balancer: &balancer
   cap_add: [NET_ADMIN, NET_RAW, SYS_NICE]
   # Lets HAProxy bind the virtual IP before this host holds it.
   sysctls: [net.ipv4.ip_nonlocal_bind=1]
-  volumes: [./lab/config:/etc/lab:ro]
+  volumes: [./lab/config:/etc/lab:ro, ./deploy/cluster:/deploy/cluster:ro]
   healthcheck:
     <<: *health
     test: service haproxy status && { [ -z "$$KEEPALIVED_CONFIG" ] || pgrep -x keepalived; }
@@ -121,7 +121,7 @@ x-galera: &galera
   GALERA_CLUSTER: mariadb-galera-cluster
   GALERA_NODES: ${LAB_NET:-172.30.1}.182 ${LAB_NET:-172.30.1}.186
   GALERA_ARBITRATOR: ${LAB_NET:-172.30.1}.189
-  GALERA_OPTIONS_FILE: ${GALERA_OPTIONS_FILE:-lab.options}
+  GALERA_OPTIONS_FILE: ${GALERA_OPTIONS_FILE:-/deploy/cluster/galera.options}
   # A slow node takes itself out of service; meanwhile a commit is on one disk only. See docs/cluster.md.
   SLOW_NODE_REMOVAL: ${SLOW_NODE_REMOVAL:-on}
   MARIADB_CONFIG: ${MARIADB_CONFIG:-galera.cnf}
@@ -143,7 +143,7 @@ x-pgpool: &pgpool
   pull_policy: never
   # For moving the virtual IP; SYS_NICE as for the balancers.
   cap_add: [NET_ADMIN, NET_RAW, SYS_NICE]
-  volumes: [./lab/config:/etc/lab:ro]
+  volumes: [./lab/config:/etc/lab:ro, ./deploy/cluster:/deploy/cluster:ro]
   healthcheck: { <<: *health, test: pgpool-ready }
 
 x-pg-nodes: &pg-nodes
@@ -253,7 +253,7 @@ services:
     profiles: [haproxy01]
     hostname: haproxy01
     environment: { <<: *web-balancer, OWN_IP: "${LAB_NET:-172.30.1}.183", STATE: MASTER, PRIORITY: 101, CHECK_INTERVAL: 1 }
-    volumes: [./lab/config:/etc/lab:ro, authority:/var/lib/lab]
+    volumes: [./lab/config:/etc/lab:ro, ./deploy/cluster:/deploy/cluster:ro, authority:/var/lib/lab]
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.183" } }
 
   haproxy02:
@@ -261,7 +261,7 @@ services:
     profiles: [haproxy02]
     hostname: haproxy02
     environment: { <<: *web-balancer, OWN_IP: "${LAB_NET:-172.30.1}.184", STATE: BACKUP, PRIORITY: 100, CHECK_INTERVAL: 1 }
-    volumes: [./lab/config:/etc/lab:ro, authority:/var/lib/lab]
+    volumes: [./lab/config:/etc/lab:ro, ./deploy/cluster:/deploy/cluster:ro, authority:/var/lib/lab]
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.184" } }
 
   haproxy03:
@@ -284,7 +284,7 @@ services:
     profiles: [mariadb01]
     hostname: mariadb01
     environment: { <<: *galera, GALERA_ADDRESS: "${LAB_NET:-172.30.1}.182" }
-    volumes: [./lab/config:/etc/lab:ro, mariadb01:/var/lib/mysql]
+    volumes: [./lab/config:/etc/lab:ro, ./deploy/cluster:/deploy/cluster:ro, mariadb01:/var/lib/mysql]
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.182" } }
 
   mariadb02:
@@ -292,7 +292,7 @@ services:
     profiles: [mariadb02]
     hostname: mariadb02
     environment: { <<: *galera, GALERA_ADDRESS: "${LAB_NET:-172.30.1}.186" }
-    volumes: [./lab/config:/etc/lab:ro, mariadb02:/var/lib/mysql]
+    volumes: [./lab/config:/etc/lab:ro, ./deploy/cluster:/deploy/cluster:ro, mariadb02:/var/lib/mysql]
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.186" } }
 
   # The third vote in a cluster of two data nodes, so that a crash of either leaves a majority.
@@ -302,7 +302,7 @@ services:
     hostname: arbitrator
     entrypoint: [arbitrator]
     environment: *galera
-    volumes: [./lab/config:/etc/lab:ro]
+    volumes: [./lab/config:/etc/lab:ro, ./deploy/cluster:/deploy/cluster:ro]
     healthcheck: { <<: *health, test: ask 127.0.0.1 | grep -q ^phase=running }
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.189" } }
 

@@ -4,12 +4,13 @@
  * The client and the web server each have their own network namespace.
  */
 import { execFileSync, execSync, spawn } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { get } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
+import { readLabConfigFile } from '../lab/runner/config-files.ts'
 import { formatBenchNumber, quantile } from './results.ts'
 
 const PAGES = 300
@@ -19,7 +20,6 @@ const PATH = '/api/v1/lists/first/items'
 const self = fileURLToPath(import.meta.url)
 const loader = fileURLToPath(new URL('../scripts/typescript.mjs', import.meta.url))
 const cli = fileURLToPath(new URL('../dist/cli.js', import.meta.url))
-const webCfg = fileURLToPath(new URL('../lab/config/haproxy/web.cfg', import.meta.url))
 
 /** Sends one request on a new connection. Returns its duration and whether the response arrived completely. */
 const timeRequest = (url: string, token: string) =>
@@ -83,13 +83,12 @@ async function measure(loss: string): Promise<void> {
   const balancerFile = join(folder, 'web.cfg')
   writeFileSync(
     balancerFile,
-    readFileSync(webCfg, 'utf8')
+    readLabConfigFile('haproxy/web.cfg')
       .replace(/^ *stats socket .*\n|^listen stats\n(?: .*\n)+|^ *bind \$\{OWN_IP\}:80\n/gm, '')
       // The certificates exist only in the lab.
       .replace(/^.*(?:lab\.pem|authority\.crt).*\n/gm, '')
       .replaceAll(/\$\{LAB_NET\}\.18\d/g, '10.98.2.2')
       .replaceAll(/\$\{VIRTUAL_IP\}/g, '10.98.1.1')
-      .replaceAll(/\$\{HOSTNAME\}/g, 'haproxy')
   )
   const balancer = spawn('haproxy', ['-db', '-f', balancerFile], { stdio: 'ignore' })
   const setPacketLoss = (n: 0 | 1, action: '-A' | '-D') => {

@@ -15,7 +15,7 @@ interface ConnectionTable {
   empty(lab: LabCluster): Promise<number>
 }
 
-/** The value of max_connections in lab/config/mariadb. */
+/** The value of max_connections in deploy/cluster/galera.cnf and lab/config/mariadb. */
 const NORMAL_MAX_CONNECTIONS = 300
 /**
  * The value of max_connections during the fault: the idle connections plus the session that fills and empties the

@@ -5,7 +5,7 @@ import { createHostKillFault } from './host-kill.ts'
 
 /**
  * The time for which the arbitrator is frozen: longer than evs.suspect_timeout plus evs.inactive_timeout in
- * lab.options, so that the surviving node evicts it.
+ * galera.options, so that the surviving node evicts it.
  */
 const ARBITRATOR_FREEZE_MS = 3_500
 

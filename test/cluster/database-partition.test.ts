@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
 import http from 'node:http'
 import net from 'node:net'
 import { describe, test } from 'node:test'
-import { fileURLToPath } from 'node:url'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
+import { readLabConfigFile } from '../../lab/runner/config-files.ts'
 import type { TestServer } from '../helper/test-server.ts'
 import {
   assertProblemResponse,
@@ -34,7 +33,7 @@ import {
   waitUntilServersAlternate
 } from '../helper.ts'
 
-const WEB_CFG = readFileSync(fileURLToPath(new URL('../../lab/config/haproxy/web.cfg', import.meta.url)), 'utf8')
+const WEB_CFG = readLabConfigFile('haproxy/web.cfg')
 
 /**
  * Builds the lab's web balancer configuration for these servers. `serverTimeoutMs` is much longer than in the lab,
@@ -55,7 +54,6 @@ const labBalancerConfig =
       .replaceAll('${LAB_NET}.180:5000', `127.0.0.1:${first.port}`)
       .replaceAll('${LAB_NET}.181:5000', `127.0.0.1:${second.port}`)
       .replaceAll('${VIRTUAL_IP}', '127.0.0.1')
-      .replaceAll('${HOSTNAME}', 'haproxy')
 
 /** Starts two web servers behind the lab's balancer. Each reaches the shared database through its own TCP proxy. */
 async function startSite(t: TestCleanupScope, engine: TestDatabaseEngine, serverTimeoutMs?: string) {

@@ -1,8 +1,8 @@
 import { execFile } from 'node:child_process'
-import { readFileSync } from 'node:fs'
 import { chmod, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { readLabConfigFile } from '../../lab/runner/config-files.ts'
 import { LAB_DIR } from '../../lab/runner/lab.ts'
 import { buildApacheArguments, buildApacheConfig } from './apache.ts'
 import { readProxyLogs } from './documented-proxies.ts'
@@ -36,7 +36,7 @@ export async function startHaproxyWithLabConfig(
     VIRTUAL_IP: loopback,
     BALANCE: 'roundrobin'
   }
-  const text = readFileSync(join(LAB_DIR, 'config/haproxy', name), 'utf8')
+  const text = readLabConfigFile(`haproxy/${name}`)
   const [statistics, https, folder] = [await reserveFreePort(), await reserveFreePort(), await createTempFolder(t)]
   if (text.includes('ssl crt'))
     await createLabCertificate(folder, join(folder, 'lab.pem'), 'DNS:localhost', `IP:${loopback}`)

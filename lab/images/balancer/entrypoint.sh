@@ -69,6 +69,8 @@ fi
 
 render "$etc/keepalived/$KEEPALIVED_CONFIG" >/etc/keepalived/keepalived.conf
 chmod 644 /etc/keepalived/keepalived.conf
+# Keepalived runs only scripts that root owns.
+install /deploy/cluster/drop-connections /usr/local/bin/
 # Remove stale files of a killed container.
 rm -f /run/keepalived.pid /run/vrrp.pid /run/haproxy-gone /run/no-keepalived
 

@@ -6,8 +6,9 @@ RUN apt-get update \
  && rm -rf /var/lib/apt/lists/* /var/lib/mysql/* \
  && mkdir -p /run/mysqld && chown mysql:mysql /run/mysqld
 COPY common/render common/ask common/slow-relay /usr/local/bin/
-COPY mariadb/agent mariadb/position mariadb/galera-options mariadb/galera-answers mariadb/decide mariadb/restore-quorum /usr/local/bin/
+COPY mariadb/position mariadb/galera-options mariadb/galera-answers mariadb/decide mariadb/restore-quorum /usr/local/bin/
 COPY mariadb/watch-slow-node mariadb/SlowNodeRules.pm mariadb/SpeedTest.pm mariadb/throttle-disk /usr/local/bin/
 COPY mariadb/entrypoint.sh /usr/local/bin/entrypoint
 COPY mariadb/arbitrator.sh /usr/local/bin/arbitrator
+ENV RUNTIME_DIRECTORY=/run/lab
 ENTRYPOINT ["entrypoint"]

@@ -6,7 +6,7 @@ mkdir -p /run/lab
 phase() { echo "phase=$1" >/run/lab/phase.new && mv /run/lab/phase.new /run/lab/phase; }
 say() { echo "arbitrator: $*"; }
 phase waiting
-AGENT=arbitrator agent &
+AGENT=arbitrator perl /deploy/cluster/galera-agent &
 
 garbd=
 stop_garbd() {
@@ -26,6 +26,8 @@ serving_seen() {
   return 1
 }
 
+# garbd knows only the options of group communication.
+options=$(galera-options | tr ';' '\n' | grep -E '^(evs|gmcast)\.' | paste -s -d ';')
 address=gcomm://$(echo "$GALERA_NODES" | tr ' ' ',')
 misses=0
 while :; do
@@ -34,7 +36,7 @@ while :; do
     if [ -n "$garbd" ] && ! kill -0 "$garbd" 2>/dev/null; then say 'garbd ended'; garbd=; phase waiting; fi
     if [ -z "$garbd" ]; then
       say 'a data node serves: joining'
-      garbd --group "$GALERA_CLUSTER" --address "$address" --name "$HOSTNAME" --options "$(galera-options)" &
+      garbd --group "$GALERA_CLUSTER" --address "$address" --name "$HOSTNAME" --options "$options" &
       garbd=$!
       phase running
     fi

@@ -27,7 +27,7 @@ export GALERA_OPTIONS
 render "/etc/lab/mariadb/$MARIADB_CONFIG" >/etc/mysql/mariadb.conf.d/99-lab.cnf
 chown mysql:mysql "$data" /run/mysqld
 phase phase=starting
-agent &
+perl /deploy/cluster/galera-agent &
 
 # The application's database is created last, so a folder without it is empty or only partly initialised.
 if [ ! -d "$data/$DB_NAME" ]; then

@@ -6,7 +6,7 @@ RUN apt-get update \
 # Bypass Debian's Perl wrapper for psql. It takes a third of each query's time, and all shoppers wait for some of these
 # queries.
 ENV PATH=/usr/lib/postgresql/17/bin:$PATH
-COPY common/render common/drop-connections pgpool/failover pgpool/pgpool-ready pgpool/watch-hosts /usr/local/bin/
+COPY common/render pgpool/failover pgpool/pgpool-ready pgpool/watch-hosts /usr/local/bin/
 COPY pgpool/ping /usr/local/lib/pgpool/
 COPY pgpool/entrypoint.sh /usr/local/bin/entrypoint
 ENTRYPOINT ["entrypoint"]

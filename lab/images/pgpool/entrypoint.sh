@@ -59,6 +59,8 @@ pgpool -n -D -f /etc/pgpool2/pgpool.conf & pgpool=$!
 # Only a pgpool that is serving may hold the virtual IP. When pgpool exits, so does the container, including Keepalived.
 render "/etc/lab/keepalived/$KEEPALIVED_CONFIG" >/etc/keepalived/keepalived.conf
 chmod 644 /etc/keepalived/keepalived.conf
+# Keepalived runs only scripts that root owns.
+install /deploy/cluster/drop-connections /usr/local/bin/
 keep_keepalived() {
   until pgpool-ready; do sleep 0.5; done
   while :; do keepalived --dont-fork --log-console --log-detail || :; sleep 0.1; done
