@@ -185,6 +185,18 @@ x-apache-balancer: &apache-balancer
   VIRTUAL_IP: ${LAB_NET:-172.30.1}.200
   STICKY: ${STICKY-stickysession=carrinho_session}
 
+x-debian-host: &debian-host
+  image: carrinho-debian-host
+  pull_policy: never
+  # For systemd, the virtual IP, the firewall, and GlusterFS with its mount.
+  cap_add: [SYS_ADMIN, NET_ADMIN, NET_RAW, SYS_NICE]
+  cgroup: private
+  devices: [/dev/fuse]
+  security_opt: ["apparmor:unconfined"]
+  tmpfs: [/run, /run/lock]
+  stop_grace_period: 60s
+  volumes: [./lab/workload:/lab/workload:ro, operator-keys:/root/.ssh:ro, "${LAB_CA_FILE:-./lab/images/no-ca.pem}:/etc/lab-ca.pem:ro"]
+
 services:
   web01:
     <<: *web
@@ -374,7 +386,7 @@ services:
     profiles: [gluster01]
     hostname: gluster01
     environment: { GLUSTER_NODES: *gluster-nodes, FORMS: "yes" }
-    volumes: [gluster01:/data]
+    volumes: [./deploy/cluster:/deploy/cluster:ro, gluster01:/data]
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.201" } }
 
   gluster02:
@@ -406,6 +418,39 @@ services:
     volumes: [./lab/config:/etc/lab:ro, nfs01:/export]
     healthcheck: { <<: *health, test: nfs-ready }
     networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.204" } }
+
+  host01:
+    <<: *debian-host
+    build:
+      context: lab/images
+      dockerfile: debian-host/Dockerfile
+      args: { PREINSTALLED: "${PREINSTALLED-glusterfs-server mariadb-server mariadb-backup npm}" }
+    profiles: [host01]
+    hostname: host01
+    networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.211" } }
+
+  host02:
+    <<: *debian-host
+    profiles: [host02]
+    hostname: host02
+    networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.212" } }
+
+  host03:
+    <<: *debian-host
+    profiles: [host03]
+    hostname: host03
+    networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.213" } }
+
+  # The computer from which the playbook is run.
+  operator:
+    <<: *host
+    profiles: [operator]
+    hostname: operator
+    image: carrinho-operator
+    build: { context: lab/images, dockerfile: operator/Dockerfile }
+    pull_policy: never
+    volumes: [./lab/next:/lab/next:ro, operator-keys:/root/.ssh]
+    networks: { lab: { ipv4_address: "${LAB_NET:-172.30.1}.11" } }
 
   # A shopper's machine: enters the sample data through the site's forms, runs the workload, and captures packets.
   client:
@@ -464,6 +509,7 @@ volumes:
   gluster02: { name: "${LAB_NAME:-carrinho}-${SCENARIO:-04}-gluster02" }
   gluster03: { name: "${LAB_NAME:-carrinho}-${SCENARIO:-04}-gluster03" }
   nfs01: { name: "${LAB_NAME:-carrinho}-${SCENARIO:-04}-nfs01" }
+  operator-keys: { name: "${LAB_NAME:-carrinho}-operator-keys" }
 
 secrets:
   # Behind a proxy with its own CA, set LAB_CA_FILE to its certificate. The default is an empty file.

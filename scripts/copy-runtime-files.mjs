@@ -21,7 +21,8 @@ function findPackageFolders(selector) {
   return JSON.parse(output).map(({ location }) => location)
 }
 
-const releaseFiles = ['package.json', 'LICENSE', ...JSON.parse(readFileSync('package.json', 'utf8')).files]
+const packedFiles = JSON.parse(readFileSync('package.json', 'utf8')).files
+const releaseFiles = ['package.json', 'LICENSE', ...packedFiles.filter(path => !path.startsWith('deploy/'))]
 const externalPackages = findPackageFolders(EXTERNAL_PACKAGES.map(name => `#${name}, #${name} .prod`).join(', '))
 for (const path of [...releaseFiles, ...externalPackages]) {
   cpSync(path, join(destination, path), { recursive: true, filter: file => !UNUSED_FILES.test(file) })

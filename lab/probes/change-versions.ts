@@ -39,7 +39,7 @@ export async function findUpToDateDatabaseNodes(context: ScenarioContext): Promi
   const { hosts } = context.lab
   if (hosts.some(isPostgresHost)) return findPostgresPrimaries(context, POSTGRES_HOSTS)
   const nodes: LabHostName[] = []
-  for (const host of hosts) if (host.startsWith('mariadb') && (await context.lab.isHealthy(host))) nodes.push(host)
+  for (const host of hosts) if (/^(mariadb|host)\d/.test(host) && (await context.lab.isHealthy(host))) nodes.push(host)
   return nodes
 }
 

@@ -103,10 +103,15 @@ function startFileWorkload(
 /** The interval between picture uploads. */
 const PICTURE_INTERVAL_MS = 400
 
-/** Starts a customer who uploads pictures through the site and downloads each from both web servers. */
-export function startPictureUploadWorkload(context: ScenarioContext): Omit<RunningFileWorkload, 'whilePaused'> {
+/**
+ * Starts a customer who uploads pictures through the site and downloads each again.
+ * @param servers the URLs to download from, by name. Defaults to both web servers
+ */
+export function startPictureUploadWorkload(
+  context: ScenarioContext,
+  servers = Object.fromEntries(WEB_HOSTS.map(host => [host, `http://${context.lab.address(host)}:5000`]))
+): Omit<RunningFileWorkload, 'whilePaused'> {
   const operations: FileOperationRecord[] = []
-  const servers = Object.fromEntries(WEB_HOSTS.map(host => [host, `http://${context.lab.address(host)}:5000`]))
   const options: PictureWorkloadOptions = {
     site: context.lab.site,
     run: context.runId,
@@ -122,7 +127,7 @@ export function startPictureUploadWorkload(context: ScenarioContext): Omit<Runni
       const finalReads = operations.filter(
         operation => operation.what === 'final' && (operation.outcome === 'ok' || operation.outcome === 'wrong')
       )
-      const hashesByHost = WEB_HOSTS.map(host => {
+      const hashesByHost = Object.keys(servers).map(host => {
         const hostReads = finalReads.filter(operation => operation.host === host)
         return [
           host,

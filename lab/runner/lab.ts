@@ -23,6 +23,8 @@ import { pollUntil } from './waiting.ts'
 
 export const LAB_DIR = dirname(dirname(fileURLToPath(import.meta.url)))
 export const REPO_ROOT_DIR = dirname(LAB_DIR)
+/** The version of the release that lab/next's migrations belong to. */
+export const NEXT_RELEASE = '99.0.0'
 /** Compose services that run once when a scenario starts, and are not hosts. */
 const ONE_OFF_SERVICES: ReadonlySet<string> = new Set(['migrate', 'deploy'])
 const DEFAULT_NET = '172.30.1'
@@ -62,8 +64,13 @@ export class LabCluster {
     this.hasHttps = this.hosts.includes('haproxy01') && variables.WEB_HAPROXY_CONFIG === undefined
   }
 
+  /** True if the hosts start bare, and have no site until the scenario has run the playbook. */
+  get #isBuiltByPlaybook(): boolean {
+    return this.hosts.includes('operator')
+  }
+
   get site(): string {
-    return `http://${this.net}.${this.siteOctet}`
+    return `${this.#isBuiltByPlaybook ? 'https' : 'http'}://${this.net}.${this.siteOctet}`
   }
 
   get webVirtualAddress(): string {
@@ -144,7 +151,7 @@ export class LabCluster {
       onLine: line => process.env.LAB_VERBOSE && report(line),
       signal
     })
-    await this.waitForSite(report, signal)
+    if (!this.#isBuiltByPlaybook) await this.waitForSite(report, signal)
   }
 
   async waitForSite(report: (text: string) => void, signal?: AbortSignal): Promise<void> {
@@ -289,6 +296,10 @@ export const LAB_HOST_POLL_INTERVAL_MS = 1_000
 
 function getHealthCommand(host: LabHostName): string[] | undefined {
   if (/^web\d/.test(host)) return ['/lab/workload/check-health', 'http://127.0.0.1:5000/health/ready']
+  if (/^host\d/.test(host)) {
+    const check = '/lab/workload/check-health http://127.0.0.1'
+    return ['sh', '-c', `${check}:9200/ && ${check}:5000/health/ready && pgrep -x keepalived`]
+  }
   if (host === 'door') return ['service', 'haproxy', 'status']
   if (/^haproxy/.test(host)) {
     return ['sh', '-c', 'service haproxy status && { [ -z "$KEEPALIVED_CONFIG" ] || pgrep -x keepalived; }']

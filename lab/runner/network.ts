@@ -22,11 +22,18 @@ export const LAST_IP_OCTET_BY_HOST = {
   gluster02: 202,
   gluster03: 203,
   nfs01: 204,
+  host01: 211,
+  host02: 212,
+  host03: 213,
+  operator: 11,
   client: 10,
   door: 5
 } as const
 
 export type LabHostName = keyof typeof LAST_IP_OCTET_BY_HOST
+
+/** The hosts on which the playbook runs. Each has a balancer, a web server, a database node and a brick. */
+export const PLAYBOOK_HOSTS = ['host01', 'host02', 'host03'] as const
 
 export const WEB_VIRTUAL_IP_OCTET = 200
 export const DATABASE_VIRTUAL_IP_OCTET = 250

@@ -32,6 +32,8 @@ export const LAB_COMMAND_TIMEOUT_MS = scaleTimeout(20_000)
 export const LAB_FILE_CLEANUP_TIMEOUT_MS = scaleTimeout(240_000)
 /** The time allowed for building images and starting containers. */
 export const DOCKER_COMPOSE_TIMEOUT_MS = scaleTimeout(900_000)
+/** The time allowed for one run of a playbook. */
+export const PLAYBOOK_TIMEOUT_MS = scaleTimeout(600_000)
 /** The time allowed for tcpdump to start listening. */
 export const TCPDUMP_START_TIMEOUT_MS = scaleTimeout(15_000)
 /** The time allowed for tcpdump to write its last packet. */

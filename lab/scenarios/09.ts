@@ -1,4 +1,4 @@
-import { type FileDurabilityReport, findLongestStorageOutage, groupFileOperations } from '../checker/file-durability.ts'
+import { findLongestStorageOutage, groupFileOperations } from '../checker/file-durability.ts'
 import { median } from '../checker/statistics.ts'
 import {
   createHostFreezeFault,
@@ -26,9 +26,11 @@ import {
 } from '../probes/storage.ts'
 import type { FaultImpactRecord } from '../report/result.ts'
 import { type FaultInjectionOptions, orUndefined, type ScenarioContext } from '../runner/context.ts'
+import { NEXT_RELEASE } from '../runner/lab.ts'
 import type { LabScenario } from '../runner/scenario.ts'
 import { CLUSTER_STATE_WAIT_TIMEOUT_MS } from '../runner/timeouts.ts'
 import { checkFaultSurvived, checkScenarioGuarantees } from '../trials/common-checks.ts'
+import { checkNoFileLost } from '../trials/file-checks.ts'
 import type { FileOperationRecord } from '../workload/storage.ts'
 
 /** The latency target for the list during any storage fault. The list is not on the shared storage. */
@@ -40,8 +42,6 @@ const LIST_LATENCY_TARGET_MS = 2_500
 const FILE_LATENCY_TARGET_MS = 6_000
 /** The number of rounds of each single-brick fault, unless --times is given. */
 const DEFAULT_ROUNDS = 2
-
-const NEXT_RELEASE = '99.0.0'
 
 /** One row of the report's table: a fault and the longest gaps in each of its rounds. */
 interface FaultRow {
@@ -430,31 +430,6 @@ async function waitForFiles(context: ScenarioContext, operations: readonly FileO
         track.operations.some(operation => operation.outcome === 'ok' && operation.at > since)
       )
     )
-  )
-}
-
-/**
- * Checks that every acknowledged file is intact and was read correctly.
- * @param usesRename whether files were written under a temporary name and then renamed. Without that, an interrupted
- * write leaves a partial file
- */
-function checkNoFileLost(
-  context: ScenarioContext,
-  label: string,
-  ledger: FileDurabilityReport,
-  usesRename = true
-): void {
-  const { acknowledged, unknown, lost, corrupted, partial, badReads, reads } = ledger
-  const violations = [...lost, ...corrupted, ...(usesRename ? partial : [])]
-  context.checkInvariant(
-    `${label}: every acknowledged file exists on both web servers, byte for byte${usesRename ? ', and none is half written' : ''}`,
-    acknowledged > 50 && reads > 50 && violations.length === 0,
-    `${acknowledged} acknowledged, ${unknown} ended with an error; ${lost.length} lost, ${corrupted.length} with other bytes, ${partial.length} half written. ${violations.slice(0, 5).join('; ')}`.trim()
-  )
-  context.checkInvariant(
-    `${label}: a file acknowledged on one web server is readable on the other`,
-    badReads === 0,
-    `${badReads} of ${reads} reads found it missing or corrupted`
   )
 }
 

@@ -10,6 +10,7 @@ import { scenario as scenario08 } from './08.ts'
 import { scenario as scenario09 } from './09.ts'
 import { scenario as nothingLost } from './nothing-lost.ts'
 import { scenario as nothingLostPostgres } from './nothing-lost-pg.ts'
+import { scenario as playbook } from './playbook.ts'
 import { scenario as soak } from './soak.ts'
 import { scenario as staleReads } from './stale-reads.ts'
 import { scenario as staleReadsPostgres } from './stale-reads-pg.ts'
@@ -28,7 +29,8 @@ export const LAB_SCENARIOS: readonly LabScenario[] = [
   nothingLostPostgres,
   staleReads,
   staleReadsPostgres,
-  soak
+  soak,
+  playbook
 ]
 
 /**

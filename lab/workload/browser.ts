@@ -1,6 +1,8 @@
 import { Agent, type ClientRequestArgs, request as httpRequest } from 'node:http'
+import { request as httpsRequest } from 'node:https'
 import { connect, type Socket, type TcpNetConnectOpts } from 'node:net'
 import type { Duplex } from 'node:stream'
+import { connect as connectTls } from 'node:tls'
 
 /** The time to wait for a response. It matches the time that the site's own script waits before it retries. */
 const RESPONSE_TIMEOUT_MS = 10_000
@@ -63,11 +65,25 @@ interface RequestOptions {
  */
 const SECOND_CONNECTION_AFTER_MS = 250
 
+/** The lab's sites have self-signed certificates. */
+const ANY_CERTIFICATE = { rejectUnauthorized: false }
+
+const openRequest = (url: URL, options: ClientRequestArgs) =>
+  url.protocol === 'https:' ? httpsRequest(url, { ...options, ...ANY_CERTIFICATE }) : httpRequest(url, options)
+
 /**
  * An agent that connects as browsers do, so that a packet lost on the way to a dead balancer costs 250 ms instead of
  * TCP's one second.
  */
 class BrowserAgent extends Agent {
+  /** Node requires this to match the URL's. */
+  readonly protocol: string
+
+  constructor(protocol: string) {
+    super({ keepAlive: true, maxSockets: 6 })
+    this.protocol = protocol
+  }
+
   override createConnection(
     options: ClientRequestArgs,
     done?: (error: Error | null, socket: Duplex) => void
@@ -95,7 +111,7 @@ class BrowserAgent extends Agent {
         settled = true
         clearTimeout(timer)
         for (const other of sockets) if (other !== socket) other.on('error', () => undefined).destroy()
-        done?.(null, socket)
+        done?.(null, this.protocol === 'https:' ? connectTls({ socket, ...ANY_CERTIFICATE }) : socket)
       })
     }
     const timer = setTimeout(open, SECOND_CONNECTION_AFTER_MS)
@@ -119,7 +135,7 @@ export class SimulatedBrowser {
   constructor(site: string, keepAlive = true, localAddress?: string) {
     this.#site = new URL(site)
     this.#localAddress = localAddress
-    this.#agent = keepAlive ? new BrowserAgent({ keepAlive: true, maxSockets: 6 }) : false
+    this.#agent = keepAlive ? new BrowserAgent(this.#site.protocol) : false
   }
 
   get(path: string, options: RequestOptions = {}): Promise<SimulatedBrowserResponse> {
@@ -142,7 +158,7 @@ export class SimulatedBrowser {
   ): Promise<void> {
     return new Promise(resolve => {
       const headers = { accept: 'text/event-stream', cookie: this.cookie }
-      const outgoing = httpRequest(new URL(path, this.#site), { headers, agent: this.#agent })
+      const outgoing = openRequest(new URL(path, this.#site), { headers, agent: this.#agent })
       let timer: NodeJS.Timeout
       const resetTimer = () => {
         clearTimeout(timer)
@@ -197,7 +213,7 @@ export class SimulatedBrowser {
     }
     return new Promise((resolve, reject) => {
       let connected = false
-      const outgoing = httpRequest(new URL(path, options.origin ?? this.#site), {
+      const outgoing = openRequest(new URL(path, options.origin ?? this.#site), {
         method: options.method ?? 'GET',
         headers,
         agent: this.#agent,

@@ -23,7 +23,7 @@ test("every scenario's env file has its number and names only known hosts", () =
       hosts.filter(host => !isLabHostName(host) && host !== 'migrate' && host !== 'deploy'),
       []
     )
-    assert.ok(hosts.includes('client') && hosts.includes('migrate'))
+    assert.ok(hosts.includes('client') && hosts.includes(number === 'playbook' ? 'operator' : 'migrate'))
   }
 })
 
