@@ -180,7 +180,7 @@ program
 program
   .command('status')
   .description('show database and cluster status; exit 1 if the database is unusable')
-  .option('--strict', 'also exit 1 if there is a warning about a setting that can lose data')
+  .option('--strict', 'also exit 1 if there is a warning, as about an unsafe setting or a silent web server')
   .action(async (options: { strict?: boolean }) => (await import('./commands/status.ts')).handleStatusCommand(options))
 
 try {

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { finishInterruptedAccountPurges } from './accounts/data/purge.ts'
 import { LOGIN_FAILURE_WINDOW_MS } from './accounts/login/throttle.ts'
 import type { ServerState } from './cluster/server-state.ts'
+import { SILENT_SERVER_EXPIRY_MS } from './config/heartbeat-intervals.ts'
 import type { FileStore } from './files/files.ts'
 import { HISTORY_QUOTA_WINDOW_MS } from './lists/changes/history-limit.ts'
 import { sweepUnusedPictures } from './lists/pictures/sweep.ts'
@@ -21,8 +22,8 @@ const BATCH_PAUSE_MS = 100
  */
 const CHANGE_RETENTION_MS = 365 * DAY_MS
 
-/** How long the rows of killed servers are kept. A server that shuts down gracefully deletes its own. */
-const SERVER_RETENTION_MS = 60 * 60_000
+/** How long a killed server's row about its picture folder is kept. */
+const FOLDER_RETENTION_MS = 60 * 60_000
 
 /** How long an expired link is reported as expired rather than as unknown. */
 const RESET_LINK_RETENTION_MS = 30 * DAY_MS
@@ -44,8 +45,8 @@ export const getPruneCutoffs = (now: number): Record<PrunableTableName, number> 
   invitations: now - CHANGE_RETENTION_MS,
   directInvitations: now,
   loginFailures: now - LOGIN_FAILURE_WINDOW_MS,
-  servers: now - SERVER_RETENTION_MS,
-  fileFolders: now - SERVER_RETENTION_MS,
+  servers: now - SILENT_SERVER_EXPIRY_MS,
+  fileFolders: now - FOLDER_RETENTION_MS,
   tokens: now,
   passwordResets: now - RESET_LINK_RETENTION_MS,
   mails: now - QUEUE_RETENTION_MS,

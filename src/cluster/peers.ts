@@ -3,14 +3,15 @@ import { json } from 'node:stream/consumers'
 import {
   getServerHeartbeatIntervalMs,
   HEARTBEAT_INTERVAL_MS,
+  NEXT_HEARTBEAT_MS,
   PEER_SERVER_EXPIRY_MS
 } from '../config/heartbeat-intervals.ts'
-import type { Database } from '../store/database.ts'
 import type { DbSession } from '../store/db-session.ts'
-import type { WebServerDetails, WebServerRow, webServerQueries } from './queries.ts'
+import type { WebServerDetails, WebServerRow } from './queries.ts'
 import { createSecretFingerprinter } from './secret-fingerprints.ts'
 import { findSharedAddresses, groupByAddress, selectRunningServers } from './server-addresses.ts'
 import type { ServerState } from './server-state.ts'
+import type { ServerStore } from './silent-servers.ts'
 
 const SCHEMA_WAIT_INTERVAL_MS = 500
 /** The factor by which the interval is shortened after a failed heartbeat, so that peers soon learn of a recovery. */
@@ -30,7 +31,7 @@ export interface PeerRegistry {
    * Returns the name of a peer that reaches the database and can write to it; undefined if none confirms it in time.
    */
   findWritablePeer(): Promise<string | undefined>
-  /** Stops the heartbeats and deletes this server's row. */
+  /** Stops the heartbeats and deletes this server's row, and those of its predecessors with the same name. */
   stop(): Promise<void>
 }
 
@@ -49,7 +50,7 @@ interface PeerDiscoveryOptions {
  * peers. Only a server behind a balancer queries them about the database, because nothing else would retry its requests.
  */
 export function startPeerDiscovery(
-  store: Database & { servers: typeof webServerQueries },
+  store: ServerStore,
   serverState: ServerState,
   { isBehindBalancer, sessionSecrets, onServersChange, onSharedAddress, onError }: PeerDiscoveryOptions
 ): PeerRegistry {
@@ -149,6 +150,16 @@ export function startPeerDiscovery(
   }
   schedule(0)
 
+  const startedAt = Date.now()
+  const deregister = async () => {
+    const db = store.createJobSession('heartbeat', DEREGISTER_TIMEOUT_MS)
+    await store.servers.remove(db, serverState.instance)
+    // A killed predecessor would otherwise be reported as silent. A server that still runs under the same name, as on
+    // another port of this host, has written a heartbeat since one of these times.
+    const before = Math.min(startedAt, Date.now() - rowLifetimeMs - NEXT_HEARTBEAT_MS)
+    await store.servers.removeSeenBefore(db, before, serverState.serverName)
+  }
+
   return {
     // The first peer to confirm wins. The result is undefined if all deny or time out.
     findPeerWithDatabase: () => findFirstPeer(peersByAddress, () => true),
@@ -158,9 +169,7 @@ export function startPeerDiscovery(
       stopped = true
       clearTimeout(timer)
       await pendingHeartbeat
-      await store.servers
-        .remove(store.createJobSession('heartbeat', DEREGISTER_TIMEOUT_MS), serverState.instance)
-        .catch(onError)
+      await deregister().catch(onError)
     }
   }
 }

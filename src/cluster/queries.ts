@@ -1,4 +1,4 @@
-import { asc, desc, eq, gte } from 'drizzle-orm'
+import { and, asc, desc, eq, gte, lt, max, sql } from 'drizzle-orm'
 import type { Db } from '../store/db.ts'
 import { servers } from '../store/tables.ts'
 
@@ -51,7 +51,34 @@ export const webServerQueries = {
       .orderBy(...LATEST_FIRST)
       .limit(MAX_SERVERS),
 
+  /** Returns the latest row of each name whose last heartbeat lies between the two times; at most 100, the latest first. */
+  async findLastSeenBetween(db: Db, since: number, before: number): Promise<WebServerRow[]> {
+    const latest = db
+      .select({ name: servers.name, seenAt: max(servers.seenAt) })
+      .from(servers)
+      .groupBy(servers.name)
+    return db
+      .select(COMMON_COLUMNS)
+      .from(servers)
+      .where(
+        and(
+          gte(servers.seenAt, since),
+          lt(servers.seenAt, before),
+          sql`(${servers.name}, ${servers.seenAt}) in ${latest}`
+        )
+      )
+      .orderBy(...LATEST_FIRST)
+      .limit(MAX_SERVERS)
+  },
+
   async remove(db: Db, id: string): Promise<void> {
     await db.delete(servers).where(eq(servers.id, id))
+  },
+
+  /** Deletes the rows without a heartbeat since the given time: all of them, or those with this name. */
+  async removeSeenBefore(db: Db, before: number, name?: string): Promise<void> {
+    await db
+      .delete(servers)
+      .where(and(lt(servers.seenAt, before), name === undefined ? undefined : eq(servers.name, name)))
   }
 }

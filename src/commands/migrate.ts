@@ -20,6 +20,12 @@ export const handleMigrateCommand = ({ afterRestore = false }: { afterRestore?: 
       const skipped = await (afterRestore
         ? advanceCountersAfterRestore(dialect, warn)
         : advanceCountersIfBackup(dialect))
+      // The backup lists the web servers that ran when it was taken, which `status` would report as silent.
+      if (afterRestore) {
+        const db = store.createSession()
+        const before = Date.now() - getServerHeartbeatTimeoutMs(dialect.engine)
+        await db.withRetry(() => store.servers.removeSeenBefore(db, before))
+      }
       printMigrationReport(dialect, report, skipped)
       if (report.adopted > 0) printPlaintextAccountCount((await store.accounts.count(store.createSession())).plaintext)
     },

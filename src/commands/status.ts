@@ -1,11 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { WebServerRow } from '../cluster/queries.ts'
 import { findSharedAddresses, SHARED_ADDRESS_REMEDY, selectRunningServers } from '../cluster/server-addresses.ts'
+import { findSilentServers } from '../cluster/silent-servers.ts'
 import { fetchSlowDbNodeReport } from '../cluster/slow-nodes.ts'
 import type { Config } from '../config/config.ts'
 import { describeDatabase } from '../config/database-url.ts'
-import { getServerHeartbeatTimeoutMs, HEARTBEAT_INTERVAL_MS } from '../config/heartbeat-intervals.ts'
+import { getServerHeartbeatTimeoutMs, NEXT_HEARTBEAT_MS } from '../config/heartbeat-intervals.ts'
 import { openFileStore } from '../files/files.ts'
+import { formatDuration } from '../i18n/index.ts'
 import { findLiveServerPictureFolders } from '../lists/pictures/folder-watch.ts'
 import { inspectFolderPairing } from '../lists/pictures/pairing.ts'
 import type { Store } from '../open-store.ts'
@@ -20,16 +22,15 @@ import { countListsWithStuckVersion } from '../store/migrations/stuck-lists.ts'
 import { print, withStore } from './context.ts'
 import { printPlaintextAccountCount } from './migrate.ts'
 
-/** The time within which every running server writes a heartbeat. */
-const NEXT_HEARTBEAT_MS = 1.5 * HEARTBEAT_INTERVAL_MS
-
 export function handleStatusCommand({ strict = false }: { strict?: boolean }): Promise<void> {
   return withStore(
     async (store, config) => {
       const durability = await printDatabase(store)
-      await printSchemaAndServers(store, config)
+      const silentServers = await printSchemaAndServers(store, config)
       await printAccountCounts(store)
       const { warnings, unknown } = await collectFindings(store, config, durability)
+      // Not one of the safety checks, whose log line and metric are about settings.
+      warnings.push(...silentServers.map(describeSilentServer))
       if (durability?.nodes.length) print(`settings checked on: ${durability.nodes.join(', ')}`)
       for (const subject of unknown) print(`unknown: ${subject}`)
       for (const warning of warnings) print(`warning: ${warning}`)
@@ -79,8 +80,11 @@ async function printDatabase(store: Store): Promise<DurabilityReport | undefined
   return durability
 }
 
-/** @throws CliError if this release cannot use the schema */
-async function printSchemaAndServers(store: Store, config: Config): Promise<void> {
+/**
+ * Returns the silent servers.
+ * @throws CliError if this release cannot use the schema
+ */
+async function printSchemaAndServers(store: Store, config: Config): Promise<WebServerRow[]> {
   const { blockers } = await inspectSchema(store.dialect)
   if (blockers.length > 0) throw new CliError(blockers.join('\n'))
   const { found, known, problem, pendingContracts } = await store.readSchemaVersion(store.createSession())
@@ -88,14 +92,14 @@ async function printSchemaAndServers(store: Store, config: Config): Promise<void
   print(`database: ${describeDatabase(config.database)}`)
   if (found === 0 && problem !== UNFINISHED_RESTORE_PROBLEM)
     print('this database was never migrated: unless the site is new, check DB_HOST first')
+  const silentServers = await confirmSilentServers(store)
   const now = Date.now()
   const servers = await findServers(store, now)
   if (servers.length === 0) print('no web server has written a heartbeat recently')
-  for (const server of servers) {
-    const seconds = Math.max(0, Math.round((now - server.seenAt) / 1000))
-    const address = server.address || 'an unknown address'
-    print(`server: ${server.name}, release ${server.release}, at ${address}, seen ${seconds} s ago`)
-  }
+  for (const server of servers)
+    print(`${describeServer(server)}, seen ${Math.max(0, Math.round((now - server.seenAt) / 1000))} s ago`)
+  for (const server of silentServers)
+    print(`${describeServer(server)}, silent for ${formatDuration('en', (now - server.seenAt) / 1000)}`)
   for (const line of await describeSharedAddresses(store, servers)) print(line)
   for (const line of new Set(await describePictureFolders(store, config, servers))) print(line)
   if (problem !== undefined) throw new CliError(problem)
@@ -103,7 +107,14 @@ async function printSchemaAndServers(store: Store, config: Config): Promise<void
     print(`pending migration; run carrinho migrate when all servers are upgraded: ${name}`)
   const stuckListCount = await store.dialect.migrator.withConnection(countListsWithStuckVersion)
   if (stuckListCount > 0) print(`lists with a broken version counter: ${stuckListCount} (carrinho migrate)`)
+  return silentServers
 }
+
+const describeServer = ({ name, release, address }: WebServerRow): string =>
+  `server: ${name}, release ${release}, at ${address || 'an unknown address'}`
+
+const describeSilentServer = ({ name }: WebServerRow): string =>
+  `the web server ${name} is silent, and did not shut down cleanly: it is down, or cannot write to this database; start it, or its replacement with SERVER_NAME=${name}. This warning ends a day after its last heartbeat`
 
 async function printAccountCounts(store: Store): Promise<void> {
   const { accounts, plaintext, withoutKey } = await store.accounts.count(store.createSession())
@@ -116,14 +127,28 @@ async function printAccountCounts(store: Store): Promise<void> {
   }
 }
 
+const ignoreMissingTable = (error: unknown): never[] => {
+  if (isMissingTableOrColumnError('table', error)) return []
+  throw error
+}
+
+/**
+ * Returns the servers that stay silent for one more heartbeat. That excludes a server that has just started or regained
+ * the database, and one whose clock is behind.
+ */
+async function confirmSilentServers(store: Store): Promise<WebServerRow[]> {
+  const earlier = await findSilentServers(store).catch(ignoreMissingTable)
+  if (earlier.length === 0) return []
+  await sleep(NEXT_HEARTBEAT_MS)
+  const later = await findSilentServers(store)
+  return later.filter(({ name, seenAt }) => !earlier.some(before => before.name === name && before.seenAt !== seenAt))
+}
+
 /** Returns the servers with a recent heartbeat, sorted by name; none if the `servers` table does not exist yet. */
 const findServers = async (store: Store, now: number) => {
   const servers = await store.servers
     .findSeenSince(store.createSession(), now - getServerHeartbeatTimeoutMs(store.dialect.engine))
-    .catch(error => {
-      if (isMissingTableOrColumnError('table', error)) return []
-      throw error
-    })
+    .catch(ignoreMissingTable)
   return servers.toSorted((a, b) => a.name.localeCompare(b.name))
 }
 
@@ -151,10 +176,7 @@ async function describePictureFolders(
   servers: WebServerRow[]
 ): Promise<string[]> {
   if (database.engine === 'sqlite') return [`pictures: in ${files?.path}`]
-  const folders = await findLiveServerPictureFolders(store, store.createSession()).catch(error => {
-    if (isMissingTableOrColumnError('table', error)) return []
-    throw error
-  })
+  const folders = await findLiveServerPictureFolders(store, store.createSession()).catch(ignoreMissingTable)
   if (folders.length === 0 && servers.length === 0 && files) return [`pictures: in ${files.path}`]
   if (folders.length === 0) return ['pictures: no server has FILES_DIR set']
   // The row of a folder outlasts its server for a minute.

@@ -1,5 +1,9 @@
+import { DAY_MS } from '../shared/time.ts'
+
 /** The time between a web server's heartbeats on a database server, and between its reads of the peers on any engine. */
 export const HEARTBEAT_INTERVAL_MS = 3000
+/** The time within which every running web server writes a heartbeat to a database server. */
+export const NEXT_HEARTBEAT_MS = 1.5 * HEARTBEAT_INTERVAL_MS
 /**
  * The time between a web server's heartbeats on the embedded database. It is long, so that an idle computer's disk can
  * sleep.
@@ -22,3 +26,6 @@ export const getServerHeartbeatTimeoutMs = (engine: string): number =>
  * again.
  */
 export const PEER_SERVER_EXPIRY_MS = 10 * 60_000
+
+/** How long a web server that did not shut down cleanly is reported as silent. Its row is then deleted. */
+export const SILENT_SERVER_EXPIRY_MS = DAY_MS
