@@ -168,6 +168,13 @@ token
   .description('revoke all tokens of an account')
   .action(async (email: string) => (await loadCommands()).handleRevokeTokensCommand(email))
 
+const mail = program.command('mail').description('check the mail settings')
+
+mail
+  .command('test <address>')
+  .description('send one message through SMTP_URL, or explain the failure')
+  .action(async (address: string) => (await import('./commands/mail.ts')).handleMailTestCommand(address))
+
 program
   .command('healthcheck')
   .description('check the local server and exit 0 or 1; for container health checks')

@@ -16,7 +16,7 @@ interface Envelope {
  * Submits a mail to the SMTP server.
  * @throws an error that `classifySmtpError` can classify
  */
-type MailSender = (mail: RenderedMail, envelope: Envelope, signal: AbortSignal) => Promise<void>
+type MailSender = (mail: RenderedMail, envelope: Envelope, signal?: AbortSignal) => Promise<void>
 
 /**
  * Returns the EHLO argument: a fully qualified name or an address literal (RFC 5321, 4.1.3). For a host without a
@@ -65,6 +65,7 @@ interface SmtpError {
   command?: string
   response?: string
   permanent?: boolean
+  syscall?: string
   message: string
 }
 
@@ -97,4 +98,34 @@ export function classifySmtpError(error: unknown): {
       ...(command === 'CONN' && response === undefined && { reason: message })
     }
   }
+}
+
+/** Explains a delivery failure to the operator in one line, with the server's reply and the setting to check. */
+export function explainSmtpError(error: unknown, { login }: MailConfig['server']): string {
+  const { message } = error as SmtpError
+  // A server may quote the login that it rejects.
+  const secrets = login ? [toBase64(`\0${login.user}\0${login.pass}`), toBase64(login.pass), login.pass] : []
+  const masked = secrets.reduce((text, secret) => text.replaceAll(secret, '***'), message)
+  return `${diagnoseSmtpError(error as SmtpError)} (${masked.replace(/[\s\p{Cc}]+/gu, ' ').trim()})`
+}
+
+const toBase64 = (text: string): string => Buffer.from(text).toString('base64')
+
+function diagnoseSmtpError({ code, command, response, syscall, message }: SmtpError): string {
+  if (code === 'EAUTH') return 'the login was refused; check the user and password in SMTP_URL'
+  if (code === 'EDNS') return 'the host was not found; check its name in SMTP_URL'
+  if (code === 'ETIMEDOUT')
+    return `no response within ${SMTP_TIMEOUT_MS / 1000} s; check the firewall and the port in SMTP_URL, and use smtps:// for port 465`
+  if (syscall === 'connect') return 'the connection failed; check the host and port in SMTP_URL'
+  // Node's TLS errors have no code of their own here.
+  const socketMessage = response === undefined ? message : ''
+  if (/certificate/i.test(socketMessage))
+    return 'the TLS certificate was not accepted; check the host in SMTP_URL or, for a private authority, set NODE_EXTRA_CA_CERTS'
+  if (code === 'ETLS' || /SSL|TLS/.test(socketMessage))
+    return 'TLS failed; in SMTP_URL, use smtps:// for port 465 and smtp:// for STARTTLS, without which no password is sent'
+  if (command === 'MAIL FROM') return 'the sender was refused; check MAIL_FROM, and whether SMTP_URL needs a login'
+  if (command === 'RCPT TO')
+    return 'the recipient was refused; check the address, and whether the server relays for MAIL_FROM and the login in SMTP_URL'
+  if (command === 'DATA') return 'the message was refused; check that the server may send for MAIL_FROM'
+  return 'the message was not sent; check that SMTP_URL names a mail server'
 }
