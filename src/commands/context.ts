@@ -40,6 +40,12 @@ export const withCompatibleSchema = (
     { mayCreate: access === 'create' }
   )
 
+/** A balancer without a usable node accepts a connection, and closes it before MariaDB's greeting. */
+const findNoQuorumHint = (cause: unknown): string | undefined =>
+  findDbDriverErrorCode(cause) === 'PROTOCOL_CONNECTION_LOST'
+    ? "if this is a balancer, it may have no usable node, as when Galera has no quorum: run carrinho status with a node's own address in DB_HOST"
+    : undefined
+
 interface StoreCommandOptions {
   /** For a command that has read it already. It is read only once, because a secret's file may be a pipe. */
   config?: Config
@@ -65,8 +71,8 @@ export async function withStore<R>(
     const reason = cause instanceof Error ? cause.message : String(cause)
     const location =
       config.database.engine === 'sqlite' ? config.database.file : `${config.database.host}:${config.database.port}`
-    const hint = classifyDbConnectionError(error) && findWrongEngineHint(config.database)
-    if (hint) throw new CliError(`${location}: ${reason}; ${hint}`)
+    const hint = classifyDbConnectionError(error) && (findWrongEngineHint(config.database) ?? findNoQuorumHint(cause))
+    if (hint) throw new CliError(`${location}: ${reason.replace(/\.$/, '')}; ${hint}`)
     if (error instanceof AppError || findDbDriverErrorCode(cause) !== undefined || classifyDbConnectionError(error))
       throw new CliError(`${location}: ${reason}`)
     throw new CliError(reason)

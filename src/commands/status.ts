@@ -14,7 +14,7 @@ import type { Store } from '../open-store.ts'
 import { checkSessionSecrets, runSafetyChecks, type SafetyFindings } from '../safety/checks.ts'
 import { CliError } from '../shared/errors.ts'
 import { RELEASE_VERSION } from '../shared/release.ts'
-import type { DurabilityReport } from '../store/dialect.ts'
+import type { DbMembership, DurabilityReport } from '../store/dialect.ts'
 import { isMissingTableOrColumnError } from '../store/errors.ts'
 import { UNFINISHED_RESTORE_PROBLEM } from '../store/migrations/compatibility.ts'
 import { inspectSchema } from '../store/migrations/migrate.ts'
@@ -62,7 +62,10 @@ async function collectFindings(
   }
 }
 
-/** Returns the report that the cluster's size comes from, or undefined if it cannot be read. */
+/**
+ * Returns the report that the cluster's size comes from, or undefined if it cannot be read.
+ * @throws CliError if the node has no quorum
+ */
 async function printDatabase(store: Store): Promise<DurabilityReport | undefined> {
   const info = await store.dialect.fetchNodeInfo(3000)
   print(`engine: ${store.dialect.engine} ${info.version}`)
@@ -70,6 +73,14 @@ async function printDatabase(store: Store): Promise<DurabilityReport | undefined
   print(`role: ${info.role}`)
   const durability = await store.dialect.inspectDurability().catch(() => undefined)
   print(`cluster size: ${durability?.clusterSize ?? 'unknown'}`)
+  const membership = await store.dialect.inspectMembership().catch(() => undefined)
+  if (membership) print(`members: ${membership.members.join(', ')}`)
+  if (membership?.missingCount) print(`missing members: ${describeMissingMembers(membership)}`)
+  if (info.role === 'no quorum') {
+    throw new CliError(
+      `${info.node} has no quorum, so it serves no queries: start or reconnect the other members (see "Troubleshooting" in the manual)`
+    )
+  }
   const { slowNodes, nodesOut } = await fetchSlowDbNodeReport(store)
   if (slowNodes.length > 0)
     print(`all writes wait for a slow node: ${slowNodes.join(', ')} (see "Troubleshooting" in the manual)`)
@@ -78,6 +89,11 @@ async function printDatabase(store: Store): Promise<DurabilityReport | undefined
       `out of service, so a commit may be on one disk only: ${nodesOut.join(', ')} (see "Troubleshooting" in the manual)`
     )
   return durability
+}
+
+function describeMissingMembers({ missingCount, candidates }: DbMembership): string {
+  if (candidates.length < missingCount) return String(missingCount)
+  return `${candidates.length > missingCount ? `${missingCount} of ` : ''}${candidates.join(', ')}`
 }
 
 /**

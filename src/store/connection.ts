@@ -2,7 +2,6 @@ import type { PoolConnection as Pooled } from './pool/types.ts'
 
 /** A pooled connection to a database node that can run statements. */
 export interface DbConnection extends Pooled {
-  readonly role: string
   /**
    * Whether reads see every write already acknowledged by any node, either by waiting for it or by staying on the
    * primary.
@@ -13,6 +12,8 @@ export interface DbConnection extends Pooled {
    * @throws the driver's error, or StatementTimeout after `timeoutMs`; the connection is then destroyed
    */
   run(sql: string, params: unknown[], timeoutMs: number, options?: StatementConnectionState): Promise<QueryResult>
+  /** Like `check`, but returns the node's role. On a Galera node it also finds out whether that has quorum now. */
+  ping(timeoutMs: number): Promise<DbNodeRole>
   /** Queries the node's name, role and version. Throws the same errors as `run`. */
   fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo>
 }
@@ -39,10 +40,12 @@ export interface QueryResult {
   insertId?: number
 }
 
+/** `primary` accepts writes, as every Galera node with quorum does. `standby` only reads, and `no quorum` does neither. */
+export type DbNodeRole = 'primary' | 'standby' | 'no quorum'
+
 /** Details of the database node behind a connection, as printed by `carrinho status`. */
 export interface DbNodeInfo {
   node: string
-  /** `primary` accepts writes (every Galera node does); `standby` does not. */
-  role: string
+  role: DbNodeRole
   version: string
 }

@@ -24,6 +24,15 @@ export interface DurabilityReport {
   unknown: string[]
 }
 
+export interface DbMembership {
+  /** The names or addresses of the members that the node is connected to, including its own. */
+  members: string[]
+  /** How many members are missing at least, by the node's own configuration. */
+  missingCount: number
+  /** The configured members that may be the missing ones. They are more if a member goes by several names. */
+  candidates: string[]
+}
+
 /** The work of a transaction. It calls `extendTimeouts` before bulk work; see `Db.expectRows`. */
 export type TransactionOperation<R> = (run: SqlRunnerFn, extendTimeouts?: () => Promise<void>) => Promise<R>
 
@@ -53,11 +62,13 @@ export interface DatabaseDialect {
    * Checks in one round trip that a node responds now, and returns its name and role. Never waits for causal
    * consistency.
    */
-  ping(context: DbDeadlineAndStats, timeoutMs: number): Promise<{ node: string; role: string }>
+  ping(context: DbDeadlineAndStats, timeoutMs: number): Promise<Omit<DbNodeInfo, 'version'>>
   /** Like `ping`, but also returns the version, for operators. */
   fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo>
   /** Checks the settings that acknowledged writes depend on. It uses its own connections, and needs no privilege. */
   inspectDurability(): Promise<DurabilityReport>
+  /** Returns the members of the cluster; undefined for a database on one host. It uses its own connection. */
+  inspectMembership(): Promise<DbMembership | undefined>
   /**
    * Returns the names of the slow nodes that currently delay all writes; `?` stands for one that could not be
    * identified. Takes a second or more.

@@ -5,7 +5,10 @@ import type { TestServer } from '../helper/test-server.ts'
 import {
   buildWebHaproxyConfig,
   createSignedInClient,
+  createTestDatabase,
   eventually,
+  forEachEngine,
+  getTestDatabasePort,
   type RunningTestHaproxy,
   setUpSuiteSite,
   skipWithoutHaproxy,
@@ -291,3 +294,60 @@ describe('the cluster demo page behind HAProxy', {
     assert.equal(await verdict(page).getAttribute('data-verdict'), 'bad')
   })
 })
+
+forEachEngine(
+  'the cluster demo page with a failed host',
+  engine => {
+    const site = setUpSuiteSite(engine, { chromium: true })
+
+    test(
+      'reports a missing web server and a lost database instead of being available',
+      BROWSER_SUITE_OPTIONS,
+      async t => {
+        const database = await createTestDatabase(t, engine)
+        await database.query(
+          `insert into servers (id, name, address, release_version, seen_at) values ('a', 'host3', '', '1.4.0', ${Date.now() - 60_000})`
+        )
+        const proxy = await startFaultInjectingTcpProxy(t, getTestDatabasePort(database))
+        const server = await startTestServerProcess(t, { ...database.envWithPort(proxy.port), SERVER_NAME: 'host1' })
+        const page = await openCluster(t, { ...site, server }, { allowsNetworkErrors: true })
+        const pulse = page.locator('#pulse')
+        await pulse.getByText(translateToPortuguese('cluster.js.degraded')).waitFor()
+        await page.getByText(translateToPortuguese('cluster.js.silentServers', { names: 'host3' })).waitFor()
+
+        await database.query(`delete from servers where name = 'host3'`)
+        await pulse.getByText(translateToPortuguese('cluster.js.answering')).waitFor()
+        await proxy.cut()
+        await pulse.getByText(translateToPortuguese('cluster.js.databaseDown')).waitFor()
+      }
+    )
+
+    test("tells a host's database node from its web server of the same name", BROWSER_SUITE_OPTIONS, async t => {
+      const page = await openIsolatedPage(t, site)
+      let hosts = ['host1', 'host2']
+      let count = 0
+      await page.route('**/whoami', route => {
+        const name = hosts[count++ % hosts.length] ?? ''
+        return route.fulfill({
+          headers: { 'x-balancer': 'host1', 'x-virtual-address': '192.0.2.1', 'x-served-by': name },
+          json: { server: name, database: { engine: 'mysql', node: name, role: 'primary' } }
+        })
+      })
+      await page.goto('/cluster')
+      await eventually(() => assert.ok(count > 16))
+      hosts = ['host1']
+      for (const key of ['cluster.js.gone', 'cluster.js.nodeGone'] as const)
+        await page
+          .locator('#events')
+          .getByText(translateToPortuguese(key, { name: 'host2' }))
+          .waitFor()
+      assert.deepEqual(await page.locator('#path strong').allTextContents(), [
+        '192.0.2.1',
+        'host1',
+        'A host1',
+        '1 host1'
+      ])
+    })
+  },
+  { only: ['mariadb'] }
+)

@@ -114,6 +114,14 @@ forEachEngine(
       if (!cluster) return
       const { database, nodes } = cluster
       const env = (await createDocumentedMariadbUser(database))(new URL(String(cluster.env.DB_HOST)).port)
+      await assertStatusWarnings(
+        env,
+        /two voters/,
+        /^one has wsrep_sst_method = rsync: writes stall.*mariabackup/,
+        /^two has wsrep_sst_method = rsync/
+      )
+      await queryDatabaseAtUrl('mariadb', nodes[0], `set global wsrep_sst_method = 'mariabackup'`)
+      await queryDatabaseAtUrl('mariadb', nodes[1], `set global wsrep_sst_method = 'mariadb-backup'`)
       await assertStatusWarnings(env, /two voters.*arbitrator/)
 
       const [row] = await database.query('select @@wsrep_provider_options as options, @@wsrep_cluster_name as name')

@@ -9,7 +9,6 @@ import { ManualClock } from './manual-clock.ts'
 /** A connection without a database, controlled by the test, for testing the pool in isolation. */
 export class FakeDbConnection implements DbConnection {
   readonly node: string
-  readonly role = 'primary'
   readonly hasCausalReads = false
   checks = 0
   isDead = false
@@ -40,8 +39,13 @@ export class FakeDbConnection implements DbConnection {
     throw new StatementTimeout(timeoutMs)
   }
 
+  async ping(timeoutMs: number) {
+    await this.check(timeoutMs)
+    return 'primary' as const
+  }
+
   async fetchNodeInfo() {
-    return { node: this.node, role: this.role, version: '' }
+    return { node: this.node, role: 'primary' as const, version: '' }
   }
 
   isClosed() {

@@ -31,6 +31,9 @@ export async function startTestGaleraCluster(t: TestCleanupScope): Promise<[stri
     return startPerTestDatabaseServer(t, 'mariadb', await createTempFolder(t), { options, password })
   }
   const first = await start('one', groupPort, ['--wsrep-cluster-address=gcomm://', '--wsrep-new-cluster'])
-  const second = await start('two', await reserveFreePort(), [`--wsrep-cluster-address=gcomm://127.0.0.1:${groupPort}`])
+  const secondPort = await reserveFreePort()
+  const second = await start('two', secondPort, [
+    `--wsrep-cluster-address=gcomm://127.0.0.1:${groupPort},127.0.0.1:${secondPort}`
+  ])
   return first && second ? [first, second] : undefined
 }

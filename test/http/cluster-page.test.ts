@@ -70,6 +70,8 @@ describe('the /cluster demo page', () => {
       databaseNode: null,
       slowNodes: [],
       nodesOut: [],
+      silentServers: [],
+      missingNodeCount: 0,
       session: null
     })
 

@@ -31,10 +31,10 @@ function createSession(
   }
   const connection: DbConnection = {
     node: 'node1',
-    role: 'primary',
     hasCausalReads,
     run,
     async check() {},
+    ping: async () => 'primary',
     fetchNodeInfo: () => assert.fail('describe must not be called'),
     isClosed: () => false,
     destroy,

@@ -24,6 +24,14 @@ interface GapFault extends ClusterPageFault {
 
 const GAP_MESSAGE_KEYS = { gap: 'cluster.js.gap', 'gap database': 'cluster.js.databaseGap' } as const
 
+/** A host's web server and database node may have the same name. */
+const PRESENCE_MESSAGE_KEYS = {
+  web: { gone: 'cluster.js.gone', back: 'cluster.js.back' },
+  database: { gone: 'cluster.js.nodeGone', back: 'cluster.js.nodeBack' }
+} as const
+/** The database counts as down after this many consecutive responses without it. */
+const DATABASE_DOWN_AFTER_RESPONSES = 3
+
 /** The root element of the cluster page: probes which servers respond, and passes the results to the panels. */
 class ClusterWatch extends HTMLElement {
   private readonly getServerMark = createServerBadgeAssigner(indexToBadgeLetter)
@@ -38,6 +46,7 @@ class ClusterWatch extends HTMLElement {
   )
   private readonly absences = { web: createServerAbsenceDetector(), database: createServerAbsenceDetector() }
   private failures = 0
+  private responsesWithoutDatabase = 0
   private lastGoodAt: number | undefined
   /** The load balancer that holds the virtual IP address. */
   private activeBalancer: string | undefined
@@ -108,22 +117,24 @@ class ClusterWatch extends HTMLElement {
     this.panel('answer-strip').showResponse(cell, server, node)
     this.panel('request-path').show(identity, server, node)
     this.lastGoodAt = Math.max(this.lastGoodAt ?? 0, arrivedAt)
+    this.responsesWithoutDatabase = node ? 0 : this.responsesWithoutDatabase + 1
     this.detectTopologyChanges(identity)
   }
 
   private detectTopologyChanges({ server, node, balancer, address }: RespondingClusterHosts): void {
-    const changes = [
-      ...this.absences.web.recordResponse(server),
-      ...(node ? this.absences.database.recordResponse(node) : [])
-    ]
-    for (const { change, name } of changes) {
-      this.recordFault({ kind: change, at: Date.now(), text: t(`cluster.js.${change}`, { name }) })
-    }
+    this.recordPresence('web', server)
+    if (node) this.recordPresence('database', node)
     if (!address || !balancer) return
     if (this.activeBalancer && this.activeBalancer !== balancer) {
       this.recordFault({ kind: 'holder', at: Date.now(), text: t('cluster.js.holder', { name: balancer }) })
     }
     this.activeBalancer = balancer
+  }
+
+  private recordPresence(tier: keyof typeof PRESENCE_MESSAGE_KEYS, responder: string): void {
+    for (const { change, name } of this.absences[tier].recordResponse(responder)) {
+      this.recordFault({ kind: change, at: Date.now(), text: t(PRESENCE_MESSAGE_KEYS[tier][change], { name }) })
+    }
   }
 
   private recordFault(fault: ClusterPageFault): void {
@@ -178,6 +189,8 @@ class ClusterWatch extends HTMLElement {
       isPaused: this.isPaused,
       msSinceSuccess: this.lastGoodAt === undefined ? undefined : performance.now() - this.lastGoodAt,
       outageAfterMs: SLOW_RESPONSE_MS,
+      isDatabaseDown: this.responsesWithoutDatabase >= DATABASE_DOWN_AFTER_RESPONSES,
+      isHostMissing: this.panel('slow-nodes').isHostMissing,
       good: this.panel('answer-shares').responseCount,
       failed: this.failures
     })

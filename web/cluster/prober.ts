@@ -50,7 +50,7 @@ async function fetchIdentity(): Promise<RespondingClusterHosts | undefined> {
   if (!response || isOutageResponse(response)) return undefined
   const { server, database } = parseOwnAppJsonResponse(response) as {
     server?: string
-    database?: { node?: string | null }
+    database?: { node?: string | null; role?: string | null }
   }
   if (!server && response.status <= 403 && credentials === 'omit') {
     credentials = 'same-origin'
@@ -59,7 +59,8 @@ async function fetchIdentity(): Promise<RespondingClusterHosts | undefined> {
   if (!response.ok || !server) return undefined
   return {
     server,
-    node: database?.node ?? undefined,
+    // A node without quorum responds to the ping, but to no query.
+    node: database?.role === 'no quorum' ? undefined : (database?.node ?? undefined),
     balancer: response.headers.get('x-balancer') ?? undefined,
     address: response.headers.get('x-virtual-address') ?? undefined
   }

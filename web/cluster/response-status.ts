@@ -8,25 +8,33 @@ interface StatusView {
   msSinceSuccess: number | undefined
   /** A longer time without a successful response is shown as an outage. */
   outageAfterMs: number
+  /** Whether the web servers respond, but without the database. */
+  isDatabaseDown: boolean
+  isHostMissing: boolean
   good: number
   failed: number
 }
 
+function describeStatus(view: StatusView): [state: 'nothing' | 'bad' | 'degraded' | 'good', text: string] {
+  const { msSinceSuccess } = view
+  if (view.isPaused) return ['nothing', t('cluster.js.paused')]
+  if (msSinceSuccess === undefined) return ['nothing', t('cluster.js.waiting')]
+  if (msSinceSuccess > view.outageAfterMs)
+    return ['bad', `✕ ${t('cluster.js.silent', { seconds: oneDecimalFormatter.format(msSinceSuccess / 1000) })}`]
+  if (view.isDatabaseDown) return ['bad', `✕ ${t('cluster.js.databaseDown')}`]
+  if (view.isHostMissing) return ['degraded', `! ${t('cluster.js.degraded')}`]
+  return ['good', `✓ ${t('cluster.js.answering')}`]
+}
+
 /** A status line that shows whether the cluster is responding, and how many requests succeeded and failed. */
 class ResponseStatus extends HTMLElement {
-  show({ isPaused, msSinceSuccess, outageAfterMs, good, failed }: StatusView): void {
-    const isUnresponsive = !isPaused && msSinceSuccess !== undefined && msSinceSuccess > outageAfterMs
-    const state = isPaused
-      ? t('cluster.js.paused')
-      : isUnresponsive
-        ? `✕ ${t('cluster.js.silent', { seconds: oneDecimalFormatter.format(msSinceSuccess / 1000) })}`
-        : msSinceSuccess === undefined
-          ? t('cluster.js.waiting')
-          : `✓ ${t('cluster.js.answering')}`
-    this.dataset.state = isUnresponsive ? 'bad' : isPaused || msSinceSuccess === undefined ? 'nothing' : 'good'
+  show(view: StatusView): void {
+    const { good, failed } = view
+    const [state, text] = describeStatus(view)
+    this.dataset.state = state
     setElementTextIfChanged(
       this,
-      `${state} · ${t('cluster.js.counts', { good: integerFormatter.format(good), failed: integerFormatter.format(failed) })}`
+      `${text} · ${t('cluster.js.counts', { good: integerFormatter.format(good), failed: integerFormatter.format(failed) })}`
     )
   }
 }

@@ -3,27 +3,55 @@ import { t } from '../shared/texts.ts'
 import { fetchJsonForClusterPage } from './site-requests.ts'
 
 const POLL_INTERVAL_MS = 5_000
+/** The request for the page makes the server refresh its report, which is ready by then. */
+const FIRST_POLL_DELAY_MS = 500
 
-/** Names the database nodes that delay all others or are out of service. The responses alone show neither. */
+interface ClusterReport extends Record<string, unknown> {
+  slowNodes: string[]
+  nodesOut: string[]
+  /** Undefined from a server of the previous release, as is `missingNodeCount`. */
+  silentServers?: string[]
+  missingNodeCount?: number
+}
+
+/** Reports the hosts that delay all others, are out of service or are missing. The responses alone show none of them. */
 class SlowNodes extends HTMLElement {
   connectedCallback(): void {
+    setTimeout(() => void this.poll(), FIRST_POLL_DELAY_MS)
     setInterval(() => void this.poll(), POLL_INTERVAL_MS)
+  }
+
+  get isHostMissing(): boolean {
+    return !querySelectorOrThrow(this, '#nodes-out').hidden
   }
 
   private async poll(): Promise<void> {
     if (document.hidden) return
     const response = await fetchJsonForClusterPage('/cluster')
     if (!response?.ok) return
-    const { slowNodes, nodesOut } = response.json as { slowNodes: string[]; nodesOut: string[] }
-    this.showNotice('p', 'cluster.js.slow', slowNodes)
-    this.showNotice('#nodes-out', 'cluster.js.nodesOut', nodesOut)
+    const { slowNodes, nodesOut, silentServers = [], missingNodeCount = 0 } = response.json as ClusterReport
+    this.showNotice('p', formatNames('cluster.js.slow', slowNodes))
+    const absences = [
+      formatNames('cluster.js.nodesOut', nodesOut),
+      formatNames('cluster.js.silentServers', silentServers),
+      missingNodeCount > 0 ? t('cluster.js.missingNodes', { number: missingNodeCount }) : ''
+    ]
+    this.showNotice('#nodes-out', absences.filter(Boolean).join(' '))
   }
 
-  private showNotice(selector: string, messageKey: 'cluster.js.slow' | 'cluster.js.nodesOut', names: string[]): void {
+  private showNotice(selector: string, text: string): void {
     const line = querySelectorOrThrow(this, selector)
-    line.hidden = names.length === 0
-    setElementTextIfChanged(line, line.hidden ? '' : t(messageKey, { names: names.join(', ') }))
+    line.hidden = text === ''
+    setElementTextIfChanged(line, text)
   }
 }
 
+const formatNames = (key: `cluster.js.${'slow' | 'nodesOut' | 'silentServers'}`, names: string[]): string =>
+  names.length > 0 ? t(key, { names: names.join(', ') }) : ''
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'slow-nodes': SlowNodes
+  }
+}
 customElements.define('slow-nodes', SlowNodes)

@@ -1,10 +1,12 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify'
+import { createMissingHostFinder } from '../../cluster/missing-hosts.ts'
+import type { ServerStore } from '../../cluster/silent-servers.ts'
 import { createSlowDbNodeFinder } from '../../cluster/slow-nodes.ts'
 import type { Config } from '../../config/config.ts'
 import { sendPage } from '../../http/response/respond.ts'
 import { identifyDatabaseNode, type ServerInfoRouteDeps } from './server-page.ts'
 
-const MAX_SLOW_NODE_REPORT_AGE_MS = 15_000
+const MAX_REPORT_AGE_MS = 15_000
 
 /**
  * Registers `/cluster`, the demonstration page: which server and database node respond, by which route, and whether any
@@ -12,9 +14,10 @@ const MAX_SLOW_NODE_REPORT_AGE_MS = 15_000
  */
 export function registerClusterDemoPage(
   app: FastifyInstance,
-  { config, serverState, store }: ServerInfoRouteDeps & { config: Config }
+  { config, serverState, store }: ServerInfoRouteDeps & { config: Config; store: ServerStore }
 ): void {
-  const findSlowNodes = createSlowDbNodeFinder(store, MAX_SLOW_NODE_REPORT_AGE_MS)
+  const findSlowNodes = createSlowDbNodeFinder(store, MAX_REPORT_AGE_MS)
+  const findMissingHosts = createMissingHostFinder(store, serverState.serverName, MAX_REPORT_AGE_MS)
   const describeSession = ({ session: { signedIn } }: FastifyRequest) =>
     signedIn
       ? { madeOn: signedIn.madeOn, since: new Date(signedIn.createdAt).toISOString(), email: signedIn.account.email }
@@ -30,16 +33,20 @@ export function registerClusterDemoPage(
           server: serverState.serverName,
           databaseNode: request.db.node ?? null,
           ...findSlowNodes(),
+          ...findMissingHosts(),
           session
         }
       },
       page: async () => {
-        const { node } = await identifyDatabaseNode(request, store)
+        const { node, role } = await identifyDatabaseNode(request, store)
         const { slowNodes, nodesOut } = findSlowNodes()
+        const { silentServers, missingNodeCount } = findMissingHosts()
         return reply.page('site/cluster', {
-          node,
+          node: role === 'no quorum' ? null : node,
           slowNodes: slowNodes.join(', '),
           nodesOut: nodesOut.join(', '),
+          silentServers: silentServers.join(', '),
+          missingNodeCount,
           sessionKnown: !request.outage,
           session: session && {
             server: session.madeOn,

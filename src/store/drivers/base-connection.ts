@@ -1,5 +1,5 @@
 import type { EventEmitter } from 'node:events'
-import type { DbConnection, DbNodeInfo, QueryResult, StatementConnectionState } from '../connection.ts'
+import type { DbConnection, DbNodeInfo, DbNodeRole, QueryResult, StatementConnectionState } from '../connection.ts'
 
 /**
  * How long a transaction may be idle before the database ends it. A web server that hangs between two statements
@@ -17,7 +17,7 @@ export const DB_PING_SQL = `select '${'.'.repeat(2000)}'`
 /** The base class of MariaDB and PostgreSQL connections. It notifies the pool once when the connection closes. */
 export abstract class BaseDbServerConnection implements DbConnection {
   node: string
-  role = 'primary'
+  protected role: DbNodeRole = 'primary'
   #closed = false
   #closeListener: (() => void) | undefined
 
@@ -44,6 +44,11 @@ export abstract class BaseDbServerConnection implements DbConnection {
   abstract fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo>
   /** Closes the socket at once: the driver's graceful close would wait for a frozen peer. */
   protected abstract destroySocket(): void
+
+  async ping(timeoutMs: number): Promise<DbNodeRole> {
+    await this.check(timeoutMs)
+    return this.role
+  }
 
   isClosed(): boolean {
     return this.#closed

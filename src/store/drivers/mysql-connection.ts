@@ -1,7 +1,7 @@
 import type { PrepareStatementInfo } from 'mysql2'
 import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { ServerDatabaseConfig } from '../../config/database-url.ts'
-import type { DbConnection, DbNodeInfo, QueryResult, StatementConnectionState } from '../connection.ts'
+import type { DbConnection, DbNodeInfo, DbNodeRole, QueryResult, StatementConnectionState } from '../connection.ts'
 import { NoConnection } from '../pool/errors.ts'
 import { BaseDbServerConnection, DB_PING_SQL, IDLE_TRANSACTION_TIMEOUT_SECONDS } from './base-connection.ts'
 import { isPreparedStatementLimitError } from './mysql-errors.ts'
@@ -64,6 +64,9 @@ export async function connectMysql(
  * ROW_RETURNING_SQL_PATTERN still matches the statement after it.
  */
 const NO_SYNC_WAIT_PREFIX = '/*M! set statement wsrep_sync_wait = 0 for */ '
+
+const GALERA_PING_SQL = `${DB_PING_SQL}, variable_value from information_schema.global_status
+  where variable_name = 'wsrep_cluster_status'`
 
 const CHARSET_VARIABLES = `'character_set_client', 'character_set_connection', 'character_set_results'`
 
@@ -141,6 +144,13 @@ class MysqlConnection extends BaseDbServerConnection {
 
   async check(timeoutMs: number): Promise<void> {
     await runUnpreparedMysqlQuery(this.#link, this.#withoutSyncWait(DB_PING_SQL), [], timeoutMs, this.#destroy)
+  }
+
+  override async ping(timeoutMs: number): Promise<DbNodeRole> {
+    if (!this.isGaleraNode) return super.ping(timeoutMs)
+    const sql = this.#withoutSyncWait(GALERA_PING_SQL)
+    const { rows } = await runUnpreparedMysqlQuery(this.#link, sql, [], timeoutMs, this.#destroy)
+    return rows[0]?.[1] === 'Primary' ? this.role : 'no quorum'
   }
 
   /** SHOW never waits for causal consistency here, because bit 8 of wsrep_sync_wait is not set. */

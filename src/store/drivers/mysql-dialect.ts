@@ -9,6 +9,7 @@ import type { DatabaseDialect } from '../dialect.ts'
 import type { StoreEventListener } from '../events.ts'
 import { IDLE_TRANSACTION_TIMEOUT_SECONDS } from './base-connection.ts'
 import { findSlowGaleraNodes } from './galera-flow-control.ts'
+import { inspectGaleraMembership } from './galera-membership.ts'
 import { findGaleraNodesOut } from './galera-nodes-out.ts'
 import { connectMysql, toStatementSeconds } from './mysql-connection.ts'
 import { inspectMysqlDurability } from './mysql-durability.ts'
@@ -56,6 +57,7 @@ export function createMysqlDialect(options: MysqlOptions): DatabaseDialect {
     violatesKey: violatesMysqlUniqueKey,
 
     inspectDurability: () => inspectMysqlDurability(connectForCheck),
+    inspectMembership: () => inspectGaleraMembership(connectForCheck),
     findSlowNodes: () => findSlowGaleraNodes(connectForCheck),
     findNodesOut: () => findGaleraNodesOut(() => connectMysql(database, limits, false)),
     migrator: createMysqlMigrator(database, limits)

@@ -3,10 +3,13 @@ import type { DurabilityReport } from '../dialect.ts'
 import { queryNamedValues, withConnectionToEachNode } from './galera-nodes.ts'
 
 const VARIABLES_QUERY = `show global variables where variable_name in
-  ('innodb_flush_log_at_trx_commit', 'innodb_doublewrite', 'log_bin', 'sync_binlog', 'binlog_storage_engine', 'wsrep_on')`
+  ('innodb_flush_log_at_trx_commit', 'innodb_doublewrite', 'log_bin', 'sync_binlog', 'binlog_storage_engine', 'wsrep_on',
+   'wsrep_sst_method')`
 /** SHOW VARIABLES truncates a long value. */
 const PROVIDER_OPTIONS_QUERY = `select 'options', @@global.wsrep_provider_options`
 const IGNORED_QUORUM_PATTERN = /\b(pc\.ignore_(?:sb|quorum)) *= *(?:true|yes|on|1)\b/gi
+
+const NON_BLOCKING_SST_METHODS = ['mariabackup', 'mariadb-backup']
 
 const TWO_VOTERS_WARNING =
   'the Galera cluster has two voters (wsrep_cluster_size): if one crashes the other stops serving, and forcing it to continue can lose acknowledged writes; start a third node or an arbitrator (garbd)'
@@ -21,7 +24,10 @@ export function inspectMysqlDurability(connect: () => Promise<DbConnection>): Pr
         const variables = await queryNamedValues(connection, VARIABLES_QUERY)
         report.warnings.push(...findFlushWarnings(connection.node, variables))
         report.warnings.push(...findTornPageWarnings(connection.node, variables))
-        if (variables.get('wsrep_on') === 'ON') report.warnings.push(...(await findSplitBrainWarnings(connection)))
+        if (variables.get('wsrep_on') === 'ON') {
+          report.warnings.push(...(await findSplitBrainWarnings(connection)))
+          report.warnings.push(...findStateTransferWarnings(connection.node, variables))
+        }
         report.nodes.push(connection.node)
       } catch {
         report.unknown.push(`the settings of ${connection.node}`)
@@ -55,6 +61,15 @@ function findTornPageWarnings(node: string, variables: Map<string, string>): str
   if (variables.get('innodb_doublewrite') !== 'OFF') return []
   return [
     `${node} has innodb_doublewrite = OFF: a power cut can corrupt the database, unless its storage writes pages atomically; set it to ON`
+  ]
+}
+
+/** The joining node chooses the method, so it must be right on every node. */
+function findStateTransferWarnings(node: string, variables: Map<string, string>): string[] {
+  const method = variables.get('wsrep_sst_method') ?? ''
+  if (NON_BLOCKING_SST_METHODS.includes(method)) return []
+  return [
+    `${node} has wsrep_sst_method = ${method}: writes stall while a node serves a state transfer to one that joins; on every node, install mariadb-backup, set wsrep_sst_auth, and set the method to mariabackup`
   ]
 }
 

@@ -159,27 +159,27 @@ export class PooledDbDriver {
     }
   }
 
-  async ping(context: DbDeadlineAndStats, timeoutMs: number): Promise<{ node: string; role: string }> {
+  async ping(context: DbDeadlineAndStats, timeoutMs: number): Promise<Omit<DbNodeInfo, 'version'>> {
     const start = performance.now()
     context.roundTrips++
     try {
-      const connection = await this.#probe(
+      const result = await this.#probe(
         timeoutMs,
-        async (connection, ms) => {
-          await connection.check(ms)
-          return connection
-        },
+        async (connection, ms) => ({ node: connection.node, role: await connection.ping(ms) }),
         context
       )
-      context.node = connection.node
-      return { node: connection.node, role: connection.role }
+      context.node = result.node
+      return result
     } finally {
       context.databaseMs += performance.now() - start
     }
   }
 
   fetchNodeInfo(timeoutMs: number): Promise<DbNodeInfo> {
-    return this.#probe(timeoutMs, (connection, ms) => connection.fetchNodeInfo(ms))
+    return this.#probe(timeoutMs, async (connection, ms) => ({
+      ...(await connection.fetchNodeInfo(ms)),
+      role: await connection.ping(ms)
+    }))
   }
 
   /** Returns the members of a DatabaseDialect that this class implements. */

@@ -13,7 +13,11 @@ import { buildIdleTransactionTimeoutSql, connectPostgres } from './postgres-conn
 import { inspectPostgresDurability } from './postgres-durability.ts'
 import { classifyPostgresError, keepsPostgresConnectionUsable, violatesPostgresUniqueKey } from './postgres-errors.ts'
 import { createPostgresMigrator } from './postgres-migrator.ts'
-import { countWaitingPostgresCommits, findSlowPostgresStandbys } from './postgres-standbys.ts'
+import {
+  countWaitingPostgresCommits,
+  findSlowPostgresStandbys,
+  inspectPostgresMembership
+} from './postgres-standbys.ts'
 
 interface PostgresOptions {
   database: ServerDatabaseConfig
@@ -52,6 +56,7 @@ export function createPostgresDialect(options: PostgresOptions): DatabaseDialect
     violatesKey: violatesPostgresUniqueKey,
 
     inspectDurability: () => inspectPostgresDurability(connectForCheck, limits.statementMs),
+    inspectMembership: () => inspectPostgresMembership(connectForCheck),
     findSlowNodes: () => findSlowPostgresStandbys(connectForCheck),
     migrator: createPostgresMigrator(database, limits)
   }

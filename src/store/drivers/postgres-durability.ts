@@ -1,7 +1,7 @@
 import type { DbConnection } from '../connection.ts'
 import type { DurabilityReport } from '../dialect.ts'
-import { isBackupStream, parseSynchronousStandbyNames, selectSynchronousStandbys } from './postgres-standby-names.ts'
-import { countWaitingPostgresCommits, listWalReceivers } from './postgres-standbys.ts'
+import { parseSynchronousStandbyNames, selectSynchronousStandbys } from './postgres-standby-names.ts'
+import { countWaitingPostgresCommits, listWalReceivers, selectStandbyNames } from './postgres-standbys.ts'
 
 const QUERY_TIMEOUT_MS = 3000
 
@@ -76,9 +76,7 @@ async function readReplication(connection: DbConnection, statementMs: number): P
   const receivers = await listWalReceivers(connection)
   return {
     receiverNames: receivers.map(({ name }) => name),
-    connectedStandbys: receivers
-      .filter(({ name, isSubscriber }) => !isSubscriber && !isBackupStream(name))
-      .map(({ name }) => name),
+    connectedStandbys: selectStandbyNames(receivers),
     hasIdleSlot: (await connection.run(IDLE_SLOTS_QUERY, [], QUERY_TIMEOUT_MS)).rows.length > 0,
     hasOverdueCommit: (await countWaitingPostgresCommits(connection, statementMs, QUERY_TIMEOUT_MS)) > 0
   }

@@ -2,8 +2,14 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { DbConnection } from '../connection.ts'
+import type { DbMembership } from '../dialect.ts'
 import { isPostgresPermissionError } from './postgres-errors.ts'
-import { parseSynchronousStandbyNames, selectSynchronousStandbys } from './postgres-standby-names.ts'
+import {
+  isBackupStream,
+  parseSynchronousStandbyNames,
+  type SynchronousStandbyNames,
+  selectSynchronousStandbys
+} from './postgres-standby-names.ts'
 
 const SAMPLE_COUNT = 10
 const SAMPLE_INTERVAL_MS = 100
@@ -23,6 +29,38 @@ const RECEIVERS_QUERY = `select sender.application_name, activity.datid is not n
 export async function listWalReceivers(connection: DbConnection): Promise<WalReceiver[]> {
   const { rows } = await connection.run(RECEIVERS_QUERY, [], QUERY_TIMEOUT_MS)
   return rows.map(([name, isSubscriber]) => ({ name: String(name), isSubscriber: isSubscriber === true }))
+}
+
+export const selectStandbyNames = (receivers: WalReceiver[]): string[] =>
+  receivers.filter(({ name, isSubscriber }) => !isSubscriber && !isBackupStream(name)).map(({ name }) => name)
+
+async function readSynchronousStandbyNames(connection: DbConnection): Promise<SynchronousStandbyNames> {
+  const { rows } = await connection.run(`select current_setting('synchronous_standby_names')`, [], QUERY_TIMEOUT_MS)
+  return parseSynchronousStandbyNames(String(rows[0]?.[0]))
+}
+
+/** Returns the primary, which `connect` must reach, and its standbys; undefined if none is connected or expected. */
+export async function inspectPostgresMembership(
+  connect: () => Promise<DbConnection>
+): Promise<DbMembership | undefined> {
+  const connection = await connect()
+  try {
+    const { requiredCount, names } = await readSynchronousStandbyNames(connection)
+    const receivers = await listWalReceivers(connection)
+    const standbys = selectStandbyNames(receivers)
+    if (standbys.length === 0 && requiredCount === 0) return undefined
+    const present = [connection.node, ...receivers.map(({ name }) => name)].map(name => name.toLowerCase())
+    const candidates = names.filter(name => name !== '*' && !present.includes(name))
+    // A setting that all hosts share also lists the primary, possibly under another name than its cluster_name.
+    const ownEntries = names.includes(connection.node.toLowerCase()) ? 0 : 1
+    return {
+      members: [connection.node, ...standbys.toSorted()],
+      missingCount: Math.max(0, candidates.length - ownEntries, requiredCount - receivers.length),
+      candidates
+    }
+  } finally {
+    connection.destroy()
+  }
 }
 
 /**
@@ -59,8 +97,7 @@ export async function findSlowPostgresStandbys(connect: () => Promise<DbConnecti
       await sleep(SAMPLE_INTERVAL_MS)
     }
     if (samplesWithWaits <= SAMPLE_COUNT / 2) return []
-    const { rows } = await connection.run(`select current_setting('synchronous_standby_names')`, [], QUERY_TIMEOUT_MS)
-    const setting = parseSynchronousStandbyNames(String(rows[0]?.[0]))
+    const setting = await readSynchronousStandbyNames(connection)
     const connected = (await listWalReceivers(connection)).map(({ name }) => name)
     const standbys = selectSynchronousStandbys(setting, connected)
     return standbys.length < setting.requiredCount ? [] : standbys

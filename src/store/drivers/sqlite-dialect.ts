@@ -97,6 +97,7 @@ export function createSqliteDialect(options: SqliteOptions): DatabaseDialect {
     },
 
     // carrinho chooses the embedded database's settings itself.
+    inspectMembership: async () => undefined,
     inspectDurability: async () => ({ nodes: [SQLITE_NODE_NAME], clusterSize: 1, warnings: [], unknown: [] }),
     findSlowNodes: async () => [],
     causalReads: { total: 0, ms: 0 },
