@@ -1,5 +1,7 @@
 import type { Database } from '../store/database.ts'
-import { createBackgroundCache } from './background-cache.ts'
+
+/** The minimum time between two refreshes of the slow nodes, because each opens connections to all database nodes. */
+const REFRESH_INTERVAL_MS = 5000
 
 interface SlowDbNodeReport {
   /** The nodes that delay all writes. */
@@ -18,5 +20,23 @@ export async function fetchSlowDbNodeReport({ dialect }: Pick<Database, 'dialect
   }
 }
 
-export const createSlowDbNodeFinder = (database: Database, maxAgeMs: number): (() => SlowDbNodeReport) =>
-  createBackgroundCache(() => fetchSlowDbNodeReport(database), EMPTY_REPORT, maxAgeMs)
+/**
+ * Returns a function that returns the cached report, or an empty one if that is older than `maxAgeMs`. A call refreshes
+ * the report in the background, so it never waits for the database.
+ */
+export function createSlowDbNodeFinder(database: Database, maxAgeMs: number): () => SlowDbNodeReport {
+  let report = EMPTY_REPORT
+  let refreshedAt = Number.NEGATIVE_INFINITY
+  let isRefreshing = false
+  const refresh = async () => {
+    isRefreshing = true
+    report = await fetchSlowDbNodeReport(database)
+    refreshedAt = performance.now()
+    isRefreshing = false
+  }
+  return () => {
+    const ageMs = performance.now() - refreshedAt
+    if (ageMs > REFRESH_INTERVAL_MS && !isRefreshing) void refresh()
+    return ageMs < maxAgeMs ? report : EMPTY_REPORT
+  }
+}

@@ -3,8 +3,6 @@ import { t } from '../shared/texts.ts'
 import { fetchJsonForClusterPage } from './site-requests.ts'
 
 const POLL_INTERVAL_MS = 5_000
-/** The request for the page makes the server refresh its report, which is ready by then. */
-const FIRST_POLL_DELAY_MS = 500
 
 interface ClusterReport extends Record<string, unknown> {
   slowNodes: string[]
@@ -17,7 +15,6 @@ interface ClusterReport extends Record<string, unknown> {
 /** Reports the hosts that delay all others, are out of service or are missing. The responses alone show none of them. */
 class SlowNodes extends HTMLElement {
   connectedCallback(): void {
-    setTimeout(() => void this.poll(), FIRST_POLL_DELAY_MS)
     setInterval(() => void this.poll(), POLL_INTERVAL_MS)
   }
 

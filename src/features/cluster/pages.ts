@@ -6,7 +6,7 @@ import type { Config } from '../../config/config.ts'
 import { sendPage } from '../../http/response/respond.ts'
 import { identifyDatabaseNode, type ServerInfoRouteDeps } from './server-page.ts'
 
-const MAX_REPORT_AGE_MS = 15_000
+const MAX_SLOW_NODE_REPORT_AGE_MS = 15_000
 
 /**
  * Registers `/cluster`, the demonstration page: which server and database node respond, by which route, and whether any
@@ -16,8 +16,8 @@ export function registerClusterDemoPage(
   app: FastifyInstance,
   { config, serverState, store }: ServerInfoRouteDeps & { config: Config; store: ServerStore }
 ): void {
-  const findSlowNodes = createSlowDbNodeFinder(store, MAX_REPORT_AGE_MS)
-  const findMissingHosts = createMissingHostFinder(store, serverState.serverName, MAX_REPORT_AGE_MS)
+  const findSlowNodes = createSlowDbNodeFinder(store, MAX_SLOW_NODE_REPORT_AGE_MS)
+  const findMissingHosts = createMissingHostFinder(store, serverState.serverName)
   const describeSession = ({ session: { signedIn } }: FastifyRequest) =>
     signedIn
       ? { madeOn: signedIn.madeOn, since: new Date(signedIn.createdAt).toISOString(), email: signedIn.account.email }
@@ -25,6 +25,7 @@ export function registerClusterDemoPage(
 
   app.get('/cluster', { config: { worksInOutage: true } }, async (request, reply) => {
     const session = describeSession(request)
+    const { silentServers, missingNodeCount } = await findMissingHosts()
     return sendPage(reply, {
       json: () => {
         // Scripts must not mistake an outage for being signed out.
@@ -33,14 +34,14 @@ export function registerClusterDemoPage(
           server: serverState.serverName,
           databaseNode: request.db.node ?? null,
           ...findSlowNodes(),
-          ...findMissingHosts(),
+          silentServers,
+          missingNodeCount,
           session
         }
       },
       page: async () => {
         const { node, role } = await identifyDatabaseNode(request, store)
         const { slowNodes, nodesOut } = findSlowNodes()
-        const { silentServers, missingNodeCount } = findMissingHosts()
         return reply.page('site/cluster', {
           node: role === 'no quorum' ? null : node,
           slowNodes: slowNodes.join(', '),
