@@ -48,7 +48,8 @@
     - name: Wait until the web server is ready, which `journalctl -u carrinho` explains
       ansible.builtin.command: carrinho healthcheck --ready
       changed_when: false
-      retries: 30
+      retries: 60
+      delay: 1
 
 - name: Finish
   hosts: carrinho

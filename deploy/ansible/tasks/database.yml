@@ -41,6 +41,7 @@
       create database if not exists carrinho character set utf8mb4;
       create user if not exists carrinho identified by '{{ secrets.database_password }}';
       grant all on carrinho.* to carrinho;
+      grant select on mysql.wsrep_cluster_members to carrinho;
       create user 'galera-agent'@localhost identified via unix_socket;
   when: agent_account.stdout == ''
   run_once: true

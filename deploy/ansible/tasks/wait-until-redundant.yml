@@ -9,7 +9,7 @@
 - name: Wait until the pictures have healed
   ansible.builtin.command: gluster volume heal pictures info
   register: unhealed
-  until: "unhealed.stdout_lines.count('Number of entries: 0') == 3"
-  retries: 720
+  until: "unhealed.stdout.count('Number of entries: 0') == 3"
+  retries: 120
   run_once: true
   changed_when: false
