@@ -122,7 +122,7 @@ x-galera: &galera
   GALERA_NODES: ${LAB_NET:-172.30.1}.182 ${LAB_NET:-172.30.1}.186
   GALERA_ARBITRATOR: ${LAB_NET:-172.30.1}.189
   GALERA_OPTIONS_FILE: ${GALERA_OPTIONS_FILE:-/deploy/cluster/galera.options}
-  # A slow node takes itself out of service; meanwhile a commit is on one disk only. See docs/cluster.md.
+  # A slow node takes itself out of service; meanwhile a commit is on one disk only. See lab/REFERENCE.md.
   SLOW_NODE_REMOVAL: ${SLOW_NODE_REMOVAL:-on}
   MARIADB_CONFIG: ${MARIADB_CONFIG:-galera.cnf}
   DB_NAME: carrinho

@@ -97,7 +97,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.server }} found a setting that can lose data; carrinho status names it'
+          summary: '{{ $labels.server }} found a setting that can lose data or stall writes; carrinho status names it'
           manual: docs/cluster.md#warnings
 
       - alert: CarrinhoPicturesUnavailable

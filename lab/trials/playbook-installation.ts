@@ -1,9 +1,10 @@
 import { join } from 'node:path'
 import { hasSucceeded, runOnHost, waitForBoot } from '../probes/playbook-hosts.ts'
-import type { ScenarioContext } from '../runner/context.ts'
+import { orUndefined, type ScenarioContext } from '../runner/context.ts'
 import { runDocker } from '../runner/docker.ts'
 import { PLAYBOOK_HOSTS } from '../runner/network.ts'
 import type { Operator } from '../runner/operator.ts'
+import { HOST_RECOVERY_TIMEOUT_MS } from '../runner/timeouts.ts'
 
 /** Serves the sample accounts from an embedded database, dumps that site, and prints its secret. */
 const OLD_SITE_SCRIPT = `export DATA_DIR=$(mktemp -d) HOST=127.0.0.1 DRAIN_MS=0
@@ -50,6 +51,7 @@ export async function installCluster(context: ScenarioContext, operator: Operato
     `${second.changed} changes in ${second.seconds} s`
   )
   await checkAccess(context, operator)
+  await checkServicesReturn(context)
 
   const dump = await runOnHost(
     context,
@@ -88,6 +90,34 @@ async function checkAccess(context: ScenarioContext, operator: Operator): Promis
     hasSucceeded(withTls) && !hasSucceeded(withoutTls) && hasSucceeded(replication),
     `with TLS: ${withTls}; without: ${withoutTls}; ${replication}`
   )
+}
+
+/** Checks that a host's services recover from a late mount, and from each other's crashes. */
+async function checkServicesReturn(context: ScenarioContext): Promise<void> {
+  const isServing = async () =>
+    (await context.lab.isHealthy('host03')) &&
+    hasSucceeded(
+      await runOnHost(
+        context,
+        'host03',
+        `nsenter -m -t $(systemctl show -P MainPID carrinho) test -w /srv/carrinho/.site-id`
+      )
+    )
+  for (const [fault, script] of Object.entries({
+    'a start before its picture folder is mounted': `systemctl stop carrinho-pictures; systemctl restart carrinho
+      until [ $(systemctl show -P ExecMainStatus carrinho) = 2 ]; do sleep 0.1; done; systemctl start carrinho-pictures`,
+    'a crash of the GlusterFS client': 'systemctl kill --signal=KILL carrinho-pictures; sleep 0.5',
+    'a crash of HAProxy': 'systemctl kill --signal=KILL haproxy; sleep 0.5',
+    'a crash of MariaDB': 'systemctl kill --signal=KILL mariadb; sleep 0.5'
+  })) {
+    await context.lab.exec('host03', ['sh', '-ec', script])
+    const ms = await orUndefined(context.waitFor(fault, HOST_RECOVERY_TIMEOUT_MS, isServing, 1_000))
+    context.check(
+      `a host serves again after ${fault}`,
+      ms !== undefined,
+      ms === undefined ? 'it does not' : `after ${ms} ms`
+    )
+  }
 }
 
 /** Checks that no playbook has printed a password, the session secret or a key. */

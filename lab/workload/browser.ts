@@ -76,12 +76,14 @@ const openRequest = (url: URL, options: ClientRequestArgs) =>
  * TCP's one second.
  */
 class BrowserAgent extends Agent {
-  /** Node requires this to match the URL's. */
+  /** Node reads these two properties of an agent. */
   readonly protocol: string
+  readonly defaultPort: number
 
   constructor(protocol: string) {
     super({ keepAlive: true, maxSockets: 6 })
     this.protocol = protocol
+    this.defaultPort = protocol === 'https:' ? 443 : 80
   }
 
   override createConnection(

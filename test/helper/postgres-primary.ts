@@ -14,7 +14,7 @@ export async function setPostgresSetting(url: string, name: string, value: strin
   await eventually(async () => assert.deepEqual(await query(`show ${name}`), [{ [name]: value }]))
 }
 
-/** Starts the server pg01 with a migrated database, which belongs to the unprivileged role of docs/cluster.md. */
+/** Starts the server pg01 with a migrated database, which belongs to the unprivileged role of docs/cluster-postgresql.md. */
 export async function startPostgresPrimary(t: TestCleanupScope, options: string[] = []) {
   const url = await startPerTestDatabaseServer(t, 'postgres', await createTempFolder(t), {
     options: ['--cluster_name=pg01', ...options]

@@ -96,8 +96,8 @@ export function createSqliteDialect(options: SqliteOptions): DatabaseDialect {
       withMigrationLock: (_report, work) => withTransaction(file, 'immediate', work)
     },
 
-    // carrinho chooses the embedded database's settings itself.
     inspectMembership: async () => undefined,
+    // carrinho chooses the embedded database's settings itself.
     inspectDurability: async () => ({ nodes: [SQLITE_NODE_NAME], clusterSize: 1, warnings: [], unknown: [] }),
     findSlowNodes: async () => [],
     causalReads: { total: 0, ms: 0 },
