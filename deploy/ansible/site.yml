@@ -35,6 +35,9 @@
   tasks:
     - name: Switch to the release
       ansible.builtin.file: { src: "{{ release }}", dest: /opt/carrinho, state: link }
+    - name: Switch to the settings
+      ansible.builtin.copy: { remote_src: true, src: /etc/carrinho/new.env, dest: /etc/carrinho.env, mode: "0600" }
+      diff: false
     - name: Restart the services
       ansible.builtin.include_tasks: tasks/restart.yml
       loop:
@@ -48,7 +51,7 @@
     - name: Wait until the web server is ready, which `journalctl -u carrinho` explains
       ansible.builtin.command: carrinho healthcheck --ready
       changed_when: false
-      retries: 60
+      retries: 30
       delay: 1
 
 - name: Finish

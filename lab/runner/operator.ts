@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { appendFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import type { ScenarioContext } from './context.ts'
@@ -65,7 +65,7 @@ export class Operator {
     await runDocker(['cp', file, `${this.#context.lab.container('operator')}:/root/${name}`])
   }
 
-  /** Runs a playbook with all the output that an operator can ask for, and appends that to ansible.log in the report. */
+  /** Runs a playbook with all the output that an operator can ask for, and adds that to ansible.log in the report. */
   async run(playbook: 'site' | 'recover', variables: Record<string, unknown> = {}): Promise<PlaybookRun> {
     const startedAt = Date.now()
     const command = `ansible-playbook -v --diff -i /root/inventory.json ${playbook}.yml -e '${JSON.stringify(variables)}'`
@@ -76,8 +76,8 @@ export class Operator {
       succeeded = false
       return error.output
     })
-    this.output += output
-    appendFileSync(join(this.#context.dir, 'ansible.log'), `$ ${command}\n${output}\n`)
+    this.output += `$ ${command}\n${output}\n`
+    writeFileSync(join(this.#context.dir, 'ansible.log'), this.output)
     const changed = [...output.matchAll(/ changed=(\d+) /g)].reduce((sum, [, count]) => sum + Number(count), 0)
     return { succeeded, changed, seconds: Math.round((Date.now() - startedAt) / 1000), output }
   }

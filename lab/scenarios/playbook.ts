@@ -1,3 +1,4 @@
+import { RELEASE_VERSION } from '../../src/shared/release.ts'
 import { checkFileDurability, findLongestStorageOutage } from '../checker/file-durability.ts'
 import { areHostsHealthy, type Fault } from '../faults/fault.ts'
 import { createSwitchOffFault } from '../faults/switch-off.ts'
@@ -133,13 +134,21 @@ async function replaceHost(context: ScenarioContext, operator: Operator, host: L
 
 async function upgrade(context: ScenarioContext, operator: Operator): Promise<void> {
   await operator.shell('echo table_open_cache=1000 >>../cluster/galera.cnf')
-  const { seconds, output } = await operator.apply('site', NEXT_PACKAGE)
-  const steps =
-    output.match(/wrote \S+before-upgrade|(?<="stdout": "(.*\\n)?)(applied|held back) 900\d/g)?.join(', ') ?? ''
+  const stopped = await operator.run('site', { ...NEXT_PACKAGE, carrinho_settings: { PORT: 22 } })
+  const untouched = await runOnHost(context, 'host02', 'carrinho --version; carrinho healthcheck --ready')
+  context.check(
+    'an upgrade stops at the first host that is not ready',
+    !stopped.succeeded && hasSucceeded(untouched) && untouched.startsWith(RELEASE_VERSION),
+    `host02: ${untouched}`
+  )
+  const resumed = await operator.apply('site', NEXT_PACKAGE)
+  const steps = [
+    ...new Set((stopped.output + resumed.output).match(/wrote \S+before-upgrade|(applied|held back) 900\d/g))
+  ].join(', ')
   context.check(
     'the upgrade dumps, migrates, and applies the held-back migration at its end',
-    /^wrote .*applied 9001, held back 9002, applied 9002$/.test(steps),
-    `${steps}, in ${seconds} s`
+    /^wrote \S+, applied 9001, held back 9002, applied 9002$/.test(steps),
+    `${steps}, in ${stopped.seconds} and ${resumed.seconds} s`
   )
   for (const host of PLAYBOOK_HOSTS) {
     const state = await runOnHost(context, host, "carrinho --version; mariadb -NBe 'select @@table_open_cache'")

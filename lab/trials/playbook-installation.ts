@@ -59,6 +59,9 @@ export async function installCluster(context: ScenarioContext, operator: Operato
     'systemctl is-active carrinho-dump.timer && systemctl start carrinho-dump && ls /var/backups/carrinho'
   )
   context.check('the nightly dump is scheduled, and works', hasSucceeded(dump) && /^carrinho-.*zip$/m.test(dump), dump)
+  // A restore leaves a gap in its lists' versions on purpose, and the final check allows none.
+  for (const email of ['ines@example.org', 'duarte@example.org'])
+    await lab.exec('host01', ['carrinho', 'user', 'delete', email, '--yes'])
 }
 
 /** Checks who reaches a host's ports, and that the database requires TLS. */

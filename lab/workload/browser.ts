@@ -66,10 +66,8 @@ interface RequestOptions {
 const SECOND_CONNECTION_AFTER_MS = 250
 
 /** The lab's sites have self-signed certificates. */
-const ANY_CERTIFICATE = { rejectUnauthorized: false }
-
 const openRequest = (url: URL, options: ClientRequestArgs) =>
-  url.protocol === 'https:' ? httpsRequest(url, { ...options, ...ANY_CERTIFICATE }) : httpRequest(url, options)
+  url.protocol === 'https:' ? httpsRequest(url, { ...options, rejectUnauthorized: false }) : httpRequest(url, options)
 
 /**
  * An agent that connects as browsers do, so that a packet lost on the way to a dead balancer costs 250 ms instead of
@@ -91,9 +89,13 @@ class BrowserAgent extends Agent {
     done?: (error: Error | null, socket: Duplex) => void
   ): undefined {
     const sockets = new Set<Socket>()
+    const isTls = this.protocol === 'https:'
     let settled = false
     const open = () => {
-      const socket = connect(options as TcpNetConnectOpts)
+      // Node rejects a connection that has unread data, such as the session tickets that follow a handshake of TLS 1.3.
+      const socket = isTls
+        ? connectTls({ ...(options as TcpNetConnectOpts), maxVersion: 'TLSv1.2' })
+        : connect(options as TcpNetConnectOpts)
       sockets.add(socket)
       socket.setTimeout(RESPONSE_TIMEOUT_MS, () =>
         socket.destroy(Object.assign(new Error('timeout'), { code: 'ETIMEDOUT' }))
@@ -106,14 +108,14 @@ class BrowserAgent extends Agent {
         done?.(error, socket)
       }
       socket.once('error', onError)
-      socket.once('connect', () => {
+      socket.once(isTls ? 'secureConnect' : 'connect', () => {
         socket.removeListener('error', onError)
         socket.setTimeout(0)
         if (settled) return void socket.destroy()
         settled = true
         clearTimeout(timer)
         for (const other of sockets) if (other !== socket) other.on('error', () => undefined).destroy()
-        done?.(null, this.protocol === 'https:' ? connectTls({ socket, ...ANY_CERTIFICATE }) : socket)
+        done?.(null, socket)
       })
     }
     const timer = setTimeout(open, SECOND_CONNECTION_AFTER_MS)

@@ -8,4 +8,4 @@ addresses: "{{ members | map('extract', hostvars, 'address') }}"
 release_folder: "/opt/carrinho-releases/{{ package_file.stat.checksum[:12] }}"
 release: "{{ release_folder }}/node_modules/carrinho"
 brick: /var/lib/carrinho-brick
-new_carrinho: node --env-file=/etc/carrinho.env {{ release }}/dist/cli.js
+new_carrinho: node --env-file=/etc/carrinho/new.env {{ release }}/dist/cli.js

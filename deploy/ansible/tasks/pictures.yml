@@ -63,13 +63,22 @@
       when: volume.stdout is not search('Status. Started')
       changed_when: true
 
-- name: Fill an empty brick from the others
-  ansible.builtin.shell:
-    cmd: |
-      gluster --mode=script volume reset-brick pictures {{ address }}:{{ brick }} start
-      gluster --mode=script volume reset-brick pictures {{ address }}:{{ brick }} {{ address }}:{{ brick }} commit force
-    creates: "{{ brick }}/.glusterfs"
+- name: Look into the brick
+  ansible.builtin.stat: { path: "{{ brick }}/.glusterfs" }
+  register: brick_content
+
+- name: Refill an empty brick
+  when: not brick_content.stat.exists
   throttle: 1
+  block:
+    - name: Restart GlusterFS, which recognises its own brick in a received volume only then
+      ansible.builtin.systemd_service: { name: glusterd, state: restarted }
+    - name: Let the other bricks heal it
+      ansible.builtin.shell: |
+        gluster --mode=script volume reset-brick pictures {{ address }}:{{ brick }} start &&
+        gluster --mode=script volume reset-brick pictures {{ address }}:{{ brick }} {{ address }}:{{ brick }} commit force
+      retries: 10
+      changed_when: true
 
 - name: Mount the volume
   ansible.builtin.systemd_service: { name: carrinho-pictures, enabled: true, state: started }

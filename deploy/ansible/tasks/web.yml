@@ -1,6 +1,6 @@
-- name: Write carrinho's settings
-  ansible.builtin.template: { src: carrinho.env.j2, dest: /etc/carrinho.env, mode: "0600" }
-  no_log: true
+# A server gets them only at its turn, so a wrong one cannot keep all hosts from starting.
+- name: Write the new settings
+  ansible.builtin.template: { src: carrinho.env.j2, dest: /etc/carrinho/new.env, mode: "0600" }
   diff: false
 
 - name: Wait until HAProxy reaches the database
