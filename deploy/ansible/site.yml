@@ -46,7 +46,7 @@
         - unit: galera-agent
           files: /usr/local/bin/galera-agent /etc/systemd/system/galera-agent.service
         - unit: carrinho
-          files: /opt/carrinho /etc/carrinho.env /etc/systemd/system/carrinho.service
+          files: /opt/carrinho /etc/carrinho.env /etc/systemd/system/carrinho.service /etc/systemd/system/carrinho.service.d/*
       loop_control: { loop_var: service, label: "{{ service.unit }}" }
     - name: Wait until the web server is ready, which `journalctl -u carrinho` explains
       ansible.builtin.command: carrinho healthcheck --ready

@@ -109,6 +109,8 @@ async function checkServicesReturn(context: ScenarioContext): Promise<void> {
   for (const [fault, script] of Object.entries({
     'a start before its picture folder is mounted': `systemctl stop carrinho-pictures; systemctl restart carrinho
       until [ $(systemctl show -P ExecMainStatus carrinho) = 2 ]; do sleep 0.1; done; systemctl start carrinho-pictures`,
+    'a start while the pictures are unavailable': `gluster --mode=script volume stop pictures; systemctl restart carrinho
+      until carrinho healthcheck --ready; do sleep 1; done; gluster volume start pictures`,
     'a crash of the GlusterFS client': 'systemctl kill --signal=KILL carrinho-pictures; sleep 0.5',
     'a crash of HAProxy': 'systemctl kill --signal=KILL haproxy; sleep 0.5',
     'a crash of MariaDB': 'systemctl kill --signal=KILL mariadb; sleep 0.5'

@@ -9,7 +9,7 @@
   retries: 30
   delay: 1
 
-- name: Count the accounts
+- name: Count the accounts, which fails if an existing site has lost its tables
   ansible.builtin.command: mariadb carrinho -NBe 'select count(*) from clientes'
   register: accounts
   run_once: true

@@ -3,7 +3,7 @@ import type { DbMembership } from '../dialect.ts'
 import { queryNamedValues } from './galera-nodes.ts'
 
 const VARIABLES_QUERY = `show global variables where variable_name in ('wsrep_on', 'wsrep_cluster_address')`
-const STATUS_QUERY = `show global status like 'wsrep_incoming_addresses'`
+const STATUS_QUERY = `show global status where variable_name in ('wsrep_incoming_addresses', 'wsrep_cluster_size')`
 const NAMES_QUERY = 'select node_uuid, node_name from mysql.wsrep_cluster_members'
 
 /** Returns the members of the Galera cluster, as one node sees them; undefined without Galera. */
@@ -18,6 +18,7 @@ export async function inspectGaleraMembership(connect: () => Promise<DbConnectio
     return toGaleraMembership({
       clusterAddress: variables.get('wsrep_cluster_address') ?? '',
       incomingAddresses: status.get('wsrep_incoming_addresses') ?? '',
+      size: Number(status.get('wsrep_cluster_size')),
       names: [...names.values()]
     })
   } finally {
@@ -28,8 +29,9 @@ export async function inspectGaleraMembership(connect: () => Promise<DbConnectio
 interface GaleraView {
   /** `wsrep_cluster_address`, which need not list an arbitrator. */
   clusterAddress: string
-  /** `wsrep_incoming_addresses`. An arbitrator's is empty, and that of a node that could not tell its own is AUTO. */
+  /** `wsrep_incoming_addresses`. An arbitrator's is empty or left out, and that of a node that could not tell its own is AUTO. */
   incomingAddresses: string
+  size: number
   names: string[]
 }
 
@@ -38,13 +40,14 @@ const stripPort = (address: string): string => address.replace(/:\d+$/, '')
 const describeAddress = (address: string): string =>
   address === '' ? 'an arbitrator' : address === 'AUTO' ? 'an unknown address' : stripPort(address)
 
-export function toGaleraMembership({ clusterAddress, incomingAddresses, names }: GaleraView): DbMembership {
-  const addresses = incomingAddresses.split(',')
+export function toGaleraMembership({ clusterAddress, incomingAddresses, size, names }: GaleraView): DbMembership {
+  const nodeAddresses = incomingAddresses.split(',').filter(Boolean)
+  const addresses = Array.from({ length: size }, (_, index) => nodeAddresses[index] ?? '')
   const currentNames = names.length === addresses.length ? names : []
   const configured = [...new Set(clusterAddress.replace(/^gcomm:\/\/|\?.*/g, '').match(/[^,\s]+/g))]
   const present = new Set([...addresses.map(stripPort), ...currentNames])
   // An arbitrator that is not listed must not make up for the last node's only partner.
-  const isAlone = configured.length > 1 && addresses.filter(address => address !== '').length === 1
+  const isAlone = configured.length > 1 && nodeAddresses.length === 1
   return {
     members: (currentNames.length > 0 ? currentNames : addresses.map(describeAddress)).toSorted(),
     missingCount: Math.max(configured.length - addresses.length, isAlone ? 1 : 0),

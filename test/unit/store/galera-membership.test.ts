@@ -2,8 +2,12 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { toGaleraMembership } from '../../../src/store/drivers/galera-membership.ts'
 
-const inspect = (nodes: string, incomingAddresses: string, names: string[] = []) =>
-  toGaleraMembership({ clusterAddress: `gcomm://${nodes}`, incomingAddresses, names })
+const inspect = (
+  nodes: string,
+  incomingAddresses: string,
+  names: string[] = [],
+  size = incomingAddresses.split(',').length
+) => toGaleraMembership({ clusterAddress: `gcomm://${nodes}`, incomingAddresses, size, names })
 
 describe('the members of a Galera cluster', () => {
   test('are given by address without their names, and the missing one by its configured address', () => {
@@ -25,6 +29,14 @@ describe('the members of a Galera cluster', () => {
   test('are complete with an arbitrator, whether or not it is configured', () => {
     for (const nodes of ['', '10.0.0.1,10.0.0.2', '10.0.0.1,10.0.0.2,10.0.0.3'])
       assert.equal(inspect(nodes, '10.0.0.1:0,,10.0.0.2:0').missingCount, 0, nodes)
+  })
+
+  test('include an arbitrator whose empty address Galera has left out', () => {
+    assert.deepEqual(inspect('10.0.0.1,10.0.0.2,10.0.0.3', '10.0.0.1:0,10.0.0.2:0', [], 3), {
+      members: ['10.0.0.1', '10.0.0.2', 'an arbitrator'],
+      missingCount: 0,
+      candidates: ['10.0.0.3']
+    })
   })
 
   test('lack a node if only an arbitrator is left beside the other', () => {
