@@ -103,7 +103,7 @@ async function checkServicesReturn(context: ScenarioContext): Promise<void> {
       await runOnHost(
         context,
         'host03',
-        `nsenter -m -t $(systemctl show -P MainPID carrinho) test -w /srv/carrinho/.site-id`
+        `runuser -u carrinho -- test -w /proc/$(systemctl show -P MainPID carrinho)/root/srv/carrinho/.site-id`
       )
     )
   for (const [fault, script] of Object.entries({

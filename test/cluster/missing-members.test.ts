@@ -6,12 +6,12 @@ import { startTestHaproxy } from '../helper/haproxy.ts'
 import { startPostgresPrimary, startPostgresStandby } from '../helper/postgres-primary.ts'
 import type { TestServer } from '../helper/test-server.ts'
 import {
+  buildDatabaseHaproxyConfig,
   createTestDatabase,
   eventually,
   extractVisibleText,
   forEachEngine,
   queryDatabaseAtUrl,
-  reserveFreePort,
   runCliInChildProcess,
   sendTestRequest,
   skipWithoutHaproxy,
@@ -63,20 +63,7 @@ forEachEngine(
     })
 
     test('may lack quorum if their balancer has no usable node', { skip: skipWithoutHaproxy() }, async t => {
-      const nodePort = await reserveFreePort()
-      const balancer = await startTestHaproxy(
-        t,
-        ({ port }) => `
-defaults
-  mode tcp
-  timeout connect 1s
-  timeout client 1m
-  timeout server 1m
-listen database
-  bind 127.0.0.1:${port}
-  server one 127.0.0.1:${nodePort} disabled
-`
-      )
+      const balancer = await startTestHaproxy(t, ({ port }) => buildDatabaseHaproxyConfig(port, []))
       const DB_HOST = `mysql://carrinho:password@127.0.0.1:${balancer.port}/carrinho`
       const { code, stderr } = await runCliInChildProcess(['status'], { DB_HOST })
       assert.equal(code, 1)

@@ -4,4 +4,6 @@ set -eu
 [ ! -s /etc/lab-ca.pem ] || echo cafile=/etc/lab-ca.pem >/root/.npmrc
 umount --recursive /sys/fs/cgroup
 mount -t cgroup2 cgroup2 /sys/fs/cgroup
+# Outside a container systemd does this itself, so that a running service sees later mounts.
+mount --make-rshared /
 exec /sbin/init
