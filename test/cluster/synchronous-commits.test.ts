@@ -117,6 +117,8 @@ forEachEngine(
 
         test('without the standby, readers keep reading, few commits wait, and writes resume with it', async t => {
           const env = { ...(await start(t)), DB_POOL: String(POOL_SIZE), DB_STATEMENT_MS: '500', DRAIN_MS: '0' }
+          // `status` would report the server that this test killed on an earlier route.
+          await primary.query('delete from servers')
           const server = await startTestServerProcess(t, env)
           const client = await createSignedInClient(t, server)
           await client.addItem({ tipo: 'Leite' })
