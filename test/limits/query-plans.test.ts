@@ -376,6 +376,8 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await servers.heartbeat(db, { id: 'a', name: 'web01', address: '', release: '', seenAt: now })
   await servers.findSeenSince(db, now)
   await servers.findDetailsSeenSince(db, now)
+  await servers.findLastSeenBetween(db, now - 1, now)
+  await servers.removeSeenBefore(db, now, 'web01')
   await servers.remove(db, 'a')
 
   const token = { id: 'a', accountId: id, hash: 'a', name: '', scope: 'read' as const }
