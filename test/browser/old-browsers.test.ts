@@ -76,9 +76,10 @@ describe('the oldest supported browsers (emulated)', BROWSER_SUITE_OPTIONS, () =
       allowsNetworkErrors: true
     })
     await proxy.cut()
-    await addItemViaQuickEntry(page, milk)
+    // The removal comes first, because a failed addition moves the rows, and the list cancels a tap on a moving row.
     await clickRemoveItem(page, 'Sal')
     await page.locator('#items .going', { hasText: 'Sal' }).waitFor()
+    await addItemViaQuickEntry(page, milk)
     await page.locator('#items .unsent', { hasText: 'Leite' }).waitFor()
     await proxy.restore()
     await expectListRows(page, ['6 Leite Mercado'])
