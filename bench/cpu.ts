@@ -8,6 +8,7 @@ const TICK_MS = 10
 
 interface ProcessStat {
   name: string
+  isRunning: boolean
   parentPid: number
   /** CPU time of all the process's threads. */
   ownMs: number
@@ -27,6 +28,7 @@ function readStat(pid: number): ProcessStat | undefined {
   const [user = 0, system = 0, endedUser = 0, endedSystem = 0] = fields.slice(11, 15)
   return {
     name,
+    isRunning: rest.startsWith('R'),
     parentPid: fields[1] ?? 0,
     ownMs: (user + system) * TICK_MS,
     exitedChildrenMs: (endedUser + endedSystem) * TICK_MS
@@ -56,6 +58,9 @@ export async function waitUntilProcessIdle(pid: number | undefined): Promise<voi
   }
 }
 
+/** Returns the CPU time of this process's children that have exited. */
+export const readExitedChildrenCpuMs = (): number => readStat(process.pid)?.exitedChildrenMs ?? 0
+
 export const getProcessName = (pid: number): string | undefined => readStat(pid)?.name
 export const getParentPid = (pid: number): number | undefined => readStat(pid)?.parentPid
 
@@ -63,7 +68,7 @@ export const getParentPid = (pid: number): number | undefined => readStat(pid)?.
 type ThreadCpuTimes = ReadonlyMap<string, number>
 
 function readThreadCpuTimes(pid: number): ThreadCpuTimes {
-  const children = readdirSync('/proc').filter(name => /^\d+$/.test(name) && readStat(Number(name))?.parentPid === pid)
+  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? []
   return new Map([String(pid), ...children].flatMap(readThreadTimes))
 }
 
@@ -71,13 +76,12 @@ function readThreadCpuTimes(pid: number): ThreadCpuTimes {
 const getCpuMsBetween = (before: ThreadCpuTimes, after: ThreadCpuTimes): number =>
   [...after].reduce((sum, [thread, ms]) => sum + ms - (before.get(thread) ?? 0), 0)
 
+const readThreadMs = (pid: number | string, thread = pid): number =>
+  Number.parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8'), 10) / 1e6
+
 function readThreadTimes(pid: string): [string, number][] {
-  const folder = `/proc/${pid}/task`
   try {
-    return readdirSync(folder).map(thread => {
-      const [ns = 0] = readFileSync(`${folder}/${thread}/schedstat`, 'utf8').split(' ').map(Number)
-      return [thread, ns / 1e6]
-    })
+    return readdirSync(`/proc/${pid}/task`).map(thread => [thread, readThreadMs(pid, thread)])
   } catch {
     return []
   }
@@ -104,6 +108,25 @@ export async function measureCpuCost(
     ({ pid, before }) => getCpuMsBetween(before, readThreadCpuTimes(pid)) / count
   )
   return { webMs, databaseMs, totalMs: webMs + databaseMs }
+}
+
+/**
+ * Returns the CPU time of one request, until the work that follows its response has ended. It counts the database and
+ * the web server's main thread, because the compiler's threads would swamp so short a measurement.
+ */
+export async function measureRequestCpuMs<Result>(
+  { webPid, databasePid }: { webPid: number; databasePid?: number | undefined },
+  send: () => Promise<Result>
+): Promise<{ cpuMs: number; result: Result }> {
+  const readDatabase = (): ThreadCpuTimes => (databasePid === undefined ? new Map() : readThreadCpuTimes(databasePid))
+  const [webBefore, databaseBefore] = [readThreadMs(webPid), readDatabase()]
+  const result = await send()
+  let webAfter: number
+  do {
+    webAfter = readThreadMs(webPid)
+    await sleep(1)
+  } while (readStat(webPid)?.isRunning || readThreadMs(webPid) > webAfter)
+  return { cpuMs: webAfter - webBefore + getCpuMsBetween(databaseBefore, readDatabase()), result }
 }
 
 /** Returns the CPU time that `work` takes in this process. */

@@ -186,7 +186,7 @@ export async function generateItems(db: BenchDatabase, from: number, accounts: n
 
 /** Updates the query planner's statistics, as a database server eventually does by itself. */
 export async function analyzeTables(db: BenchDatabase): Promise<void> {
-  const tables = 'clientes, compras, lists, changes, sessions'
+  const tables = 'clientes, compras, lists, changes, sessions, purchases, remembered'
   if (db.engine === 'mariadb') await db.run(`analyze table ${tables}`)
   if (db.engine === 'postgres') await db.run(`vacuum analyze ${tables}`)
 }

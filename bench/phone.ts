@@ -13,7 +13,7 @@ import { BenchHttpClient } from './visitor.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 15)
 const ACCOUNT_EMAIL = 'phone@example.org'
-const CPU_SLOWDOWN = 4
+export const CPU_SLOWDOWN = 4
 const NETWORK_CONDITIONS = {
   latency: 400,
   downloadThroughput: 400_000 / 8,
@@ -50,11 +50,16 @@ interface VisitMetrics {
   threadMs: number
 }
 
+export const launchBenchBrowser = (): Promise<Browser> =>
+  chromium.launch({
+    executablePath: process.env.CARRINHO_TEST_CHROMIUM,
+    args: ['--no-sandbox', '--disable-background-networking']
+  })
+
 export async function benchmarkPhonePageLoads(url: string, db: BenchDatabase): Promise<void> {
   await insertItems(db, await insertAccount(db, ACCOUNT_EMAIL), 30)
   const visitor = await new BenchHttpClient(url).logIn(ACCOUNT_EMAIL)
-  const executablePath = process.env.CARRINHO_TEST_CHROMIUM
-  const browser = await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-background-networking'] })
+  const browser = await launchBenchBrowser()
   const names = ['first', 'second', 'third'] as const
   const visits = names.map((): VisitMetrics[] => [])
   try {
@@ -154,7 +159,7 @@ async function measureVisit(context: BrowserContext, url: string): Promise<Visit
   }
 }
 
-async function getMainThreadMs(devtools: CDPSession): Promise<number> {
+export async function getMainThreadMs(devtools: CDPSession): Promise<number> {
   const { metrics } = await devtools.send('Performance.getMetrics')
   return 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN)
 }

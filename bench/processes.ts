@@ -12,10 +12,10 @@ import { registerTestCleanup, type TestCleanupScope } from '../test/helper/scope
 const root = fileURLToPath(new URL('..', import.meta.url))
 const START_TIMEOUT_MS = 60_000
 /**
- * Environment variables that lift the write, page and history limits, because the benchmarks send requests as fast as
+ * Environment variables that lift the limits on requests and on history, because the benchmarks send requests as fast as
  * they can with one account.
  */
-const NO_LIMITS = { WRITE_LIMIT: '1000000', PAGE_LIMIT: '1000000', HISTORY_LIMIT_MB: '0' }
+export const NO_LIMITS = { WRITE_LIMIT: '1000000', PAGE_LIMIT: '1000000', API_LIMIT: '1000000', HISTORY_LIMIT_MB: '0' }
 
 /** The V8 flags and glibc settings with which Node is started. */
 export interface RuntimeSettings {

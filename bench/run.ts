@@ -9,12 +9,12 @@ import { runWithCleanup } from './scope.ts'
 
 /** The benchmarks that only run alone. Each gets the remaining arguments. */
 const STANDALONE_BENCHMARKS = new Map<string, (scope: TestCleanupScope, args: string[]) => Promise<void>>([
+  ['routes', async (_, args) => (await import('./routes/run.ts')).benchmarkRoutes(args)],
   ['lists', async (scope, args) => (await import('./lists.ts')).runListBenchmarks(scope, args)],
   ['text', async scope => (await import('./lists.ts')).benchmarkListAsText(scope)],
   ['inputs', async scope => (await import('./inputs.ts')).benchmarkWorstCaseInputs(scope)],
   ['stalls', async (scope, args) => (await import('./stalls.ts')).benchmarkStalls(scope, args)],
   ['caldav', async scope => (await import('./caldav.ts')).benchmarkCalDav(scope)],
-  ['purchases', async scope => (await import('./purchases.ts')).benchmarkPurchases(scope)],
   ['archive', async (scope, args) => (await import('./archive.ts')).benchmarkArchive(scope, args)],
   ['outbox', async scope => (await import('./outbox.ts')).benchmarkOutbox(scope)],
   ['live', runLiveBenchmark],

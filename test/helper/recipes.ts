@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import type { SimulatedFormSubmission } from '../../lab/workload/browser.ts'
 import { getHtmlFormByAction } from '../../lab/workload/forms.ts'
+import type { TestClient } from './client.ts'
 import { decodeHtmlEntities, extractVisibleText, findHtmlTagAttributes } from './html.ts'
 import type { TestList } from './lists.ts'
 import { describeRow } from './one-row-cases.ts'
@@ -54,7 +55,7 @@ export const readRowRecipes = (html: string): Record<string, string> =>
     )
   )
 
-export function postSubmission(user: TestList['user'], { path, form }: SimulatedFormSubmission) {
+export function postSubmission(user: TestClient, { path, form }: SimulatedFormSubmission) {
   const fields = Object.entries(form).flatMap(([name, values]) =>
     [values].flat().map((value): [string, string] => [name, value])
   )
