@@ -1,9 +1,11 @@
 /** A proxy that records what each request costs, so that any client can be measured. */
 import type { IncomingMessage } from 'node:http'
 import { buffer } from 'node:stream/consumers'
+import { createFairQueue } from '../../src/shared/fair-queue.ts'
 import { startMockHttpServer } from '../../test/helper/mock-http.ts'
 import { sendTestRequest, type TestRequestHeaders } from '../../test/helper/requests.ts'
 import type { TestCleanupScope } from '../../test/helper/scope.ts'
+import { TIMEOUTS } from '../../test/helper/timeouts.ts'
 import { measureRequestCpuMs } from '../cpu.ts'
 import { createRouteFinder, formatRoute, type Route } from './route-table.ts'
 
@@ -40,7 +42,9 @@ async function forward(url: string, request: IncomingMessage, body: Buffer) {
   return sendTestRequest(url + request.url, { method, headers: request.headers as TestRequestHeaders, body })
 }
 
-/** Clients must send one request at a time. */
+/** All meters share it, so the sites take turns at each request, and other load on the machine affects them alike. */
+const waitForTurn = createFairQueue(1, TIMEOUTS.response)
+
 export async function startMeter(
   scope: TestCleanupScope,
   server: MeteredServer,
@@ -51,7 +55,9 @@ export async function startMeter(
   const variants = new Map<string, string>()
   const { url } = await startMockHttpServer(scope, async (request, response) => {
     const body = await buffer(request)
-    const { cpuMs, result } = await measureRequestCpuMs(server, () => forward(server.url, request, body))
+    const { cpuMs, result } = await waitForTurn('request', () =>
+      measureRequestCpuMs(server, () => forward(server.url, request, body))
+    )
     const found = findRoute(request.method as string, request.url as string)
     if (found) {
       const route = formatRoute(found)

@@ -45,8 +45,7 @@ export const ACTIVITIES: Activity[] = [
 /** These cannot be repeated at once, so they have one round of their own. */
 export const FINAL_ACTIVITIES = [announceShopping, deleteAccounts]
 
-export function assertEveryRouteMeasured(routes: readonly Route[], samples: readonly Sample[]): void {
+export function listUnmeasuredRoutes(routes: readonly Route[], samples: readonly Sample[]): string[] {
   const measured = new Set(samples.map(({ route }) => route))
-  const missing = routes.map(formatRoute).filter(route => !measured.has(route))
-  if (missing.length > 0) throw new Error(`no activity in bench/routes calls ${missing.join(', ')}`)
+  return routes.map(formatRoute).filter(route => !measured.has(route))
 }

@@ -3,21 +3,19 @@
  * are `requests`, `commands` and `scripts`, or single activities of round.ts.
  * Each site has its own database and web server, and they take turns.
  */
-import { createTempFolder, registerTestCleanup, type TestCleanupScope } from '../../test/helper/scope.ts'
-import { waitUntilProcessIdle } from '../cpu.ts'
-import { BENCH_ENGINES, type BenchEngine, createBenchDatabase } from '../database.ts'
-import { analyzeTables } from '../fill.ts'
+import { registerTestCleanup, type TestCleanupScope } from '../../test/helper/scope.ts'
+import { BENCH_ENGINES, type BenchEngine } from '../database.ts'
 import { launchBenchBrowser } from '../phone.ts'
-import { runCliForBench, startBenchDependencies, startBenchServer } from '../processes.ts'
+import { startBenchDependencies } from '../processes.ts'
 import { runWithCleanup } from '../scope.ts'
-import { getAgedSiteArchive, getFamilyAccount, SITE_AGES, type SiteAge } from './aged-site.ts'
+import { getFamilyAccount, SITE_AGES } from './aged-site.ts'
 import { measureCommands } from './commands.ts'
-import { type OutsideServices, openHousehold, resetItems, startOutsideServices } from './household.ts'
-import { type Sample, startMeter } from './meter.ts'
+import { resetItems } from './household.ts'
+import type { Sample } from './meter.ts'
 import { reportRoutes } from './report.ts'
-import { ACTIVITIES, type Activity, assertEveryRouteMeasured, FINAL_ACTIVITIES } from './round.ts'
-import { type Route, readRouteTable } from './route-table.ts'
+import { ACTIVITIES, type Activity, FINAL_ACTIVITIES, listUnmeasuredRoutes } from './round.ts'
 import { measureScripts } from './scripts.ts'
+import { type MeasuredSite, runRound, startSite, startSurroundings } from './site.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 5)
 /** A round adds a few hundred changes, so each gets a fresh family. One more warms up, and one serves the other parts. */
@@ -25,35 +23,6 @@ const FRESH_FAMILIES = ROUNDS + 2
 /** Commands and scripts take seconds each. */
 const SLOW_ROUNDS = Math.min(ROUNDS, 3)
 const PARTS = ['commands', 'scripts', 'requests']
-
-type MeasuredSite = Awaited<ReturnType<typeof startSite>>
-
-async function startSite(
-  scope: TestCleanupScope,
-  engine: BenchEngine,
-  age: SiteAge,
-  { outside, routes }: { outside: OutsideServices; routes: Route[] }
-) {
-  const families = age === SITE_AGES[0] ? FRESH_FAMILIES : 1
-  const db = await createBenchDatabase(scope, engine, `trips_${age.trips}`)
-  Object.assign(db.env, outside.env, { FILES_DIR: await createTempFolder(scope) })
-  await runCliForBench(['restore', await getAgedSiteArchive(age, families)], db.env)
-  await analyzeTables(db)
-  await waitUntilProcessIdle(db.pid)
-  const server = await startBenchServer(scope, { ...db.env, TRUST_PROXY: '127.0.0.1' })
-  const meter = await startMeter(scope, { url: server.url, webPid: server.pid, databasePid: db.pid }, routes)
-  const setting = { scope, site: { url: meter.url, database: db }, meter, routes, outside }
-  const rounds: Sample[][] = []
-  return { db, server, meter, rounds, openFamily: (index: number) => openHousehold(setting, index % families) }
-}
-
-/** Lets the sites take turns at each activity. Returns the samples of each site. */
-async function runRound(sites: readonly MeasuredSite[], family: number, activities: readonly Activity[]) {
-  const households = []
-  for (const site of sites) households.push(await site.openFamily(family))
-  for (const activity of activities) for (const household of households) await activity(household)
-  return sites.map(({ meter }) => meter.take())
-}
 
 async function measureRequests(sites: readonly MeasuredSite[], activities: readonly Activity[]): Promise<void> {
   const record = (samples: Sample[][]) => sites.map(({ rounds }, index) => rounds.push(samples[index] ?? []))
@@ -77,10 +46,10 @@ async function measurePhones(scope: TestCleanupScope, sites: readonly MeasuredSi
 
 async function measureEngine(scope: TestCleanupScope, engine: BenchEngine, parts: readonly string[]): Promise<void> {
   if (engine !== 'sqlite') await startBenchDependencies(scope, [engine])
-  const outside = await startOutsideServices(scope)
-  const routes = await readRouteTable({ ...outside.env, FILES_DIR: await createTempFolder(scope) })
+  const surroundings = await startSurroundings(scope)
   const sites: MeasuredSite[] = []
-  for (const age of SITE_AGES) sites.push(await startSite(scope, engine, age, { outside, routes }))
+  for (const age of SITE_AGES)
+    sites.push(await startSite(scope, engine, age, age === SITE_AGES[0] ? FRESH_FAMILIES : 1, surroundings))
   for (let round = 0; parts.includes('commands') && round < SLOW_ROUNDS; round++)
     for (const { db, rounds } of sites) rounds.push(await measureCommands(db, getFamilyAccount('Ana', 0).email))
   // The scripts get the same answers from every engine.
@@ -89,7 +58,8 @@ async function measureEngine(scope: TestCleanupScope, engine: BenchEngine, parts
   if (named.length > 0) await measureRequests(sites, [resetItems, ...named])
   if (parts.includes('requests')) {
     await measureRequests(sites, ACTIVITIES)
-    assertEveryRouteMeasured(routes, sites[0]?.rounds.flat() ?? [])
+    const missing = listUnmeasuredRoutes(surroundings.routes, sites[0]?.rounds.flat() ?? [])
+    if (missing.length > 0) throw new Error(`no activity in bench/routes calls ${missing.join(', ')}`)
   }
   reportRoutes(
     engine,

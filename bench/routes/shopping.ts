@@ -2,7 +2,7 @@
 import { scrapeHtmlForms } from '../../lab/workload/forms.ts'
 import { TestClient } from '../../test/helper/client.ts'
 import { findHtmlTagAttributes } from '../../test/helper/html.ts'
-import { getRecipes } from '../../test/helper/recipes.ts'
+import { getRecipes, listPicked } from '../../test/helper/recipes.ts'
 import { createShareTokenViaApi } from '../../test/helper/sharing.ts'
 import { buildMultipartForm, generateTestJpeg } from '../../test/helper/uploads.ts'
 import { findRowId, type Household, readBody } from './household.ts'
@@ -61,7 +61,9 @@ export async function goShopping({ ana, rui, meter }: Household): Promise<void> 
   await meter.asVariant('GET /listas/:list/sugestoes', 'right after a trip', () =>
     readBody(ana.user.getJson(`${ana.base}/sugestoes?q=ch`))
   )
-  await (await anaTab.open('habituais')).press('habituais/repetir')
+  // A busier family's last week has more items, so each repeats the same number.
+  const picked = listPicked((await anaTab.open('habituais')).html) as string[]
+  await anaTab.press('habituais/repetir', { picked: picked.slice(0, 10) })
   await (await anaTab.open('compras')).press('compras/apagar')
 }
 

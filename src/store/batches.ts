@@ -23,9 +23,10 @@ export interface DbRowBatch<Row> {
  */
 export async function selectSizeLimitedBatch<Row extends { bytes: number }>(
   probe: (limit: number) => PromiseLike<Row[]>,
-  maxRows: number
+  maxRows: number,
+  firstProbeRows = FIRST_PROBE_ROWS
 ): Promise<DbRowBatch<Row>> {
-  for (let probeSize = FIRST_PROBE_ROWS; ; probeSize *= PROBE_GROWTH) {
+  for (let probeSize = firstProbeRows; ; probeSize *= PROBE_GROWTH) {
     const limit = Math.min(probeSize, maxRows + 1)
     const found = await probe(limit)
     const rows: Row[] = []

@@ -353,6 +353,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
   await db.transaction(tx => purchases.advance(tx, id, cursor, { version: cursor.version + 1, changedIn: 1 }, update))
   await purchases.findLatest(db, id, { after: 0, upTo: 10, beforeId: purchase.id, limit: 10 })
   await purchases.findVersion(db, id, purchase.id)
+  await purchases.listTickTimes(db, id, 1)
   await payments.findBetween(db, id, 0, 1, 2)
   await payments.find(db, id, 't')
   await payments.hasAny(db, id)
@@ -516,6 +517,7 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
     await recipes.recordUse(tx, list, recipe.id, choices)
     await recipes.find(tx, list, recipe.id)
     await recipes.findAll(tx, list)
+    await recipes.findByIds(tx, list, [recipe.id])
     await recipes.findSummaries(tx, list)
     await recipes.remove(tx, list, recipe.id)
     const todo = { listId: list.id, itemId: item.id, checkedAt: now }

@@ -7,6 +7,7 @@ import { formIdempotencyKey, rejectAction, rejectForm } from '../../http/respons
 import { type FormErrors, NO_ERRORS, sendRedirect, sendRejection } from '../../http/response/respond.ts'
 import { presentThisWeek } from '../../http/response/this-week.ts'
 import type { Language, MessageKey } from '../../i18n/index.ts'
+import { cacheByLanguage } from '../../i18n/languages.ts'
 import { hasRole } from '../../lists/access.ts'
 import { type ChangeApplied, isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
@@ -20,10 +21,12 @@ import type { KeptRecipe } from '../../model/recipes/recipe.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
+import { memoize } from '../../shared/memoize.ts'
 import { readIngredients } from '../../text/recipes/ingredients.ts'
 
 const PATH = '/receitas'
 const MAX_SUMMARIZED_LINES = 10
+const MAX_CACHED_SUMMARIES = 1000
 const buttonForm: AnyFormDefinition = { fields: {}, hidden: ['operation', 'version'] }
 
 type RecipeRoute = { Params: { recipe?: string }; Querystring: RawFormValues }
@@ -42,10 +45,14 @@ const toFormValues = ({ title, url, servings, ingredients, method }: KeptRecipe)
   ingredients: ingredients.join('\n')
 })
 
+/** The names depend on the reader's language and on the release, so they are not stored. */
+const getProductNamer = cacheByLanguage(language =>
+  memoize(text => readIngredients(text.split('\n'), language).entries.map(({ name }) => name), MAX_CACHED_SUMMARIES)
+)
+
 /** Names the products of a recipe's first lines, without their amounts. */
 function summarizeIngredients({ ingredients }: KeptRecipe, language: Language): string {
-  const { entries } = readIngredients(ingredients.slice(0, MAX_SUMMARIZED_LINES), language)
-  const names = new Set(entries.map(({ name }) => name))
+  const names = new Set(getProductNamer(language)(ingredients.slice(0, MAX_SUMMARIZED_LINES).join('\n')))
   return [...names, ...(ingredients.length > MAX_SUMMARIZED_LINES ? ['…'] : [])].join(', ')
 }
 

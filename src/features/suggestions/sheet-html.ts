@@ -6,6 +6,7 @@ import { toShopQuery } from '../../http/request/shop-query.ts'
 import type { FormErrors } from '../../http/response/respond.ts'
 import { presentThisWeek, toRecipeJson } from '../../http/response/this-week.ts'
 import { getTranslatorForLanguage, type Language } from '../../i18n/index.ts'
+import { cacheByLanguage } from '../../i18n/languages.ts'
 import { formatTimeAgo } from '../../i18n/time-ago.ts'
 import type { ItemService, NewItem } from '../../lists/items/service.ts'
 import { getProductKey } from '../../lists/product-key.ts'
@@ -27,11 +28,13 @@ import { generateRandomId } from '../../shared/crypto.ts'
 import { notFoundError } from '../../shared/errors.ts'
 import { type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { groupBy } from '../../shared/group-by.ts'
+import { memoize } from '../../shared/memoize.ts'
 import { formatItemAsQuickEntry } from '../../text/exports/format.ts'
 import { buildSheetUrl, type SheetState, toSheetFields, toTileId } from './sheet-state.ts'
 
 /** More recipes at the top would push the regulars out of sight. */
 const RECENT_RECIPE_COUNT = 6
+const MAX_CACHED_ENTRIES = 2000
 
 export interface TileSheetDeps {
   itemService: ItemService
@@ -50,8 +53,13 @@ function formatHeading({ key }: TileSection, names: AisleNames, language: Langua
 const findGroceriesKey = (sections: readonly TileSection[]): string | undefined =>
   sections[0]?.key === 'other' ? sections.find(({ key }) => key === 'otherLists' || key === 'produce')?.key : undefined
 
+/** Writing an entry includes parsing it, and every sheet has the same few hundred common products. */
+const getEntryFormatter = cacheByLanguage(language =>
+  memoize(json => formatItemAsQuickEntry({ note: '', done: false, ...JSON.parse(json) }, language), MAX_CACHED_ENTRIES)
+)
+
 const toEntry = ({ name, thousandths, unit, shop }: PurchasedItem, language: Language): string =>
-  formatItemAsQuickEntry({ name, thousandths, unit, shop, note: '', done: false }, language)
+  getEntryFormatter(language)(JSON.stringify({ name, thousandths, unit, shop }))
 
 /** In a shop's view, a tile adds its product for any shop, so one tile is enough. */
 const withoutShops = (products: readonly TileProduct[], language: Language): TileProduct[] =>

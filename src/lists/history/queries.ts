@@ -28,6 +28,9 @@ import { parseChangeDetail } from '../frozen-formats.ts'
 
 /** The maximum number of changes in a batch, however small they are. */
 const BATCH_ROWS = 500
+/** Most searches end within the latest changes, so their batches start small and grow. */
+const FIRST_BATCH_ROWS = 8
+const BATCH_GROWTH = 4
 /** About how many characters of a change describe a short item. */
 const MIN_STORED_ITEM_LENGTH = 150
 
@@ -90,11 +93,17 @@ async function findRow(db: Db, listId: number, version: number) {
 }
 
 /** Reads the latest changes that match, as many as fit into a batch. The condition must select one list. */
-async function readBatch(db: Db, condition: SQL | undefined, maxRows: number): Promise<DbRowBatch<ChangeWithAuthor>> {
+async function readBatch(
+  db: Db,
+  condition: SQL | undefined,
+  maxRows: number,
+  firstProbeRows?: number
+): Promise<DbRowBatch<ChangeWithAuthor>> {
   const sizes = { version: changes.version, bytes: byteLengthSql(changes.detail) }
   const { rows, hasMore } = await selectSizeLimitedBatch(
     limit => db.select(sizes).from(changes).where(condition).orderBy(desc(changes.version)).limit(limit),
-    maxRows
+    maxRows,
+    firstProbeRows
   )
   const [latest, earliest] = [rows[0], rows.at(-1)]
   if (!latest || !earliest) return { rows: [], hasMore: false }
@@ -180,10 +189,11 @@ export const historyQueries = {
       kinds && inArray(changes.kind, kinds),
       maxChangeSize === undefined ? undefined : lte(byteLengthSql(changes.detail), maxChangeSize)
     )
-    let [cursor, rowsLeft, sizeLeft] = [before, maxRows, maxSize]
+    let [cursor, rowsLeft, sizeLeft, batchRows] = [before, maxRows, maxSize, FIRST_BATCH_ROWS]
     while (cursor > after + 1) {
       const condition = and(isBetween(listId, { after, before: cursor }), isWanted)
-      const { rows, hasMore } = await readBatch(db, condition, Math.min(rowsLeft, BATCH_ROWS))
+      const { rows, hasMore } = await readBatch(db, condition, Math.min(rowsLeft, batchRows), batchRows + 1)
+      batchRows = Math.min(rows.length * BATCH_GROWTH, BATCH_ROWS)
       for (const change of rows) {
         yield change
         cursor = change.version

@@ -40,6 +40,10 @@ interface ItemAuthors {
 
 type Author = Pick<ChangeWithAuthor, 'accountId' | 'who'>
 
+/** Ids rise, so no change before one that created this item or an older one can concern it. */
+const createsItemUpTo = ({ kind, detail }: HistoryChange, id: number): boolean =>
+  (kind === 'add' || kind === 'copy') && detail.items.some(entry => entry.before === null && entry.id <= id)
+
 export type HistoryService = ReturnType<typeof createHistoryService>
 
 export function createHistoryService(store: ListStore) {
@@ -125,12 +129,11 @@ export function createHistoryService(store: ListStore) {
       let added: Author | undefined
       let edited: Author | undefined
       for await (const change of search(db, list, { before: version + 1, itemId: id })) {
-        const item = change.detail.items.find(entry => entry.id === id)
-        if (!item || item.after === null) continue
+        const item = change.detail.items.find(entry => entry.id === id && entry.after !== null)
         const author = { accountId: change.accountId, who: change.who }
         // The earliest addition wins: restoring a deleted item does not change its author.
-        if (item.before === null) added = author
-        else {
+        if (item?.before === null) added = author
+        else if (item?.after) {
           const fields = Object.keys(diffItemContent(item.before, item.after)?.after ?? {})
           for (const field of fields.filter(name => !attributedFields.has(name))) {
             attributedFields.add(field)
@@ -139,6 +142,7 @@ export function createHistoryService(store: ListStore) {
           }
           if (fields.some(name => name !== 'doneAt')) edited ??= author
         }
+        if (createsItemUpTo(change, id)) break
       }
       const isOtherEditor = edited?.accountId !== added?.accountId
       return { added: added?.who ?? undefined, edited: (isOtherEditor && edited?.who) || undefined, others }

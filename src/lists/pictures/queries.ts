@@ -1,4 +1,20 @@
-import { and, asc, eq, exists, gt, gte, inArray, isNull, like, lt, or, type SQL } from 'drizzle-orm'
+import {
+  and,
+  asc,
+  desc,
+  eq,
+  exists,
+  gt,
+  gte,
+  inArray,
+  isNotNull,
+  isNull,
+  like,
+  lt,
+  or,
+  type SQL,
+  type SQLWrapper
+} from 'drizzle-orm'
 import { UNUSED_PICTURE_RETENTION_MS } from '../../model/items/picture-hashes.ts'
 import { MAX_PICTURES_PER_ITEM } from '../../model/limits.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
@@ -38,6 +54,17 @@ function changeReferencesPicture(db: Db, hash: string): SQL | undefined {
   )
 }
 
+/**
+ * Builds the SQL condition that the current row of `lists` has the picture in a change after a version. It searches from
+ * the latest change, because a picture is deleted a month after its last use; `exists` would start at the earliest.
+ */
+function historyReferencesPicture(db: Db, hash: string, after: number | SQLWrapper): SQL {
+  const isMatch = and(eq(changes.listId, lists.id), gt(changes.version, after), changeReferencesPicture(db, hash))
+  return isNotNull(
+    db.select({ version: changes.version }).from(changes).where(isMatch).orderBy(desc(changes.version)).limit(1)
+  )
+}
+
 /** Queries for the `pictures` table, and for `file_folders` and `site_identity`, which identify the picture folder. */
 export const pictureQueries = {
   /** Returns the file hashes of a picture that is in a list's items, or in the history that the actor sees. */
@@ -51,14 +78,9 @@ export const pictureQueries = {
       eq(items.listId, itemListIdSql),
       like(items.pictures, `%${hash}%`)
     )
-    const inChange = and(
-      eq(changes.listId, lists.id),
-      gt(changes.version, list.historyStart),
-      changeReferencesPicture(db, hash)
-    )
     const isReferenced = or(
       exists(db.select({ id: items.id }).from(items).where(inItem)),
-      exists(db.select({ id: changes.listId }).from(changes).where(inChange))
+      historyReferencesPicture(db, hash, list.historyStart)
     )
     const owner = db
       .select({ id: lists.ownerId })
@@ -173,8 +195,7 @@ export const pictureQueries = {
     const found = await db
       .select({ listId: lists.id })
       .from(lists)
-      .innerJoin(changes, and(eq(changes.listId, lists.id), gt(changes.version, selectOwnerHistoryStart(db))))
-      .where(and(eq(lists.ownerId, accountId), changeReferencesPicture(db, hash)))
+      .where(and(eq(lists.ownerId, accountId), historyReferencesPicture(db, hash, selectOwnerHistoryStart(db))))
       .limit(1)
     return found.length > 0
   },

@@ -75,6 +75,8 @@ export interface PurchaseRecord {
   changedIn: number
   /** Returns the latest first. */
   read(range: Omit<PurchaseRange, 'after'>): Promise<PastPurchase[]>
+  /** Returns when the purchases that left the basket in a version were ticked. */
+  listTickTimes(version: number): Promise<number[]>
   /** Stores what was found in the changes, so that they need not be read again. */
   save(db: DbSession): Promise<void>
 }
@@ -102,6 +104,10 @@ export async function openPurchaseRecord(
 
   return {
     changedIn,
+    listTickTimes: async version =>
+      update && version > after
+        ? purchases.flatMap(({ removedIn, doneAt }) => (removedIn === version ? doneAt : []))
+        : store.purchases.listTickTimes(db, list.id, version),
     async save(session) {
       if (!isWorthMarking) return
       // The items that were read may be newer than the changes.

@@ -75,19 +75,11 @@ function toRow(listId: number, purchase: PastPurchase): typeof purchases.$inferI
 
 const EMPTY_ITEM = { ...withItemFieldDefaults({ name: '' }), ...NO_FACTS, ...NO_TIMING, uid: null, pictures: null }
 
-const fromRow = ({
-  listId: _,
-  boughtAt,
-  version,
-  details,
-  ...columns
-}: typeof purchases.$inferSelect): PastPurchase => ({
-  ...EMPTY_ITEM,
-  ...JSON.parse(details),
-  ...columns,
-  doneAt: boughtAt,
-  removedIn: version
-})
+function fromRow(row: typeof purchases.$inferSelect): PastPurchase {
+  const { id, itemId, boughtAt: doneAt, version: removedIn, name, thousandths, unit, shop, cost, details } = row
+  const columns = { id, itemId, doneAt, removedIn, name, thousandths, unit, shop, cost }
+  return Object.assign({}, EMPTY_ITEM, JSON.parse(details), columns)
+}
 
 /** Queries on `purchases`. Only catch-up.ts writes them. */
 export const purchaseQueries = {
@@ -119,6 +111,11 @@ export const purchaseQueries = {
       since ? gt(purchases.id, toTimePrefix(since)) : undefined
     )
     return (await db.select().from(purchases).where(isWanted).orderBy(desc(purchases.id)).limit(limit)).map(fromRow)
+  },
+
+  async listTickTimes(db: Db, listId: number, version: number): Promise<number[]> {
+    const isWanted = and(eq(purchases.listId, listId), eq(purchases.version, version))
+    return (await db.select({ at: purchases.boughtAt }).from(purchases).where(isWanted)).map(({ at }) => at)
   },
 
   async findVersion(db: Db, listId: number, id: string): Promise<number | undefined> {

@@ -31,6 +31,8 @@ export interface TripPage {
 export interface TripReader {
   /** Returns the trips that began from `from` and before `before`, the latest first. */
   readPeriod(from: number, before: number): Promise<Trip[]>
+  /** Returns the trips around the purchases that left the basket in a version. */
+  readCleared(version: number): Promise<Trip[]>
   /** Returns the latest trips that began before a time, in whole months. */
   readPage(before?: number): Promise<TripPage>
 }
@@ -107,6 +109,10 @@ export async function openTrips(store: ListStore, db: DbSession, access: ListAcc
 
   return {
     readPeriod: async (from, before) => (await read(from, before)).trips,
+    async readCleared(version) {
+      const times = await record.listTickTimes(version)
+      return times.length > 0 ? (await read(Math.min(...times) - MAX_TRIP_MS, Math.max(...times) + 1)).trips : []
+    },
     async readPage(before = END_OF_TIME) {
       const last = (await readBefore(before, MIN_PAGE_SIZE))[MIN_PAGE_SIZE - 1]
       const monthStart = last ? toMonthStart(last.doneAt) : 0

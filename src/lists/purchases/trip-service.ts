@@ -44,7 +44,7 @@ export function createTripService(store: ListStore) {
     const reader = await openTrips(store, db, access)
     if (!reader) return []
     if (typeof ref === 'number') {
-      const trips = (await reader.readPage()).trips.filter(trip => findLastTick(trip, ref))
+      const trips = (await reader.readCleared(ref)).filter(trip => findLastTick(trip, ref))
       return trips.sort((a, b) => findLastTick(b, ref) - findLastTick(a, ref))
     }
     const time = parseTripTime(ref)

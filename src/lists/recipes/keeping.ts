@@ -28,6 +28,8 @@ import { type RecipeSummary, recipeQueries } from './queries.ts'
 
 export type RecipeRejection = { status: 'recipesFull' }
 
+type WantedRecipe = Pick<RecipeUse, 'id' | 'recipe'>
+
 type RecipeDetail = { items: ItemChange[]; recipe: RecipeChange }
 
 export const createKeptRecipe = (recipe: Recipe): KeptRecipe => ({
@@ -58,12 +60,27 @@ function toRecipeKey(recipe: Recipe): string {
   return computeRecipeDigest({ ...recipe, url, title: url ? '' : recipe.title })
 }
 
-/** Reads a list's recipes once, for any number of lookups. Of several matches, the one that was used last is found. */
-async function readRecipeIndex(tx: Db, list: LockedList) {
+/** Returns the ids of the kept recipes that have the id, the title or the link of a wanted one. */
+function selectRelatedIds(kept: readonly RecipeSummary[], wanted: readonly WantedRecipe[]): string[] {
+  const ids = new Set(wanted.map(({ id }) => id))
+  const titles = new Set(wanted.flatMap(({ recipe }) => (recipe ? foldCaseAndAccents(recipe.title) : [])))
+  const links = new Set(wanted.flatMap(({ recipe }) => (recipe && toLinkKey(recipe.url)) || []))
+  const isRelated = ({ id, title, url }: RecipeSummary) =>
+    ids.has(id) ||
+    (titles.size > 0 && titles.has(foldCaseAndAccents(title))) ||
+    (links.size > 0 && links.has(toLinkKey(url)))
+  return kept.filter(isRelated).map(({ id }) => id)
+}
+
+/** Reads the recipes that lookups of the wanted ones may find. Of several matches, the one that was used last is found. */
+async function readRecipeIndex(tx: Db, list: LockedList, wanted: readonly WantedRecipe[]) {
+  const summaries = await recipeQueries.findSummaries(tx, list)
+  const keptIds = new Set(summaries.map(({ id }) => id))
   const byId = new Map<string, KeptRecipe>()
   const byKey = new Map<string, KeptRecipe>()
   const byTitle = new Map<string, KeptRecipe>()
   function add(recipe: KeptRecipe): void {
+    keptIds.add(recipe.id)
     byId.set(recipe.id, recipe)
     // A recipe without a link or a method also matches one that has them.
     for (const url of new Set([recipe.url, '']))
@@ -76,12 +93,13 @@ async function readRecipeIndex(tx: Db, list: LockedList) {
     const plain = byKey.get(toRecipeKey({ ...recipe, method: undefined }))
     return byKey.get(toRecipeKey(recipe)) ?? (plain?.method ? undefined : plain)
   }
-  for (const recipe of (await recipeQueries.findAll(tx, list)).reverse()) add(recipe)
-  return { byId, byTitle, findSame, add }
+  for (const recipe of (await recipeQueries.findByIds(tx, list, selectRelatedIds(summaries, wanted))).reverse())
+    add(recipe)
+  return { keptIds, byId, byTitle, findSame, add }
 }
 
 export const findSameRecipe = async (tx: Db, list: LockedList, recipe: Recipe): Promise<KeptRecipe | undefined> =>
-  (await readRecipeIndex(tx, list)).findSame(recipe)
+  (await readRecipeIndex(tx, list, [{ recipe }])).findSame(recipe)
 
 async function assertRecipesFit(tx: Db, list: LockedList): Promise<void> {
   if ((await recipeQueries.findSummaries(tx, list)).length > MAX_RECIPES_PER_LIST)
@@ -96,13 +114,13 @@ export async function storeRecipeUses(tx: Db, list: LockedList, uses: readonly R
   const dishes = new Map<number, Dish>()
   const detail: Pick<ChangeDetail, 'unkept' | 'twin'> = {}
   if (uses.length === 0) return { dishes, detail }
-  const { byId, byTitle, findSame, add } = await readRecipeIndex(tx, list)
+  const { keptIds, byId, byTitle, findSame, add } = await readRecipeIndex(tx, list, uses)
   for (const { id = '', recipe, items, chosenServings, unchecked } of uses) {
     const choices = { chosenServings, unchecked }
     let kept = recipe ? findSame(recipe) : byId.get(id)
     if (kept && recipe?.method && !kept.method) await recipeQueries.update(tx, list, { ...kept, method: recipe.method })
     if (kept) await recipeQueries.recordUse(tx, list, kept.id, withValidChoices({ ...kept, ...choices }))
-    else if (recipe && byId.size >= MAX_RECIPES_PER_LIST) detail.unkept = [...(detail.unkept ?? []), recipe.title]
+    else if (recipe && keptIds.size >= MAX_RECIPES_PER_LIST) detail.unkept = [...(detail.unkept ?? []), recipe.title]
     else if (recipe) {
       kept = withValidChoices({ ...createKeptRecipe(recipe), ...choices })
       await recipeQueries.insert(tx, list, kept)

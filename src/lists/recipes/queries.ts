@@ -1,8 +1,8 @@
 // Reads and writes `recipes`. A recipe changes only under its list's lock.
 
-import { and, asc, desc, eq, getTableColumns, type SQL } from 'drizzle-orm'
+import { and, asc, desc, eq, getTableColumns, inArray, type SQL } from 'drizzle-orm'
 import type { KeptRecipe, RecipeChoices } from '../../model/recipes/recipe.ts'
-import type { Db } from '../../store/db.ts'
+import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { lists, recipes } from '../../store/tables.ts'
 import { type ListRef, matchesListSql } from '../access.ts'
 import type { LockedList } from '../changes/list-writer.ts'
@@ -45,6 +45,11 @@ export const recipeQueries = {
 
   find: async (db: Db, list: ListRef, id: string): Promise<KeptRecipe | undefined> =>
     (await selectRecipes(db, and(matchesListSql(list), eq(recipes.id, id))))[0],
+
+  findByIds: async (db: Db, list: ListRef, ids: readonly string[]): Promise<KeptRecipe[]> =>
+    ids.length === 0
+      ? []
+      : selectRecipes(db, and(matchesListSql(list), inArray(recipes.id, padSqlParamsToPowerOfTwo(ids)))),
 
   findSummaries: async (db: Db, list: ListRef): Promise<RecipeSummary[]> =>
     db

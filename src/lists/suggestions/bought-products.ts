@@ -36,7 +36,7 @@ export function indexBoughtProducts(
     const key = getProductKey(language)(purchase)
     const { firstAt = Infinity, latest, own } = products.get(key) ?? {}
     products.set(key, {
-      firstAt: Math.min(firstAt, purchase.doneAt),
+      firstAt: Math.min(firstAt, purchase.firstAt ?? purchase.doneAt),
       latest: pickLater(latest, purchase) as Purchase,
       own: pickLater(own, omitIngredients([purchase], language)[0])
     })
@@ -64,11 +64,16 @@ export function withIngredients(
   text: string,
   language: Language | undefined
 ): ItemSuggestion[] {
-  const found = new Set(regulars.map(getProductKey(language)))
   const ingredients = [...products].flatMap(([key, product]) =>
-    product.own || found.has(key) ? [] : toRepeatedItem(product, language)
+    product.own ? [] : { key, product, name: product.latest.name }
   )
-  return [...regulars, ...filterByNamePrefix(ingredients, text)]
+  const matches = filterByNamePrefix(ingredients, text)
+  if (matches.length === 0) return [...regulars]
+  const found = new Set(regulars.map(getProductKey(language)))
+  return [
+    ...regulars,
+    ...matches.flatMap(({ key, product }) => (found.has(key) ? [] : toRepeatedItem(product, language)))
+  ]
 }
 
 /** Returns those of a trip's purchases that are their product's first, unless that says nothing about them yet. */

@@ -11,15 +11,14 @@ import { catchUpPurchases } from '../purchases/catch-up.ts'
 import { listBasket } from '../purchases/trip-reader.ts'
 import type { ListStore } from '../store.ts'
 import { findLastBoughtAt, indexBoughtProducts, withIngredients } from './bought-products.ts'
+import { WEEK_MS } from './offers.ts'
 import { toRememberedKey } from './products.ts'
 import type { PurchaseSummarizer } from './purchase-summaries.ts'
 import { MAX_RANKED_PURCHASES } from './purchase-summaries.ts'
 import {
   isPurchase,
   listOldBasket,
-  omitIngredients,
   type Purchase,
-  rankPurchases,
   type ScoredPurchase,
   selectLastTrip,
   selectLegacyTrip,
@@ -38,18 +37,18 @@ export interface ListSuggestion extends ItemSuggestion {
 
 export type ListSuggestionService = ReturnType<typeof createListSuggestionService>
 
-/** Returns the latest of a shared list's purchases for each offer that is not hidden, most bought first. */
-export async function findSharedRegulars(
+/** Returns those of a shared list's offers that are not hidden. */
+export async function omitHiddenOffers(
   { hiddenSuggestions }: Pick<ListStore, 'hiddenSuggestions'>,
   db: DbSession,
   listId: number,
-  purchases: readonly Purchase[],
+  offers: readonly ScoredPurchase[],
   language: Language | undefined
 ): Promise<ScoredPurchase[]> {
   const hiddenUntil = await hiddenSuggestions.findAll(db, listId)
   const isHidden = ({ name, doneAt }: Purchase) =>
     hiddenUntil.size > 0 && listStoredKeys(name, language).some(key => doneAt <= (hiddenUntil.get(key) ?? 0))
-  return rankPurchases(omitIngredients(purchases), language).filter(regular => !isHidden(regular))
+  return offers.filter(offer => !isHidden(offer))
 }
 
 /**
@@ -69,8 +68,8 @@ export function createListSuggestionService(
   }
 
   const findRegulars = async (db: DbSession, list: ListAccess, row: ListRow): Promise<ScoredPurchase[]> => {
-    const { condensed } = await summarize(db, list, row)
-    return findSharedRegulars(store, db, row.id, [...(await findBasket(db, list)), ...condensed], list.language)
+    const { rankOffers } = await summarize(db, list, row)
+    return omitHiddenOffers(store, db, row.id, rankOffers(await findBasket(db, list)), list.language)
   }
 
   return {
@@ -92,12 +91,11 @@ export function createListSuggestionService(
       const [summary, basket] = [await summarize(db, list, row), await findBasket(db, list)]
       const products = indexBoughtProducts(listBasket(basket, list), language, summary.products)
       const regulars = (await members.isVisibleToOthers(db, row, list.actorId))
-        ? filterByNamePrefix(
-            await findSharedRegulars(store, db, row.id, [...basket, ...summary.condensed], language),
-            text
-          )
+        ? await omitHiddenOffers(store, db, row.id, filterByNamePrefix(summary.rankOffers(basket), text), language)
         : await accountSuggestions.suggest(db, list.actorId, text, limit, language)
-      return (findsIngredients ? withIngredients(regulars, products, text, language) : regulars)
+      return (
+        findsIngredients && regulars.length < limit ? withIngredients(regulars, products, text, language) : regulars
+      )
         .slice(0, limit)
         .map(found => ({ ...toSuggestion(found), lastBoughtAt: findLastBoughtAt(products, found, language) }))
     },
@@ -117,13 +115,9 @@ export function createListSuggestionService(
       const row = await items.findList(db, list)
       if (!row) return []
       const record = await catchUpPurchases(store, db, list, row)
-      const all = await withAdditionVersions(
-        store,
-        db,
-        row.id,
-        await record.read({ limit: MAX_RANKED_PURCHASES }),
-        list.language
-      )
+      const [latest] = await record.read({ upTo: version, limit: 1 })
+      const recent = await record.read({ since: latest ? latest.doneAt - WEEK_MS : 0, limit: MAX_RANKED_PURCHASES })
+      const all = await withAdditionVersions(store, db, row.id, recent, list.language)
       const purchases = all.filter(({ removedIn }) => Number(removedIn) <= version)
       const shownAt = (await store.history.findTime(db, row.id, version)) ?? 0
       const later = [...all.filter(({ removedIn }) => Number(removedIn) > version), ...(await findBasket(db, list))]

@@ -6,7 +6,14 @@ import type { ListAccess } from '../access.ts'
 import { catchUpPurchases } from '../purchases/catch-up.ts'
 import type { ListStore } from '../store.ts'
 import { type BoughtProducts, indexBoughtProducts } from './bought-products.ts'
-import { condensePurchases, type Purchase, selectLatest, withAdditionVersions } from './purchases.ts'
+import {
+  condensePurchases,
+  createOfferRanker,
+  type OfferRanker,
+  type Purchase,
+  selectLatest,
+  withAdditionVersions
+} from './purchases.ts'
 
 /** More than a year of a family's weekly trips. */
 export const MAX_RANKED_PURCHASES = 3000
@@ -14,9 +21,8 @@ export const MAX_RANKED_PURCHASES = 3000
 const MAX_CACHED_PURCHASES = 20_000
 
 export interface PurchaseSummary {
-  /** @see condensePurchases */
-  condensed: Purchase[]
-  lastWeek: Purchase[]
+  rankOffers: OfferRanker
+  lastWeek: readonly Purchase[]
   products: BoughtProducts
 }
 
@@ -38,18 +44,18 @@ export function createPurchaseSummarizer(store: ListStore): PurchaseSummarizer {
     const cached = cache.get(key)
     if (cached) return cached
     const found = await record.read({ limit: MAX_RANKED_PURCHASES })
-    const purchases = await withAdditionVersions(store, db, list.id, found, language)
+    const condensed = condensePurchases(found)
     const summary = {
-      condensed: condensePurchases(purchases),
-      lastWeek: selectLatest(purchases),
-      products: indexBoughtProducts(found, language)
+      rankOffers: createOfferRanker(await withAdditionVersions(store, db, list.id, condensed, language), language),
+      lastWeek: await withAdditionVersions(store, db, list.id, selectLatest(found), language),
+      products: indexBoughtProducts(condensed, language)
     }
     if (size > MAX_CACHED_PURCHASES) {
       cache.clear()
       size = 0
     }
     cache.set(key, summary)
-    size += 1 + summary.condensed.length + summary.lastWeek.length + summary.products.size
+    size += 1 + 2 * condensed.length + summary.lastWeek.length + summary.products.size
     return summary
   }
 }

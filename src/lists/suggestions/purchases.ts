@@ -15,6 +15,7 @@ import { groupBy } from '../../shared/group-by.ts'
 import { DAY_MS } from '../../shared/time.ts'
 import type { Db } from '../../store/db-session.ts'
 import type { ItemContent } from '../changes/diff.ts'
+import { getProductKey } from '../product-key.ts'
 import type { PastPurchase } from '../purchases/queries.ts'
 import type { ListStore } from '../store.ts'
 import { groupOffers, toOfferKey, WEEK_MS } from './offers.ts'
@@ -31,8 +32,9 @@ export type Purchase = ItemContent & {
   removedIn?: number
   /** The version in which it was added, if that may be after its product's row for another shop has left. */
   addedIn?: number
-  /** Set if it stands for several purchases. */
+  /** These are set if it stands for several purchases. */
   score?: number
+  firstAt?: number
 }
 
 /** An offer's latest purchase, with the score of all its purchases. */
@@ -57,7 +59,9 @@ export async function withAdditionVersions(
   purchases: readonly PastPurchase[],
   language: Language | undefined
 ): Promise<readonly Purchase[]> {
-  const withShop = purchases.flatMap(purchase => (purchase.shop ? { ...purchase, boughtAt: purchase.doneAt } : []))
+  const withShop = purchases.flatMap(({ name, unit, shop, doneAt, removedIn }) =>
+    shop ? { name, unit, shop, boughtAt: doneAt, removedIn } : []
+  )
   const versions = groupOffers(withShop, language).flatMap(
     ({ uses, isForShop }) => (isForShop && uses[0].removedIn) || []
   )
@@ -71,15 +75,19 @@ export async function withAdditionVersions(
 
 const getScore = ({ doneAt, score }: Purchase): number => score ?? getPurchaseRecencyScore(doneAt - (doneAt % DAY_MS))
 
-/** Returns one purchase for each name, unit and shop: the latest, with the score of all. They rank as all of them do. */
-export const condensePurchases = (latestFirst: readonly Purchase[]): Purchase[] =>
-  Array.from(
-    groupBy(omitIngredients(latestFirst), ({ name, unit, shop }) => `${name}\n${unit}\n${shop}`).values(),
-    uses => ({
-      ...(uses[0] as Purchase),
-      score: uses.reduce((sum, use) => sum + getScore(use), 0)
-    })
-  )
+/** Equal for purchases of one thing at one shop. With needs, the other columns decide whether it was for a dish. */
+function toRepetitionKey({ name, unit, shop, usualShop, needs, recipes, shares, thousandths, note }: Purchase): string {
+  const key = `${name}\n${unit}\n${shop}\n${usualShop}`
+  return needs || recipes ? [key, needs, recipes, shares, thousandths, note].join('\n') : key
+}
+
+/** Returns the latest of each repeated purchase, with the score of all. They rank as all of them do. */
+export const condensePurchases = <P extends Purchase>(latestFirst: readonly P[]): P[] =>
+  Array.from(groupBy(latestFirst, toRepetitionKey).values(), uses => ({
+    score: uses.reduce((sum, use) => sum + getScore(use), 0),
+    firstAt: uses.at(-1)?.doneAt,
+    ...(uses[0] as P)
+  }))
 
 /** Whether a purchase was on the list together with its product's latest one. */
 function isAlongside({ removedIn = Infinity }: Purchase, [latest]: readonly Purchase[]): boolean {
@@ -94,19 +102,39 @@ const groupPurchases = (purchases: readonly Purchase[], language: Language | und
     isAlongside
   )
 
-/** Returns the latest purchase of each offer, ranked by how often and how recently it was bought. */
-export function rankPurchases(purchases: readonly Purchase[], language: Language | undefined): ScoredPurchase[] {
-  const offers = groupPurchases(purchases, language).map(({ uses, isForShop }) => ({
+/** Returns the latest purchase of each offer, with a score for how often and how recently it was bought. */
+const scoreOffers = (purchases: readonly Purchase[], language: Language | undefined): ScoredPurchase[] =>
+  groupPurchases(purchases, language).map(({ uses, isForShop }) => ({
     ...uses[0],
     isForShop,
     score: Number(uses.reduce((sum, use) => sum + getScore(use), 0).toPrecision(12))
   }))
-  // Purchases of one day score the same, and then follow the order of the trip.
-  return offers.sort((a, b) => b.score - a.score || a.doneAt - b.doneAt)
+
+/** Purchases of one day score the same, and then follow the order of the trip. */
+const compareOffers = (a: ScoredPurchase, b: ScoredPurchase): number => b.score - a.score || a.doneAt - b.doneAt
+
+/** Returns the offers of what the household has bought for itself, most bought first. */
+export type OfferRanker = (basket: readonly Purchase[]) => ScoredPurchase[]
+
+/** Ranks the past purchases once. A basket then costs only the work for its own products. */
+export function createOfferRanker(past: readonly Purchase[], language: Language | undefined): OfferRanker {
+  const toKey = getProductKey(language)
+  const byProduct = groupBy(omitIngredients(past), toKey)
+  const ranked = [...byProduct]
+    .flatMap(([key, uses]) => scoreOffers(uses, language).map(offer => ({ key, offer })))
+    .sort((a, b) => compareOffers(a.offer, b.offer))
+  return basket => {
+    const inBasket = groupBy(omitIngredients(basket), toKey)
+    const changed = [...inBasket].flatMap(([key, uses]) =>
+      scoreOffers([...uses, ...(byProduct.get(key) ?? [])], language)
+    )
+    const unchanged = ranked.filter(({ key }) => !inBasket.has(key)).map(({ offer }) => offer)
+    return [...changed, ...unchanged].sort(compareOffers)
+  }
 }
 
 /** Returns the purchases within this time before the last one, in the order of their ticks. */
-export function selectLatest(purchases: readonly Purchase[], spanMs = WEEK_MS): Purchase[] {
+export function selectLatest<P extends Purchase>(purchases: readonly P[], spanMs = WEEK_MS): P[] {
   const end = purchases.reduce((latest, { doneAt }) => Math.max(latest, doneAt), 0)
   return purchases.filter(({ doneAt }) => doneAt > end - spanMs).sort((a, b) => a.doneAt - b.doneAt)
 }

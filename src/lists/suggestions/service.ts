@@ -6,6 +6,7 @@ import { foldItemName } from '../../model/names/fold.ts'
 import { listNameForms } from '../../model/names/forms.ts'
 import { listStoredDishes } from '../../model/row/columns.ts'
 import { AppError } from '../../shared/errors.ts'
+import { memoize } from '../../shared/memoize.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListChangeKind } from '../../store/tables.ts'
 import type { ListChangeEvent } from '../changes/change-log.ts'
@@ -92,13 +93,16 @@ const matchesLaterWord = (folded: string, prefix: string): boolean =>
 const matchesInAllForms = (folded: string, prefix: string): boolean =>
   listNameForms(folded).every(form => form.startsWith(prefix) || matchesLaterWord(form, prefix))
 
+/** Every keystroke compares all names that a list has bought. */
+const foldKnownName = memoize(foldItemName, MAX_NAMES_PER_ACCOUNT)
+
 /** Matches names in memory, by the rule that `suggest` applies in SQL. Matches on the first word come first. */
 export function filterByNamePrefix<T extends { name: string }>(items: readonly T[], text: string): T[] {
   const prefix = foldItemName(text)
   if (prefix === '') return [...items]
   const [first, later]: [T[], T[]] = [[], []]
   for (const item of items) {
-    const name = foldItemName(item.name)
+    const name = foldKnownName(item.name)
     if (name.startsWith(prefix)) first.push(item)
     else if (matchesLaterWord(name, prefix)) later.push(item)
   }

@@ -13,11 +13,11 @@ import { getProductKey } from '../product-key.ts'
 import { listBasket } from '../purchases/trip-reader.ts'
 import type { ListStore } from '../store.ts'
 import { type BoughtProducts, indexBoughtProducts, withIngredients } from './bought-products.ts'
-import { findSharedRegulars } from './list-service.ts'
+import { omitHiddenOffers } from './list-service.ts'
 import { listOfferKeys } from './offers.ts'
 import { toAccountOffers, toRememberedKey } from './products.ts'
 import type { PurchaseSummarizer } from './purchase-summaries.ts'
-import { listOldBasket, type Purchase, selectLastTrip, type TripPurchase } from './purchases.ts'
+import { listOldBasket, type Purchase, type ScoredPurchase, selectLastTrip, type TripPurchase } from './purchases.ts'
 import { getPurchaseRecencyScore, type SuggestionRow } from './queries.ts'
 import { getLatestShop, type RememberedName } from './remembered-names.ts'
 import { filterByNamePrefix, type ItemSuggestion, type SuggestionService, toSuggestion } from './service.ts'
@@ -117,14 +117,14 @@ export function createTileService(
   const findListRegulars = async (
     db: DbSession,
     listId: number,
-    purchases: readonly Purchase[],
+    offers: readonly ScoredPurchase[],
     language: Language
   ): Promise<Regular[]> =>
-    (await findSharedRegulars(store, db, listId, purchases, language)).map(purchase => ({
-      ...toSuggestion(purchase),
-      score: purchase.score,
+    (await omitHiddenOffers(store, db, listId, offers, language)).map(offer => ({
+      score: offer.score,
       isFromThisList: true,
-      isNew: false
+      isNew: false,
+      ...toSuggestion(offer)
     }))
 
   const withAisles = async <P extends { name: string }>(
@@ -154,11 +154,11 @@ export function createTileService(
       const snapshot = indexItemContentsById(items)
       for (const { detail } of inEffect) revertChanges(snapshot, detail.items)
       const itemsBefore = [...snapshot.values()]
-      const { condensed, lastWeek, products } = await summarize(db, { ...access, language }, list)
+      const { rankOffers, lastWeek, products } = await summarize(db, { ...access, language }, list)
       // A purchase whose item a tile has returned to the list is already among the past ones.
       const inBasket = items.filter(item => item.doneAt !== null) as Purchase[]
       const bought = indexBoughtProducts(listBasket(items, access), language, products)
-      const findShared = () => findListRegulars(db, list.id, [...inBasket, ...condensed], language)
+      const findShared = () => findListRegulars(db, list.id, filterByNamePrefix(rankOffers(inBasket), query), language)
 
       const browse = async () => {
         const names = await store.suggestions.findTop(db, actorId, MAX_CANDIDATE_NAMES)
@@ -187,7 +187,7 @@ export function createTileService(
       }
       const search = async () => {
         const found: ItemSuggestion[] = isVisibleToOthers
-          ? filterByNamePrefix(await findShared(), query).slice(0, MAX_SHOWN_REGULARS)
+          ? (await findShared()).slice(0, MAX_SHOWN_REGULARS)
           : await accountSuggestions.suggest(db, actorId, query, MAX_SHOWN_REGULARS, language)
         const byName = withIngredients(found, bought, query, language)
           .slice(0, MAX_SHOWN_REGULARS)

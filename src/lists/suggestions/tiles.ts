@@ -37,15 +37,20 @@ export interface TileSection {
   products: TileProduct[]
 }
 
+const compareRegulars = (a: Regular, b: Regular): number =>
+  Number(b.isFromThisList) - Number(a.isFromThisList) || b.score - a.score
+
 /** Returns the regulars to show, best first. How common a product is decides among those that were bought about as often. */
 export function rankRegulars(regulars: readonly Regular[], language: Language): Regular[] {
-  const ranked = regulars.map(regular => ({
+  // A regular that the largest bonus cannot lift among those shown needs no estimate.
+  const last = regulars.toSorted(compareRegulars)[MAX_SHOWN_REGULARS - 1]
+  const mayBeShown = ({ isFromThisList, score }: Regular) =>
+    !last || (isFromThisList === last.isFromThisList ? score * (1 + COMMONNESS_WEIGHT) >= last.score : isFromThisList)
+  const ranked = regulars.filter(mayBeShown).map(regular => ({
     ...regular,
     score: regular.score * (1 + COMMONNESS_WEIGHT * estimateCommonness(regular.name, language))
   }))
-  ranked.sort(
-    (a, b) => Number(b.isFromThisList) - Number(a.isFromThisList) || b.score - a.score || a.name.localeCompare(b.name)
-  )
+  ranked.sort((a, b) => compareRegulars(a, b) || a.name.localeCompare(b.name))
   return ranked.slice(0, MAX_SHOWN_REGULARS)
 }
 
