@@ -9,10 +9,10 @@ import { requestListPages } from './page-load.ts'
 import type { BenchServerProcess } from './processes.ts'
 import { buildOrdinaryFile } from './stall-inputs.ts'
 import { BenchHttpClient } from './visitor.ts'
-import { addItem, createWriteLoad, measureWriteCost } from './write-load.ts'
+import { createApiAddition, createWriteLoad, measureWriteCost, type WriteLoad } from './write-load.ts'
 
 const REQUESTS = Number(process.env.BENCH_REQUESTS ?? 800)
-/** The requests of a round whose responses are large or slow. */
+/** The CalDAV lookups of a round, which are slower than other requests. */
 const SLOW_REQUESTS = Math.ceil(REQUESTS / 8)
 const CONCURRENT_USERS = 4
 const ITEMS_PER_WRITER = 30
@@ -77,11 +77,6 @@ function createWorkload({ server }: Deployment, count: number, send: (n: number)
   }
 }
 
-export async function createApiReadWorkload(deployment: Deployment, size: number): Promise<Workload> {
-  const { getItems } = await createListClient(deployment, size)
-  return createWorkload(deployment, size > ITEMS.length ? SLOW_REQUESTS : REQUESTS, getItems)
-}
-
 /** Ticks all items in turn and then unticks them, so that every request changes its item. */
 export async function createApiTickWorkload(deployment: Deployment): Promise<Workload> {
   const { getItems, setDone } = await createListClient(deployment, ITEMS_PER_WRITER)
@@ -92,11 +87,6 @@ export async function createApiTickWorkload(deployment: Deployment): Promise<Wor
 }
 
 const FIRST_SYNC = buildDavXml('D:sync-collection', `<D:sync-token/>${DAV_DATA_PROPERTIES}`)
-
-export async function createFirstSyncWorkload(deployment: Deployment, size: number): Promise<Workload> {
-  const { report } = await createListClient(deployment, size)
-  return createWorkload(deployment, SLOW_REQUESTS, () => report(FIRST_SYNC))
-}
 
 /** Builds the query of python-caldav's `todo_by_uid`. */
 const buildUidQuery = (uid: string): string =>
@@ -128,7 +118,10 @@ export async function createPageWorkload({ server }: Deployment): Promise<Worklo
   return () => measureCpuCost({ webPid: server.pid }, REQUESTS, () => requestListPages(visitor, REQUESTS))
 }
 
-export async function createAdditionWorkload(deployment: Deployment): Promise<Workload> {
-  const load = await createWriteLoad({ ...deployment, write: addItem }, CONCURRENT_USERS, ITEMS_PER_WRITER)
+export async function createWriteWorkload(deployment: Deployment, write: WriteLoad['write']): Promise<Workload> {
+  const load = await createWriteLoad({ ...deployment, write }, CONCURRENT_USERS, ITEMS_PER_WRITER)
   return () => measureWriteCost(load)
 }
+
+export const createApiAdditionWorkload = (deployment: Deployment): Promise<Workload> =>
+  createWriteWorkload(deployment, createApiAddition(deployment.db))

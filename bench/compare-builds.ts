@@ -7,12 +7,11 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { TestCleanupScope } from '../test/helper/scope.ts'
 import {
-  createAdditionWorkload,
-  createApiReadWorkload,
+  createApiAdditionWorkload,
   createApiTickWorkload,
-  createFirstSyncWorkload,
   createPageWorkload,
   createUidLookupWorkload,
+  createWriteWorkload,
   type Deployment,
   type Workload
 } from './build-workloads.ts'
@@ -20,6 +19,7 @@ import { createBenchDatabase } from './database.ts'
 import { readNpmStartRuntime, startBenchServer } from './processes.ts'
 import { formatBenchNumber, median, recordBenchResult } from './results.ts'
 import { getMedian, getRatios, measureAlternately } from './rounds.ts'
+import { addItem, toggleItem } from './write-load.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 15)
 /** V8 takes some thousand requests to optimise the code. */
@@ -42,19 +42,18 @@ const compareWithOlder = (
   prepare: async (current, older) => [await create(current), await create(older)]
 })
 
-/** The targets are relative to release 1.3. */
+/** The targets are relative to release 1.4. */
 const COMPARISONS: Comparison[] = [
-  compareWithOlder('GET of 20 items by the API', 0.7, deployment => createApiReadWorkload(deployment, 20)),
-  compareWithOlder('GET of 200 items by the API', 0.7, deployment => createApiReadWorkload(deployment, 200)),
-  compareWithOlder('a tick by the API', 0.85, createApiTickWorkload),
-  compareWithOlder('a first CalDAV sync of 200 items', 0.85, deployment => createFirstSyncWorkload(deployment, 200)),
+  compareWithOlder('the list page of 20 items', 1, createPageWorkload),
+  compareWithOlder('a tick by its form', 1, deployment => createWriteWorkload(deployment, toggleItem)),
+  compareWithOlder('a tick by the API', 1, createApiTickWorkload),
+  compareWithOlder('an addition by its form', 1, deployment => createWriteWorkload(deployment, addItem)),
+  compareWithOlder('an addition by the API', 0.85, createApiAdditionWorkload),
   {
     label: 'a CalDAV lookup by UID among 1,000 items, relative to 20',
     maxRatio: 2,
     prepare: async current => [await createUidLookupWorkload(current, 1000), await createUidLookupWorkload(current, 20)]
-  },
-  compareWithOlder('the list page of 20 items', 1, createPageWorkload),
-  compareWithOlder('an addition by its form', 1, createAdditionWorkload)
+  }
 ]
 
 /** @throws Error if the folder contains no build, or the words select no row */

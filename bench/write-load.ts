@@ -1,6 +1,7 @@
-/** Sends the writes that the page sends, and measures their CPU time. */
+/** Sends the writes of a page or an API client, and measures their CPU time. */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { createTestApiToken } from '../test/helper/api.ts'
 import { type CpuCost, measureCpuCost } from './cpu.ts'
 import type { BenchDatabase } from './database.ts'
 import { insertAccount, insertItems } from './fill.ts'
@@ -15,6 +16,7 @@ const BACKGROUND_POLL_INTERVAL_MS = 50
 
 interface User {
   visitor: BenchHttpClient
+  email: string
   accountId: number
   itemId: number
   writeCount: number
@@ -53,13 +55,32 @@ export const addFlaskItem = (user: User): Promise<void> =>
 export const toggleItem = (user: User): Promise<void> =>
   post(user, '/carrinho/marcar', { [user.writeCount % 2 === 0 ? 'done' : 'open']: String(user.itemId) }, 200)
 
+/** Creates a write that adds an item by the API. A user's first write creates their token, so warm up with it. */
+export function createApiAddition(database: BenchDatabase): WriteLoad['write'] {
+  const tokens = new Map<User, string>()
+  return async user => {
+    if (!tokens.has(user)) tokens.set(user, await createTestApiToken({ database }, user.email, 'write'))
+    const response = await fetch(`${user.visitor.url}/api/v1/lists/first/items`, {
+      method: 'POST',
+      headers: {
+        authorization: `Bearer ${tokens.get(user)}`,
+        'idempotency-key': randomUUID(),
+        'content-type': 'application/json'
+      },
+      body: JSON.stringify({ name: getNextName(user), quantity: 2 })
+    })
+    const text = await response.text()
+    if (response.status !== 201) throw new Error(`adding returned ${response.status}: ${text}`)
+  }
+}
+
 /** Creates a signed-in user whose list has `itemCount` items on average during a burst of additions. */
 async function createUser(db: BenchDatabase, server: BenchServerProcess, itemCount: number): Promise<User> {
   const email = `${randomUUID()}@example.org`
   const accountId = await insertAccount(db, email, BENCH_WERKZEUG_HASH)
   await insertItems(db, accountId, itemCount - WRITES_PER_BURST / 2, () => ({ quantity: 1, shop: 'Mercado' }))
   const itemId = await db.queryNumber(`select min(id_compras) as n from compras where id_cliente = ${accountId}`)
-  return { visitor: await new BenchHttpClient(server.url).logIn(email), accountId, itemId, writeCount: 0 }
+  return { visitor: await new BenchHttpClient(server.url).logIn(email), email, accountId, itemId, writeCount: 0 }
 }
 
 export async function createWriteLoad(
