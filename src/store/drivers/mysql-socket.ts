@@ -78,8 +78,10 @@ async function open(
     decimalNumbers: true,
     // In a text query an object would otherwise be expanded into a SQL fragment.
     stringifyObjects: true,
-    multipleStatements: false,
-    ...driverOptions
+    ...driverOptions,
+    // Must stay off, because it loses acknowledged writes on Galera: a query such as `insert …; commit` can report
+    // success although the node has aborted its transaction for another node's write.
+    multipleStatements: false
   }
   if (ssl) settings.ssl = ssl
   return new Promise((resolve, reject) => {
