@@ -66,12 +66,37 @@ function definePrebuiltStatement<Variant, Result>(
   }
 }
 
-/** Names the values of a row from `offset` on. They stay as the driver returned them: `mapWith` is not applied. */
-function toNamedRow(keys: readonly string[], row: readonly unknown[], offset = 0): Record<string, unknown> {
-  const named: Record<string, unknown> = {}
-  for (let index = 0; index < keys.length; index++) named[keys[index] as string] = row[offset + index]
-  return named
+/** Fields of a SELECT, and those of a row that it joins. Two tables may have columns with the same key. */
+interface RowFields {
+  fields: SelectedFieldsFlat
+  /** Returned under this key, or as undefined if the first is null. */
+  joined?: SelectedFieldsFlat
 }
+
+type NamedRow<Row extends RowFields> = SelectResultFields<Row['fields']> &
+  (Row extends { joined: SelectedFieldsFlat } ? { joined: SelectResultFields<Row['joined']> | undefined } : unknown)
+
+type RowReader = (row: readonly unknown[]) => Record<string, unknown>
+
+/** Creates a function that names a row's values from `offset` on. `mapWith` is not applied to them. */
+function createRowReader({ fields, joined }: RowFields, offset = 0): RowReader {
+  const keys = Object.keys(fields)
+  // V8 turns an object that gets many keys one by one into a hash table, which is much slower to read and copy.
+  const emptyRow: Record<string, unknown> = Object.fromEntries(keys.map(key => [key, null]))
+  const joinedOffset = offset + keys.length
+  const readJoined = joined && createRowReader({ fields: joined }, joinedOffset)
+  return row => {
+    const named = { ...emptyRow }
+    for (let index = 0; index < keys.length; index++) named[keys[index] as string] = row[offset + index]
+    if (readJoined) named.joined = row[joinedOffset] === null ? undefined : readJoined(row)
+    return named
+  }
+}
+
+const listColumns = ({ fields, joined = {} }: RowFields) => [...Object.values(fields), ...Object.values(joined)]
+
+const selectColumns = (db: Db, columns: readonly unknown[]) =>
+  db.select(Object.fromEntries(columns.map((column, index) => [`c${index}`, column])) as SelectedFieldsFlat)
 
 type SelectQuery = SQLWrapper & { _: { selectedFields: object; result: unknown } }
 
@@ -81,19 +106,16 @@ export const definePrebuiltSqlQuery = <Query extends SelectQuery, Variant = void
 ): PrebuiltStatement<Variant, Query['_']['result']> =>
   definePrebuiltStatement((db, variant) => {
     const statement = build(db, variant)
-    const keys = Object.keys(statement._.selectedFields)
-    return { statement, isSelect: true, toResult: ({ rows }) => rows.map(row => toNamedRow(keys, row)) }
+    const readRow = createRowReader({ fields: statement._.selectedFields as SelectedFieldsFlat })
+    return { statement, isSelect: true, toResult: ({ rows }) => rows.map(readRow) }
   })
 
-export interface UnionPart {
-  fields: SelectedFieldsFlat
+export interface UnionPart extends RowFields {
   /** Completes a SELECT of the fields. */
   query: (select: PgSelectBuilder<SelectedFieldsFlat>) => SQLWrapper
 }
 
-type RowsByPart<Parts extends Record<string, UnionPart>> = {
-  [Name in keyof Parts]: SelectResultFields<Parts[Name]['fields']>[]
-}
+type RowsByPart<Parts extends Record<string, UnionPart>> = { [Name in keyof Parts]: NamedRow<Parts[Name]>[] }
 
 /**
  * Defines several SELECTs that run as one statement, and returns the rows of each under its name. Each part fills its
@@ -107,20 +129,19 @@ export const definePrebuiltSqlUnion = <Parts extends Record<string, UnionPart>, 
 ): PrebuiltStatement<Variant, RowsByPart<Parts>> =>
   definePrebuiltStatement((db, variant) => {
     const parts = Object.entries(build(db, variant))
-    const columns = parts.flatMap(([owner, { fields }]) => Object.values(fields).map(field => ({ owner, field })))
+    const columns = parts.flatMap(([owner, part]) => listColumns(part).map(field => ({ owner, field })))
     const selects = parts.map(([name, { query }]) => {
-      const padded = columns.map(({ owner, field }, index) => [`c${index}`, owner === name ? field : sql`null`])
-      return query(db.select(Object.fromEntries(padded) as SelectedFieldsFlat)).getSQL()
+      const padded = columns.map(({ owner, field }) => (owner === name ? field : sql`null`))
+      return query(selectColumns(db, padded)).getSQL()
     })
-    const layouts = parts.map(([name, { fields }]) => ({
-      name,
-      keys: Object.keys(fields),
-      offset: columns.findIndex(({ owner }) => owner === name)
-    }))
+    const layouts = parts.map(([name, part]) => {
+      const offset = columns.findIndex(({ owner }) => owner === name)
+      return { name, offset, readRow: createRowReader(part, offset) }
+    })
     const toResult = ({ rows }: QueryResult) => {
       const rowsByPart: Record<string, unknown[]> = {}
-      for (const { name, keys, offset } of layouts)
-        rowsByPart[name] = rows.filter(row => row[offset] !== null).map(row => toNamedRow(keys, row, offset))
+      for (const { name, offset, readRow } of layouts)
+        rowsByPart[name] = rows.filter(row => row[offset] !== null).map(readRow)
       return rowsByPart as RowsByPart<Parts>
     }
     // drizzle's own union would wrap the first two queries in a derived table.
