@@ -1,4 +1,4 @@
-import type { Query, SQL, SQLWrapper } from 'drizzle-orm'
+import { type Query, type SQL, type SQLWrapper, sql } from 'drizzle-orm'
 import type {
   PgColumn,
   PgDatabase,
@@ -36,6 +36,8 @@ export interface EngineSpecificSql<Builder = object> {
    * characters as equal.
    */
   castToBinary?(column: SQLWrapper): SQL
+  /** Replaces `string_agg` in `Db.concatRows`. Only needed where that function is missing. */
+  concatRows?(text: SQL): SQL
   /** A query for the size of the largest statement that the server accepts. Only needed where that is configurable. */
   maxStatementBytesSql?: string
   toQuery(query: SQL): Query
@@ -135,6 +137,11 @@ export abstract class Db {
   /** Adds FOR UPDATE to a SELECT, which locks its rows against other writers until the transaction ends. */
   forUpdate<Q extends PromiseLike<unknown>>(query: Q): Q {
     return this.flavor.forUpdate(query as never) as Q
+  }
+
+  /** Builds an aggregate that concatenates a text of each row, in any order. MariaDB truncates a long result. */
+  concatRows(text: SQL): SQL<string | null> {
+    return sql`${this.flavor.concatRows?.(text) ?? sql`string_agg(${text}, '')`}`
   }
 
   async fetchMaxStatementBytes(): Promise<number> {

@@ -8,7 +8,8 @@ import { createHistoryQuotaEnforcer } from '../../src/lists/changes/history-limi
 import { type LockedList, listWriter } from '../../src/lists/changes/list-writer.ts'
 import { findItemIdsByUid } from '../../src/lists/changes/uids.ts'
 import { revertSideEffects } from '../../src/lists/history/undo-side-effects.ts'
-import { readNamesakes } from '../../src/lists/items/namesakes.ts'
+import { readListWithCount, readListWithNamesakes } from '../../src/lists/items/add/queries.ts'
+import { findNamesakeIds, readNamesakes } from '../../src/lists/items/namesakes.ts'
 import { todoExtrasQueries } from '../../src/lists/items/todo-extras.ts'
 import { learnAisleOrder } from '../../src/lists/layout/learning.ts'
 import { updateLayout } from '../../src/lists/layout/queries.ts'
@@ -492,7 +493,14 @@ async function callEveryQuery(store: Store, seededAt: number): Promise<string[]>
     for (const after of [priced, null])
       await revertSideEffects(tx, { ...otherList, currency: 'EUR' }, { first: 1, last: 2 }, [{ id, before: {}, after }])
     await readNamesakes(tx, list, ['Leite', 'Pão'])
-    await readNamesakes(tx, list, ['Leite'], { accountId: id, names: ['leite', 'leites'] })
+    for (const ref of [first, other]) {
+      await rows.lockWithoutReading(tx, ref, now)
+      await rows.lockWithItems(tx, ref, now, [item.id])
+      await readListWithCount(tx, ref, ['Leite'], 'pt')
+      await readListWithNamesakes(tx, ref, ['Leite'], { accountId: id, names: ['leite', 'leites'] }, 'pt')
+    }
+    // An index that does not match its count makes it read a row for each name.
+    await findNamesakeIds(tx, list, ['Leite'], 'pt', { itemCount: 1, nameLines: null })
     await rows.findAll(tx, list)
     await rows.findByIds(tx, list, [item.id])
     await rows.count(tx, list)

@@ -14,11 +14,12 @@ import { createSchemaRef } from '../../http/api/response-schemas.ts'
 import { parseListId } from '../../http/auth/list-access.ts'
 import { problemForReason, type ServiceRejectionReason } from '../../http/response/error-map.ts'
 import type { ListId } from '../../lists/access.ts'
-import type { ItemContent } from '../../lists/changes/diff.ts'
+import { type ItemContent, isEffectiveChange } from '../../lists/changes/diff.ts'
 import { isSuccess } from '../../lists/changes/results.ts'
 import type { HistoryService } from '../../lists/history/service.ts'
 import type { ItemRef } from '../../lists/ids.ts'
 import type { ChangeApplied, ItemOutcome } from '../../lists/items/service.ts'
+import { isOwnAisle } from '../../model/aisles/item-aisle.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
 import type {
   AddedItemJson,
@@ -48,6 +49,12 @@ function duplicateIdProblem(items: readonly NewItemBody[]): ApiProblem {
       : []
   )
   return new ApiProblem('id_taken', { text: 'problem.id_taken.twice', fields })
+}
+
+/** Returns the row that an addition has written, unless it must be read. An own aisle may have been deleted. */
+function findWrittenRow({ status, change }: ItemOutcome): ItemContent | undefined {
+  if (status === 'created') return change.after as ItemContent
+  return change?.row && isEffectiveChange(change) && !isOwnAisle(change.row.aisle) ? change.row : undefined
 }
 
 /** Registers the API routes that change several items in a single change, which one undo reverts. */
@@ -236,11 +243,13 @@ export async function toAddedItemsJson(
   merge: boolean
 ): Promise<AddedItemJson[]> {
   const recorded = items.filter(item => item.status !== 'unknown')
-  const existingIds = new Set(recorded.flatMap(({ status, id }) => (status === 'created' ? [] : id)))
+  const existingIds = new Set(recorded.flatMap(item => (findWrittenRow(item) ? [] : item.id)))
   const atChange = { accountId: request.list.ownerId, listId, version }
   const existing = await history.getItemsAtVersion(request.db, atChange, [...existingIds])
-  return recorded.map(({ status, id, change, otherShop }) => {
-    const item = status === 'created' ? { ...(change.after as ItemContent), id, version } : existing.get(id)
+  return recorded.map(outcome => {
+    const { status, id, otherShop } = outcome
+    const written = findWrittenRow(outcome)
+    const item = written ? { ...written, id, version } : existing.get(id)
     if (!item) throw new ApiProblem('not_found')
     return {
       ...toItemJson(item, listId),

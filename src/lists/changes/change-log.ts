@@ -173,7 +173,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
     apply: () => Promise<RecordedChange>
   ): Promise<ChangeOutcome<R>> => {
     // Retry on any duplicate other than the idempotency key, such as an id that Galera assigned twice (see
-    // listWriter.lock).
+    // listWriter.lockWithoutReading).
     const applyWithRetry = async (attemptsLeft = MAX_APPLY_ATTEMPTS): Promise<RecordedChange> => {
       try {
         return await apply()

@@ -24,10 +24,11 @@ export const createItemChangeRunner =
     precondition: Precondition,
     apply: (tx: Db, list: LockedList, item: Item) => Promise<ChangeDraft<Report>>
   ) =>
-    changes.applyToList<R | ItemNotFound | StaleItemRejection, Report>(db, changeRequest, list, async (tx, locked) => {
-      const item = (await listWriter.find(tx, locked, [ref])).get(ref)
+    changes.applyToLists<R | ItemNotFound | StaleItemRejection, Report>(db, changeRequest, async (tx, recordChange) => {
+      const { list: locked, found } = await listWriter.lockWithItems(tx, list, changeRequest.at, [ref])
+      const item = found.get(ref)
       if (!item) throw new Rollback<ItemNotFound>({ status: 'notFound' })
       if (failsVersionPrecondition(precondition, item.version))
         throw new Rollback<StaleItemRejection>({ status: 'stale', item })
-      return apply(tx, locked, item)
+      return recordChange(locked, await apply(tx, locked, item))
     })

@@ -9,13 +9,16 @@ import {
   createRowPlaceholders,
   definePrebuiltSqlInsert,
   definePrebuiltSqlQuery,
-  definePrebuiltSqlWrite
+  definePrebuiltSqlUnion,
+  definePrebuiltSqlWrite,
+  type UnionPart
 } from '../../store/prebuilt-statements.ts'
 import { items, lists } from '../../store/tables.ts'
 import {
   canWriteListSql,
   GUEST_ACTOR_ID,
   isFirstListId,
+  itemListIdSql,
   type ListRef,
   type ListRefParams,
   matchesListSql
@@ -109,6 +112,8 @@ export const toLockedList = (list: ListRow, { historyStart = 0, language }: Part
 })
 
 const MAX_FIRST_LIST_ATTEMPTS = 5
+/** A join repeats the list for each item, and many items gain little from saving a round trip. */
+const MAX_JOINED_ITEMS = 16
 /** The number of rows per INSERT, small enough to stay well within the statement timeout. */
 const INSERT_BATCH_SIZE = 500
 
@@ -160,6 +165,12 @@ const selectList = definePrebuiltSqlQuery((db, isFirst: boolean) =>
     .where(matchesListSql(createListPlaceholders(isFirst)))
 )
 
+/** Reads a list that the transaction has locked. Its row exists, because its version has been incremented. */
+async function readLockedList(tx: Db, ref: ListRef): Promise<LockedList> {
+  const [row] = await selectList(tx, { ref }, isFirstListId(ref.id))
+  return toLockedList(row as ListRow, ref)
+}
+
 const hasIds = (length: number): SQL => inArray(items.id, createArrayPlaceholders('ids', length))
 
 /** Builds a query that reads and locks items. */
@@ -169,6 +180,20 @@ const selectItemsForUpdate = (db: Db, condition: SQL | undefined) =>
 const selectItemsByIds = definePrebuiltSqlQuery((db, length: number) =>
   selectItemsForUpdate(db, and(isOnLockedListSql, hasIds(length)))
 )
+const defineListWithItemsQuery = (isFirst: boolean) =>
+  definePrebuiltSqlUnion((db, length: number) => {
+    const isWanted = and(hasIds(length), eq(items.accountId, lists.ownerId), eq(items.listId, itemListIdSql))
+    const matchesList = matchesListSql(createListPlaceholders(isFirst))
+    const rows = {
+      fields: getTableColumns(lists),
+      joined: ITEM_SELECT_COLUMNS,
+      query: select =>
+        db.forUpdate(select.from(lists).innerJoin(items, isWanted).where(matchesList).orderBy(asc(items.id)))
+    } satisfies UnionPart
+    return { rows }
+  })
+const selectFirstListWithItems = defineListWithItemsQuery(true)
+const selectOtherListWithItems = defineListWithItemsQuery(false)
 const insertItem = definePrebuiltSqlInsert(items, createRowPlaceholders([...STORED_KEYS, 'accountId', 'listId']))
 const updateItem = definePrebuiltSqlWrite(db =>
   db
@@ -192,6 +217,10 @@ const toStoredColumns = ({ version }: LockedList, content: ItemContent) => ({
   version
 })
 
+/** Returns an item as it would be read after `listWriter.update`. */
+export const toUpdatedItem = (list: LockedList, id: number, content: ItemContent): Item =>
+  rowToItem({ ...toStoredColumns(list, content), id })
+
 async function insertAll(tx: Db, rows: (typeof items.$inferInsert)[]): Promise<void> {
   for (const chunk of chunkSqlParams(rows, INSERT_BATCH_SIZE)) await tx.insert(items).values(chunk)
 }
@@ -203,31 +232,58 @@ const chunkConditions = (list: LockedList, ids: readonly number[]): (SQL | undef
 /** Queries that lock a list and read or write its rows and items, within a change's transaction. */
 export const listWriter = {
   /**
-   * Locks the lists by incrementing their versions. All are locked before any is read, so that the reads see every
-   * earlier change.
+   * Locks a list by incrementing its version. Read it in a later statement: one that has waited for the lock may still
+   * see other rows as they were before, on PostgreSQL.
+   * @throws `Rollback` if the list does not exist, or the actor may not write to it
+   */
+  async lockWithoutReading(tx: Db, ref: ListRef, at: number): Promise<void> {
+    let isLocked = await incrementVersion(tx, ref)
+    // When Galera's membership changes, a node may assign an id that is already taken, and an INSERT that ignores
+    // duplicates does not report it. The next id is free.
+    // https://mariadb.com/kb/en/galera-cluster-system-variables/#wsrep_drupal_282555_workaround
+    for (let attempt = 0; !isLocked && isFirstListId(ref.id) && attempt < MAX_FIRST_LIST_ATTEMPTS; attempt++) {
+      await insertFirstList(tx, ref.ownerId, at)
+      isLocked = await incrementVersion(tx, ref)
+    }
+    if (!isLocked) throw new Rollback({ status: 'listNotFound' })
+  },
+
+  /**
+   * Locks and reads lists. All are locked before any is read, so that the reads see every earlier change.
    * @throws `Rollback` if a list does not exist, or the actor may not write to it
    */
   async lock(tx: Db, refs: readonly ListRef[], at: number): Promise<LockedList[]> {
     const numericId = ({ id }: ListRef) => (isFirstListId(id) ? 0 : id)
     // Lock in a fixed order, so that two transactions that need the same lists cannot deadlock.
-    for (const ref of refs.toSorted((a, b) => a.ownerId - b.ownerId || numericId(a) - numericId(b))) {
-      let isLocked = await incrementVersion(tx, ref)
-      // When Galera's membership changes, a node may assign an id that is already taken, and an INSERT that ignores
-      // duplicates does not report it. The next id is free.
-      // https://mariadb.com/kb/en/galera-cluster-system-variables/#wsrep_drupal_282555_workaround
-      for (let attempt = 0; !isLocked && isFirstListId(ref.id) && attempt < MAX_FIRST_LIST_ATTEMPTS; attempt++) {
-        await insertFirstList(tx, ref.ownerId, at)
-        isLocked = await incrementVersion(tx, ref)
-      }
-      if (!isLocked) throw new Rollback({ status: 'listNotFound' })
-    }
+    for (const ref of refs.toSorted((a, b) => a.ownerId - b.ownerId || numericId(a) - numericId(b)))
+      await listWriter.lockWithoutReading(tx, ref, at)
     const locked: LockedList[] = []
-    for (const ref of refs) {
-      // The row exists, because its version has just been incremented.
-      const [row] = await selectList(tx, { ref }, isFirstListId(ref.id))
-      locked.push(toLockedList(row as ListRow, ref))
-    }
+    for (const ref of refs) locked.push(await readLockedList(tx, ref))
     return locked
+  },
+
+  /**
+   * Does `lock` and `find` for one list. A few items are read by id in the same statement as the list.
+   * @throws `Rollback` if the list does not exist, or the actor may not write to it
+   */
+  async lockWithItems<Ref extends ItemRef>(
+    tx: Db,
+    ref: ListRef,
+    at: number,
+    itemRefs: readonly Ref[]
+  ): Promise<{ list: LockedList; found: Map<Ref | number, Item> }> {
+    await listWriter.lockWithoutReading(tx, ref, at)
+    if (itemRefs.length === 0 || itemRefs.length > MAX_JOINED_ITEMS || !itemRefs.every(isItemId)) {
+      const list = await readLockedList(tx, ref)
+      return { list, found: (await listWriter.find(tx, list, itemRefs)) as Map<Ref, Item> }
+    }
+    const ids = padSqlParamsToPowerOfTwo(itemRefs)
+    const select = isFirstListId(ref.id) ? selectFirstListWithItems : selectOtherListWithItems
+    const { rows } = await select(tx, { ref, ids }, ids.length)
+    if (!rows[0]) return { list: await readLockedList(tx, ref), found: new Map() }
+    const { joined: _, ...list } = rows[0]
+    const found = rows.flatMap(({ joined }) => (joined ? rowToItem(joined) : []))
+    return { list: toLockedList(list, ref), found: new Map(found.map(item => [item.id, item])) }
   },
 
   /** Takes further versions of a locked list for a change in parts. The items that it wrote get the last one. */

@@ -19,7 +19,7 @@ import {
 } from '../changes/change-log.ts'
 import { diffItemContent, type FieldEditConflict, getChangedItemId, type ItemContent } from '../changes/diff.ts'
 import { createItemChangeRunner, type ItemNotFound, type StaleItemRejection } from '../changes/item-change.ts'
-import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import { type Item, type LockedList, listWriter, toItemContent, toUpdatedItem } from '../changes/list-writer.ts'
 import {
   type ChangeApplied,
   type ChangeOutcome,
@@ -31,6 +31,7 @@ import { toItemEditDigestInput } from '../frozen-formats.ts'
 import type { SeenState } from '../history/item-trace.ts'
 import type { ItemRef } from '../ids.ts'
 import { isItemId } from '../ids.ts'
+import { resolveItemAisles } from '../layout/queries.ts'
 import { findChosenBasis, listPriceBasisKeys, priceBasisQueries } from '../prices/basis-choices.ts'
 import { chooseListCurrency, type OtherCurrencyRejection, writeListCurrency } from '../prices/list-currency.ts'
 import type { ChoiceChange } from '../product-choices.ts'
@@ -89,6 +90,8 @@ export interface EditReport {
   currency: string
   /** Set if the edit made the item the same as another row. */
   canMerge: boolean
+  /** The item afterwards, unless it was joined with another row. */
+  item: Item | undefined
 }
 
 type OutOfBounds = { status: 'outOfBounds' }
@@ -138,6 +141,7 @@ export async function editLockedItem(
   if (after.doneAt === null) await writer.joinCancelled([{ ...after, id: item.id, doneAt: before.doneAt }])
   const mayHaveTwin = after.name !== before.name || after.unit !== before.unit || after.shop !== before.shop
   const canMerge = mayHaveTwin && (await findMergeableIds(tx, list, [item.id], language)).length > 0
+  const written = diff ? toUpdatedItem(list, item.id, after) : item
   return {
     kind: 'edit',
     detail: {
@@ -148,7 +152,7 @@ export async function editLockedItem(
     sideEffects: { priceBases, ...(await writeListCurrency(tx, list, currency)) },
     otherBytes: writer.otherBytes,
     added: after.name === before.name ? [] : [after],
-    report: { before, after, currency, canMerge }
+    report: { before, after, currency, canMerge, item: writer.entries.length === 1 ? written : undefined }
   }
 }
 
@@ -251,7 +255,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
       key?: string,
       { currency, seenAisleId, isRate, isEntered, seen, restores, resolve, ...precondition }: EditOptions = {}
     ): Promise<
-      | ChangeApplied<{ id: number; item: ItemWithSharedFlag | undefined; report?: EditReport } & RuleReport>
+      | ChangeApplied<{ id: number; item: Item | undefined; report?: EditReport } & RuleReport>
       | {
           status: 'conflict'
           version: number | undefined
@@ -290,9 +294,12 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
       if (!isSuccess(outcome)) return outcome
       const { status, listId, version, detail, report } = outcome
       const id = getChangedItemId(outcome)
-      const item = await items.find(db, list, id)
       // The fields without a conflict were saved.
-      if (detail.conflicts?.length) return { status: 'conflict', version, item, conflicts: detail.conflicts }
+      if (detail.conflicts?.length)
+        return { status: 'conflict', version, item: await items.find(db, list, id), conflicts: detail.conflicts }
+      // The rule for a seen item may write it too, which the report does not cover.
+      const written = seen ? undefined : report?.item
+      const item = written ? (await resolveItemAisles(db, list, [written]))[0] : await items.find(db, list, id)
       return { status, listId, version, item, id, ...toRuleReport(detail), ...(report && { report }) }
     }
   }

@@ -61,7 +61,7 @@ async function planRowMerges(
 ): Promise<RowMerges> {
   const sources = await listWriter.findByIds(tx, list, ids)
   const names = [...sources.values()].map(({ name }) => name)
-  const others = (await readNamesakes(tx, list, names, undefined, language)).items.filter(({ id }) => !sources.has(id))
+  const others = (await readNamesakes(tx, list, names, language)).filter(({ id }) => !sources.has(id))
   return planMerges([...sources.values()], others, sources.size, language)
 }
 
@@ -104,7 +104,7 @@ async function mergeRestoredRows(
   if (ids.length === 0 || ids.length > MAX_MERGED_ROWS) return entries
   const restored = [...(await listWriter.findByIds(tx, list, ids)).values()]
   const names = restored.map(({ name }) => name)
-  const { items } = await readNamesakes(tx, list, names, undefined, language)
+  const items = await readNamesakes(tx, list, names, language)
   const later = items.filter(({ id, version }) => version > undoneVersion && !entries.some(entry => entry.id === id))
   const toKey = getProductKey(language)
   const sources = restored.filter(item => {

@@ -172,7 +172,7 @@ const findPlaceholderList = ({ ownerId, id }: ListRef) =>
   isFirstListId(id) ? placeholderFirstList(ownerId) : undefined
 
 /** Builds the SQL condition that an item is on this list. A first list can have items before it has a row. */
-function isOnList(db: Db, list: ListRefParams): SQL | undefined {
+export function isOnList(db: Db, list: ListRefParams): SQL | undefined {
   const itemListId = isFirstListId(list.id)
     ? 0
     : db.select({ place: itemListIdSql }).from(lists).where(matchesListSql(list))

@@ -27,20 +27,25 @@ export interface TickReport extends RuleReport {
   namesById: Map<number, string>
 }
 
+const listItemIds = ({ done = [], open = [] }: Ticks): number[] => [...new Set([...done, ...open])]
+
 /**
  * Ticks the items in `done` and unticks those in `open`. An item that is already in that state is left alone, as two
- * users may tick the same item. Returns the items as they were.
+ * users may tick the same item.
+ * @param readItems those of the items that are on the list, if the caller has read them under its lock
  * @throws `Rollback` with status `full`
  */
 export async function tickLockedItems(
   writer: RowWriter,
   actorId: number,
-  { done = [], open = [], boughtWith }: Ticks,
-  seen: SeenState
-): Promise<Map<number, Item>> {
+  ticks: Ticks,
+  seen: SeenState,
+  readItems?: ReadonlyMap<number, Item>
+): Promise<void> {
   const { tx, list, at } = writer
-  const ids = [...new Set([...done, ...open])]
-  const found = await listWriter.findByIds(tx, list, ids)
+  const { done = [], boughtWith } = ticks
+  const ids = listItemIds(ticks)
+  const found = readItems ?? (await listWriter.findByIds(tx, list, ids))
   const traces = await traceItems(tx, list, ids, found, boughtWith ? { ...seen, fields: {} } : seen)
   const isDone = new Set(done)
   const needsRule = (id: number) => {
@@ -67,7 +72,6 @@ export async function tickLockedItems(
     await tickSeenItem(writer, { ...trace, toBuy }, purchase?.doneAt ? purchase : undefined)
   }
   await writer.joinCancelled(plain.filter(({ id }) => !isDone.has(id)))
-  return found
 }
 
 /** A tick that divides or joins rows is recorded as an edit, which the history describes row by row. */
@@ -87,16 +91,20 @@ export function createTickOperations({ changes, history }: ListStore) {
     ): Promise<ChangeApplied<TickReport> | ChangeRejected | { status: 'full' }> {
       const { done = [], open = [], viewedShop } = ticks
       const changeRequest = createChangeRequest(list.actorId, key, 'tick', list.id, done.join(), open.join())
+      const ids = listItemIds(ticks)
       let found = new Map<number, Item>()
-      const outcome = await changes.applyToList<{ status: 'full' }>(db, changeRequest, list, async (tx, locked) => {
-        const writer = new RowWriter(tx, locked, changeRequest.at)
-        found = await tickLockedItems(writer, list.actorId, ticks, seen)
+      const outcome = await changes.applyToLists<{ status: 'full' }>(db, changeRequest, async (tx, recordChange) => {
+        const locked = await listWriter.lockWithItems(tx, list, changeRequest.at, ids)
+        found = locked.found
+        const writer = new RowWriter(tx, locked.list, changeRequest.at)
+        await tickLockedItems(writer, list.actorId, ticks, seen, found)
         const change = toTickChange(writer)
-        return viewedShop && done.length > 0 ? { ...change, detail: { ...change.detail, viewedShop } } : change
+        if (viewedShop && done.length > 0) change.detail.viewedShop = viewedShop
+        return recordChange(locked.list, change)
       })
       const earlierTicks = isSuccess(outcome) ? await findEarlierTicks({ history }, db, list, outcome, done) : []
       return toChangeResult(outcome, ({ detail }) => ({
-        missing: filterItemRefsNotInChange([...new Set([...done, ...open])], detail),
+        missing: filterItemRefsNotInChange(ids, detail),
         doubleTicks: earlierTicks.filter(({ accountId }) => accountId !== list.actorId || accountId === GUEST_ACTOR_ID),
         namesById: new Map(Array.from(found.values(), ({ id, name }) => [id, name])),
         ...toRuleReport(detail)

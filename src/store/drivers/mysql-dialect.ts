@@ -81,6 +81,7 @@ const flavor: EngineSpecificSql<MySqlRemoteDatabase> = {
   deleteWithLimit: (db, table, condition, limit) => db.delete(table).where(condition).limit(limit),
   forUpdate: (select: MySqlSelect) => select.for('update'),
   castToBinary: column => sql`cast(${column} as binary)`,
+  concatRows: text => sql`group_concat(${text} separator '')`,
   maxStatementBytesSql: 'select @@max_allowed_packet',
   toQuery: query => dialect.sqlToQuery(query)
 }

@@ -3,7 +3,7 @@
 import { isPackPrice } from '../../../model/row/cost.ts'
 import type { Db } from '../../../store/db.ts'
 import { listNamesWithSize } from '../../../text/recipes/sizes.ts'
-import { readAisleCorrections } from '../../aisles/corrections.ts'
+import type { ListRef } from '../../access.ts'
 import { type LockedList, listWriter } from '../../changes/list-writer.ts'
 import { readNamesToResolve } from '../../layout/queries.ts'
 import { readPriceBases } from '../../prices/basis-choices.ts'
@@ -13,46 +13,39 @@ import { getProductKey } from '../../product-key.ts'
 import type { ListStore } from '../../store.ts'
 import { listFoldedForms } from '../../suggestions/products.ts'
 import { findRememberedNames } from '../../suggestions/remembered-names.ts'
-import { type Namesakes, readNamesakes } from '../namesakes.ts'
 import { completeItems, listNamesToLookUp, listNumberedNames } from './complete.ts'
+import { type ListProducts, readListWithCount, readListWithNamesakes } from './queries.ts'
 import type { Addition, AdditionContext, ListState, NewItem } from './types.ts'
 
 /** A list without a currency has no prices. */
 const mayGetLastPrice = (list: LockedList, { source }: Addition, { price }: NewItem): boolean =>
   list.currency !== '' && (price === undefined || source === 'template')
 
-/** Reads the list's names only if an item may be merged with another, or get its price. */
-async function readListedProducts(
+/** Reads a locked list. Its names are read only if an item may be merged with another, or get its price. */
+export async function readListProducts(
   tx: Db,
-  list: LockedList,
+  ref: ListRef,
   addition: Addition,
   { actorId, language }: AdditionContext
-): Promise<Namesakes> {
+): Promise<ListProducts> {
   const { items, ifListed } = addition
   const names = items.flatMap(item => [item.name, ...listNumberedNames(item), ...listNamesWithSize(item)])
-  if (ifListed !== 'separate' || items.some(item => mayGetLastPrice(list, addition, item))) {
-    // A listed item only ever makes a name unnecessary, so these are all that the addition can need.
-    const forms = listFoldedForms(listNamesToLookUp(addition, { listed: [], replaced: [], language }), language)
-    return readNamesakes(tx, list, names, { accountId: actorId, names: forms }, language)
+  if (ifListed === 'separate') {
+    const products = await readListWithCount(tx, ref, names, language)
+    if (!items.some(item => mayGetLastPrice(products.list, addition, item))) return products
   }
-  const corrections = await readAisleCorrections(tx, list.id, names, language)
-  return { items: [], corrections, itemCount: await listWriter.count(tx, list) }
+  // A listed item only ever makes a name unnecessary, so these are all that the addition can need.
+  const forms = listFoldedForms(listNamesToLookUp(addition, { listed: [], replaced: [], language }), language)
+  return readListWithNamesakes(tx, ref, names, { accountId: actorId, names: forms }, language)
 }
 
 export async function readListState(
   store: ListStore,
   tx: Db,
-  list: LockedList,
+  { list, namesakes = [], corrections, itemCount, rememberedRows }: ListProducts,
   addition: Addition,
-  context: AdditionContext
+  { actorId, language }: AdditionContext
 ): Promise<ListState> {
-  const { actorId, language } = context
-  const {
-    items: namesakes,
-    corrections,
-    itemCount,
-    rememberedRows
-  } = await readListedProducts(tx, list, addition, context)
   const aisles = [...addition.items.map(({ aisle }) => aisle), ...corrections.values()]
   const aisleNames = await readNamesToResolve(tx, list, aisles)
   const replacedById = await listWriter.findByIds(tx, list, addition.insteadOf ?? [])

@@ -10,7 +10,7 @@ import { computeSha256Digest } from '../../../shared/crypto.ts'
 import type { Db, DbSession } from '../../../store/db-session.ts'
 import { isFirstListId, type ListAccess } from '../../access.ts'
 import { type ChangeDraft, type ChangeRequest, createChangeRequest } from '../../changes/change-log.ts'
-import type { LockedList } from '../../changes/list-writer.ts'
+import { type LockedList, listWriter } from '../../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type RecordedChange, toChangeResult } from '../../changes/results.ts'
 import { computeLegacyAddDigest, toAddItemsDigestInput } from '../../frozen-formats.ts'
 import type { ListStore } from '../../store.ts'
@@ -95,21 +95,35 @@ export function createRetryRecognizer({ changes, items }: ListStore) {
     return { status: 'replayed', listId, version, ...toAddItemsResult(change, lines) }
   }
 
-  /** Runs `work` on the locked list. For a retry of any kind, returns the result of the first request instead. */
-  async function addOnce<Rejection extends { status: string }>(
+  /** Runs `work`, which locks and changes the list. For a retry of any kind, returns the first request's result instead. */
+  async function lockAndAddOnce<Rejection extends { status: string }>(
+    db: DbSession,
+    list: ListAccess,
+    addition: Addition,
+    request: AdditionRequest,
+    work: (tx: Db, at: number) => Promise<{ list: LockedList; draft: ChangeDraft<AdditionReport> }>
+  ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | Rejection> {
+    const changeRequest = toChangeRequest(list, addition, request)
+    const outcome = await changes.applyToLists<Rejection, AdditionReport>(db, changeRequest, async (tx, record) => {
+      const { list: locked, draft } = await work(tx, changeRequest.at)
+      return record(locked, draft)
+    })
+    const textRetry = outcome.status === 'keyReused' && (await findTextRetry(db, list, request))
+    return textRetry || toChangeResult(outcome, change => toAddItemsResult(change, addition.items))
+  }
+
+  /** Like `lockAndAddOnce`, but locks the list before `work` runs. */
+  const addOnce = <Rejection extends { status: string }>(
     db: DbSession,
     list: ListAccess,
     addition: Addition,
     request: AdditionRequest,
     work: (tx: Db, list: LockedList, at: number) => Promise<ChangeDraft<AdditionReport>>
-  ): Promise<ChangeApplied<AddItemsResult> | ChangeRejected | Rejection> {
-    const changeRequest = toChangeRequest(list, addition, request)
-    const outcome = await changes.applyToList<Rejection, AdditionReport>(db, changeRequest, list, (tx, locked) =>
-      work(tx, locked, changeRequest.at)
-    )
-    const textRetry = outcome.status === 'keyReused' && (await findTextRetry(db, list, request))
-    return textRetry || toChangeResult(outcome, change => toAddItemsResult(change, addition.items))
-  }
+  ) =>
+    lockAndAddOnce<Rejection>(db, list, addition, request, async (tx, at) => {
+      const [locked] = (await listWriter.lock(tx, [list], at)) as [LockedList]
+      return { list: locked, draft: await work(tx, locked, at) }
+    })
 
-  return { addOnce, findTextRetry }
+  return { addOnce, lockAndAddOnce, findTextRetry }
 }

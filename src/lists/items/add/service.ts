@@ -5,7 +5,7 @@ import { Rollback } from '../../../store/errors.ts'
 import type { TextEntry } from '../../../text/reader.ts'
 import type { ListAccess } from '../../access.ts'
 import type { ChangeDraft } from '../../changes/change-log.ts'
-import type { LockedList } from '../../changes/list-writer.ts'
+import { type LockedList, listWriter } from '../../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, isSuccess } from '../../changes/results.ts'
 import { findItemIdsByUid } from '../../changes/uids.ts'
 import type { OtherCurrencyRejection } from '../../prices/list-currency.ts'
@@ -13,7 +13,8 @@ import { storeCupboardChoices } from '../../recipes/cupboard.ts'
 import { storeRecipeUses } from '../../recipes/keeping.ts'
 import type { ListStore } from '../../store.ts'
 import { planAddition } from './plan.ts'
-import { readListState } from './read.ts'
+import type { ListProducts } from './queries.ts'
+import { readListProducts, readListState } from './read.ts'
 import type { AddItemsResult } from './result.ts'
 import { type AdditionRequest, createRetryRecognizer, type TypedRequest } from './retries.ts'
 import type { Addition, AdditionContext, AdditionReport, NewItem } from './types.ts'
@@ -44,6 +45,17 @@ const reportAllDuplicates = (result: ChangeApplied<AddItemsResult>): AcceptedAdd
     ? { ...result, status: 'allDuplicates', listVersion: result.version, emptyChange: result }
     : result
 
+async function applyAddition(
+  store: ListStore,
+  tx: Db,
+  products: ListProducts,
+  addition: Addition,
+  context: AdditionContext
+): Promise<ChangeDraft<AdditionReport>> {
+  const state = await readListState(store, tx, products, addition, context)
+  return writeAddition(tx, products.list, planAddition(addition, state, context))
+}
+
 /** Adds items to a locked list, whether they are typed, sent, imported or copied. Returns the change to record. */
 export async function addToLockedList(
   store: ListStore,
@@ -53,9 +65,8 @@ export async function addToLockedList(
   context: AdditionContext
 ): Promise<ChangeDraft<AdditionReport>> {
   await tx.expectRows(addition.items.length)
-  const state = await readListState(store, tx, list, addition, context)
-  const plan = planAddition(addition, state, context)
-  return writeAddition(tx, list, plan)
+  const products = await readListProducts(tx, { ...list, id: list.itemListId }, addition, context)
+  return applyAddition(store, tx, { ...products, list }, addition, context)
 }
 
 async function assertUidsAreFree(tx: Db, list: LockedList, items: readonly NewItem[]): Promise<void> {
@@ -65,7 +76,7 @@ async function assertUidsAreFree(tx: Db, list: LockedList, items: readonly NewIt
 }
 
 export function createAddItemOperations(store: ListStore) {
-  const { addOnce, findTextRetry } = createRetryRecognizer(store)
+  const { lockAndAddOnce, findTextRetry } = createRetryRecognizer(store)
 
   /**
    * Adds items atomically, as one change. It is recorded even if every item is already listed, so that a late copy of
@@ -79,16 +90,20 @@ export function createAddItemOperations(store: ListStore) {
   ): Promise<AddOutcome | AllDuplicates> {
     if (!addition.items.every(({ thousandths }) => isValidQuantity(thousandths))) return { status: 'outOfBounds' }
     const { actorId, language, localeCurrency: assumedCurrency } = list
-    const result = await addOnce<AddRejection>(db, list, addition, request, async (tx, locked, at) => {
+    const result = await lockAndAddOnce<AddRejection>(db, list, addition, request, async (tx, at) => {
+      const context = { actorId, at, language, assumedCurrency }
+      await listWriter.lockWithoutReading(tx, list, at)
+      await tx.expectRows(addition.items.length)
+      const products = await readListProducts(tx, list, addition, context)
+      const locked = products.list
       await assertUidsAreFree(tx, locked, addition.items)
       const { recipes = [] } = addition
       const { dishes, detail } = await storeRecipeUses(tx, locked, recipes)
       // An ingredient gets the id of its kept recipe, and the title that this has by now.
       const items = addition.items.map((item, index) => ({ ...item, dish: dishes.get(index) ?? item.dish }))
-      const context = { actorId, at, language, assumedCurrency }
-      const change = await addToLockedList(store, tx, locked, { ...addition, items }, context)
+      const change = await applyAddition(store, tx, products, { ...addition, items }, context)
       const sideEffects = { ...change.sideEffects, cupboard: await storeCupboardChoices(tx, locked, recipes) }
-      return { ...change, detail: { ...change.detail, ...detail }, sideEffects }
+      return { list: locked, draft: { ...change, detail: { ...change.detail, ...detail }, sideEffects } }
     })
     return isSuccess(result) ? reportAllDuplicates(result) : result
   }

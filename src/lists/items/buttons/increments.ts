@@ -26,7 +26,7 @@ async function readNamedItems(
   names: ReadonlySet<string>,
   press: ButtonPress
 ): Promise<{ named: ItemStates[]; guard: ButtonGuard }> {
-  const namesakes = new Map((await readNamesakes(tx, list, [...names])).items.map(item => [item.id, item]))
+  const namesakes = new Map((await readNamesakes(tx, list, [...names])).map(item => [item.id, item]))
   const guard = await guardButton(tx, list, press, { needsOffer: false })
   if (!guard.isFound) return { named: [], guard }
 

@@ -18,7 +18,7 @@ import { historyQueries } from '../../history/queries.ts'
 import { getProductKey } from '../../product-key.ts'
 import { assertCapacity } from '../capacity.ts'
 import { mergeRows } from '../merge.ts'
-import { readNamesakes } from '../namesakes.ts'
+import { findNamesakeIds, readNewestFirst } from '../namesakes.ts'
 import { copyExtrasOnMerge } from '../todo-extras.ts'
 
 /** The most rows that one change tries to join with others. */
@@ -80,7 +80,7 @@ export class RowWriter {
 
   /** Like `addToBuy`, unless a row of the product can take the need in. */
   async mergeToBuy(fromId: number, need: ItemContent, preferredId: number | undefined): Promise<Item> {
-    const rows = await this.#findToBuy([need])
+    const rows = await this.#readToBuy([need], await this.#findNamesakeIds([need]))
     for (const row of rows.sort((a, b) => Number(b.id === preferredId) - Number(a.id === preferredId))) {
       const merged = this.#merge(row, need)
       if (!merged) continue
@@ -110,7 +110,9 @@ export class RowWriter {
     const { tx, list } = this
     const recent = cancelled.filter(item => isRecentPurchase(item, this.at))
     if (recent.length === 0 || recent.length > MAX_JOINED_ROWS) return
-    const rows = await this.#findToBuy(recent)
+    const ids = await this.#findNamesakeIds(recent)
+    if (ids.every(id => recent.some(item => item.id === id))) return
+    const rows = await this.#readToBuy(recent, ids)
     const others = new Set(rows.filter(({ version }) => version < list.version))
     const toKey = getProductKey(list.language)
     for (const { id, doneAt } of recent) {
@@ -131,12 +133,17 @@ export class RowWriter {
     return mergeRows(toItemContent(target), { ...added, doneAt: target.doneAt }, this.list.language)
   }
 
-  async #findToBuy(products: readonly Pick<Item, 'name' | 'unit'>[]): Promise<Item[]> {
+  #findNamesakeIds(products: readonly Pick<Item, 'name'>[]): Promise<number[]> {
+    const names = products.map(({ name }) => name)
+    return findNamesakeIds(this.tx, this.list, names, this.list.language)
+  }
+
+  /** Reads those of these rows that are one of the products and still to buy, newest first. */
+  async #readToBuy(products: readonly Pick<Item, 'name' | 'unit'>[], ids: readonly number[]): Promise<Item[]> {
     const { tx, list } = this
     const toKey = getProductKey(list.language)
     const keys = new Set(products.map(toKey))
-    const names = products.map(({ name }) => name)
-    const { items } = await readNamesakes(tx, list, names, undefined, list.language)
+    const items = await readNewestFirst(tx, list, ids)
     return items.filter(item => item.doneAt === null && keys.has(toKey(item)))
   }
 }
