@@ -15,6 +15,7 @@ import { formatBenchNumber, recordBenchResult } from './results.ts'
 import { runWithCleanup } from './scope.ts'
 import { benchmarkSharedLists } from './shared-lists.ts'
 import { BenchHttpClient } from './visitor.ts'
+import { warmUpServer } from './warm-up.ts'
 import { benchmarkWrites } from './writes.ts'
 
 export const DEFAULT_BENCHMARKS = [
@@ -68,6 +69,7 @@ export async function runDefaultBenchmarks(scope: TestCleanupScope, names: strin
   reportStartUp(app)
 
   const visitor = await new BenchHttpClient(app.url).logIn(BENCH_ACCOUNT_EMAIL)
+  if (names.includes('list') || names.includes('writes')) await warmUpServer(app, db)
   if (names.includes('list')) await runWithCleanup(scope => benchmarkListPage(scope, app, visitor, db))
   if (names.includes('writes')) await runWithCleanup(scope => benchmarkWrites(scope, app, db))
   if (names.includes('together')) await benchmarkSharedLists(app, await startBenchServer(scope, env))

@@ -8,6 +8,7 @@ import { requestListPages } from './page-load.ts'
 import type { BenchServerProcess } from './processes.ts'
 import { formatBenchNumber, median, recordBenchResult } from './results.ts'
 import { BenchHttpClient } from './visitor.ts'
+import { WARM_SERVER_LABEL } from './warm-up.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 5)
 const PAGES = 2000
@@ -48,16 +49,17 @@ export async function benchmarkListPage(
   visitor: BenchHttpClient,
   db: BenchDatabase
 ): Promise<void> {
+  const label = `${LABEL}, ${WARM_SERVER_LABEL}`
   const appTarget = { visitor, webPid: app.pid }
   const baseline = await startFlaskBaseline(scope, db)
   if (!baseline) {
     const [ms = 0] = await measurePageCpuMs(appTarget)
-    return recordBenchResult(LABEL, `${formatBenchNumber(ms)} ms`)
+    return recordBenchResult(label, `${formatBenchNumber(ms)} ms`)
   }
   const baselineVisitor = await new BenchHttpClient(baseline.url).logIn(BENCH_ACCOUNT_EMAIL)
   const [ms = 0, baselineMs = 0] = await measurePageCpuMs(appTarget, { visitor: baselineVisitor, webPid: baseline.pid })
   recordBenchResult(
-    LABEL,
+    label,
     `${formatBenchNumber(ms)} ms; the guide's Flask application ${formatBenchNumber(baselineMs)} ms: ${formatBenchNumber(ms / baselineMs)}`,
     "at most a quarter of the guide's Flask application",
     ms <= baselineMs / 4

@@ -11,7 +11,7 @@ import { BENCH_ITEM_NAMES, BenchHttpClient } from './visitor.ts'
 
 /** After this many writes to each list, the added items are deleted, so that the lists keep their size. */
 const WRITES_PER_BURST = 8
-const WRITES_PER_ROUND = 640
+export const WRITES_PER_ROUND = 640
 const BACKGROUND_POLL_INTERVAL_MS = 50
 
 interface User {

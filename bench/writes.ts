@@ -10,12 +10,13 @@ import { startFlaskBaseline } from './flask-baseline.ts'
 import type { BenchServerProcess } from './processes.ts'
 import { formatBenchNumber, median, recordBenchResult } from './results.ts'
 import { getMedian, getRatios } from './rounds.ts'
+import { WARM_SERVER_LABEL } from './warm-up.ts'
 import { addFlaskItem, addItem, createWriteLoad, measureWriteCost, toggleItem, type WriteLoad } from './write-load.ts'
 
 const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 5)
 /** The number of concurrent users; by default that of the page's benchmark. */
 const USERS = Number(process.env.BENCH_USERS ?? 16)
-/** V8 takes some thousand requests to optimise the write path. */
+/** `warmUpServer` covers neither ticks nor the Flask application. */
 const WARM_UP_ROUNDS = 4
 
 interface WriteCase extends WriteLoad {
@@ -31,7 +32,7 @@ function reportRatio(label: string, measured: WriteCase, reference: WriteCase, m
     return `${formatBenchNumber(getRatio(key))} (${times.join(' to ')} ms)`
   }
   recordBenchResult(
-    `${label}: CPU time of the web server`,
+    `${label}: CPU time of the web server, ${WARM_SERVER_LABEL}`,
     `${describe('webMs')}; with the database ${describe('totalMs')}`,
     maxRatio === undefined ? 'no target' : `at most ${maxRatio}`,
     maxRatio === undefined || getRatio('webMs') <= maxRatio
