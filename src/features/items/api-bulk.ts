@@ -21,6 +21,7 @@ import type { ItemRef } from '../../lists/ids.ts'
 import type { ChangeApplied, ItemOutcome } from '../../lists/items/service.ts'
 import { isOwnAisle } from '../../model/aisles/item-aisle.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
+import { extend } from '../../shared/extend.ts'
 import type {
   AddedItemJson,
   AddItemsBody,
@@ -249,7 +250,7 @@ export async function toAddedItemsJson(
   return recorded.map(outcome => {
     const { status, id, otherShop } = outcome
     const written = findWrittenRow(outcome)
-    const item = written ? { ...written, id, version } : existing.get(id)
+    const item = written ? extend(written, { id, version }) : existing.get(id)
     if (!item) throw new ApiProblem('not_found')
     return {
       ...toItemJson(item, listId),

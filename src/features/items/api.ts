@@ -60,7 +60,7 @@ export function registerItemApiRoutes(
     result: { id: number; item?: Item | undefined } & ChangeApplied
   ): Promise<FastifyReply> => {
     const { db, list } = request
-    const change = { ...result, accountId: list.ownerId }
+    const change = { accountId: list.ownerId, listId: result.listId, version: result.version }
     const item = (await historyService.getItemsAtVersion(db, change, [result.id], [result.item])).get(result.id)
     if (!item) throw new ApiProblem('not_found')
     return setHeaderIfReplayed(reply.header('etag', formatVersionEtag(item.version)), result.status).send(

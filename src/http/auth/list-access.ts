@@ -12,6 +12,7 @@ import {
   insufficientRoleError,
   notFoundError
 } from '../../shared/errors.ts'
+import { extend } from '../../shared/extend.ts'
 import { isReadRequest } from '../request/context.ts'
 import { getActorLocale, getRequestTranslator } from '../request/language.ts'
 
@@ -64,7 +65,7 @@ export async function loadAuthorizedList(
   const { list } = request.params as { list?: string }
   const id = list === undefined ? 'first' : parseId(list)
   if (id === undefined) throw notFoundError()
-  return { ...(await checkListAccess(request, id)), base: getBasePath(id) }
+  return extend(await checkListAccess(request, id), { base: getBasePath(id) })
 }
 
 /**
@@ -74,7 +75,7 @@ export async function loadAuthorizedList(
 export async function checkListAccess(request: FastifyRequest, id: ListId): Promise<ListAccess> {
   const { account, db, routeOptions } = request
   if (!account) throw notFoundError()
-  const access = { ...(await memberQueries.resolveAccess(db, account.id, id)), ...getActorLocale(request) }
+  const access = extend(await memberQueries.resolveAccess(db, account.id, id), getActorLocale(request))
   const requiredRole = routeOptions.config.requiredRole ?? (isReadRequest(request) ? 'reader' : 'writer')
   if (hasRole(access.role, requiredRole)) return access
   const key = routeOptions.config.idempotencyKey?.(request)

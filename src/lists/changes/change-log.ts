@@ -294,6 +294,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
       recordChange: (list: LockedList, draft: ChangeDraft<Report>, part?: string) => Promise<RecordedChange>
     ) => Promise<RecordedChange>
   ): Promise<ChangeOutcome<Rejection, Report>> => {
+    const { actorId, at } = changeRequest
     let draft: ChangeDraft<Report> | undefined
     const outcome = await applyOnce<Rejection>(db, changeRequest, () =>
       db.transaction(tx =>
@@ -305,7 +306,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
             list,
             currentDraft
           )
-          for (const hook of hooks) await hook(tx, { ...changeRequest, ...change, kind: currentDraft.kind })
+          for (const hook of hooks) await hook(tx, { actorId, at, kind: currentDraft.kind, ...change })
           // Only now: the retry of a committed attempt fails above, and must not replace that attempt's draft.
           if (part === undefined) draft = currentDraft
           return change
@@ -314,7 +315,7 @@ export function createChangeLogQueries(historyLimitBytes: number) {
     )
     if (!draft || outcome.status !== 'applied') return outcome
     notifyListeners(changeRequest, outcome as RecordedChange, draft)
-    return draft.report === undefined ? outcome : { ...outcome, report: draft.report }
+    return draft.report === undefined ? outcome : { report: draft.report, ...outcome }
   }
 
   return {

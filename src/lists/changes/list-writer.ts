@@ -1,7 +1,9 @@
 import { and, asc, count, eq, getTableColumns, inArray, type Placeholder, type SQL, sql } from 'drizzle-orm'
 import type { Language } from '../../i18n/languages.ts'
 import { getRowQuantityInThousandths, toLegacyQuantity } from '../../model/amounts/quantity.ts'
+import { extend } from '../../shared/extend.ts'
 import { groupBy } from '../../shared/group-by.ts'
+import { createPicker } from '../../shared/pick.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import {
@@ -47,12 +49,13 @@ const CONTENT_KEYS = Object.keys(contentColumns) as (keyof ItemContent)[]
 
 export function rowToItem(row: Pick<typeof items.$inferSelect, keyof typeof ITEM_SELECT_COLUMNS>): Item {
   const { ownAisle: _, ...item } = row
-  return withGuessedAisle({ ...item, aisle: fromAisleColumns(row), thousandths: getRowQuantityInThousandths(row) })
+  return withGuessedAisle(
+    Object.assign(item, { aisle: fromAisleColumns(row), thousandths: getRowQuantityInThousandths(row) })
+  )
 }
 
 /** Picks the fields of an item that a change records. */
-export const toItemContent = (item: ItemContent): ItemContent =>
-  Object.fromEntries(CONTENT_KEYS.map(key => [key, item[key]])) as ItemContent
+export const toItemContent: (item: ItemContent) => ItemContent = createPicker(CONTENT_KEYS)
 
 export const indexItemContentsById = (listItems: readonly Item[]): Map<number, ItemContent> =>
   new Map(listItems.map(item => [item.id, toItemContent(item)]))
@@ -104,12 +107,8 @@ export interface LockedList extends ListRow {
   language: Language | undefined
 }
 
-export const toLockedList = (list: ListRow, { historyStart = 0, language }: Partial<ListRef> = {}): LockedList => ({
-  ...list,
-  historyStart,
-  language,
-  itemListId: list.firstOf === null ? list.id : 0
-})
+export const toLockedList = (list: ListRow, { historyStart = 0, language }: Partial<ListRef> = {}): LockedList =>
+  extend(list, { historyStart, language, itemListId: list.firstOf === null ? list.id : 0 })
 
 const MAX_FIRST_LIST_ATTEMPTS = 5
 /** A join repeats the list for each item, and many items gain little from saving a round trip. */
@@ -208,18 +207,18 @@ const tickItems = definePrebuiltSqlWrite((db, length: number) =>
     .where(and(hasIds(length), isOnLockedListSql))
 )
 
-const toStoredColumns = ({ version }: LockedList, content: ItemContent) => ({
-  ...content,
-  ...toAisleColumns(content.aisle),
-  // Changes written by older releases have no `pictures`.
-  pictures: content.pictures ?? null,
-  quantity: toLegacyQuantity(content.thousandths),
-  version
-})
+const toStoredColumns = ({ version }: LockedList, content: ItemContent) =>
+  extend(content, {
+    // Changes written by older releases have no `pictures`.
+    pictures: content.pictures ?? null,
+    quantity: toLegacyQuantity(content.thousandths),
+    version,
+    ...toAisleColumns(content.aisle)
+  })
 
 /** Returns an item as it would be read after `listWriter.update`. */
 export const toUpdatedItem = (list: LockedList, id: number, content: ItemContent): Item =>
-  rowToItem({ ...toStoredColumns(list, content), id })
+  rowToItem(extend(toStoredColumns(list, content), { id }))
 
 async function insertAll(tx: Db, rows: (typeof items.$inferInsert)[]): Promise<void> {
   for (const chunk of chunkSqlParams(rows, INSERT_BATCH_SIZE)) await tx.insert(items).values(chunk)
@@ -382,7 +381,7 @@ export const listWriter = {
    * this before the change writes other items.
    */
   async add(tx: Db, list: LockedList, contents: readonly ItemContent[]): Promise<number[]> {
-    const rows = contents.map(content => ({ ...toStoredColumns(list, content), ...toListColumns(list) }))
+    const rows = contents.map(content => extend(toStoredColumns(list, content), toListColumns(list)))
     const [only] = rows
     if (!only) return []
     if (rows.length === 1) return [await insertItem(tx, only)]

@@ -123,7 +123,7 @@ export async function editLockedItem(
   const note = fields.note && resolveNoteEdit(before, fields.note)
   if (note?.conflict) conflicts.push(note.conflict)
   const amounts = [...(note?.amounts ?? []), ...(fields.amounts?.value ?? [])]
-  const rowEdit = { ...sets, isRate, words: note?.words, amounts, ownAmount: fields.ownAmount?.value }
+  const rowEdit = { isRate, words: note?.words, amounts, ownAmount: fields.ownAmount?.value, ...sets }
   const mayBeOnePack = isEntered && before.price !== null && edited.thousandths !== before.thousandths
   const basis = mayBeOnePack ? ((await findChosenBasis(tx, list, edited)) ?? guessPriceBasis(edited)) : 'each'
   const after = completeEdit(before, edited, { language: language ?? 'en', findPriceBasis: () => basis }, rowEdit)
@@ -133,12 +133,12 @@ export async function editLockedItem(
   if (conflicts.length > 0 && !diff && !hasOtherEffect)
     throw new Rollback<ConflictRejection>({ status: 'conflict', id: item.id, conflicts })
   if (!isValidQuantity(after.thousandths)) throw new Rollback<OutOfBounds>({ status: 'outOfBounds' })
-  const currency = chooseListCurrency(list.currency, [{ ...after, currency: typedCurrency }], localeCurrency)
+  const currency = chooseListCurrency(list.currency, [{ currency: typedCurrency, ...after }], localeCurrency)
   const priceBases = fields.pricePer ? await rememberPriceBasis(tx, list, before, after) : []
   if (diff) await listWriter.update(tx, list, item.id, after)
   const writer = new RowWriter(tx, list, at)
   writer.entries.push({ id: item.id, before: {}, after: {}, ...diff })
-  if (after.doneAt === null) await writer.joinCancelled([{ ...after, id: item.id, doneAt: before.doneAt }])
+  if (after.doneAt === null) await writer.joinCancelled([{ id: item.id, ...after, doneAt: before.doneAt }])
   const mayHaveTwin = after.name !== before.name || after.unit !== before.unit || after.shop !== before.shop
   const canMerge = mayHaveTwin && (await findMergeableIds(tx, list, [item.id], language)).length > 0
   const written = diff ? toUpdatedItem(list, item.id, after) : item
@@ -275,7 +275,7 @@ export function createSingleItemOperations({ items, changes }: ListStore) {
         toPreconditionDigestInput(precondition).join(),
         toItemEditDigestInput(fields)
       )
-      const context = { ...list, at: changeRequest.at, currency, seenAisleId, isRate, isEntered }
+      const context = { at: changeRequest.at, currency, seenAisleId, isRate, isEntered, ...list }
       type Rejection = ItemEditRejection | ConflictRejection
       const outcome = await (seen && isItemId(ref)
         ? changes.applyToList<Rejection, EditReport>(db, changeRequest, list, (tx, list) =>

@@ -22,7 +22,7 @@ export const isOwnAisle = (aisle = ''): boolean => aisle.includes('own-')
 
 /** Returns an empty string if no built-in aisle has been chosen yet. */
 export function getBuiltInAisle(aisle: string): Aisle | '' {
-  const [key] = aisle.split(':')
+  const key = aisle.includes(':') ? aisle.slice(0, aisle.indexOf(':')) : aisle
   return isAisle(key) ? key : ''
 }
 

@@ -1,6 +1,7 @@
 // Turns the fields of an item to add into its row.
 
 import type { Language } from '../../i18n/languages.ts'
+import { extend } from '../../shared/extend.ts'
 import { isValidQuantity } from '../amounts/quantity.ts'
 import { type Amount, isOnePiece } from '../amounts/units.ts'
 import type { PricedItem } from '../prices/conversion.ts'
@@ -25,6 +26,8 @@ export interface LineDetails extends Partial<RowFacts> {
   isPriceGuessed?: boolean | undefined
 }
 
+const NO_NEEDS = { ...NO_FACTS, note: '' }
+
 export const hasEnteredAmount = (line: Amount & LineDetails): boolean => line.isCounted === true || !isOnePiece(line)
 
 /** Returns an item to add with the facts of its row. */
@@ -37,19 +40,21 @@ export function withRowFacts<C extends PricedItem & { note: string }>(
   if (needs !== undefined) return { ...item, needs, amountFact, priceFact, recipes, shares }
 
   const { thousandths, unit, price } = item
-  const quantity = hasEnteredAmount({ ...line, thousandths, unit }) ? { thousandths, unit } : undefined
+  const quantity = hasEnteredAmount({ isCounted: line.isCounted, thousandths, unit })
+    ? { thousandths, unit }
+    : undefined
   const literal = toWrittenRow(quantity, { words: item.note, further: [] }, line.dish)
   const read = line.isNoteLiteral
     ? literal
     : toWrittenRow(quantity, splitNote(item.note, [], quantity !== undefined), line.dish)
   // Amounts that add up to more than a row can hold stay words.
   const written = getTotal(read).every(amount => isValidQuantity(amount.thousandths)) ? read : literal
-  const row = { ...decodeRow({ ...item, ...NO_FACTS, note: '' }), ...written }
+  const row = extend(decodeRow(extend(item, NO_NEEDS)), written)
   if (price !== null && !line.isPriceGuessed) {
     const isRate = !line.isBasisAssumed && !line.isBasisOmitted
     row.price = toEnteredRowPrice(row, price, { thousandths: getPricePer(item), unit }, isRate)
   }
   const columns = encodeRow(row, language)
   // A program may send what a price is to buy, and no price yet.
-  return { ...item, ...columns, ...(price === null && { pricePer: item.pricePer }) }
+  return extend(item, price === null ? { ...columns, pricePer: item.pricePer } : columns) as C & RowFacts
 }

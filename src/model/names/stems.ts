@@ -45,6 +45,7 @@ export const stemItemName = (name: string): string =>
  * Cuts a key to the width of the columns that store it: folding may lengthen a text. It has no trailing space, which
  * MariaDB alone would ignore.
  */
-export const toStoredKey = (key: string): string => [...key].slice(0, MAX_TEXT_FIELD_LENGTH).join('').trimEnd()
+export const toStoredKey = (key: string): string =>
+  (key.length > MAX_TEXT_FIELD_LENGTH ? [...key].slice(0, MAX_TEXT_FIELD_LENGTH).join('') : key).trimEnd()
 
 export const toStoredNameStem = (name: string): string => toStoredKey(stemItemName(name))

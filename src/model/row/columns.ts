@@ -5,6 +5,7 @@
 // These formats are stored, so they must not change.
 
 import type { Language } from '../../i18n/languages.ts'
+import { extend } from '../../shared/extend.ts'
 import { hasMoreCodePointsThan } from '../../shared/text.ts'
 import {
   formatQuantity,
@@ -80,7 +81,8 @@ type AmountColumns = Amount & { note: string } & Partial<RowFacts>
 
 export const NO_FACTS: RowFacts = { needs: '', amountFact: '', priceFact: '', recipes: '', shares: '' }
 
-const EMPTY_COLUMNS: RowColumns = { ...ONE_PIECE, note: '', ...NO_PRICE, ...NO_SHELF_PRICE, ...NO_FACTS }
+const UNPRICED = { ...NO_PRICE, ...NO_SHELF_PRICE }
+const EMPTY_COLUMNS: RowColumns = { ...ONE_PIECE, note: '', ...UNPRICED, ...NO_FACTS }
 
 export const pickRowColumns = (item: RowColumns): RowColumns =>
   Object.fromEntries(
@@ -311,8 +313,10 @@ function encodeNeeds(row: Row, language: Language): Required<Omit<AmountColumns,
   })
   const stored: StoredNeeds = { needs, total: getTotal(row), literal: literal[0] ? literal : undefined }
   const isNone = quantity ? isPlain && first.wasOpen : !isPlain
+  const { thousandths, unit } = quantity ?? ONE_PIECE
   return {
-    ...toAmount(quantity ?? ONE_PIECE),
+    thousandths,
+    unit,
     note: joinNote(parts, language),
     needs: isPlain ? '' : JSON.stringify(stored),
     amountFact: quantity && isOnePiece(quantity) ? 'stated' : isNone ? 'none' : '',
@@ -377,7 +381,7 @@ function encodeRowPrice(row: Row, shown: Amount): Omit<RowColumns, keyof AmountC
   const waiting = [row.shelfPrice, cost === null ? price : undefined].find(other => other && !suits(other))
   const shelfUnit = waiting && findShelfUnit(encodePrice(waiting))
   const shelf = waiting && shelfUnit ? { shelfPrice: waiting.cents, shelfUnit } : NO_SHELF_PRICE
-  if (!price || cost === null) return { ...NO_PRICE, ...shelf, priceFact: '' }
+  if (!price || cost === null) return { priceFact: '', ...NO_PRICE, ...shelf }
 
   const stored = encodePrice(price)
   const converted = convertPrice(stored, shown)
@@ -415,19 +419,18 @@ export function listShownAmounts(item: AmountColumns): Amounts {
 export function decodeRow(item: AmountColumns & Partial<PricedItem>): Row {
   const row = decodeNeeds(item)
   if (!hasAnyPrice(item)) return row
-  const priced = { ...NO_PRICE, ...NO_SHELF_PRICE, ...item }
-  const shelf = { ...shelfPriceToPriceInUnit(priced), kind: STORED_KINDS.rate }
-  return {
-    ...row,
+  const priced = extend(UNPRICED, item) as AmountColumns & PricedItem
+  const shelf = { kind: STORED_KINDS.rate, ...shelfPriceToPriceInUnit(priced) }
+  return extend(row, {
     price: decodeRowPrice(priced, row),
     shelfPrice: shelf.price === null ? undefined : decodePrice({ ...shelf, price: shelf.price })
-  }
+  })
 }
 
 /** @param language decides the decimal separator in the note */
 export function encodeRow(row: Row, language: Language): RowColumns {
   const amounts = encodeNeeds(row, language)
-  return { ...amounts, ...encodeRowPrice(row, toAmount(amounts)) }
+  return extend(amounts, encodeRowPrice(row, toAmount(amounts)))
 }
 
 /** Returns an item that holds this row. While its amounts and its price stay the same, so does what it costs. */

@@ -71,6 +71,12 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
     const mayWrite = list.role !== 'reader'
     const shopQuery = toShopQuery(filter.shop)
     const src = buildFilteredListUrl(list, { ...filter, page })
+    const rows = presentListRows(pageView, format, {
+      member: { base, mayWrite },
+      tickedBy,
+      addedBy: view.isShared ? await findNewRows(historyService, reply, view.list) : undefined,
+      inputLanguage
+    })
     return reply.page('items/list', {
       heading: listLabel(request, view.list),
       invitations: view.viewer.mayHaveInvitations
@@ -95,12 +101,6 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       })),
       authors: await serializeChangeAuthors(historyService, request, view.list),
       quickFields: quickEntryForm.fields,
-      ...presentListRows(pageView, format, {
-        member: { base, mayWrite },
-        tickedBy,
-        addedBy: view.isShared ? await findNewRows(historyService, reply, view.list) : undefined,
-        inputLanguage
-      }),
       mergeOffer: mayWrite && presentMergeOffer(base, view.items, pageView, inputLanguage),
       priceSum: presentPriceSum(view, pageView, format, mayWrite ? tickedBy : undefined),
       // A partner in another shop may still have to pay for what this view shows.
@@ -115,10 +115,11 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
       shop: filter.shop ?? '',
       pageNumber: page,
       src,
-      // The language form redirects to `path`, which must not fill the add field with the URL's text again.
-      ...(formState.entry !== '' && { path: src }),
       older: page < pageCount ? buildFilteredListUrl(list, { ...filter, page: page + 1 }) : null,
       newer: page > 1 ? buildFilteredListUrl(list, { ...filter, page: page - 1 }) : null,
+      ...rows,
+      // The language form redirects to `path`, which must not fill the add field with the URL's text again.
+      ...(formState.entry !== '' && { path: src }),
       ...formState,
       ...formErrors
     })

@@ -101,7 +101,7 @@ export function buildListPageView(
   ]
   const [urgent, later] = [pick(item => isUrgent(item) && !isLater(item)), pick(isLater)]
   const groups = sections.map(section => ({
-    ...section,
+    shop: section.shop,
     items: section.items.filter(item => !isUrgent(item) && !isLater(item))
   }))
   const inView = items.filter(item => isInShopView(item, shop) && !isLater(item))

@@ -6,6 +6,7 @@ import { withItemFieldDefaults } from '../../../model/items/fields.ts'
 import { withRowFacts } from '../../../model/items/new-rows.ts'
 import { normalizePrice } from '../../../model/prices/conversion.ts'
 import { NO_TIMING } from '../../../model/row/timing.ts'
+import { extend } from '../../../shared/extend.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { foldCaseAndAccents } from '../../../shared/text.ts'
 import { findKnownNameWithNumber, findParsesWithNumberInName } from '../../../text/amounts/numbered-names.ts'
@@ -89,6 +90,6 @@ export function completeItems(addition: Addition, known: KnownItems & Pick<ListS
   const usual = groupBy(remembered, toKey)
   return applyKnownNames(applyListedSizes(addition, listed), [...listed, ...replaced, ...remembered]).map(item => {
     const shop = needsShop(item) ? usual.get(toKey(item))?.[0]?.shop : item.shop || addition.shop
-    return shop ? { ...item, shop } : { ...item, shop: '', viewedShop: addition.viewedShop }
+    return extend(item, shop ? { shop } : { shop: '', viewedShop: addition.viewedShop })
   })
 }

@@ -5,6 +5,7 @@ import { toExistingAisle, withAisleId } from '../../../model/aisles/item-aisle.t
 import { isValidQuantity } from '../../../model/amounts/quantity.ts'
 import type { PriceBasisFinder } from '../../../model/merging/one-row.ts'
 import { type PriceBasis, toPricePer } from '../../../model/prices/basis.ts'
+import { extend } from '../../../shared/extend.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { Rollback } from '../../../store/errors.ts'
 import { isPriceForEachDoubtful } from '../../../text/items/price-doubts.ts'
@@ -55,23 +56,22 @@ function applyChoices(
   const corrected = toExistingAisle(findCorrectedAisle(corrections, item.name, language) ?? '', aisleNames)
   const aisle = withAisleId(corrected, source ? corrected || given : given || corrected)
   const basis = item.isBasisAssumed && findPriceBasisChoice(priceBases, item, language)
-  return { ...item, aisle, ...(basis && { pricePer: toPricePer(basis, item) }) }
+  return extend(item, { aisle, ...(basis && { pricePer: toPricePer(basis, item) }) })
 }
 
 /** @throws `Rollback` with status `otherCurrency`, `outOfBounds` or `full` */
 export function planAddition(addition: Addition, state: ListState, context: AdditionContext): AdditionPlan {
   const { ifListed, source } = addition
   const currency = chooseListCurrency(state.currency, addition.items, context.assumedCurrency)
-  const items = completeItems(addition, { ...state, language: context.language }).map(item =>
+  const items = completeItems(addition, { language: context.language, ...state }).map(item =>
     applyChoices(item, addition, state, context.language)
   )
   const { at, language = 'en' } = context
   // Another reading of an urgent line is as urgent, and is no new request.
   const urgentAt = state.replaced.find(item => item.urgentAt)?.urgentAt
-  const lines = items.map(item => ({
-    ...item,
-    content: { ...toContent(item, at, language), ...(urgentAt && { urgentAt }) }
-  }))
+  const lines = items.map(item =>
+    extend(item, { content: { ...toContent(item, at, language), ...(urgentAt && { urgentAt }) } })
+  )
   const findPriceBasis: PriceBasisFinder = isFromApiFields(addition)
     ? () => 'each'
     : item => findPriceBasisChoice(state.priceBases, item, language) ?? guessPriceBasis(item)
@@ -105,7 +105,7 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   })
   return {
     multiplied,
-    lines: lines.map(({ content }, index) => ({ ...(targets[index] as ItemTarget), content })),
+    lines: lines.map(({ content }, index) => ({ content, ...(targets[index] as ItemTarget) })),
     merged: merged.sort((a, b) => b.item.id - a.item.id),
     created,
     keepsOrder: isEntered(addition),

@@ -1,5 +1,6 @@
 // Builds the result of an addition from its change, for the first request and its retries alike.
 
+import { extend } from '../../../shared/extend.ts'
 import type { AlreadyListedItem, ChangeDetail, ItemChange, ItemContent, RecipeTwin } from '../../changes/diff.ts'
 import { applyKnownNames, toContent } from './complete.ts'
 import type { AdditionReport, NewItem } from './types.ts'
@@ -53,7 +54,7 @@ export function toItemOutcomes(detail: ChangeDetail, rows: readonly ItemContent[
   // The items removed by `insteadOf` come last, so dropping them leaves the indexes in `each` right.
   const changes = detail.items
     .filter(({ after }) => after !== null)
-    .map((change, index) => ({ ...change, row: rows[index] }))
+    .map((change, index) => ({ row: rows[index], ...change }))
   const duplicates = new Map(detail.present?.map(({ index, item }) => [index, item]))
   return (detail.each ?? [...changes.keys()]).map((changeIndex, index) => {
     const change = changes[changeIndex]
@@ -87,11 +88,11 @@ export function toAddItemsResult(
   const contents = report?.completed ?? completeFromOutcomes(requestedItems, outcomes)
   const items = requestedItems.map((requested, index): AddedItem => {
     const { name, thousandths, unit, shop, pricePer } = contents[index] as ItemContent
-    const completed = { ...requested, name, thousandths, unit, shop, pricePer }
+    const completed = extend(requested, { name, thousandths, unit, shop, pricePer })
     return {
-      ...(outcomes[index] ?? { status: 'unknown' }),
       requested,
       completed,
+      ...(outcomes[index] ?? { status: 'unknown' }),
       ...(detail.multiplied?.includes(index) && { isPriceMultiplied: true })
     }
   })

@@ -1,5 +1,6 @@
 import { isValidQuantity } from '../../../model/amounts/quantity.ts'
 import { isOnePiece } from '../../../model/amounts/units.ts'
+import { extend } from '../../../shared/extend.ts'
 import type { Db, DbSession } from '../../../store/db-session.ts'
 import { Rollback } from '../../../store/errors.ts'
 import type { TextEntry } from '../../../text/reader.ts'
@@ -100,7 +101,7 @@ export function createAddItemOperations(store: ListStore) {
       const { recipes = [] } = addition
       const { dishes, detail } = await storeRecipeUses(tx, locked, recipes)
       // An ingredient gets the id of its kept recipe, and the title that this has by now.
-      const items = addition.items.map((item, index) => ({ ...item, dish: dishes.get(index) ?? item.dish }))
+      const items = addition.items.map((item, index) => extend(item, { dish: dishes.get(index) ?? item.dish }))
       const change = await applyAddition(store, tx, products, { ...addition, items }, context)
       const sideEffects = { ...change.sideEffects, cupboard: await storeCupboardChoices(tx, locked, recipes) }
       return { list: locked, draft: { ...change, detail: { ...change.detail, ...detail }, sideEffects } }
