@@ -71,7 +71,7 @@ const FACT_KEYS = [
 const FACT_DEFAULTS = { ...NO_FACTS, ...NO_TIMING }
 
 const listFacts = (content: Facts | null | undefined) =>
-  FACT_KEYS.flatMap(key => (content?.[key] === undefined ? [] : [[key, content[key]] as const]))
+  FACT_KEYS.filter(key => content?.[key] !== undefined).map(key => [key, content?.[key]] as const)
 
 function toStoredChange(change: ItemChange): StoredItemChange {
   const stored: StoredItemChange = { ...change }

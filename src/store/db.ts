@@ -185,7 +185,8 @@ export class Transaction extends Db {
  * statement, and one for each length would be too many.
  */
 export function padSqlParamsToPowerOfTwo<T>(values: readonly T[]): T[] {
-  const length = values.length === 0 ? 0 : 2 ** Math.ceil(Math.log2(values.length))
+  if (values.length <= 2) return [...values]
+  const length = 2 ** Math.ceil(Math.log2(values.length))
   return Array.from({ length }, (_, n) => values[Math.min(n, values.length - 1)] as T)
 }
 
@@ -197,7 +198,9 @@ const MAX_VALUES_PER_STATEMENT = 16_384
 
 /** Splits values into chunks that each fit into one SQL statement. Returns no chunks for an empty array. */
 export function chunkSqlParams<T>(values: readonly T[], size: number = MAX_VALUES_PER_STATEMENT): T[][] {
-  return Array.from({ length: Math.ceil(values.length / size) }, (_, n) => values.slice(n * size, (n + 1) * size))
+  const chunks: T[][] = []
+  for (let start = 0; start < values.length; start += size) chunks.push(values.slice(start, start + size))
+  return chunks
 }
 
 /**

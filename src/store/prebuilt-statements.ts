@@ -5,6 +5,7 @@
 import { is, Param, Placeholder, type SQL, type SQLWrapper, sql } from 'drizzle-orm'
 import type { PgInsertValue, PgSelectBuilder, SelectedFieldsFlat } from 'drizzle-orm/pg-core'
 import type { SelectResultFields } from 'drizzle-orm/query-builders/select.types'
+import { compilePicker } from '../shared/picker.ts'
 import type { QueryResult } from './connection.ts'
 import { buildInsertReturningId, type Db, type EngineSpecificSql, getInsertedId, type TableWithId } from './db.ts'
 
@@ -81,14 +82,13 @@ type RowReader = (row: readonly unknown[]) => Record<string, unknown>
 /** Creates a function that names a row's values from `offset` on. `mapWith` is not applied to them. */
 function createRowReader({ fields, joined }: RowFields, offset = 0): RowReader {
   const keys = Object.keys(fields)
-  // V8 turns an object that gets many keys one by one into a hash table, which is much slower to read and copy.
-  const emptyRow: Record<string, unknown> = Object.fromEntries(keys.map(key => [key, null]))
+  const readFields: RowReader = compilePicker(keys.map((key, index) => [key, offset + index]))
+  if (!joined) return readFields
   const joinedOffset = offset + keys.length
-  const readJoined = joined && createRowReader({ fields: joined }, joinedOffset)
+  const readJoined = createRowReader({ fields: joined }, joinedOffset)
   return row => {
-    const named = { ...emptyRow }
-    for (let index = 0; index < keys.length; index++) named[keys[index] as string] = row[offset + index]
-    if (readJoined) named.joined = row[joinedOffset] === null ? undefined : readJoined(row)
+    const named = readFields(row)
+    named.joined = row[joinedOffset] === null ? undefined : readJoined(row)
     return named
   }
 }

@@ -3,7 +3,7 @@ import type { Language } from '../../i18n/languages.ts'
 import { getRowQuantityInThousandths, toLegacyQuantity } from '../../model/amounts/quantity.ts'
 import { extend } from '../../shared/extend.ts'
 import { groupBy } from '../../shared/group-by.ts'
-import { createPicker } from '../../shared/pick.ts'
+import { compilePicker } from '../../shared/picker.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import {
@@ -47,15 +47,23 @@ export const ITEM_SELECT_COLUMNS = columnsWithoutList
 const { id: _id, version: _version, quantity: _quantity, ownAisle: _ownAisle, ...contentColumns } = ITEM_SELECT_COLUMNS
 const CONTENT_KEYS = Object.keys(contentColumns) as (keyof ItemContent)[]
 
-export function rowToItem(row: Pick<typeof items.$inferSelect, keyof typeof ITEM_SELECT_COLUMNS>): Item {
-  const { ownAisle: _, ...item } = row
-  return withGuessedAisle(
-    Object.assign(item, { aisle: fromAisleColumns(row), thousandths: getRowQuantityInThousandths(row) })
-  )
+type ItemRow = Pick<typeof items.$inferSelect, keyof typeof ITEM_SELECT_COLUMNS>
+
+const compileKeyPicker = <Source, Result>(keys: readonly string[]) =>
+  compilePicker<Source, Result>(keys.map(key => [key, key]))
+const pickItemColumns = compileKeyPicker<ItemRow, Item>(
+  Object.keys(ITEM_SELECT_COLUMNS).filter(key => key !== 'ownAisle')
+)
+
+export function rowToItem(row: ItemRow): Item {
+  const item = pickItemColumns(row)
+  item.aisle = fromAisleColumns(row)
+  item.thousandths = getRowQuantityInThousandths(row)
+  return withGuessedAisle(item)
 }
 
 /** Picks the fields of an item that a change records. */
-export const toItemContent: (item: ItemContent) => ItemContent = createPicker(CONTENT_KEYS)
+export const toItemContent = compileKeyPicker<ItemContent, ItemContent>(CONTENT_KEYS)
 
 export const indexItemContentsById = (listItems: readonly Item[]): Map<number, ItemContent> =>
   new Map(listItems.map(item => [item.id, toItemContent(item)]))
@@ -107,8 +115,10 @@ export interface LockedList extends ListRow {
   language: Language | undefined
 }
 
+export const pickListColumns = compileKeyPicker<ListRow, ListRow>(Object.keys(getTableColumns(lists)))
+
 export const toLockedList = (list: ListRow, { historyStart = 0, language }: Partial<ListRef> = {}): LockedList =>
-  extend(list, { historyStart, language, itemListId: list.firstOf === null ? list.id : 0 })
+  Object.assign(pickListColumns(list), { historyStart, language, itemListId: list.firstOf === null ? list.id : 0 })
 
 const MAX_FIRST_LIST_ATTEMPTS = 5
 /** A join repeats the list for each item, and many items gain little from saving a round trip. */
@@ -280,9 +290,9 @@ export const listWriter = {
     const select = isFirstListId(ref.id) ? selectFirstListWithItems : selectOtherListWithItems
     const { rows } = await select(tx, { ref, ids }, ids.length)
     if (!rows[0]) return { list: await readLockedList(tx, ref), found: new Map() }
-    const { joined: _, ...list } = rows[0]
-    const found = rows.flatMap(({ joined }) => (joined ? rowToItem(joined) : []))
-    return { list: toLockedList(list, ref), found: new Map(found.map(item => [item.id, item])) }
+    const found = new Map<number, Item>()
+    for (const { joined } of rows) if (joined) found.set(joined.id, rowToItem(joined))
+    return { list: toLockedList(rows[0], ref), found }
   },
 
   /** Takes further versions of a locked list for a change in parts. The items that it wrote get the last one. */

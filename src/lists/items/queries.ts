@@ -20,6 +20,7 @@ import {
   ITEM_SELECT_COLUMNS,
   type Item,
   type ListRow,
+  pickListColumns,
   placeholderFirstList,
   rowToItem
 } from '../changes/list-writer.ts'
@@ -123,14 +124,14 @@ export function createItemQueries() {
     ): Promise<(ListWithItems & { isShared: boolean; orders: StoredShopOrder[]; viewer: ViewerState }) | undefined> {
       const page = await selectListPage(db, { ref: list }, isFirstListId(list.id))
       if (!page.header[0]) return undefined
-      const { isShared, lastListId, invitationExpiry, ...header } = page.header[0]
-      const found = toListWithItems(list, { header: [header], items: page.items })
+      const { isShared, lastListId, invitationExpiry } = page.header[0]
+      const found = toListWithItems(list, page)
       return (
         found && {
-          ...found,
           isShared: Boolean(isShared),
           orders: page.orders.map(({ ordered, byHand }) => ({ ordered, byHand: Number(byHand) })),
-          viewer: { lastListId, mayHaveInvitations: Number(invitationExpiry) > Date.now() }
+          viewer: { lastListId, mayHaveInvitations: Number(invitationExpiry) > Date.now() },
+          ...found
         }
       )
     },
@@ -260,9 +261,8 @@ function toListWithItems(
   { header: [header], items: rows }: Awaited<ReturnType<typeof selectItemRange>>
 ): ListWithItems | undefined {
   if (!header) return undefined
-  const { accountId: _, storedLayout, ...joinedList } = header
-  const list = joinedList.id === null ? findPlaceholderList(ref) : joinedList
-  const layout = parseLayout(storedLayout)
+  const list = header.id === null ? findPlaceholderList(ref) : pickListColumns(header)
+  const layout = parseLayout(header.storedLayout)
   const listItems = rows.map(row => withExistingAisle(rowToItem(row), layout.names))
   return list && { list, layout, items: listItems.sort((a, b) => b.id - a.id) }
 }

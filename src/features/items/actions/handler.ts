@@ -67,6 +67,7 @@ export const defineListAction = <Input>(action: ListAction<Input>): ListAction<I
 
 export function registerListAction(scope: FastifyInstance, deps: ListActionDeps, action: ListAction<unknown>): void {
   const { itemService, historyService, keptRecipeService, legacyListJson } = deps
+  const services = { itemService, historyService, keptRecipeService, legacyListJson }
   const { path, field, savesTicks } = action
   const form = { ...itemRowButtonsForm, hidden: itemRowButtonsForm.hidden.concat(field ?? []) }
   // With the idempotency key, a member who may no longer write can still learn that a retried change was saved.
@@ -75,8 +76,7 @@ export function registerListAction(scope: FastifyInstance, deps: ListActionDeps,
   // The responses are too short to be worth compressing.
   scope.post(`/${path}`, { compress: false, config }, async (request, reply) => {
     const { db, list } = request
-    const services = { itemService, historyService, keptRecipeService, legacyListJson }
-    const context = { ...services, request, db, list, fields: getFormBody(request) }
+    const context = { request, db, list, fields: getFormBody(request), ...services }
     const input = await action.parse(context)
     if (input === undefined) throw badRequestError()
     const tickNotices = savesTicks ? [] : await saveTicksSentWithOtherAction(itemService, request)

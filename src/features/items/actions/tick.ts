@@ -30,7 +30,9 @@ export const tickAction = defineListAction({
       ...(isDouble && { alreadyTicked: true, message })
     })
     return {
-      ...result,
+      status,
+      version,
+      message: result.message,
       undoVersion: hasChanged ? version : undefined,
       buttons: buildTickButtons(request, result.overtaken),
       json: message => ({ ...json(message), ...toOvertakenTickJson(request, result) })

@@ -49,7 +49,7 @@ export async function saveTicks(
   if (ticks.done.length + ticks.open.length === 0) return { status: 'nothingToDo' }
   const { vista, loja } = getFormBody(request)
   const viewedShop = parseOrderShop(vista ?? loja).value
-  const result = await itemService.tick(request.db, request.list, { ...ticks, viewedShop }, key, seen)
+  const result = await itemService.tick(request.db, request.list, { viewedShop, ...ticks }, key, seen)
   if (!isSuccess(result)) return result
   const { missing, doubleTicks, overtaken, namesById } = result
   const unsavedIds = new Set([...missing, ...doubleTicks.map(({ id }) => id)])
@@ -61,7 +61,7 @@ export async function saveTicks(
   if (count > 0) notices.push({ key: 'flash.goneToo', params: { count } })
   const [first, ...others] = summary ? [summary, ...notices] : doubleTicks.length + overtaken.length > 0 ? notices : []
   const allGone: MessageDescriptor = { key: count === 1 ? 'flash.gone' : 'flash.goneMany', params: { count } }
-  return { ...result, ticks, notices, message: first ? appendMessages(first, others) : allGone }
+  return { ticks, notices, message: first ? appendMessages(first, others) : allGone, ...result }
 }
 
 /** Names a single item, and counts several. Returns undefined if there are none. */

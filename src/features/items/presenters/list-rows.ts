@@ -83,21 +83,21 @@ const BASKET: RowContext = { shop: '', isByAisle: false, isOneShop: false }
 
 /** Returns the values that web/elements/list/item-rows.ts cannot read from a row's text or from its headings. */
 function listRowData(item: Item, context: RowContext): RowDetails['data'] {
-  return {
-    ...(!context.isByAisle && { aisle: getAisleId(item.aisle) }),
-    ...(item.shop !== context.shop && { shops: item.shop }),
-    ...(item.price !== null && { price: item.price }),
-    ...(item.pricePer !== null && { 'price-per': item.pricePer }),
-    ...(item.shelfPrice !== null && { 'shelf-price': item.shelfPrice, 'shelf-unit': item.shelfUnit }),
-    ...(item.needs !== '' && { needs: item.needs }),
-    ...(item.amountFact !== '' && { 'amount-fact': item.amountFact }),
-    ...(item.priceFact !== '' && { 'price-fact': item.priceFact }),
-    ...(item.urgentAt !== null && { urgent: 1 }),
-    ...(item.snoozedUntil !== null && { 'snoozed-until': item.snoozedUntil }),
-    ...(item.shopSnoozes !== null && { 'shop-snoozes': item.shopSnoozes }),
-    ...(item.usualShop !== null && { 'usual-shop': item.usualShop }),
-    ...(item.doneAt !== null && { version: item.version, 'ticked-at': item.doneAt, note: item.note })
-  }
+  const data: RowDetails['data'] = {}
+  if (!context.isByAisle) data.aisle = getAisleId(item.aisle)
+  if (item.shop !== context.shop) data.shops = item.shop
+  if (item.price !== null) data.price = item.price
+  if (item.pricePer !== null) data['price-per'] = item.pricePer
+  if (item.shelfPrice !== null) Object.assign(data, { 'shelf-price': item.shelfPrice, 'shelf-unit': item.shelfUnit })
+  if (item.needs !== '') data.needs = item.needs
+  if (item.amountFact !== '') data['amount-fact'] = item.amountFact
+  if (item.priceFact !== '') data['price-fact'] = item.priceFact
+  if (item.urgentAt !== null) data.urgent = 1
+  if (item.snoozedUntil !== null) data['snoozed-until'] = item.snoozedUntil
+  if (item.shopSnoozes !== null) data['shop-snoozes'] = item.shopSnoozes
+  if (item.usualShop !== null) data['usual-shop'] = item.usualShop
+  if (item.doneAt !== null) Object.assign(data, { version: item.version, 'ticked-at': item.doneAt, note: item.note })
+  return data
 }
 
 function formatDetails(
@@ -108,7 +108,8 @@ function formatDetails(
 ): RowDetails | undefined {
   const t = getTranslatorForLanguage(format.language)
   const adderName = item.doneAt === null && addedBy?.get(item.id)
-  const data = { ...listRowData(item, context), ...(adderName && { by: adderName }) }
+  const data = listRowData(item, context)
+  if (adderName) data.by = adderName
   const isOnlyHere = context.isOneShop && splitShopNames(item.shop).length === 1
   if (item.note === '' && !isOnlyHere && Object.keys(data).length === 0) return undefined
   const note = item.doneAt === null ? formatRowNote(item, format.language) : item.note
@@ -157,7 +158,7 @@ function formatRow(
     aisle,
     heading: startsAisle ? formatAisle(aisle, language, context.aisleNames) : '',
     isHeadingByUser: context.aisleNames?.has(aisle) ?? false,
-    emoji: escapeHtmlToLatin1(emoji),
+    emoji: emoji && escapeHtmlToLatin1(emoji),
     cell,
     amount,
     quantity: `${item.thousandths} ${item.unit}`,

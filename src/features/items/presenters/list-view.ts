@@ -96,9 +96,8 @@ export function buildListPageView(
   const sections = shop === undefined ? arrangeOpenItems(view, byAisle) : arrangeWalkThroughShop(view, byAisle, shop)
   const now = Date.now()
   const isLater = (item: Item) => findSnoozeEnd(item, now, shop) !== null
-  const pick = (matches: (item: Item) => boolean) => [
-    ...new Set(sections.flatMap(({ items }) => items.filter(matches)))
-  ]
+  const pick = (matches: (item: Item) => boolean) =>
+    items.some(matches) ? [...new Set(sections.flatMap(section => section.items.filter(matches)))] : []
   const [urgent, later] = [pick(item => isUrgent(item) && !isLater(item)), pick(isLater)]
   const groups = sections.map(section => ({
     shop: section.shop,

@@ -14,7 +14,8 @@ export function presentMergeOffer(
   { groups, isOneShop }: ListPageView,
   inputLanguage: Language
 ): (FlashActionButton & { names: string }) | undefined {
-  const shown = new Set(groups.flatMap(({ rows }) => rows.map(({ item }) => item)))
+  const shown = new Set<Item>()
+  for (const { rows } of groups) for (const { item } of rows) shown.add(item)
   let merges = [...planMergesAmong([...shown], inputLanguage)]
   if (isOneShop && merges.length > 0) {
     // A row for any shop might otherwise be merged into a row that this shop's view hides.

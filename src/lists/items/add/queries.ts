@@ -11,14 +11,13 @@ import {
   createListPlaceholders,
   ITEM_SELECT_COLUMNS,
   type Item,
-  type ListRow,
   type LockedList,
   rowToItem,
   toLockedList
 } from '../../changes/list-writer.ts'
 import { listStoredKeys } from '../../product-key.ts'
 import { buildRememberedPart, type SuggestionRow } from '../../suggestions/queries.ts'
-import { buildNameLinesSql, findNamesakeIds, type NameIndex, readNewestFirst } from '../namesakes.ts'
+import { buildNameLinesSql, findNamesakeIds, readNewestFirst } from '../namesakes.ts'
 import { isOnList } from '../queries.ts'
 
 export interface ListProducts {
@@ -126,9 +125,9 @@ export async function readListWithCount(
 ): Promise<ListProducts> {
   const [stems, otherStems] = splitStems(names, language)
   const { header, corrected } = await selectWithCount(tx, { ref, stems }, toVariant(ref, stems))
-  const { itemCount, ...row } = header[0] as ListRow & { itemCount: number }
+  const row = header[0] as (typeof header)[number]
   const list = toLockedList(row, ref)
-  return { list, itemCount, corrections: await completeCorrections(tx, list, corrected, otherStems) }
+  return { list, itemCount: row.itemCount, corrections: await completeCorrections(tx, list, corrected, otherStems) }
 }
 
 /**
@@ -147,10 +146,10 @@ export async function readListWithNamesakes(
   const folded = padSqlParamsToPowerOfTwo(isLookupCombined ? lookup.names : [])
   const values = { ref, stems, name: names[0] ?? '', accountId: lookup.accountId, names: folded }
   const { header, corrected, remembered } = await selectWithNames(tx, values, toVariant(ref, stems, folded))
-  const { itemCount, nameLines, joined, ...row } = header[0] as (typeof header)[number]
+  const row = header[0] as (typeof header)[number]
+  const { itemCount, joined } = row
   const list = toLockedList(row, ref)
-  const index: NameIndex = { itemCount, nameLines }
-  const ids = await findNamesakeIds(tx, list, names, language, index)
+  const ids = await findNamesakeIds(tx, list, names, language, row)
   const isJoinedAlone = joined !== undefined && ids.length === 1 && ids[0] === joined.id
   return {
     list,
