@@ -118,7 +118,7 @@ export async function editLockedItem(
   { at, language, localeCurrency, currency: typedCurrency, seenAisleId, isRate, isEntered, hasOtherEffect }: EditContext
 ): Promise<ChangeDraft<EditReport>> {
   const before = toItemContent(item)
-  const aisle = await toStoredAisleEdit(tx, list, item.aisle, { ...fields, seenAisleId })
+  const aisle = await toStoredAisleEdit(tx, list, item.aisle, { seenAisleId, ...fields })
   const { edited, sets, conflicts } = applyEdits(before, { ...fields, ...(aisle && { aisle }) }, at)
   const note = fields.note && resolveNoteEdit(before, fields.note)
   if (note?.conflict) conflicts.push(note.conflict)

@@ -81,8 +81,7 @@ type AmountColumns = Amount & { note: string } & Partial<RowFacts>
 
 export const NO_FACTS: RowFacts = { needs: '', amountFact: '', priceFact: '', recipes: '', shares: '' }
 
-const UNPRICED = { ...NO_PRICE, ...NO_SHELF_PRICE }
-const EMPTY_COLUMNS: RowColumns = { ...ONE_PIECE, note: '', ...UNPRICED, ...NO_FACTS }
+const EMPTY_COLUMNS: RowColumns = { ...ONE_PIECE, note: '', ...NO_PRICE, ...NO_SHELF_PRICE, ...NO_FACTS }
 
 export const pickRowColumns = (item: RowColumns): RowColumns =>
   Object.fromEntries(
@@ -419,7 +418,9 @@ export function listShownAmounts(item: AmountColumns): Amounts {
 export function decodeRow(item: AmountColumns & Partial<PricedItem>): Row {
   const row = decodeNeeds(item)
   if (!hasAnyPrice(item)) return row
-  const priced = extend(UNPRICED, item) as AmountColumns & PricedItem
+  const { thousandths, unit, priceFact = '', price = null, pricePer = null } = item
+  const { shelfPrice = null, shelfUnit = NO_SHELF_PRICE.shelfUnit } = item
+  const priced = { thousandths, unit, priceFact, price, pricePer, shelfPrice, shelfUnit }
   const shelf = { kind: STORED_KINDS.rate, ...shelfPriceToPriceInUnit(priced) }
   return extend(row, {
     price: decodeRowPrice(priced, row),

@@ -103,7 +103,9 @@ export function createAddItemOperations(store: ListStore) {
       // An ingredient gets the id of its kept recipe, and the title that this has by now.
       const items = addition.items.map((item, index) => extend(item, { dish: dishes.get(index) ?? item.dish }))
       const change = await applyAddition(store, tx, products, { ...addition, items }, context)
-      const sideEffects = { ...change.sideEffects, cupboard: await storeCupboardChoices(tx, locked, recipes) }
+      const sideEffects = extend(change.sideEffects ?? {}, {
+        cupboard: await storeCupboardChoices(tx, locked, recipes)
+      })
       return { list: locked, draft: { ...change, detail: { ...change.detail, ...detail }, sideEffects } }
     })
     return isSuccess(result) ? reportAllDuplicates(result) : result
