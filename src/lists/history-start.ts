@@ -11,8 +11,8 @@ type AccountId = typeof lists.ownerId | typeof members.accountId
  * release 1.4 stores no start. Without such a change, the account made the list, or all before it has been pruned too.
  */
 function orLatestJoin(db: Db, stored: SQL, accountId: AccountId): SQL<number> {
-  // The pattern is a literal, because SQLite compiles a statement again on every run if it is a parameter.
-  const isJoin = and(eq(changes.kind, 'member'), like(changes.detail, sql`'%"before":null%'`))
+  // `lower` changes nothing, but SQLite compiles a statement again on every run if a pattern is a bare parameter.
+  const isJoin = and(eq(changes.kind, 'member'), like(changes.detail, sql`lower(${'%"before":null%'})`))
   const latestJoin = db
     .select({ version: max(changes.version) })
     .from(changes)
