@@ -7,7 +7,7 @@ import { startFaultInjectingTcpProxy } from './tcp-proxy.ts'
 /**
  * Starts a proxy that counts a web server's round trips to its database: commands in MySQL's protocol, simple queries
  * and syncs in PostgreSQL's. `take` returns the count and resets it. A connection counts from its first statement about
- * sessions, which leaves out the one that only pings the node four times a second.
+ * sessions or API tokens, which leaves out the one that only pings the node four times a second.
  */
 export async function startDbRoundTripCounter(
   t: TestCleanupScope,
@@ -22,7 +22,7 @@ export async function startDbRoundTripCounter(
     if (!reader) {
       let servesRequests = false
       const onPacket = (packet: Buffer) => {
-        servesRequests ||= packet.includes('sessions')
+        servesRequests ||= packet.includes('sessions') || packet.includes('tokens')
         if (servesRequests && isQuery(packet)) count += 1
       }
       reader = database.engine === 'mariadb' ? mysqlPackets(onPacket) : postgresMessages(onPacket)
