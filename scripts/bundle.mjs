@@ -133,6 +133,8 @@ export async function bundleServerCode(root, toDir, { isDevelopment = false } = 
     format: 'esm',
     platform: 'node',
     target: 'node20',
+    // Node 20 has `\p{…}`, but esbuild would turn each such literal into a `new RegExp` that runs on every call.
+    supported: { 'regexp-unicode-property-escapes': true },
     external: EXTERNAL_PACKAGES,
     sourcemap: isDevelopment,
     packages: isDevelopment ? 'external' : 'bundle',
