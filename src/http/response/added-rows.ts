@@ -7,7 +7,7 @@ const JSON_OUTCOMES = { created: 'created', merged: 'merged', duplicate: 'presen
 function toRowJson(item: AddedItem) {
   const { completed, change, otherShop } = item
   const row = item.status === 'duplicate' ? item.listed : (change?.row ?? change?.after)
-  const { name, thousandths, unit } = { ...completed, ...row }
+  const { name = completed.name, thousandths = completed.thousandths, unit = completed.unit } = row ?? {}
   const { price, pricePer, note, needs, amountFact, priceFact, urgentAt } = change?.after ?? {}
   return {
     name,
