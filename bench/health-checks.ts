@@ -1,6 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BenchServerProcess } from './processes.ts'
 
+/** No request may delay a health check for longer. */
+export const MAX_HEALTH_CHECK_MS = 500
+
 /** Returns the duration in milliseconds of the slowest health check while `work` ran. */
 export async function measureLongestHealthCheck(
   app: BenchServerProcess,

@@ -3,36 +3,21 @@
  * uploaded through the import form.
  */
 import { randomUUID } from 'node:crypto'
-import { writeXlsx } from 'hucre/xlsx'
-import { MAX_IMPORT_BYTES, MAX_ITEMS_PER_LIST } from '../src/model/limits.ts'
+import { MAX_ITEMS_PER_LIST } from '../src/model/limits.ts'
 import { getProcessTreeCpuMs } from './cpu.ts'
-import { measureLongestHealthCheck } from './health-checks.ts'
+import { MAX_HEALTH_CHECK_MS, measureLongestHealthCheck } from './health-checks.ts'
 import { type BenchServerProcess, startBenchServer } from './processes.ts'
 import { formatBenchNumber, recordBenchResult } from './results.ts'
 import { runWithCleanup } from './scope.ts'
+import { LARGEST_FILES } from './stall-inputs.ts'
 import { BenchHttpClient } from './visitor.ts'
-
-const names = Array.from({ length: MAX_ITEMS_PER_LIST }, (_, n) => `Produto ${n}.`)
-/** This note on every item brings a file close to the size limit. */
-const note = ''.padEnd(MAX_IMPORT_BYTES / MAX_ITEMS_PER_LIST - 64, 'sem sal ')
-const buildLines = (formatLine: (name: string) => string) => names.map(formatLine).join('\n')
-
-const files: Record<string, () => string | Promise<Uint8Array>> = {
-  text: () => buildLines(name => `2 kg ${name} ${note.slice(0, 100)} @Mercado`),
-  Markdown: () => `# Casa\n\n${buildLines(name => `- [ ] 2 kg ${name}\n  > ${note}`)}`,
-  CSV: () => `Artigo;Quantidade;Nota\n${buildLines(name => `${name};2 kg;${note}`)}`,
-  'CSV of 100 columns': () => `Artigo${';x'.repeat(99)}\n${buildLines(name => name + ';1,25'.repeat(99))}`,
-  JSON: () => JSON.stringify(names.map(name => ({ name, note }))),
-  workbook: () =>
-    writeXlsx({ sheets: [{ name: 'Casa', rows: [['Artigo', 'Nota'], ...names.map(name => [name, name + note])] }] })
-}
 
 /** Reports CPU time, peak memory and event loop blocking for each import format. */
 export async function benchmarkFileImports(serverEnv: Record<string, string>): Promise<void> {
-  for (const [format, buildFile] of Object.entries(files)) {
+  for (const [format, buildFile] of Object.entries(LARGEST_FILES)) {
     // Each file gets a new server, because a process records only one memory peak.
     await runWithCleanup(async scope =>
-      measureImport(await startBenchServer(scope, serverEnv), format, await buildFile())
+      measureImport(await startBenchServer(scope, serverEnv), format, await buildFile(MAX_ITEMS_PER_LIST))
     )
   }
 }
@@ -63,8 +48,8 @@ async function measureImport(app: BenchServerProcess, format: string, file: stri
     recordBenchResult(
       `the largest ${format}, ${step}: CPU time; additional peak memory without the worker; longest wait of other requests`,
       `${formatBenchNumber(getProcessTreeCpuMs(app.pid) - cpuMsBefore)} ms; ${formatBenchNumber(app.peakMb() - residentMbBefore)} MB; ${formatBenchNumber(waitMs)} ms`,
-      "a wait under 1,100 ms, after which the lab's HAProxy marks a server as down",
-      waitMs < 1100
+      `a wait of at most ${MAX_HEALTH_CHECK_MS} ms`,
+      waitMs <= MAX_HEALTH_CHECK_MS
     )
   }
 }

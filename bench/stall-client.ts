@@ -19,8 +19,8 @@ export async function createStallClient(url: string, env: Record<string, string>
   const token = await createTestApiToken({ database: { env } }, email, 'write')
   const authorization = `Bearer ${token}`
 
-  const getJson = async (path: string) =>
-    JSON.parse(String(await readBody(await fetch(`${url}/api/v1${path}`, { headers: { authorization } }))))
+  const get = async (path: string) => readBody(await fetch(`${url}/api/v1${path}`, { headers: { authorization } }))
+  const getJson = async (path: string) => JSON.parse(String(await get(path)))
 
   async function post(path: string, content?: object | string, refusals?: number[]): Promise<Buffer> {
     const isFile = typeof content === 'string' || Buffer.isBuffer(content)
@@ -37,6 +37,7 @@ export async function createStallClient(url: string, env: Record<string, string>
   }
 
   return {
+    get,
     post,
     createList: async (): Promise<string> => JSON.parse(String(await post('/lists', { name: 'Home' }))).id,
     getVersion: async (list: string): Promise<number> => (await getJson(`/lists/${list}`)).version,
@@ -47,10 +48,13 @@ export async function createStallClient(url: string, env: Record<string, string>
     putTodo: (list: string, uid: string, ...lines: string[]): Promise<Buffer> =>
       sendDav('PUT', `${list}/${uid}.ics`, buildTodo(uid, ...lines)),
 
-    async addOnPage(fields: Record<string, string>): Promise<void> {
+    getPage: async (path: string, accept = 'text/html'): Promise<Buffer> =>
+      readBody(await fetch(url + path, { headers: { cookie: visitor.cookie, accept } })),
+
+    async postForm(path: string, fields: Record<string, string> = {}): Promise<Buffer> {
       const body = new URLSearchParams({ csrf_token: visitor.csrfToken, operation: randomUUID(), ...fields })
       const headers = { cookie: visitor.cookie, accept: 'application/json' }
-      await readBody(await fetch(`${url}/carrinho/`, { method: 'POST', headers, body }))
+      return readBody(await fetch(url + path, { method: 'POST', headers, body }))
     },
 
     async previewOnPage(file: Buffer): Promise<void> {

@@ -1,5 +1,11 @@
 /** The inputs of `npm run bench -- stalls`. Each is built at a scale of 1 and of 10. */
-import { MAX_OWN_AISLES, MAX_SHOPS_WITH_AISLE_ORDER } from '../src/model/limits.ts'
+import { writeXlsx } from 'hucre/xlsx'
+import {
+  MAX_IMPORT_BYTES,
+  MAX_ITEMS_PER_LIST,
+  MAX_OWN_AISLES,
+  MAX_SHOPS_WITH_AISLE_ORDER
+} from '../src/model/limits.ts'
 import {
   buildBlankNumbersWorkbook,
   buildRowXml,
@@ -14,6 +20,27 @@ const buildCsv = (count: number, buildRow: (index: number) => string): string =>
 
 export const buildOrdinaryFile = (count: number): string =>
   buildCsv(count, n => `Product ${n}x,2,kg,Shop${n % 5},,1.50`)
+
+const buildNames = (count: number): string[] => Array.from({ length: count }, (_, n) => `Produto ${n}.`)
+const buildLines = (count: number, formatLine: (name: string) => string) => buildNames(count).map(formatLine).join('\n')
+/** This note on every item of a full list brings a file close to the size limit. */
+const NOTE = ''.padEnd(MAX_IMPORT_BYTES / MAX_ITEMS_PER_LIST - 64, 'sem sal ')
+
+export const buildCsvWithNotes = (count: number): string =>
+  `Artigo;Quantidade;Nota\n${buildLines(count, name => `${name};2 kg;${NOTE}`)}`
+
+/** A file of each format with this many items. With a full list's items, it is the largest that an import accepts. */
+export const LARGEST_FILES: Record<string, (count: number) => string | Promise<Uint8Array>> = {
+  text: count => buildLines(count, name => `2 kg ${name} ${NOTE.slice(0, 100)} @Mercado`),
+  Markdown: count => `# Casa\n\n${buildLines(count, name => `- [ ] 2 kg ${name}\n  > ${NOTE}`)}`,
+  CSV: buildCsvWithNotes,
+  'CSV of 100 columns': count => `Artigo${';x'.repeat(99)}\n${buildLines(count, name => name + ';1,25'.repeat(99))}`,
+  JSON: count => JSON.stringify(buildNames(count).map(name => ({ name, note: NOTE }))),
+  workbook: count =>
+    writeXlsx({
+      sheets: [{ name: 'Casa', rows: [['Artigo', 'Nota'], ...buildNames(count).map(name => [name, name + NOTE])] }]
+    })
+}
 
 const toLetters = (index: number): string => String(index).replace(/\d/g, digit => 'abcdefghij'.charAt(Number(digit)))
 

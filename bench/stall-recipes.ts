@@ -1,7 +1,6 @@
 /** The scenarios of `npm run bench -- stalls` in which one addition brings many recipes to a list that keeps many. */
 import { MAX_INGREDIENTS, MAX_RECIPE_LINK_LENGTH } from '../src/model/limits.ts'
-import { measureLongestHealthCheck } from './health-checks.ts'
-import type { Scenario, Site } from './stall-site.ts'
+import { measureSteps, type Scenario, type Site } from './stall-site.ts'
 
 const LINK = 'https://example.org/'
 
@@ -22,7 +21,11 @@ async function measureAddition(
   }))
   const chosen = recipes.map(() => ['a', 1000, '', '', '', '', false, null, null])
   const fields = { entry: 'a', chosen: JSON.stringify(chosen), recipes: JSON.stringify(recipes) }
-  return { addition: await measureLongestHealthCheck(app, () => ana.addOnPage(fields)) }
+  return measureSteps(app, {
+    addition: () => ana.postForm('/carrinho/', fields),
+    'page of recipes': () => ana.getPage('/carrinho/receitas'),
+    'recipes in the API': () => ana.get('/lists/first/recipes')
+  })
 }
 
 export const RECIPE_SCENARIOS: Record<string, Scenario> = {

@@ -1,33 +1,34 @@
 /**
- * `npm run bench -- stalls [WORD…]`: how long one account's input delays other requests, relative to an ordinary import
- * of 10,000 items. Words select the inputs by their labels.
+ * `npm run bench -- stalls [WORD…]`: how long one account's requests delay a health check on the embedded database.
+ * Words select the scenarios by their labels.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { MAX_ITEMS_PER_LIST } from '../src/model/limits.ts'
 import { startMockRecipeSite } from '../test/helper/recipe-site.ts'
 import type { TestCleanupScope } from '../test/helper/scope.ts'
 import { buildBlankNumbersWorkbook, buildSparseWorkbook, repeatText } from '../test/helper/workbooks.ts'
 import { createBenchDatabase } from './database.ts'
-import { measureLongestHealthCheck } from './health-checks.ts'
+import { MAX_HEALTH_CHECK_MS, measureLongestHealthCheck } from './health-checks.ts'
 import { startBenchServer } from './processes.ts'
-import { formatBenchNumber, median, recordBenchResult } from './results.ts'
+import { formatBenchNumber, recordBenchResult } from './results.ts'
 import { CALDAV_SCENARIOS } from './stall-caldav.ts'
 import { createStallClient } from './stall-client.ts'
-import { buildOrdinaryFile, buildSlowRecipePage, HARD_FILES, LAYOUT_FILES, NAMESAKE_FILES } from './stall-inputs.ts'
+import {
+  buildOrdinaryFile,
+  buildSlowRecipePage,
+  HARD_FILES,
+  LARGEST_FILES,
+  LAYOUT_FILES,
+  NAMESAKE_FILES
+} from './stall-inputs.ts'
+import { LIST_SCENARIOS } from './stall-lists.ts'
 import { RECIPE_SCENARIOS } from './stall-recipes.ts'
 import type { Scenario, Site } from './stall-site.ts'
 
 const SCALES = [1, 10]
-const MAX_RATIO = 2
 const ADDED_LINES = 200
 const MOVED_ITEMS = 500
 
-async function measureOrdinaryImport({ app, ana }: Site): Promise<number> {
-  const [list, file] = [await ana.createList(), buildOrdinaryFile(MAX_ITEMS_PER_LIST)]
-  return measureLongestHealthCheck(app, () => ana.post(`/import?to=${list}`, file))
-}
-
-async function measureFile({ app, ana }: Site, file: Buffer | string) {
+async function measureFile({ app, ana }: Site, file: Uint8Array | string) {
   const bytes = Buffer.from(file)
   return {
     preview: await measureLongestHealthCheck(app, () => ana.previewOnPage(bytes)),
@@ -109,6 +110,7 @@ const SCENARIOS: Record<string, Scenario> = {
       () => rui.post('/recipes/read', { url: recipes.serveRecipe() })
     )
   },
+  ...LIST_SCENARIOS,
   ...CALDAV_SCENARIOS,
   ...RECIPE_SCENARIOS
 }
@@ -117,37 +119,44 @@ for (const [label, build] of Object.entries(LAYOUT_FILES))
     const [list, file] = [await ana.createList(), build(70 * scale)]
     return { import: await measureLongestHealthCheck(app, () => ana.post(`/import?to=${list}`, file, [409])) }
   }
+for (const [format, build] of Object.entries(LARGEST_FILES))
+  SCENARIOS[`the largest ${format}`] = async (site, scale) => measureFile(site, await build(1000 * scale))
 for (const [label, build] of Object.entries(HARD_FILES))
   SCENARIOS[label] = (site, scale) => measureFile(site, build(scale))
 for (const [field, build] of Object.entries(NAMESAKE_FILES))
   SCENARIOS[`one product with many ${field}`] = (site, scale) => measureNamesakes(site, build(1000 * scale))
 
 export async function benchmarkStalls(scope: TestCleanupScope, words: string[]): Promise<void> {
-  const { env } = await createBenchDatabase(scope, 'sqlite', 'stalls')
+  const database = await createBenchDatabase(scope, 'sqlite', 'stalls')
+  const { env } = database
   const recipes = await startMockRecipeSite(scope)
-  const app = await startBenchServer(scope, { ...env, ...recipes.env, NODE_OPTIONS: '--max-old-space-size=512' })
+  const app = await startBenchServer(scope, {
+    ...env,
+    ...recipes.env,
+    API_LIMIT: '1000000',
+    NODE_OPTIONS: '--max-old-space-size=512'
+  })
   const createClient = () => createStallClient(app.url, env)
   const rui = await createClient()
   // A new account has no lists and no known shops, so that no input affects the next.
-  const createSite = async (): Promise<Site> => ({ app, recipes, rui, ana: await createClient() })
-
-  const baselines: number[] = []
-  for (let round = 0; round < 3; round++) baselines.push(await measureOrdinaryImport(await createSite()))
-  const baselineMs = median(baselines)
-  recordBenchResult('longest delay during an ordinary import of 10,000 items', `${formatBenchNumber(baselineMs)} ms`)
+  const createSite = async (): Promise<Site> => ({ app, database, recipes, rui, ana: await createClient() })
 
   for (const [label, scenario] of Object.entries(SCENARIOS)) {
     if (words.length > 0 && !words.some(word => label.includes(word))) continue
-    const slowestSteps: [step: string, ms: number][] = []
+    const results: string[] = []
+    let isMet = true
     for (const scale of SCALES) {
-      const delays = Object.entries(await scenario(await createSite(), scale))
-      slowestSteps.push(delays.reduce((slowest, delay) => (delay[1] > slowest[1] ? delay : slowest)))
+      const delays = Object.entries(await scenario(await createSite(), scale)).sort(([, a], [, b]) => b - a)
+      const missed = delays.filter(([, ms]) => ms > MAX_HEALTH_CHECK_MS)
+      const shown = missed.length > 0 ? missed : delays.slice(0, 1)
+      results.push(shown.map(([step, ms]) => `${formatBenchNumber(ms)} ms (${step})`).join(', '))
+      isMet &&= missed.length === 0
     }
     recordBenchResult(
-      `${label}: relative delay at the usual size; at ten times that`,
-      slowestSteps.map(([step, ms]) => `${formatBenchNumber(ms / baselineMs)} (${step})`).join('; '),
-      `at most ${MAX_RATIO}`,
-      slowestSteps.every(([, ms]) => ms <= MAX_RATIO * baselineMs)
+      `${label}: longest delay at the usual size; at ten times that`,
+      results.join('; '),
+      `at most ${MAX_HEALTH_CHECK_MS} ms`,
+      isMet
     )
   }
   recordBenchResult('peak memory of the web server, without its workers', `${formatBenchNumber(app.peakMb())} MB`)
