@@ -6,9 +6,12 @@ import { describe, test } from 'node:test'
 import { promisify } from 'node:util'
 import semver from 'semver'
 import { readAdminCommandConfig } from '../../src/config/config.ts'
+import { TIME_SLICE_MS } from '../../src/shared/event-loop.ts'
 import { openDialect } from '../../src/store/database.ts'
+import type { Db } from '../../src/store/db.ts'
 import { NOOP_STORE_EVENTS } from '../../src/store/events.ts'
 import { mutedLists } from '../../src/store/tables.ts'
+import { countEventLoopTurns } from '../helper/event-loop.ts'
 import { mountFakeNetworkDrive } from '../helper/network-drive.ts'
 import {
   buildChildProcessEnv,
@@ -29,6 +32,15 @@ const openEmbedded = async (t: TestCleanupScope, folder: string) => {
   t.after(() => dialect.close(0))
   return dialect
 }
+
+async function openMigratedStore(t: TestCleanupScope) {
+  const database = await createTestDatabase(t, 'sqlite')
+  await migrateTestDatabase(database.env)
+  return openTestStore(t, database.env)
+}
+
+const countRows = async (db: Db) => (await db.select().from(mutedLists)).length
+const insertRow = async (db: Db, listId: number) => db.insert(mutedLists).values({ accountId: 1, listId })
 
 /** Inserts rows one by one, with a WAL checkpoint after each. */
 const WRITER_SCRIPT = `
@@ -97,24 +109,38 @@ describe('the embedded database', () => {
     )
   })
 
-  test('lets other work run during a bulk transaction, which sees none of its writes', async t => {
-    const database = await createTestDatabase(t, 'sqlite')
-    await migrateTestDatabase(database.env)
-    const store = await openTestStore(t, database.env)
-    const countRows = async () => (await store.createSession().select().from(mutedLists)).length
-    let seenRows: Promise<number> | undefined
-    await store.createSession().transaction(async tx => {
-      await tx.expectRows(10_000)
-      await tx.insert(mutedLists).values({ accountId: 1, listId: 1 })
-      setImmediate(() => {
-        seenRows = countRows()
-      })
-      const end = performance.now() + 200
-      while (performance.now() < end) await tx.select().from(mutedLists)
-      await tx.select().from(mutedLists)
-      assert.equal(await seenRows, 0)
+  for (const [statements, run] of [
+    ['reads', countRows],
+    ['writes', insertRow]
+  ] as const) {
+    test(`lets the event loop turn between slow ${statements}, and not between quick ones`, async t => {
+      const db = (await openMigratedStore(t)).createSession()
+      let listId = 0
+      const runTen = async () => {
+        for (let n = 0; n < 10; n++) await run(db, ++listId)
+      }
+      assert.ok((await countEventLoopTurns(t, TIME_SLICE_MS, runTen)) >= 10)
+      assert.equal(await countEventLoopTurns(t, 0, runTen), 0)
     })
-    assert.equal(await countRows(), 1)
+  }
+
+  test('lets other work run during a slow transaction: reads see none of its writes, and writes wait', async t => {
+    const store = await openMigratedStore(t)
+    let seenRows: Promise<number> | undefined
+    let otherWrite: Promise<unknown> | undefined
+    await countEventLoopTurns(t, TIME_SLICE_MS, () =>
+      store.createSession().transaction(async tx => {
+        await insertRow(tx, 1)
+        setImmediate(() => {
+          seenRows = countRows(store.createSession())
+          otherWrite = insertRow(store.createSession(), 2)
+        })
+        for (let n = 0; n < 10; n++) assert.equal(await countRows(tx), 1)
+        assert.equal(await seenRows, 0)
+      })
+    )
+    await otherWrite
+    assert.equal(await countRows(store.createSession()), 2)
   })
 
   test('is SQLite 3.51.3 or later, where concurrent checkpoints cannot reset the WAL', async t => {

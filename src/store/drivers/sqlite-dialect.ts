@@ -1,11 +1,11 @@
-import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import { sql } from 'drizzle-orm'
 import { SQLiteAsyncDialect, type SQLiteInsert, SQLitePreparedQuery } from 'drizzle-orm/sqlite-core'
 import { drizzle, type SqliteRemoteDatabase } from 'drizzle-orm/sqlite-proxy'
 import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { EmbeddedDatabaseConfig } from '../../config/database-url.ts'
+import { yieldIfDue } from '../../shared/event-loop.ts'
 import { inspectSqliteSchema } from '../adoption/inspect-sqlite.ts'
-import { disableDrizzleErrorWrapping, type EngineSpecificSql, type SqlRunnerFn } from '../db.ts'
+import { disableDrizzleErrorWrapping, type EngineSpecificSql } from '../db.ts'
 import type { DbDeadlineAndStats } from '../deadline-and-stats.ts'
 import type { DatabaseDialect, RawSqlRunnerFn, TransactionOperation } from '../dialect.ts'
 import type { StoreEventListener } from '../events.ts'
@@ -18,12 +18,6 @@ interface SqliteOptions {
   limits: DatabasePoolAndTimeouts
   events: StoreEventListener
 }
-
-/**
- * Statements are synchronous, so a bulk transaction lets other requests run after this time. Writes still wait for it. An
- * ordinary transaction never yields, which would only make it hold the file's lock longer.
- */
-const MAX_BLOCKING_MS = 100
 
 /**
  * Creates the dialect for the embedded SQLite database. Several servers may share the file: WAL lets reads run during a
@@ -41,17 +35,10 @@ export function createSqliteDialect(options: SqliteOptions): DatabaseDialect {
     enqueueWrite(async () => {
       writer.exec('begin immediate')
       try {
-        const yieldIfDue = createYielder()
-        let isBulk = false
-        const run: SqlRunnerFn = async (statement, params, isSelect) => {
-          if (isBulk) await yieldIfDue()
-          return writer.run(context, statement, params, isSelect)
-        }
-        const result = await operation(run, async () => {
-          isBulk = true
-        })
-        writer.exec('commit')
-        if (isBulk) await yieldIfDue()
+        const result = await operation((statement, params, isSelect) =>
+          runYielding(() => writer.run(context, statement, params, isSelect))
+        )
+        await runYielding(() => writer.exec('commit'))
         return result
       } catch (error) {
         writer.rollBack()
@@ -63,8 +50,8 @@ export function createSqliteDialect(options: SqliteOptions): DatabaseDialect {
     engine: 'sqlite',
 
     async run(context, statement, params, isSelect) {
-      if (isSelect) return reader.run(context, statement, params, true)
-      return enqueueWrite(async () => writer.run(context, statement, params, false))
+      if (isSelect) return runYielding(() => reader.run(context, statement, params, true))
+      return enqueueWrite(() => runYielding(() => writer.run(context, statement, params, false)))
     },
 
     transaction,
@@ -161,16 +148,16 @@ const flavor: EngineSpecificSql<SqliteRemoteDatabase> = {
   toQuery: query => dialect.sqlToQuery(query)
 }
 
-/** Returns a function that lets other requests run if they have waited for MAX_BLOCKING_MS. */
-function createYielder(): () => Promise<void> {
-  let resumedAt = performance.now()
-  return async () => {
-    if (performance.now() - resumedAt < MAX_BLOCKING_MS) return
-    // The first may resolve before the event loop has polled for requests.
-    await yieldToEventLoop()
-    await yieldToEventLoop()
-    resumedAt = performance.now()
-  }
+/**
+ * Runs a statement, which is synchronous, so that a loop of queries lets other requests run as it does on a database
+ * server. It may yield on both sides, because the statement and the processing of its rows can each take long. During a
+ * transaction, those requests read the last commit, and their writes wait.
+ */
+async function runYielding<R>(runStatement: () => R): Promise<R> {
+  await yieldIfDue()
+  const result = runStatement()
+  await yieldIfDue()
+  return result
 }
 
 /** Returns a function that runs the tasks passed to it one at a time, in order. */
