@@ -1,7 +1,6 @@
 // A list's purchases are derived from its changes, when somebody reads them. So a write costs nothing more, and it does
 // not matter which release made a change.
 
-import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import { followShopRenames, type ShopRenames } from '../../model/shops/renames.ts'
 import type { Db, DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
@@ -15,7 +14,6 @@ import { type PastPurchase, type PurchaseRange, type PurchaseUpdate, toPastPurch
 const SCAN_LIMITS = { maxRows: 20_000, maxSize: 16 * 1024 * 1024 }
 /** Fewer changes than this, if none concerns a purchase, are cheaper to read again than to mark as read. */
 const MIN_SKIPPED = { rows: 25, size: 20_000 }
-const ROWS_PER_TURN = 500
 
 type ListVersion = { id: number; version: number }
 
@@ -57,7 +55,6 @@ async function scanChanges({ history }: ListStore, db: Db, list: ListVersion, cu
         ;[after, before] = [version - 1, version]
         break
       }
-      if (rows % ROWS_PER_TURN === 0) await yieldToEventLoop()
     }
   }
   const isWorthMarking = hasEffect || rows >= MIN_SKIPPED.rows || size >= MIN_SKIPPED.size

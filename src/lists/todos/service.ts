@@ -1,4 +1,3 @@
-import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { Language } from '../../i18n/index.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { chunkSqlParams } from '../../store/db.ts'
@@ -59,10 +58,9 @@ async function findByNames(db: Db, { row, access }: TodoList, names: readonly st
   return todoQueries.findByIds(db, row, access.actorId, ids)
 }
 
-/** Each batch after the first has its own deadline, because it waits for the client. Other requests run in between. */
+/** Each batch after the first has its own deadline, because it waits for the client. */
 async function* iterateBatches<Key>(db: DbSession, keys: readonly Key[]): AsyncGenerator<[DbSession, Key[]], void> {
   for (const [index, batch] of chunkSqlParams(keys, BATCH_SIZE).entries()) {
-    if (index > 0) await yieldToEventLoop()
     yield [index === 0 ? db : db.withNewDeadline(BATCH_TIMEOUT_MS), batch]
   }
 }
