@@ -1,11 +1,11 @@
 // The reports of RFC 4791 and 6578. Each yields the elements of a multistatus response.
 
-import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { FastifyRequest } from 'fastify'
 import { getApiCaller } from '../../http/api/bearer.ts'
 import { formatSyncToken } from '../../lists/todos/identity.ts'
 import type { TodoList, TodoService } from '../../lists/todos/service.ts'
 import type { Todo } from '../../lists/todos/todo.ts'
+import { yieldIfDue } from '../../shared/event-loop.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { DavConditionError, malformedRequestError } from './errors.ts'
 import { compileFilter, findRequiredUidPart } from './filter.ts'
@@ -15,9 +15,6 @@ import { findTodoName, getTodoPath } from './paths.ts'
 import { loadTodo, loadTodoList, readXmlBody } from './request.ts'
 import { toTodoResource } from './resources.ts'
 import { findChild, findChildren, formatElement, type XmlElement } from './xml.ts'
-
-/** A filter may take long for one to-do. Other requests run after this much time. */
-const SLICE_MS = 10
 
 interface ReportContext {
   todoService: TodoService
@@ -32,12 +29,10 @@ async function* runQuery(
   ids: number[]
 ): AsyncGenerator<string> {
   const matches = compileFilter(body)
-  let sliceEnd = performance.now() + SLICE_MS
   for await (const { todo } of todoService.iterateByIds(db, list, ids)) {
     if (todo && matches(toCalendar(list, todo))) yield format(todo)
-    if (performance.now() < sliceEnd) continue
-    await yieldToEventLoop()
-    sliceEnd = performance.now() + SLICE_MS
+    // A filter may take long for one to-do.
+    await yieldIfDue()
   }
 }
 
