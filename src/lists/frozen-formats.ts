@@ -13,6 +13,7 @@ import {
 import { NO_FACTS, type RowFacts } from '../model/row/columns.ts'
 import { type ItemTiming, NO_TIMING } from '../model/row/timing.ts'
 import { computeSha256Digest } from '../shared/crypto.ts'
+import { extend } from '../shared/extend.ts'
 import type { ChangeDetail, ItemChange, ItemContent } from './changes/diff.ts'
 
 const renameKey = (object: object, from: string, to: string): object =>
@@ -110,12 +111,13 @@ function toStoredChange(change: ItemChange): StoredItemChange {
   return stored
 }
 
+const WHOLE_ITEM_DEFAULTS = { ...LATER_DEFAULTS, ...FACT_DEFAULTS }
+
 function fromStoredChange({ later, ownAisle, recipes, facts, ...change }: StoredItemChange): ItemChange {
-  const defaults = change.before && change.after ? {} : { ...LATER_DEFAULTS, ...FACT_DEFAULTS }
+  const defaults = change.before && change.after ? {} : WHOLE_ITEM_DEFAULTS
   const convert = (side: Side) =>
     change[side] && {
-      ...fromStoredItem(change[side]),
-      ...defaults,
+      ...extend(fromStoredItem(change[side]), defaults),
       ...later?.[side],
       ...(ownAisle?.[side] && { aisle: ownAisle[side] }),
       ...(recipes?.[side] !== undefined && { recipes: recipes[side] }),
@@ -185,7 +187,7 @@ export function parseChangeDetail({ kind, itemId, detail }: StoredChange): Chang
   if (itemId === null) return { items: [] }
   const { type, quantity, shop, note = '' } = parsed
   const stored = { uid: null, type, thousandths: quantity * 1000, unit: '', shop, note, doneAt: null, pictures: null }
-  const content = { ...fromStoredItem(stored), ...LATER_DEFAULTS, ...FACT_DEFAULTS } as ItemContent
+  const content = { ...fromStoredItem(stored), ...WHOLE_ITEM_DEFAULTS } as ItemContent
   return {
     items: [
       kind === 'add' ? { id: itemId, before: null, after: content } : { id: itemId, before: content, after: null }

@@ -13,6 +13,7 @@ import { toRequestedTiming } from '../../model/items/timing-json.ts'
 import { MAX_ITEMS_PER_LIST } from '../../model/limits.ts'
 import { pickRowColumns } from '../../model/row/columns.ts'
 import { notFoundError } from '../../shared/errors.ts'
+import { extend } from '../../shared/extend.ts'
 import { joinWithoutBlocking } from '../../shared/join-without-blocking.ts'
 
 /** The Content-Type of each export format. CSV is the one for spreadsheets. */
@@ -43,8 +44,7 @@ export async function loadListForExport(
     ...(view.list.currency && { currency: view.list.currency }),
     ...toOptionalLayoutMember(view.layout),
     items: view.items.map(item => ({
-      ...withItemFieldDefaults(item),
-      ...pickRowColumns(item),
+      ...extend(withItemFieldDefaults(item), pickRowColumns(item)),
       ...toRequestedTiming(item),
       done: item.doneAt !== null
     }))
