@@ -2,8 +2,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ImportExportItem, ListData } from '../../src/formats/types.ts'
 import { isSuccess } from '../../src/lists/changes/results.ts'
-import { createImportService } from '../../src/lists/import-export/service.ts'
+import { createImportService, withGuessedAisles } from '../../src/lists/import-export/service.ts'
 import { MAX_OWNED_LISTS } from '../../src/model/limits.ts'
+import { TIME_SLICE_MS } from '../../src/shared/event-loop.ts'
+import { countEventLoopTurns } from '../helper/event-loop.ts'
 import { createListHelpers } from '../helper/list-services.ts'
 import { forEachEngine, needsManyRows, setUpSuiteSite } from '../helper.ts'
 
@@ -22,6 +24,11 @@ const list = (name: string, items: ImportExportItem[] = [], isTemplate = false):
   items
 })
 
+test('guessing the aisles of an import lets the event loop turn between slow items', async t => {
+  const lists = [list('Casa', Array(20).fill(item('Pêra')))]
+  assert.ok((await countEventLoopTurns(t, TIME_SLICE_MS, () => withGuessedAisles(lists))) >= 20)
+})
+
 forEachEngine('importing lists', engine => {
   const site = setUpSuiteSite(engine, { server: 'none' })
   const { deviceA, deviceB, view } = createListHelpers(site)
@@ -30,6 +37,15 @@ forEachEngine('importing lists', engine => {
     importer(device).importLists(device.db, accountId, fileLists, key)
   const listNames = async (accountId: number) =>
     (await deviceB.lists.findAll(deviceB.db, accountId)).filter(({ isFirst }) => !isFirst).map(({ name }) => name)
+
+  // On a database server, the advancing clock would end the transaction.
+  if (engine === 'sqlite')
+    test('lets the event loop turn between slow items, also in its transaction', async t => {
+      const [owner, lists] = [await site.addAccount(), [list('Casa', Array(200).fill(item('Pêra')))]]
+      const guessingTurns = await countEventLoopTurns(t, TIME_SLICE_MS, () => withGuessedAisles(lists))
+      const turns = await countEventLoopTurns(t, TIME_SLICE_MS, () => importLists(owner, lists))
+      assert.ok(turns >= 2 * guessingTurns, `${turns} turns, of which ${guessingTurns} for the aisles`)
+    })
 
   test('creates the lists and their items in order', async () => {
     const owner = await site.addAccount()

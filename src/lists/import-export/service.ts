@@ -1,4 +1,3 @@
-import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { ImportExportItem, ListData } from '../../formats/types.ts'
 import type { Language } from '../../i18n/index.ts'
 import { withItemFieldDefaults } from '../../model/items/fields.ts'
@@ -6,6 +5,8 @@ import { toPricePer } from '../../model/prices/basis.ts'
 import { FALLBACK_CURRENCY } from '../../model/prices/currency.ts'
 import { hasAnyPrice } from '../../model/prices/price.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
+import { mapYielding, yieldIfDue } from '../../shared/event-loop.ts'
+import { extend } from '../../shared/extend.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { createOwnerListAccess, type ListAccess } from '../access.ts'
 import { withGuessedAisle } from '../aisles/assign.ts'
@@ -51,7 +52,7 @@ async function toDigestInput(lists: readonly ListData[]): Promise<string> {
   const digests: string[] = []
   for (const { list, additions } of divided)
     for (const items of [[], ...additions]) {
-      await yieldToEventLoop()
+      await yieldIfDue()
       digests.push(computeSha256Digest(serialize([{ ...list, items }])))
     }
   return digests.join()
@@ -60,30 +61,19 @@ async function toDigestInput(lists: readonly ListData[]): Promise<string> {
 /** The statements that create a list take about as long as inserting this many items. */
 const ROWS_PER_LIST = 50
 
-/** Other requests are served before each group of this many guesses. The first guess may have to build the lexicon. */
-const GUESSES_PER_TURN = 200
-
 /** Returns the lists with an aisle for each item. A new list has no corrections yet. */
 export async function withGuessedAisles(lists: readonly ListData[], language?: Language): Promise<ListData[]> {
   const completed: ListData[] = []
-  let count = 0
   for (const list of lists) {
-    const items: ListData['items'] = []
-    for (const item of list.items) {
-      if (count % GUESSES_PER_TURN === 0) await yieldToEventLoop()
-      items.push(withGuessedAisle({ aisle: '', ...item }, language))
-      count += 1
-    }
+    const items = await mapYielding(list.items, item => withGuessedAisle({ aisle: '', ...item }, language))
     completed.push({ ...list, items })
   }
   return completed
 }
 
 /** The stored detail of an import has the item's fields first. */
-const toImportedContent = (item: ImportExportItem, at: number, language: Language | undefined): ItemContent => ({
-  ...withItemFieldDefaults(item),
-  ...toContent({ ...item, isPriceGuessed: true }, at, language)
-})
+const toImportedContent = (item: ImportExportItem, at: number, language: Language | undefined): ItemContent =>
+  extend(withItemFieldDefaults(item), toContent({ ...item, isPriceGuessed: true }, at, language))
 
 /** Creates the service that imports lists atomically and undoes imports. */
 export function createImportService(store: ListStore, { remove }: Pick<ListService, 'remove'>) {
@@ -181,7 +171,7 @@ export function createImportService(store: ListStore, { remove }: Pick<ListServi
           // Version 1 creates the list with its aisles. The following changes, which can be undone, add its items.
           let version = 1
           for (const [index, addition] of additions.entries()) {
-            const contents = addition.map(item => toImportedContent(item, changeRequest.at, language))
+            const contents = await mapYielding(addition, item => toImportedContent(item, changeRequest.at, language))
             const listAtAddition = { ...list, version: version + 1 }
             const ids = await listWriter.add(tx, listAtAddition, contents)
             const added = contents.map((after, at) => ({ id: ids[at] as number, before: null, after })).reverse()
