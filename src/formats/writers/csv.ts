@@ -50,6 +50,27 @@ const COLUMNS = [
 ] as const
 type CsvRow = Partial<Record<CsvColumn, string>>
 
+function* iterateRows(lists: readonly ListData[], language: Language): Generator<CsvRow> {
+  for (const [index, { name, isTemplate, isArchived, items, currency = '' }] of lists.entries()) {
+    const listCells: CsvRow = {
+      list: escapeFormula(name),
+      template: isTemplate ? 'x' : '',
+      archived: isArchived ? 'x' : '',
+      number: String(index + 1)
+    }
+    if (items.length === 0) yield listCells
+    for (const item of items)
+      yield {
+        done: item.done ? 'x' : '',
+        urgent: item.urgent ? 'x' : '',
+        snoozedUntil: formatIsoTime(item.snoozedUntil ?? null) ?? '',
+        currency: hasAnyPrice(item) ? currency : '',
+        ...buildRecordFromItemFields(key => [key, formatCell(key, item, language)]),
+        ...listCells
+      }
+  }
+}
+
 /** Yields the file row by row. */
 export function* iterateCsvChunks(lists: readonly ListData[], language: Language): Generator<string> {
   const keys = lists.map(({ name, isTemplate }) => `${name} ${isTemplate}`)
@@ -70,27 +91,10 @@ export function* iterateCsvChunks(lists: readonly ListData[], language: Language
       (column !== 'number' || areNumbered) &&
       (!isShelfPriceField(column) || hasShelfPrices)
   )
-  const rows = lists.flatMap(({ name, isTemplate, isArchived, items, currency = '' }, index): CsvRow | CsvRow[] => {
-    const listCells: CsvRow = {
-      list: escapeFormula(name),
-      template: isTemplate ? 'x' : '',
-      archived: isArchived ? 'x' : '',
-      number: String(index + 1)
-    }
-    if (items.length === 0) return listCells
-    return items.map(item => ({
-      ...buildRecordFromItemFields(key => [key, formatCell(key, item, language)]),
-      done: item.done ? 'x' : '',
-      urgent: item.urgent ? 'x' : '',
-      snoozedUntil: formatIsoTime(item.snoozedUntil ?? null) ?? '',
-      currency: hasAnyPrice(item) ? currency : '',
-      ...listCells
-    }))
-  })
   // Spreadsheets expect semicolons where the comma is the decimal separator.
   const delimiter = getDecimalSeparator(language) === ',' ? ';' : ','
   const formatRow = (cells: string[]) => `${Papa.unparse([cells], { delimiter })}\r\n`
   // Without the byte order mark, Excel assumes Windows-1252.
   yield `\ufeff${formatRow(usedColumns.map(column => COLUMN_TITLES[toParserLanguage(language)][column]))}`
-  for (const row of rows) yield formatRow(usedColumns.map(column => row[column] ?? ''))
+  for (const row of iterateRows(lists, language)) yield formatRow(usedColumns.map(column => row[column] ?? ''))
 }
