@@ -3,6 +3,7 @@ import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import semver from 'semver'
 import { readAdminCommandConfig } from '../../src/config/config.ts'
@@ -141,6 +142,25 @@ describe('the embedded database', () => {
     )
     await otherWrite
     assert.equal(await countRows(store.createSession()), 2)
+  })
+
+  test('does not yield within a short transaction, even if the time slice ends meanwhile', async t => {
+    const db = (await openMigratedStore(t)).createSession()
+    await nextTurn()
+    let now = 0
+    t.mock.method(performance, 'now', () => now)
+    await countRows(db)
+    now = TIME_SLICE_MS - 1
+    let hasTurned = false
+    setImmediate(() => {
+      hasTurned = true
+    })
+    await db.transaction(async tx => {
+      now = TIME_SLICE_MS + 1
+      await insertRow(tx, 1)
+      assert.equal(hasTurned, false)
+    })
+    assert.equal(hasTurned, true)
   })
 
   test('is SQLite 3.51.3 or later, where concurrent checkpoints cannot reset the WAL', async t => {

@@ -3,9 +3,9 @@ import { SQLiteAsyncDialect, type SQLiteInsert, SQLitePreparedQuery } from 'driz
 import { drizzle, type SqliteRemoteDatabase } from 'drizzle-orm/sqlite-proxy'
 import type { DatabasePoolAndTimeouts } from '../../config/config.ts'
 import type { EmbeddedDatabaseConfig } from '../../config/database-url.ts'
-import { yieldIfDue } from '../../shared/event-loop.ts'
+import { TIME_SLICE_MS, yieldIfDue } from '../../shared/event-loop.ts'
 import { inspectSqliteSchema } from '../adoption/inspect-sqlite.ts'
-import { disableDrizzleErrorWrapping, type EngineSpecificSql } from '../db.ts'
+import { disableDrizzleErrorWrapping, type EngineSpecificSql, type SqlRunnerFn } from '../db.ts'
 import type { DbDeadlineAndStats } from '../deadline-and-stats.ts'
 import type { DatabaseDialect, RawSqlRunnerFn, TransactionOperation } from '../dialect.ts'
 import type { StoreEventListener } from '../events.ts'
@@ -33,12 +33,18 @@ export function createSqliteDialect(options: SqliteOptions): DatabaseDialect {
 
   const transaction = <R>(context: DbDeadlineAndStats, operation: TransactionOperation<R>): Promise<R> =>
     enqueueWrite(async () => {
+      await yieldIfDue()
       writer.exec('begin immediate')
+      const begunAt = performance.now()
+      const run: SqlRunnerFn = async (statement, params, isSelect) => {
+        const runStatement = () => writer.run(context, statement, params, isSelect)
+        // A short transaction does not yield, which would make other servers wait longer for the file's lock.
+        return performance.now() - begunAt < TIME_SLICE_MS ? runStatement() : runYielding(runStatement)
+      }
       try {
-        const result = await operation((statement, params, isSelect) =>
-          runYielding(() => writer.run(context, statement, params, isSelect))
-        )
-        await runYielding(() => writer.exec('commit'))
+        const result = await operation(run)
+        writer.exec('commit')
+        await yieldIfDue()
         return result
       } catch (error) {
         writer.rollBack()
