@@ -21,6 +21,7 @@ import type { ItemRef } from '../../lists/ids.ts'
 import type { ChangeApplied, ItemOutcome } from '../../lists/items/service.ts'
 import { isOwnAisle } from '../../model/aisles/item-aisle.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
+import { mapYielding } from '../../shared/event-loop.ts'
 import { extend } from '../../shared/extend.ts'
 import type {
   AddedItemJson,
@@ -247,7 +248,7 @@ export async function toAddedItemsJson(
   const existingIds = new Set(recorded.flatMap(item => (findWrittenRow(item) ? [] : item.id)))
   const atChange = { accountId: request.list.ownerId, listId, version }
   const existing = await history.getItemsAtVersion(request.db, atChange, [...existingIds])
-  return recorded.map(outcome => {
+  return mapYielding(recorded, outcome => {
     const { status, id, otherShop } = outcome
     const written = findWrittenRow(outcome)
     const item = written ? extend(written, { id, version }) : existing.get(id)

@@ -2,6 +2,7 @@
 // valid change of some of the items, so only undo, restore and retries need to read them together.
 
 import { and, eq } from 'drizzle-orm'
+import { mapYielding } from '../../shared/event-loop.ts'
 import type { Db } from '../../store/db.ts'
 import { changes } from '../../store/tables.ts'
 import { parseChangeDetail } from '../frozen-formats.ts'
@@ -36,7 +37,7 @@ export async function splitChangeDetail(
 ): Promise<ChangeDetail[]> {
   const { items, ...otherMembers } = detail
   if (items.length <= 1) return [detail]
-  const sizes = items.map(item => measureEscapedJson(item) + ITEM_OVERHEAD_BYTES)
+  const sizes = await mapYielding(items, item => measureEscapedJson(item) + ITEM_OVERHEAD_BYTES)
   const otherBytes = measureEscapedJson(otherMembers) + measureEscapedJson(sideEffects)
   const totalBytes = sizes.reduce((sum, size) => sum + size, otherBytes)
   if (totalBytes <= ALWAYS_FITTING_BYTES) return [detail]

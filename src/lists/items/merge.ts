@@ -8,7 +8,7 @@ import { joinPictureHashes, parsePictureHashes } from '../../model/items/picture
 import { MAX_PICTURES_PER_ITEM } from '../../model/limits.ts'
 import { mergeIntoOneRow, type OneRowOptions } from '../../model/merging/one-row.ts'
 import {
-  findMergeTargets,
+  createMergeTargetFinder,
   type IncomingItem,
   type MergeResult,
   type MergeRow,
@@ -79,15 +79,15 @@ export function mergeRows(
   return merged && isValidQuantity(merged.content.thousandths) ? merged.content : undefined
 }
 
-/** Returns the row of each line. */
-export function mergeAdditions(
+/** Creates a function that returns the row of each line in turn. */
+export function createItemTargetFinder(
   listed: readonly Item[],
-  lines: readonly ItemLine[],
+  lineCount: number,
   options: OneRowOptions,
   now = Date.now()
-): ItemTarget[] {
+): (line: ItemLine) => ItemTarget {
   const rows = listed.map(item => ({ item, content: toItemContent(item) }))
-  return findMergeTargets(rows, lines, {
+  return createMergeTargetFinder(rows, lineCount, {
     toKey: getProductKey(options.language),
     merge: (row, line) => mergeItem(row, line, options),
     toNewRow: (content, line) => ({ ...content, uid: line.content.uid }),
@@ -95,3 +95,11 @@ export function mergeAdditions(
     keepsOneRow: options.mode !== 'sum'
   })
 }
+
+/** Returns the row of each line. */
+export const mergeAdditions = (
+  listed: readonly Item[],
+  lines: readonly ItemLine[],
+  options: OneRowOptions,
+  now?: number
+): ItemTarget[] => lines.map(createItemTargetFinder(listed, lines.length, options, now))

@@ -71,16 +71,16 @@ function clearsShop({ item, content }: MergeRow, line: IncomingItem): boolean {
 }
 
 /**
- * Returns the row of each line: the best match among the listed rows and the earlier lines, or a new one. A row's sum
- * may exceed the maximum quantity.
+ * Creates a function that returns the row of each line in turn: the best match among the listed rows and the earlier
+ * lines, or a new one. A row's sum may exceed the maximum quantity.
  * @param listed the newest first; their contents are replaced
  */
-export function findMergeTargets<C extends MergeableItem, I extends C>(
+export function createMergeTargetFinder<C extends MergeableItem, I extends C>(
   listed: readonly MergeRow<C, I>[],
-  lines: readonly IncomingItem<C>[],
+  lineCount: number,
   { toKey, merge, toNewRow, now, keepsOneRow }: MergeRule<C>
-): MergeTarget<C, I>[] {
-  const candidates = createMergeCandidates(listed, lines.length, toKey)
+): (line: IncomingItem<C>) => MergeTarget<C, I> {
+  const candidates = createMergeCandidates(listed, lineCount, toKey)
   const listedShops = new Map(listed.filter(isOpen).map(({ content }) => [toKey(content), content.shop]))
   // Pasted text may contain an item twice, ticked and unticked. The second line must not untick the first.
   const tickedRows = new Set<MergeRow>()
@@ -105,7 +105,7 @@ export function findMergeTargets<C extends MergeableItem, I extends C>(
     return { row: { content: line.content }, isDuplicate: false }
   }
 
-  return lines.map(line => {
+  return line => {
     const target = place(line)
     const { row } = target
     candidates.put(row)
@@ -115,5 +115,5 @@ export function findMergeTargets<C extends MergeableItem, I extends C>(
     const isNewToBuy = isOpen(row) && row.item?.doneAt !== null
     const otherShop = keepsOneRow && isNewToBuy && listedShops.get(toKey(row.content))
     return otherShop && mergeShops(otherShop, row.content.shop) === undefined ? { ...target, otherShop } : target
-  })
+  }
 }

@@ -5,7 +5,12 @@ import { areUnitsRelated } from '../../../src/model/amounts/units.ts'
 import { withRowFacts } from '../../../src/model/items/new-rows.ts'
 import type { MergeableItem } from '../../../src/model/merging/field-rules.ts'
 import { mergeIntoOneRow, type OneRowOptions, type PriceBasisFinder } from '../../../src/model/merging/one-row.ts'
-import { findMergeTargets, hasAmount, type IncomingItem, type MergeTarget } from '../../../src/model/merging/targets.ts'
+import {
+  createMergeTargetFinder,
+  hasAmount,
+  type IncomingItem,
+  type MergeTarget
+} from '../../../src/model/merging/targets.ts'
 import { toDistinctFormKey } from '../../../src/model/names/distinct-forms.ts'
 import { NO_PRICE, NO_SHELF_PRICE, normalizePrice } from '../../../src/model/prices/conversion.ts'
 import type { IngredientFields } from '../../../src/model/recipes/adding.ts'
@@ -111,12 +116,13 @@ export function planItems(
     addsUp: item.addsUp
   }))
   const rows = listed.map(item => ({ item, content: item }))
-  const targets = findMergeTargets<MergeableItem, ListedRow>(rows, lines, {
+  const findTarget = createMergeTargetFinder<MergeableItem, ListedRow>(rows, lines.length, {
     toKey: createProductKey(toDistinctFormKey, getInputLanguage()),
     merge: (row, line) => mergeIntoOneRow(row, line, { language: getPageLanguage(), mode, findPriceBasis }),
     now: Date.now(),
     keepsOneRow: true
   })
+  const targets = lines.map(findTarget)
   return targets.map((target, index) => {
     const line = lines[index] as IncomingItem
     return { ...target, line, remark: describe(target, line) }

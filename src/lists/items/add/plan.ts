@@ -1,10 +1,12 @@
-// The second step of an addition: decides what to create, merge and report. It is a pure function.
+// The second step of an addition: decides what to create, merge and report. It changes nothing, and waits only for
+// other requests to run.
 
 import type { Language } from '../../../i18n/languages.ts'
 import { toExistingAisle, withAisleId } from '../../../model/aisles/item-aisle.ts'
 import { isValidQuantity } from '../../../model/amounts/quantity.ts'
 import type { PriceBasisFinder } from '../../../model/merging/one-row.ts'
 import { type PriceBasis, toPricePer } from '../../../model/prices/basis.ts'
+import { mapYielding } from '../../../shared/event-loop.ts'
 import { extend } from '../../../shared/extend.ts'
 import { groupBy } from '../../../shared/group-by.ts'
 import { Rollback } from '../../../store/errors.ts'
@@ -17,7 +19,7 @@ import type { Item } from '../../changes/list-writer.ts'
 import { findPriceBasisChoice, toPriceBasisKey } from '../../prices/basis-choices.ts'
 import { chooseListCurrency } from '../../prices/list-currency.ts'
 import { assertCapacity } from '../capacity.ts'
-import { type ItemTarget, type MergedRow, mergeAdditions } from '../merge.ts'
+import { createItemTargetFinder, type ItemTarget, type MergedRow } from '../merge.ts'
 import { completeItems, toContent } from './complete.ts'
 import { createRowPricer } from './row-prices.ts'
 import {
@@ -60,16 +62,20 @@ function applyChoices(
 }
 
 /** @throws `Rollback` with status `otherCurrency`, `outOfBounds` or `full` */
-export function planAddition(addition: Addition, state: ListState, context: AdditionContext): AdditionPlan {
+export async function planAddition(
+  addition: Addition,
+  state: ListState,
+  context: AdditionContext
+): Promise<AdditionPlan> {
   const { ifListed, source } = addition
   const currency = chooseListCurrency(state.currency, addition.items, context.assumedCurrency)
-  const items = completeItems(addition, { language: context.language, ...state }).map(item =>
+  const items = await mapYielding(completeItems(addition, { language: context.language, ...state }), item =>
     applyChoices(item, addition, state, context.language)
   )
   const { at, language = 'en' } = context
   // Another reading of an urgent line is as urgent, and is no new request.
   const urgentAt = state.replaced.find(item => item.urgentAt)?.urgentAt
-  const lines = items.map(item =>
+  const lines = await mapYielding(items, item =>
     extend(item, { content: { ...toContent(item, at, language), ...(urgentAt && { urgentAt }) } })
   )
   const findPriceBasis: PriceBasisFinder = isFromApiFields(addition)
@@ -78,11 +84,14 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   const targets: ItemTarget[] =
     ifListed === 'separate'
       ? lines.map(({ content }) => ({ row: { content }, isDuplicate: false }))
-      : mergeAdditions(
-          state.listed,
+      : await mapYielding(
           lines,
-          { language, mode: ifListed, findPriceBasis },
-          addition.renewsBasket ? Infinity : at
+          createItemTargetFinder(
+            state.listed,
+            lines.length,
+            { language, mode: ifListed, findPriceBasis },
+            addition.renewsBasket ? Infinity : at
+          )
         )
 
   const itemsByRow = groupBy(items, (_, index) => (targets[index] as ItemTarget).row)
@@ -93,10 +102,10 @@ export function planAddition(addition: Addition, state: ListState, context: Addi
   assertCapacity(state.itemCount - state.replaced.length, created.length)
 
   const priceRow = createRowPricer(addition, state, findPriceBasis, language)
-  for (const [row, rowItems] of itemsByRow) {
+  await mapYielding([...itemsByRow], ([row, rowItems]) => {
     const { aisle } = (source && row.item) || withGuessedAisle(row.content, context.language)
     row.content = { ...priceRow(row, rowItems), aisle }
-  }
+  })
   const multiplied = items.flatMap((item, index) => {
     const { content } = (targets[index] as ItemTarget).row
     const isAssumed =

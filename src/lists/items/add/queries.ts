@@ -2,6 +2,7 @@
 
 import { and, count, eq, getTableColumns, inArray, max, type SQL, sql } from 'drizzle-orm'
 import type { Language } from '../../../i18n/languages.ts'
+import { mapYielding } from '../../../shared/event-loop.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../../store/db.ts'
 import { createArrayPlaceholders, definePrebuiltSqlUnion, type UnionPart } from '../../../store/prebuilt-statements.ts'
 import { aisleCorrections, items, lists } from '../../../store/tables.ts'
@@ -100,8 +101,8 @@ const selectWithNames = definePrebuiltSqlUnion((db, variant: string) => {
 })
 
 /** Returns the keys of the names' corrections: those for the combined statement, and the rest. */
-function splitStems(names: readonly string[], language: Language | undefined): [string[], string[]] {
-  const stems = [...new Set(names.flatMap(name => listStoredKeys(name, language)))]
+async function splitStems(names: readonly string[], language: Language | undefined): Promise<[string[], string[]]> {
+  const stems = [...new Set((await mapYielding(names, name => listStoredKeys(name, language))).flat())]
   return [padSqlParamsToPowerOfTwo(stems.slice(0, MAX_COMBINED_NAMES)), stems.slice(MAX_COMBINED_NAMES)]
 }
 
@@ -123,7 +124,7 @@ export async function readListWithCount(
   names: readonly string[],
   language: Language | undefined
 ): Promise<ListProducts> {
-  const [stems, otherStems] = splitStems(names, language)
+  const [stems, otherStems] = await splitStems(names, language)
   const { header, corrected } = await selectWithCount(tx, { ref, stems }, toVariant(ref, stems))
   const row = header[0] as (typeof header)[number]
   const list = toLockedList(row, ref)
@@ -141,7 +142,7 @@ export async function readListWithNamesakes(
   lookup: RememberedLookup,
   language: Language | undefined
 ): Promise<ListProducts> {
-  const [stems, otherStems] = splitStems(names, language)
+  const [stems, otherStems] = await splitStems(names, language)
   const isLookupCombined = lookup.names.length <= MAX_COMBINED_NAMES
   const folded = padSqlParamsToPowerOfTwo(isLookupCombined ? lookup.names : [])
   const values = { ref, stems, name: names[0] ?? '', accountId: lookup.accountId, names: folded }

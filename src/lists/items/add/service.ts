@@ -54,7 +54,7 @@ async function applyAddition(
   context: AdditionContext
 ): Promise<ChangeDraft<AdditionReport>> {
   const state = await readListState(store, tx, products, addition, context)
-  return writeAddition(tx, products.list, planAddition(addition, state, context))
+  return writeAddition(tx, products.list, await planAddition(addition, state, context))
 }
 
 /** Adds items to a locked list, whether they are typed, sent, imported or copied. Returns the change to record. */

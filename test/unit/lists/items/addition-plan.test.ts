@@ -99,30 +99,35 @@ describe('units', () => {
 })
 
 describe('the plan of an addition', () => {
-  test('preserves the amount and the cost of a merge, whichever item has the price', () => {
-    const property = fc.property(anyRelatedAmounts, anyPrice, fc.boolean(), ([a, b], price, isListedPriced) => {
-      const priced = buildItem({ ...a, ...price })
-      const [listed, added] = isListedPriced ? [priced, buildItem(b)] : [buildItem(b), priced]
-      const { merged, created } = plan([listed], { items: [added], ifListed: 'sum' })
-      const row = merged[0]?.content
-      assert.ok(row && created.length === 0)
-      const rounding = [a, b, row].reduce((sum, { unit }) => sum + getSize({ thousandths: 0.5, unit }), 0)
-      assertClose(getSize(row), getSize(a) + getSize(b), rounding)
-      assertClose(computeRowTotal(row), getCost(priced, row), 0.5)
-    })
-    fc.assert(property, RUNS)
+  test('preserves the amount and the cost of a merge, whichever item has the price', async () => {
+    const property = fc.asyncProperty(
+      anyRelatedAmounts,
+      anyPrice,
+      fc.boolean(),
+      async ([a, b], price, isListedPriced) => {
+        const priced = buildItem({ ...a, ...price })
+        const [listed, added] = isListedPriced ? [priced, buildItem(b)] : [buildItem(b), priced]
+        const { merged, created } = await plan([listed], { items: [added], ifListed: 'sum' })
+        const row = merged[0]?.content
+        assert.ok(row && created.length === 0)
+        const rounding = [a, b, row].reduce((sum, { unit }) => sum + getSize({ thousandths: 0.5, unit }), 0)
+        assertClose(getSize(row), getSize(a) + getSize(b), rounding)
+        assertClose(computeRowTotal(row), getCost(priced, row), 0.5)
+      }
+    )
+    await fc.assert(property, RUNS)
   })
 
-  test('leaves the amount and total of a reported duplicate alone', () => {
-    const property = fc.property(anyRelatedAmounts, anyPrice, ([a, b], price) => {
+  test('leaves the amount and total of a reported duplicate alone', async () => {
+    const property = fc.asyncProperty(anyRelatedAmounts, anyPrice, async ([a, b], price) => {
       const listed = buildItem({ ...a, ...price, aisle: 'pantry', isCounted: true })
-      const [line] = plan([listed], { items: [buildItem(b)], ifListed: 'report' }).lines
+      const [line] = (await plan([listed], { items: [buildItem(b)], ifListed: 'report' })).lines
       assert.deepEqual([line?.isDuplicate, line?.row.content], [true, toContent(listed)])
     })
-    fc.assert(property, RUNS)
+    await fc.assert(property, RUNS)
   })
 
-  test('finds the same rows for the API’s text with `merge`, an import, a template and the API', () => {
+  test('finds the same rows for the API’s text with `merge`, an import, a template and the API', async () => {
     const products = [
       ['banana', 'Bananas'],
       ['limão', 'LIMÕES'],
@@ -135,7 +140,7 @@ describe('the plan of an addition', () => {
     const toKey = ({ name, unit }: { name: string; unit: string }) =>
       `${products.findIndex(names => names.includes(name))} ${units.findIndex(group => group.includes(unit))}`
     const anyListed = fc.uniqueArray(anyItem, { selector: toKey })
-    const property = fc.property(anyListed, fc.array(anyItem, { minLength: 1 }), (listed, added) => {
+    const property = fc.asyncProperty(anyListed, fc.array(anyItem, { minLength: 1 }), async (listed, added) => {
       const typed = parseQuickEntryText(added.map(({ name, unit }) => `1 ${unit} ${name}`).join('\n'))
       const imported = parseImportText(
         ['Item,Quantity,Unit', ...added.map(({ name, unit }) => `${name},1,${unit}`)].join('\n')
@@ -149,7 +154,7 @@ describe('the plan of an addition', () => {
       ]
       const keys = [...new Set([...listed, ...added].map(toKey))]
       for (const addition of additions) {
-        const { lines, created } = plan(listed.map(buildItem), addition)
+        const { lines, created } = await plan(listed.map(buildItem), addition)
         const rowNumbers = lines.map(({ row }) => row.item?.id ?? listed.length + created.indexOf(row))
         assert.deepEqual(
           rowNumbers,
@@ -157,14 +162,14 @@ describe('the plan of an addition', () => {
         )
       }
     })
-    fc.assert(property, { numRuns: 150 })
+    await fc.assert(property, { numRuns: 150 })
   })
 
-  test('rejects a sum above the maximum, unless two units can stay two rows', () => {
+  test('rejects a sum above the maximum, unless two units can stay two rows', async () => {
     const listed = [buildItem({ thousandths: 9_999_000, unit: 'kg' })]
     const add = (unit: string) => plan(listed, { items: [buildItem({ unit })], ifListed: 'sum' })
-    assert.throws(() => add('kg'), { outcome: { status: 'outOfBounds' } })
-    assert.equal(add('lb').created.length, 1)
+    await assert.rejects(add('kg'), { outcome: { status: 'outOfBounds' } })
+    assert.equal((await add('lb')).created.length, 1)
   })
 })
 
@@ -198,14 +203,14 @@ describe('typed additions', () => {
     return sums
   }
 
-  test('leave one row for each product, with its note and every amount that was not reported', () => {
+  test('leave one row for each product, with its note and every amount that was not reported', async () => {
     const anyTexts = fc.array(fc.array(anyLine, { minLength: 1, maxLength: 4 }), { minLength: 1 })
     const anyNote = fc.constantFrom('', 'organic', 'x'.repeat(490), 'x'.repeat(500))
-    const property = fc.property(anyTexts, anyNote, (texts, note) => {
+    const property = fc.asyncProperty(anyTexts, anyNote, async (texts, note) => {
       const rows = [buildItem({ name: 'milk', note })]
       const accepted: NewItem[] = []
       for (const text of texts) {
-        const { lines, merged, created } = plan(rows, { items: parse(text), ifListed: 'report' })
+        const { lines, merged, created } = await plan(rows, { items: parse(text), ifListed: 'report' })
         for (const { item, content } of merged) rows[item.id] = content
         rows.push(...created.map(({ content }) => content))
         accepted.push(...lines.flatMap(({ isDuplicate, content }) => (isDuplicate ? [] : content)))
@@ -224,12 +229,12 @@ describe('typed additions', () => {
         assert.ok(excess >= 0 && excess <= 1000 * unstated.length, key)
       }
     })
-    fc.assert(property, { numRuns: 200 })
+    await fc.assert(property, { numRuns: 200 })
   })
 
-  test('give a row at most ten further amounts', () => {
+  test('give a row at most ten further amounts', async () => {
     const items = [...'abcdefghijk'].map(letter => buildItem({ unit: `size ${letter}` }))
-    const { lines } = plan([buildItem({ unit: 'kg' })], { items, ifListed: 'report' })
+    const { lines } = await plan([buildItem({ unit: 'kg' })], { items, ifListed: 'report' })
     assert.equal(
       lines.findIndex(({ isDuplicate }) => isDuplicate),
       10
@@ -237,18 +242,18 @@ describe('typed additions', () => {
     assert.equal(lines[0]?.row.content.note.split('\n').length, 10)
   })
 
-  test('with prices cost the sum of their lines', () => {
+  test('with prices cost the sum of their lines', async () => {
     const anyPricedLine = fc
       .tuple(anyLine, fc.integer({ min: 1, max: 2999 }))
       .map(([line, cents]) => `${line} €${(cents / 100).toFixed(2)}`)
     const sumTotals = (rows: NewItem[]) => rows.reduce((sum, row) => sum + Number(computeRowTotal(toContent(row))), 0)
-    const property = fc.property(fc.array(anyPricedLine, { minLength: 1 }), text => {
+    const property = fc.asyncProperty(fc.array(anyPricedLine, { minLength: 1 }), async text => {
       const items = parse(text)
-      const rows = plan([], { items, ifListed: 'report' }).created.map(({ content }) => content)
+      const rows = (await plan([], { items, ifListed: 'report' })).created.map(({ content }) => content)
       assert.equal(sumTotals(rows), sumTotals(items))
       assert.equal(rows.length, new Set(items.map(({ name }) => toProduct(name))).size)
     })
-    fc.assert(property, { numRuns: 200 })
+    await fc.assert(property, { numRuns: 200 })
   })
 })
 

@@ -4,6 +4,8 @@ import { toContent } from '../../../../src/lists/items/add/complete.ts'
 import { planAddition } from '../../../../src/lists/items/add/plan.ts'
 import type { Addition, NewItem } from '../../../../src/lists/items/add/types.ts'
 import { groupTicksIntoTrips } from '../../../../src/model/shops/item-order-from-trips.ts'
+import { TIME_SLICE_MS } from '../../../../src/shared/event-loop.ts'
+import { countEventLoopTurns } from '../../../helper/event-loop.ts'
 
 type Fields = Partial<NewItem>
 
@@ -29,7 +31,7 @@ const withFullNote = (index: number) => ({ note: String(index).padEnd(400, '.') 
 
 describe('one product in many rows', () => {
   /** Comparing two rows splits their shops or notes. */
-  function countSplits(work: () => unknown): number {
+  async function countSplits(work: () => unknown): Promise<number> {
     const { split } = String.prototype
     let count = 0
     // `mock.method` would record a stack trace for each call.
@@ -38,7 +40,7 @@ describe('one product in many rows', () => {
       return Reflect.apply(split, this, args)
     }
     try {
-      work()
+      await work()
     } finally {
       String.prototype.split = split
     }
@@ -54,8 +56,8 @@ describe('one product in many rows', () => {
     'a tick': count => plan(repeat(count, inShop), Array(count).fill({ done: true }))
   }
   for (const [title, add] of Object.entries(additions)) {
-    test(`the work of adding it with ${title} is linear in the rows`, () => {
-      const [few = 0, many = 0] = [100, 400].map(count => countSplits(() => add(count)))
+    test(`the work of adding it with ${title} is linear in the rows`, async () => {
+      const [few, many] = [await countSplits(() => add(100)), await countSplits(() => add(400))]
       assert.ok(few > 0 && many < 6 * few, `${few} splits, and ${many} for four times the rows`)
     })
   }
@@ -68,15 +70,20 @@ describe('one product in many rows', () => {
     ['with the same full note', withFullNote, withFullNote(-1), withFullNote(-1)]
   ]
   for (const [title, other, oldest, added] of matches) {
-    test(`an addition finds the only row ${title}`, () => {
-      assert.equal(plan([...repeat(100, other), oldest], [added]).lines[0]?.row.item?.id, 100)
+    test(`an addition finds the only row ${title}`, async () => {
+      assert.equal((await plan([...repeat(100, other), oldest], [added])).lines[0]?.row.item?.id, 100)
     })
   }
 
-  test('each row without a shop takes one of many added shops', () => {
-    const { merged, created } = plan(Array(50).fill({}), [...repeat(60, inShop), ...repeat(60, inShop)])
+  test('each row without a shop takes one of many added shops', async () => {
+    const { merged, created } = await plan(Array(50).fill({}), [...repeat(60, inShop), ...repeat(60, inShop)])
     assert.deepEqual([merged.length, created.length], [50, 10])
     assert.ok(merged.every(({ content }) => content.thousandths === 3000))
+  })
+
+  test('planning lets the event loop turn between slow items, in each of its four passes', async t => {
+    // Each yield turns the loop twice.
+    assert.ok((await countEventLoopTurns(t, TIME_SLICE_MS, () => plan([], repeat(20, inShop)))) > 7 * 20)
   })
 
   test('the work of finding the shops of its ticks is linear in the rows', () => {
