@@ -1,4 +1,3 @@
-import { setImmediate as yieldToEventLoop } from 'node:timers/promises'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
 import { listLabel, requireExistingList } from '../../http/auth/list-access.ts'
 import { getFormBody } from '../../http/request/body-parser.ts'
@@ -20,6 +19,7 @@ import { MAX_METHOD_LENGTH } from '../../model/limits.ts'
 import type { KeptRecipe } from '../../model/recipes/recipe.ts'
 import { generateRandomId } from '../../shared/crypto.ts'
 import { badRequestError, notFoundError } from '../../shared/errors.ts'
+import { mapYielding } from '../../shared/event-loop.ts'
 import { type AnyFormDefinition, type RawFormValues, rawValue } from '../../shared/form-schema.ts'
 import { memoize } from '../../shared/memoize.ts'
 import { readIngredients } from '../../text/recipes/ingredients.ts'
@@ -103,12 +103,10 @@ export function registerRecipePageRoutes(scope: FastifyInstance, deps: RecipePag
       recipes,
       getInputLanguage(request)
     )
-    const rows = []
-    for (const recipe of others) {
-      rows.push({ ...recipe, products: summarizeIngredients(recipe, getInputLanguage(request)) })
-      // Reading all recipes at once would hold up other requests.
-      await yieldToEventLoop()
-    }
+    const rows = await mapYielding(others, recipe => ({
+      products: summarizeIngredients(recipe, getInputLanguage(request)),
+      ...recipe
+    }))
     return reply.page('recipes/index', {
       base: list.base,
       name: listLabel(request, view.list),

@@ -39,8 +39,11 @@ test('a basket and condensed purchases rank as all purchases together do', () =>
 
 test('a common product is shown although more regulars than fit have a better score', () => {
   const toRegular = (name: string, score: number) => ({
-    ...{ name, shop: '', unit: '', thousandths: 1000, boughtAt: NOW },
-    ...{ score, isFromThisList: true, isNew: false }
+    ...buildTestItemContent({ name }),
+    boughtAt: NOW,
+    score,
+    isFromThisList: true,
+    isNew: false
   })
   const others = Array.from({ length: 2 * MAX_SHOWN_REGULARS }, (_, index) => toRegular(`zq${index}`, 1))
   assert.equal(estimateCommonness('zq1', 'en'), 0)

@@ -29,7 +29,7 @@ export interface ListProducts {
   corrections: AisleCorrections
   /** The list's items that are one of the named products, newest first, if they were read. They are locked. */
   namesakes?: Item[]
-  /** The rows that a `RememberedLookup` found. Undefined if it had too many names. */
+  /** The rows that a `RememberedLookup` found. Undefined if it had no names, or too many. */
   rememberedRows?: SuggestionRow[] | undefined
 }
 
@@ -95,7 +95,7 @@ const selectWithNames = definePrebuiltSqlUnion((db, variant: string) => {
       joined: Object.fromEntries(itemKeys.map(key => [key, namesake[key]])) as unknown as typeof ITEM_SELECT_COLUMNS,
       query: select => select.from(lists).leftJoin(namesake, sql`true`).where(matchesListSql(ref))
     },
-    remembered: buildRememberedPart(nameCount),
+    ...(nameCount > 0 && { remembered: buildRememberedPart(nameCount) }),
     corrected: buildCorrectedPart(ref, stemCount)
   } satisfies Record<string, UnionPart>
 })
@@ -143,8 +143,7 @@ export async function readListWithNamesakes(
   language: Language | undefined
 ): Promise<ListProducts> {
   const [stems, otherStems] = await splitStems(names, language)
-  const isLookupCombined = lookup.names.length <= MAX_COMBINED_NAMES
-  const folded = padSqlParamsToPowerOfTwo(isLookupCombined ? lookup.names : [])
+  const folded = padSqlParamsToPowerOfTwo(lookup.names.length <= MAX_COMBINED_NAMES ? lookup.names : [])
   const values = { ref, stems, name: names[0] ?? '', accountId: lookup.accountId, names: folded }
   const { header, corrected, remembered } = await selectWithNames(tx, values, toVariant(ref, stems, folded))
   const row = header[0] as (typeof header)[number]
@@ -157,6 +156,6 @@ export async function readListWithNamesakes(
     itemCount,
     corrections: await completeCorrections(tx, list, corrected, otherStems),
     namesakes: isJoinedAlone ? [rowToItem(joined)] : await readNewestFirst(tx, list, ids),
-    rememberedRows: isLookupCombined ? remembered : undefined
+    rememberedRows: remembered as SuggestionRow[] | undefined
   }
 }
