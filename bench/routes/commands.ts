@@ -23,7 +23,7 @@ export const measureCommands = (db: BenchDatabase, email: string): Promise<Sampl
     const folder = await createTempFolder(scope)
     const [archive, backup] = [`${folder}/site.zip`, `${folder}/backup.db`]
     const empty = await createBenchDatabase(scope, db.engine, 'restored')
-    empty.env.FILES_DIR = `${folder}/files`
+    empty.env.FILES_DIR = await createTempFolder(scope)
     return [
       await measureCommand(db, 'status', []),
       await measureCommand(db, 'migrate', []),
