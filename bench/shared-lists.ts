@@ -60,6 +60,8 @@ async function comparePages(app: BenchServerProcess): Promise<void> {
   while (members.length < MEMBER_COUNT - 1) members.push(await addMember(owner, app.url))
   await tickHalf([{ member: soleOwner, path: FIRST_LIST_URL_PATH }])
   await tickHalf(members)
+  // The load generator keeps no new cookies, so each of its requests would be the first since the members' changes.
+  await owner.get(FIRST_LIST_URL_PATH)
   const measurePageCpuMs = async ({ cookie }: SimulatedBrowser) => {
     const requestPages = () => requestListPages({ url: app.url, cookie }, PAGES, { connections: 8 })
     return (await measureCpuCost({ webPid: app.pid }, PAGES, requestPages)).webMs

@@ -1,10 +1,11 @@
 import { and, eq, inArray, type SQL } from 'drizzle-orm'
+import { ADDING_KINDS } from '../../lists/changes/diff.ts'
 import { parseChangeDetail, renameItemNameToType } from '../../lists/frozen-formats.ts'
 import { selectHistoryStartTime } from '../../lists/history-start.ts'
 import { tryParseJson } from '../../shared/json.ts'
 import type { DbSession } from '../../store/db-session.ts'
 import { ACCOUNT_TABLES, LIST_TABLES, type OwnedTable } from '../../store/owned-tables.ts'
-import { changes, type ListChangeKind } from '../../store/tables.ts'
+import { changes } from '../../store/tables.ts'
 import type { AccountStore } from '../store.ts'
 import { purgeAccountWithRetry, purgeAccountWithTimeLimit } from './purge.ts'
 import type { AccountOrListRow, OwnedRowKey } from './queries.ts'
@@ -16,8 +17,6 @@ const EXPORT_BATCH_TIMEOUT_MS = 8000
 const INLINE_PURGE_MS = 800
 
 const LIST_CHANGES_TABLE = LIST_TABLES.find(({ table }) => table === changes) as OwnedTable
-/** The kinds of change by which a user puts items on a list. An undo may bring back another user's. */
-const ADDING_KINDS: ListChangeKind[] = ['add', 'copy', 'move']
 
 type ExportedRow = Record<string, unknown>
 type StoredChange = Pick<typeof changes.$inferSelect, 'listId' | 'kind' | 'itemId' | 'detail' | 'at'>

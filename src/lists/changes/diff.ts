@@ -2,9 +2,12 @@ import type { Amounts } from '../../model/amounts/sums.ts'
 import type { Amount } from '../../model/amounts/units.ts'
 import type { LayoutChange } from '../../model/layout/layout.ts'
 import type { KeptRecipe } from '../../model/recipes/recipe.ts'
-import type { items, ListRole } from '../../store/tables.ts'
+import type { items, ListChangeKind, ListRole } from '../../store/tables.ts'
 import type { AisleCorrectionChange } from '../aisles/corrections.ts'
 import type { ItemRef } from '../ids.ts'
+
+/** The kinds of change by which a user puts items on a list. An import is an `add`; an undo may bring back another user's. */
+export const ADDING_KINDS: ListChangeKind[] = ['add', 'copy', 'move']
 
 /** An item's fields, without its id, list and version. ../../model/aisles/item-aisle.ts describes its `aisle`. */
 export type ItemContent = Omit<

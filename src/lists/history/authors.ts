@@ -2,7 +2,7 @@ import type { TranslateFunction } from '../../i18n/index.ts'
 import { getFirstName } from '../../shared/text.ts'
 import type { Db } from '../../store/db-session.ts'
 import { GUEST_ACTOR_ID, type ListAccess } from '../access.ts'
-import { type ItemChange, isEffectiveChange } from '../changes/diff.ts'
+import { ADDING_KINDS, type ItemChange, isEffectiveChange } from '../changes/diff.ts'
 import type { ListStore } from '../store.ts'
 import type { ChangeWithAuthor } from './queries.ts'
 
@@ -45,10 +45,17 @@ export async function findOthersAdditions(
 ): Promise<{ after: number; authors: Map<number, ChangeAuthor> }> {
   const authors = new Map<number, ChangeAuthor>()
   const after = Math.max(range.after ?? 0, historyStart)
-  for await (const change of history.iterateBackwards(db, listId, { after, before: range.upTo + 1, ...SCAN_LIMITS })) {
+  // Without a start, any change of the actor's ends the search.
+  const search = {
+    after,
+    before: range.upTo + 1,
+    ...SCAN_LIMITS,
+    ...(range.after !== undefined && { kinds: ADDING_KINDS })
+  }
+  for await (const change of history.iterateBackwards(db, listId, search)) {
     const { kind, version, accountId, who, undoneBy, detail } = change
     if (accountId === actorId && range.after === undefined) return { after: version, authors }
-    if (accountId === actorId || undoneBy !== null || !['add', 'copy', 'move'].includes(kind)) continue
+    if (accountId === actorId || undoneBy !== null || !ADDING_KINDS.includes(kind)) continue
     for (const item of detail.items.filter(isEffectiveChange))
       if (item.after && !authors.has(item.id)) authors.set(item.id, { accountId, who })
   }

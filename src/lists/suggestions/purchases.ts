@@ -14,7 +14,7 @@ import { toShopsComparisonKey } from '../../model/shops/shop-names.ts'
 import { groupBy } from '../../shared/group-by.ts'
 import { DAY_MS } from '../../shared/time.ts'
 import type { Db } from '../../store/db-session.ts'
-import type { ItemContent } from '../changes/diff.ts'
+import { ADDING_KINDS, type ItemContent } from '../changes/diff.ts'
 import { getProductKey } from '../product-key.ts'
 import type { PastPurchase } from '../purchases/queries.ts'
 import type { ListStore } from '../store.ts'
@@ -68,7 +68,7 @@ export async function withAdditionVersions(
   if (new Set(versions).size < 2) return purchases
   const additions = { after: Math.min(...versions), before: Math.max(...versions), ...SCAN_LIMITS }
   const addedIn = new Map<number, number>()
-  for await (const change of history.iterateBackwards(db, listId, { ...additions, kinds: ['add', 'copy', 'move'] }))
+  for await (const change of history.iterateBackwards(db, listId, { ...additions, kinds: ADDING_KINDS }))
     for (const entry of change.detail.items) if (entry.before === null) addedIn.set(entry.id, change.version)
   return purchases.map(purchase => ({ ...purchase, addedIn: addedIn.get(purchase.itemId) ?? 0 }))
 }

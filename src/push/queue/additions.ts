@@ -1,9 +1,9 @@
-import { isEffectiveChange } from '../../lists/changes/diff.ts'
+import { ADDING_KINDS, isEffectiveChange } from '../../lists/changes/diff.ts'
 import type { ChangeAuthor } from '../../lists/history/authors.ts'
 import { chunkSqlParams, type Db } from '../../store/db.ts'
 import type { PushStore } from '../store.ts'
 import { MAX_COMMIT_LAG_MS } from './bursts.ts'
-import { ADDITION_KINDS, type NotifiedList, type PushMessageRow } from './queries.ts'
+import type { NotifiedList, PushMessageRow } from './queries.ts'
 import { listUrgentIds } from './urgency.ts'
 
 /** Of a larger burst, a notification counts only the latest additions. */
@@ -29,7 +29,7 @@ export async function findAdditions(
   const search = {
     after: message.afterVersion,
     before: message.lastVersion + 1,
-    ...(!message.isUrgent && { kinds: ADDITION_KINDS }),
+    ...(!message.isUrgent && { kinds: ADDING_KINDS }),
     ...SCAN_LIMITS
   }
   const latestFirst: { id: number; author: ChangeAuthor }[] = []

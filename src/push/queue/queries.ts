@@ -18,22 +18,11 @@ import {
   or,
   sql
 } from 'drizzle-orm'
+import { ADDING_KINDS } from '../../lists/changes/diff.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
-import {
-  accounts,
-  changes,
-  type ListChangeKind,
-  lists,
-  members,
-  pushCursors,
-  pushMessages,
-  pushSubscriptions
-} from '../../store/tables.ts'
+import { accounts, changes, lists, members, pushCursors, pushMessages, pushSubscriptions } from '../../store/tables.ts'
 
 export type PushMessageRow = typeof pushMessages.$inferSelect
-
-/** The kinds of change that put items on a list. An import is an `add`. */
-export const ADDITION_KINDS: ListChangeKind[] = ['add', 'copy', 'move']
 
 const INSERT_BATCH_ROWS = 100
 
@@ -88,7 +77,7 @@ export const pushQueueQueries = {
       .where(
         and(
           between(changes.at, period.from, period.to),
-          inArray(changes.kind, ADDITION_KINDS),
+          inArray(changes.kind, ADDING_KINDS),
           isNull(changes.undoneBy),
           gt(changes.version, sql`coalesce(${cursor}, 0)`),
           isNotNull(ownerId),
