@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- before FOLDER [WORD…]`: compares the web server's CPU time on SQLite with that of an older build in
- * FOLDER. Words select the rows by their labels. Each build runs as its `npm start` does, with its own database, and
+ * `npm run bench -- before FOLDER [ENGINE] [WORD…]`: compares the web server's CPU time with that of an older build in
+ * FOLDER, by default on SQLite. Words select the rows by their labels. Each build runs as its `npm start` does, with its own database, and
  * the two are measured alternately.
  */
 import { existsSync } from 'node:fs'
@@ -15,8 +15,8 @@ import {
   type Deployment,
   type Workload
 } from './build-workloads.ts'
-import { createBenchDatabase } from './database.ts'
-import { readNpmStartRuntime, startBenchServer } from './processes.ts'
+import { BENCH_ENGINES, type BenchEngine, createBenchDatabase } from './database.ts'
+import { readNpmStartRuntime, startBenchDependencies, startBenchServer } from './processes.ts'
 import { formatBenchNumber, median, recordBenchResult } from './results.ts'
 import { getMedian, getRatios, measureAlternately } from './rounds.ts'
 import { addItem, toggleItem } from './write-load.ts'
@@ -59,22 +59,24 @@ const COMPARISONS: Comparison[] = [
 /** @throws Error if the folder contains no build, or the words select no row */
 export async function benchmarkAgainstOlderBuild(
   scope: TestCleanupScope,
-  [folder = '', ...words]: string[]
+  [folder = '', ...args]: string[]
 ): Promise<void> {
   const olderFolder = resolve(folder)
   if (folder === '' || !existsSync(`${olderFolder}/dist/cli.js`))
     throw new Error(`no build in ${olderFolder}: npm run build there`)
+  const engine = BENCH_ENGINES.find(name => args.includes(name)) ?? 'sqlite'
+  const words = args.filter(arg => arg !== engine)
   const selected = COMPARISONS.filter(({ label }) => words.length === 0 || words.some(word => label.includes(word)))
   if (selected.length === 0) throw new Error(`no label contains ${words.join(' or ')}`)
-  const current = await startDeployment(scope)
-  const older = await startDeployment(scope, olderFolder)
+  if (engine !== 'sqlite') await startBenchDependencies(scope, [engine])
+  const current = await startDeployment(scope, engine)
+  const older = await startDeployment(scope, engine, olderFolder)
   for (const comparison of selected) await compare(comparison, await comparison.prepare(current, older))
 }
 
-async function startDeployment(scope: TestCleanupScope, folder?: string): Promise<Deployment> {
-  const db = await createBenchDatabase(scope, 'sqlite', 'before', folder)
-  const env = { ...db.env, API_LIMIT: '1000000' }
-  return { db, server: await startBenchServer(scope, env, folder, readNpmStartRuntime(folder)) }
+async function startDeployment(scope: TestCleanupScope, engine: BenchEngine, folder?: string): Promise<Deployment> {
+  const db = await createBenchDatabase(scope, engine, folder ? 'older_build' : 'this_build', folder)
+  return { db, server: await startBenchServer(scope, db.env, folder, readNpmStartRuntime(folder)) }
 }
 
 async function compare({ label, maxRatio }: Comparison, workloads: [Workload, Workload]): Promise<void> {
