@@ -3,7 +3,7 @@ import type { Db } from '../store/db.ts'
 import { lockAccountRow } from '../store/lock-account.ts'
 import { accounts, items, lists, type MemberRole, members } from '../store/tables.ts'
 import { itemListIdSql, type ListRef, matchesListSql } from './access.ts'
-import { type ListRow, type LockedList, toLockedList } from './changes/list-writer.ts'
+import { type ListRow, type LockedList, toLockedList } from './changes/rows.ts'
 
 /** A list row with its numbers of unticked (`open`) and ticked (`done`) items. */
 export interface ListRowWithItemCounts extends ListRow {

@@ -10,8 +10,9 @@ import {
   toPreconditionDigestInput
 } from './changes/change-log.ts'
 import { invertItemChanges, type ListSettings } from './changes/diff.ts'
-import { type LockedList, listWriter, placeholderFirstList, toListSettings } from './changes/list-writer.ts'
+import { listWriter } from './changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, toChangeResult } from './changes/results.ts'
+import { type LockedList, placeholderFirstList, toListSettings } from './changes/rows.ts'
 import { dropConflictingUids } from './changes/uids.ts'
 import { UNDO_WINDOW_MS } from './history/undo.ts'
 import { type ListInfo, toListInfo } from './items/service.ts'

@@ -9,9 +9,10 @@ import type { ListRef } from '../access.ts'
 import { parseChangeDetail, serializeChangeDetail } from '../frozen-formats.ts'
 import type { ChangeDetail, ItemContent } from './diff.ts'
 import { createHistoryQuotaEnforcer, HistoryQuotaExceededError } from './history-limit.ts'
-import { type LockedList, listWriter } from './list-writer.ts'
+import { listWriter } from './list-writer.ts'
 import { joinChangeDetail, splitChangeDetail } from './parts.ts'
 import type { ChangeOutcome, RecordedChange } from './results.ts'
+import type { LockedList } from './rows.ts'
 import { type SideEffects, toSideEffectColumns } from './side-effects.ts'
 
 export interface ChangeRequest {

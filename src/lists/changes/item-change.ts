@@ -4,7 +4,8 @@ import type { ListAccess } from '../access.ts'
 import type { ItemRef } from '../ids.ts'
 import type { ListStore } from '../store.ts'
 import { type ChangeDraft, type ChangeRequest, failsVersionPrecondition, type Precondition } from './change-log.ts'
-import { type Item, type LockedList, listWriter } from './list-writer.ts'
+import { listWriter } from './list-writer.ts'
+import type { Item, LockedList } from './rows.ts'
 
 export type ItemNotFound = { status: 'notFound' }
 /** The rejection when an item is not at the version that the precondition requires. */

@@ -1,8 +1,8 @@
 import type { Db } from '../../store/db.ts'
 import type { ItemContent } from '../changes/diff.ts'
-import type { LockedList } from '../changes/list-writer.ts'
 import type { EndedPurchase } from '../changes/rewind.ts'
 import { rewindChange } from '../changes/rewind.ts'
+import type { LockedList } from '../changes/rows.ts'
 import { type HistoryChange, historyQueries } from './queries.ts'
 
 const SEARCH_LIMITS = { maxRows: 5000, maxSize: 8 * 1024 * 1024 }

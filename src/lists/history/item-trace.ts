@@ -9,7 +9,8 @@ import { hasSameAmounts } from '../../model/row/rest.ts'
 import { groupBy } from '../../shared/group-by.ts'
 import type { Db } from '../../store/db.ts'
 import type { ItemContent } from '../changes/diff.ts'
-import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import { listWriter } from '../changes/list-writer.ts'
+import { type Item, type LockedList, toItemContent } from '../changes/rows.ts'
 import { type ChangesSince, readChangesSince } from './changes-since.ts'
 
 /** What the author of a change saw. With neither member, the change acts on the item as it is. */

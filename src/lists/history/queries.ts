@@ -22,8 +22,8 @@ import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { accounts, changes, DELETED_ACCOUNT_PASSWORD_MARKER, type ListChangeKind, lists } from '../../store/tables.ts'
 import { type ListAccess, matchesListSql } from '../access.ts'
 import type { ChangeDetail } from '../changes/diff.ts'
-import type { LockedList } from '../changes/list-writer.ts'
 import { joinChangeDetail } from '../changes/parts.ts'
+import type { LockedList } from '../changes/rows.ts'
 import { parseChangeDetail } from '../frozen-formats.ts'
 
 /** The maximum number of changes in a batch, however small they are. */

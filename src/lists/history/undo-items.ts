@@ -12,8 +12,9 @@ import {
   isEffectiveChange,
   isUnchangedSince
 } from '../changes/diff.ts'
-import type { Item } from '../changes/list-writer.ts'
-import { type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import { listWriter } from '../changes/list-writer.ts'
+import type { Item } from '../changes/rows.ts'
+import { type LockedList, toItemContent } from '../changes/rows.ts'
 import { dropConflictingUids } from '../changes/uids.ts'
 import { resolveItemAisles } from '../layout/queries.ts'
 import { collectPictureHashes, copyPicturesToAccount } from '../pictures/quota.ts'

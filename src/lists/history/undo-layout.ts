@@ -10,7 +10,8 @@ import {
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
 import { type ChangeDetail, type ItemChange, invertItemChanges } from '../changes/diff.ts'
-import { type LockedList, listWriter } from '../changes/list-writer.ts'
+import { listWriter } from '../changes/list-writer.ts'
+import type { LockedList } from '../changes/rows.ts'
 import { updateLayout } from '../layout/queries.ts'
 
 /** Returns whether a change only added, renamed, ordered or deleted aisles, and moved the items of those. */

@@ -19,14 +19,9 @@ import {
   type RecipeChange,
   revertChanges
 } from '../changes/diff.ts'
-import {
-  indexItemContentsById,
-  type ListRow,
-  type LockedList,
-  listWriter,
-  toListSettings
-} from '../changes/list-writer.ts'
+import { listWriter } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, toChangeResult } from '../changes/results.ts'
+import { indexItemContentsById, type ListRow, type LockedList, toListSettings } from '../changes/rows.ts'
 import { type LayoutRejection, readLayout, updateLayout } from '../layout/queries.ts'
 import {
   getChangedRecipeId,

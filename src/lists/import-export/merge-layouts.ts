@@ -9,7 +9,7 @@ import { MAX_OWN_AISLES, MAX_SHOPS_WITH_AISLE_ORDER } from '../../model/limits.t
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
-import type { LockedList } from '../changes/list-writer.ts'
+import type { LockedList } from '../changes/rows.ts'
 import { updateLayout } from '../layout/queries.ts'
 import { generateOwnAisleId } from '../layout/service.ts'
 

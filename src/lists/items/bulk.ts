@@ -18,8 +18,9 @@ import {
   type ItemChange
 } from '../changes/diff.ts'
 import type { StaleItemRejection } from '../changes/item-change.ts'
-import { type Item, type LockedList, listWriter } from '../changes/list-writer.ts'
+import { listWriter } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
+import type { Item, LockedList } from '../changes/rows.ts'
 import type { ItemTrace, SeenState } from '../history/item-trace.ts'
 import { traceItem } from '../history/item-trace.ts'
 import type { ItemRef } from '../ids.ts'

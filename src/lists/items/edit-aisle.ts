@@ -9,7 +9,7 @@ import { listProductSpellings } from '../../text/items/product-names.ts'
 import { findAisleAfterRename } from '../aisles/assign.ts'
 import { type AisleCorrectionChange, aisleCorrectionQueries } from '../aisles/corrections.ts'
 import type { ItemContent } from '../changes/diff.ts'
-import type { LockedList } from '../changes/list-writer.ts'
+import type { LockedList } from '../changes/rows.ts'
 import { readNamesToResolve } from '../layout/queries.ts'
 
 interface AisleEdit {

@@ -19,7 +19,7 @@ import {
 } from '../changes/change-log.ts'
 import { diffItemContent, type FieldEditConflict, getChangedItemId, type ItemContent } from '../changes/diff.ts'
 import { createItemChangeRunner, type ItemNotFound, type StaleItemRejection } from '../changes/item-change.ts'
-import { type Item, type LockedList, listWriter, toItemContent, toUpdatedItem } from '../changes/list-writer.ts'
+import { listWriter, toUpdatedItem } from '../changes/list-writer.ts'
 import {
   type ChangeApplied,
   type ChangeOutcome,
@@ -27,6 +27,7 @@ import {
   isSuccess,
   toChangeResult
 } from '../changes/results.ts'
+import { type Item, type LockedList, toItemContent } from '../changes/rows.ts'
 import { toItemEditDigestInput } from '../frozen-formats.ts'
 import type { SeenState } from '../history/item-trace.ts'
 import type { ItemRef } from '../ids.ts'

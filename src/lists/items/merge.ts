@@ -20,7 +20,7 @@ import { decodeRow } from '../../model/row/columns.ts'
 import { getQuantity } from '../../model/row/row.ts'
 import { guessPriceBasis } from '../../text/prices/packs.ts'
 import type { ItemContent } from '../changes/diff.ts'
-import { type Item, toItemContent } from '../changes/list-writer.ts'
+import { type Item, toItemContent } from '../changes/rows.ts'
 import { getProductKey } from '../product-key.ts'
 
 export type MergedRow = MergeRow<ItemContent, Item>

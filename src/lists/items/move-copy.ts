@@ -4,15 +4,9 @@ import { Rollback } from '../../store/errors.ts'
 import type { ListAccess, ListId } from '../access.ts'
 import { type ChangeRequest, createChangeRequest } from '../changes/change-log.ts'
 import { filterItemRefsNotInChange, type ItemContent } from '../changes/diff.ts'
-import {
-  type Item,
-  type ListRow,
-  type LockedList,
-  listWriter,
-  toItemContent,
-  toLockedList
-} from '../changes/list-writer.ts'
+import { listWriter } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, type NothingToDoResult, toChangeResult } from '../changes/results.ts'
+import { type Item, type ListRow, type LockedList, toItemContent, toLockedList } from '../changes/rows.ts'
 import type { ItemRef } from '../ids.ts'
 import { matchAislesByName } from '../layout/other-lists.ts'
 import { collectPictureHashes, copyPicturesToAccount, type PictureQuotaExceeded } from '../pictures/quota.ts'

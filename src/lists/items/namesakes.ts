@@ -6,7 +6,8 @@ import type { Language } from '../../i18n/languages.ts'
 import type { Db } from '../../store/db.ts'
 import { definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import { items } from '../../store/tables.ts'
-import { type Item, isOnLockedListSql, type LockedList, listWriter } from '../changes/list-writer.ts'
+import { isOnLockedListSql, listWriter } from '../changes/list-writer.ts'
+import type { Item, LockedList } from '../changes/rows.ts'
 import { getProductKey } from '../product-key.ts'
 
 /** The names of a list's items in one value, which a driver reads much faster than a row for each. */

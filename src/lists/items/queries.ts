@@ -15,15 +15,15 @@ import {
   type ListRefParams,
   matchesListSql
 } from '../access.ts'
+import { createListPlaceholders } from '../changes/list-writer.ts'
 import {
-  createListPlaceholders,
   ITEM_SELECT_COLUMNS,
   type Item,
   type ListRow,
   pickListColumns,
   placeholderFirstList,
   rowToItem
-} from '../changes/list-writer.ts'
+} from '../changes/rows.ts'
 import { selectLastListId } from '../last-used/queries.ts'
 import { resolveItemAisles } from '../layout/queries.ts'
 import { selectLatestInvitationExpiry } from '../sharing/direct-queries.ts'

@@ -7,7 +7,7 @@ import { buildShopAndItemOrdering, type ShopAndItemOrdering } from '../../model/
 import type { DbSession } from '../../store/db-session.ts'
 import type { ListAccess } from '../access.ts'
 import type { ListSettings } from '../changes/diff.ts'
-import type { Item, ListRow } from '../changes/list-writer.ts'
+import type { Item, ListRow } from '../changes/rows.ts'
 import { readLayout } from '../layout/queries.ts'
 import { findPriceBasisChoice, readPriceBases } from '../prices/basis-choices.ts'
 import type { ListStore } from '../store.ts'

@@ -13,8 +13,8 @@ import { createItemReadOperations } from './read.ts'
 import { createTickOperations } from './tick.ts'
 import { createTimingOperations } from './timing.ts'
 
-export type { Item } from '../changes/list-writer.ts'
 export type { ChangeApplied, ChangeRejected } from '../changes/results.ts'
+export type { Item } from '../changes/rows.ts'
 export {
   type AddedItem,
   type AddItemsResult,

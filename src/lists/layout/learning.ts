@@ -18,7 +18,7 @@ import { groupBy } from '../../shared/group-by.ts'
 import { foldCaseAndAccents } from '../../shared/text.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { aisleLayouts, changes, members, shopOrders } from '../../store/tables.ts'
-import type { Item, LockedList } from '../changes/list-writer.ts'
+import type { Item, LockedList } from '../changes/rows.ts'
 import { listShopColumnValues } from '../shops/queries.ts'
 import { writeLayoutRow } from './queries.ts'
 

@@ -10,8 +10,9 @@ import { Rollback } from '../../store/errors.ts'
 import type { ListAccess } from '../access.ts'
 import { createChangeRequest } from '../changes/change-log.ts'
 import { type ItemChange, isEffectiveChange } from '../changes/diff.ts'
-import { type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import { listWriter } from '../changes/list-writer.ts'
 import { type ChangeApplied, type ChangeRejected, isSuccess, toChangeResult } from '../changes/results.ts'
+import { type LockedList, toItemContent } from '../changes/rows.ts'
 import { renameLastPriceShops } from '../prices/last-price-queries.ts'
 import {
   canStoreShopSortOrder,

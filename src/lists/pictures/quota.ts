@@ -2,7 +2,7 @@ import { parsePictureHashes } from '../../model/items/picture-hashes.ts'
 import { MAX_PICTURES_PER_ACCOUNT } from '../../model/limits.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
-import type { Item } from '../changes/list-writer.ts'
+import type { Item } from '../changes/rows.ts'
 import { type NewPictureRow, pictureQueries } from './queries.ts'
 
 /**

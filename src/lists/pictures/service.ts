@@ -15,7 +15,7 @@ import {
 } from '../changes/change-log.ts'
 import { getChangedItemId } from '../changes/diff.ts'
 import { createItemChangeRunner, type ItemNotFound, type StaleItemRejection } from '../changes/item-change.ts'
-import { type Item, type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import { listWriter } from '../changes/list-writer.ts'
 import {
   type ChangeApplied,
   type ChangeOutcome,
@@ -23,6 +23,7 @@ import {
   type RecordedChange,
   toChangeResult
 } from '../changes/results.ts'
+import { type Item, type LockedList, toItemContent } from '../changes/rows.ts'
 import type { ItemRef } from '../ids.ts'
 import type { ListStore } from '../store.ts'
 import { pairPictureFolder } from './pairing.ts'

@@ -8,7 +8,7 @@ import type { PriceBasis } from '../../model/prices/basis.ts'
 import type { Db } from '../../store/db.ts'
 import { priceBases } from '../../store/tables.ts'
 import { listProductSpellings } from '../../text/items/product-names.ts'
-import type { LockedList } from '../changes/list-writer.ts'
+import type { LockedList } from '../changes/rows.ts'
 import { createChoiceQueries } from '../product-choices.ts'
 
 export const priceBasisQueries = createChoiceQueries<PriceBasis>(priceBases, {

@@ -3,7 +3,8 @@ import { FALLBACK_CURRENCY, resolveCurrency } from '../../model/prices/currency.
 import { hasAnyPrice } from '../../model/prices/price.ts'
 import type { Db } from '../../store/db.ts'
 import { Rollback } from '../../store/errors.ts'
-import { type Item, type LockedList, listWriter } from '../changes/list-writer.ts'
+import { listWriter } from '../changes/list-writer.ts'
+import type { Item, LockedList } from '../changes/rows.ts'
 import { movePriceToNote } from './price-note.ts'
 
 /** The rejection of a price that names another currency than the list's, which is `currency`. */

@@ -6,7 +6,7 @@ import type { Db } from '../../store/db.ts'
 import { cupboardChoices, lists } from '../../store/tables.ts'
 import { toCupboardKey } from '../../text/recipes/staples.ts'
 import { type ListRef, matchesListSql } from '../access.ts'
-import type { LockedList } from '../changes/list-writer.ts'
+import type { LockedList } from '../changes/rows.ts'
 import { type ChoiceChange, createChoiceQueries } from '../product-choices.ts'
 
 export const cupboardQueries = createChoiceQueries<CupboardChoice>(cupboardChoices, {

@@ -23,7 +23,8 @@ import {
   type ItemContent,
   type RecipeChange
 } from '../changes/diff.ts'
-import { type LockedList, listWriter, toItemContent } from '../changes/list-writer.ts'
+import { listWriter } from '../changes/list-writer.ts'
+import { type LockedList, toItemContent } from '../changes/rows.ts'
 import { type RecipeSummary, recipeQueries } from './queries.ts'
 
 export type RecipeRejection = { status: 'recipesFull' }

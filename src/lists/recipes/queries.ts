@@ -5,7 +5,7 @@ import type { KeptRecipe, RecipeChoices } from '../../model/recipes/recipe.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { lists, recipes } from '../../store/tables.ts'
 import { type ListRef, matchesListSql } from '../access.ts'
-import type { LockedList } from '../changes/list-writer.ts'
+import type { LockedList } from '../changes/rows.ts'
 
 export type RecipeSummary = Pick<KeptRecipe, 'id' | 'title' | 'url'>
 

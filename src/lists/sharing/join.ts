@@ -4,7 +4,7 @@ import { Rollback } from '../../store/errors.ts'
 import type { MemberRole } from '../../store/tables.ts'
 import type { ChangeDraft, ChangeRequest } from '../changes/change-log.ts'
 import { buildMemberChangeDetail } from '../changes/diff.ts'
-import type { LockedList } from '../changes/list-writer.ts'
+import type { LockedList } from '../changes/rows.ts'
 import { assertCanJoinList, type JoinedListLimitExceeded } from '../list-quota.ts'
 import type { ListStore } from '../store.ts'
 

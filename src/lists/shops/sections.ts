@@ -5,7 +5,7 @@ import { findAisleOrder } from '../../model/layout/order.ts'
 import { findShopGroup, groupItemsByShop } from '../../model/shops/groups.ts'
 import type { ShopAndItemOrdering } from '../../model/shops/sort-order-format.ts'
 import { listAisles, mergeIntoOneWalk } from '../../model/shops/walk.ts'
-import type { Item } from '../changes/list-writer.ts'
+import type { Item } from '../changes/rows.ts'
 
 /** The items to buy in one shop, in the order of the walk through it. */
 interface ShopSection {

@@ -2,7 +2,7 @@
 
 import type { Db } from '../../store/db.ts'
 import type { AppWrite, ItemContent } from '../changes/diff.ts'
-import type { Item, LockedList } from '../changes/list-writer.ts'
+import type { Item, LockedList } from '../changes/rows.ts'
 import { historyQueries } from '../history/queries.ts'
 import { ITEM_SEARCH_LIMITS } from '../history/scans.ts'
 

@@ -1,7 +1,7 @@
 // How task apps identify items and the states of a list. They store these formats, so they must not change.
 
 import { hash, randomUUID } from 'node:crypto'
-import type { ListRow } from '../changes/list-writer.ts'
+import type { ListRow } from '../changes/rows.ts'
 import { parseListVersion, parseNumericId } from '../ids.ts'
 
 /** Each is unique within a list, also among its removed items, which an undo can restore. */

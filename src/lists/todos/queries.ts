@@ -3,13 +3,8 @@ import { MAX_TODO_ID_LENGTH } from '../../model/limits.ts'
 import { type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
 import { createArrayPlaceholders, definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
 import { accounts, items, type ListRole, lists, members, todoExtras, todoIdentities } from '../../store/tables.ts'
-import {
-  ITEM_SELECT_COLUMNS,
-  isOnLockedListSql,
-  type ListRow,
-  rowToItem,
-  toLockedList
-} from '../changes/list-writer.ts'
+import { isOnLockedListSql } from '../changes/list-writer.ts'
+import { ITEM_SELECT_COLUMNS, type ListRow, rowToItem, toLockedList } from '../changes/rows.ts'
 import { selectMemberHistoryStart, selectOwnerHistoryStart } from '../history-start.ts'
 import { findDefaultItemId, getDefaultUidPrefix, type TodoIdentity, toDefaultIdentity } from './identity.ts'
 import type { StoredTodo } from './todo.ts'

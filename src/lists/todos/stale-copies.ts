@@ -3,7 +3,7 @@
 
 import { isUrgent } from '../../model/row/timing.ts'
 import type { AppWrite } from '../changes/diff.ts'
-import type { Item } from '../changes/list-writer.ts'
+import type { Item } from '../changes/rows.ts'
 import type { SeenState } from '../history/item-trace.ts'
 import type { NewItem } from '../items/add/types.ts'
 import { completeExtras, serializeExtras, type TodoExtras } from '../items/todo-extras.ts'

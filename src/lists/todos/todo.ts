@@ -3,7 +3,7 @@
 import { hash } from 'node:crypto'
 import type { Language } from '../../i18n/index.ts'
 import { isUrgent } from '../../model/row/timing.ts'
-import type { Item } from '../changes/list-writer.ts'
+import type { Item } from '../changes/rows.ts'
 import { NO_EXTRAS, type TodoExtras } from '../items/todo-extras.ts'
 import type { TodoIdentity } from './identity.ts'
 import { formatSummary, toItemNote } from './text.ts'

@@ -8,14 +8,8 @@ import { createArrayPlaceholders, definePrebuiltSqlUnion, type UnionPart } from 
 import { aisleCorrections, items, lists } from '../../../store/tables.ts'
 import { isFirstListId, type ListRef, type ListRefParams, matchesListSql } from '../../access.ts'
 import { type AisleCorrections, aisleCorrectionQueries, correctedAisleSql } from '../../aisles/corrections.ts'
-import {
-  createListPlaceholders,
-  ITEM_SELECT_COLUMNS,
-  type Item,
-  type LockedList,
-  rowToItem,
-  toLockedList
-} from '../../changes/list-writer.ts'
+import { createListPlaceholders } from '../../changes/list-writer.ts'
+import { ITEM_SELECT_COLUMNS, type Item, type LockedList, rowToItem, toLockedList } from '../../changes/rows.ts'
 import { listStoredKeys } from '../../product-key.ts'
 import { buildRememberedPart, type SuggestionRow } from '../../suggestions/queries.ts'
 import { buildNameLinesSql, findNamesakeIds, readNewestFirst } from '../namesakes.ts'

@@ -9,7 +9,7 @@ import type { PriceBasis } from '../../../model/prices/basis.ts'
 import type { RecipeUse } from '../../../model/recipes/recipe.ts'
 import type { AisleCorrections } from '../../aisles/corrections.ts'
 import type { ItemContent } from '../../changes/diff.ts'
-import type { Item } from '../../changes/list-writer.ts'
+import type { Item } from '../../changes/rows.ts'
 import type { LastPrice } from '../../prices/last-prices.ts'
 import type { RememberedName } from '../../suggestions/remembered-names.ts'
 

@@ -4,7 +4,7 @@
 import type { Db } from '../../../store/db.ts'
 import { Rollback } from '../../../store/errors.ts'
 import { type ItemContent, isUnchangedSince } from '../../changes/diff.ts'
-import type { Item, LockedList } from '../../changes/list-writer.ts'
+import type { Item, LockedList } from '../../changes/rows.ts'
 import { readChangesSince } from '../../history/changes-since.ts'
 import type { HistoryChange } from '../../history/queries.ts'
 

@@ -7,13 +7,14 @@ import { Rollback } from '../../../store/errors.ts'
 import type { ListAccess } from '../../access.ts'
 import { createChangeRequest } from '../../changes/change-log.ts'
 import { diffItemContent, type ItemChange, type ItemContent } from '../../changes/diff.ts'
-import { listWriter, toItemContent } from '../../changes/list-writer.ts'
+import { listWriter } from '../../changes/list-writer.ts'
 import {
   type ChangeApplied,
   type ChangeRejected,
   type NothingToDoResult,
   toChangeResult
 } from '../../changes/results.ts'
+import { toItemContent } from '../../changes/rows.ts'
 import type { ListStore } from '../../store.ts'
 import { type ButtonConflict, type ButtonPress, guardButton } from './guard.ts'
 

@@ -3,8 +3,9 @@ import { Rollback } from '../../../store/errors.ts'
 import type { ListAccess } from '../../access.ts'
 import { createChangeRequest } from '../../changes/change-log.ts'
 import type { ItemChange } from '../../changes/diff.ts'
-import { listWriter, toItemContent } from '../../changes/list-writer.ts'
+import { listWriter } from '../../changes/list-writer.ts'
 import { type NothingToDoResult, toChangeResult } from '../../changes/results.ts'
+import { toItemContent } from '../../changes/rows.ts'
 import type { ListStore } from '../../store.ts'
 
 export function createOnlyHereOperations({ changes }: ListStore) {

@@ -13,7 +13,8 @@ import {
   type ItemContent,
   type OvertakenItem
 } from '../../changes/diff.ts'
-import { type Item, type LockedList, listWriter, toItemContent } from '../../changes/list-writer.ts'
+import { listWriter } from '../../changes/list-writer.ts'
+import { type Item, type LockedList, toItemContent } from '../../changes/rows.ts'
 import { historyQueries } from '../../history/queries.ts'
 import { getProductKey } from '../../product-key.ts'
 import { assertCapacity } from '../capacity.ts'

@@ -12,7 +12,7 @@ import { divideRow, hasOtherUnit, hasSameAmounts, subtractPurchases } from '../.
 import { getQuantity, getTotal, hasOpenNeed, type Row } from '../../../model/row/row.ts'
 import type { ChangeDetail, ItemContent, OvertakenItem } from '../../changes/diff.ts'
 import { isEffectiveChange } from '../../changes/diff.ts'
-import type { Item, LockedList } from '../../changes/list-writer.ts'
+import type { Item, LockedList } from '../../changes/rows.ts'
 import type { ItemTrace } from '../../history/item-trace.ts'
 import { getProductKey } from '../../product-key.ts'
 import type { RowWriter } from './row-writer.ts'
