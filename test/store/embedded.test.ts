@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { setImmediate as nextTurn } from 'node:timers/promises'
@@ -142,6 +143,26 @@ describe('the embedded database', () => {
     )
     await otherWrite
     assert.equal(await countRows(store.createSession()), 2)
+  })
+
+  test('lets other work run between the commit of a slow transaction and its checkpoint', async t => {
+    const database = await createTestDatabase(t, 'sqlite')
+    await migrateTestDatabase(database.env)
+    const store = await openTestStore(t, database.env)
+    const readFileSize = () => statSync(join(String(database.env.DATA_DIR), 'carrinho.db')).size
+    const sizeBefore = readFileSize()
+    let sizeAfterCommit = 0
+    await countEventLoopTurns(t, TIME_SLICE_MS, () =>
+      store.createSession().transaction(async tx => {
+        // More than the 1,000 pages at which SQLite would add a checkpoint.
+        await tx.runRaw({ sql: 'create table filler as select zeroblob(8000000) as bytes', params: [] }, false)
+        setImmediate(() => {
+          sizeAfterCommit = readFileSize()
+        })
+      })
+    )
+    assert.equal(sizeAfterCommit, sizeBefore)
+    assert.ok(readFileSize() > sizeBefore + 8_000_000)
   })
 
   test('does not yield within a short transaction, even if the time slice ends meanwhile', async t => {

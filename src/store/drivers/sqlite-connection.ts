@@ -2,6 +2,7 @@ import { mkdirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { DatabaseSync, type DatabaseSyncInstance, type StatementSyncInstance } from '@photostructure/sqlite'
 import { ConfigError } from '../../shared/errors.ts'
+import { yieldIfDue } from '../../shared/event-loop.ts'
 import type { QueryResult } from '../connection.ts'
 import type { DbDeadlineAndStats } from '../deadline-and-stats.ts'
 import { detectNetworkFileSystemType } from './network-drive.ts'
@@ -16,6 +17,8 @@ const BUSY_TIMEOUT_MS = 100
 /** The least time that opening the file waits for another process's lock. */
 const OPEN_TIMEOUT_MS = 5000
 const OPEN_RETRY_MS = 10
+
+const DEFAULT_CHECKPOINT_PAGES = 1000
 
 export type SqliteConnection = ReturnType<typeof connectSqlite>
 
@@ -58,6 +61,21 @@ export function connectSqlite(file: string, busyMs = BUSY_TIMEOUT_MS) {
         database.exec(text)
       } catch (error) {
         throw attachSqliteErrorCode(error)
+      }
+    },
+    /** Commits a large transaction. Its checkpoint takes about as long again, so other requests run in between. */
+    async commitYielding(): Promise<void> {
+      this.exec('pragma wal_autocheckpoint = 0')
+      try {
+        this.exec('commit')
+      } finally {
+        this.exec(`pragma wal_autocheckpoint = ${DEFAULT_CHECKPOINT_PAGES}`)
+      }
+      await yieldIfDue()
+      try {
+        this.exec('pragma wal_checkpoint(passive)')
+      } catch {
+        // SQLite ignores a failure of its own checkpoint too: the commit is in the -wal, and the next one tries again.
       }
     },
     rollBack() {

@@ -36,14 +36,16 @@ export function createSqliteDialect(options: SqliteOptions): DatabaseDialect {
       await yieldIfDue()
       writer.exec('begin immediate')
       const begunAt = performance.now()
+      const isShort = () => performance.now() - begunAt < TIME_SLICE_MS
       const run: SqlRunnerFn = async (statement, params, isSelect) => {
         const runStatement = () => writer.run(context, statement, params, isSelect)
         // A short transaction does not yield, which would make other servers wait longer for the file's lock.
-        return performance.now() - begunAt < TIME_SLICE_MS ? runStatement() : runYielding(runStatement)
+        return isShort() ? runStatement() : runYielding(runStatement)
       }
       try {
         const result = await operation(run)
-        writer.exec('commit')
+        if (isShort()) writer.exec('commit')
+        else await writer.commitYielding()
         await yieldIfDue()
         return result
       } catch (error) {
