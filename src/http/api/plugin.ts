@@ -9,6 +9,7 @@ import { createRequestErrorLogger } from '../response/error-handler.ts'
 import { requireBearerToken } from './bearer.ts'
 import { registerJsonBodyParser } from './bodies.ts'
 import { registerIdempotencyKeyLock } from './etag-and-idempotency-headers.ts'
+import { yieldDuringLongBodies } from './long-body.ts'
 import { registerOpenApi } from './openapi.ts'
 import { ApiProblem, buildProblemResponse, problemSchema, toApiProblem } from './problem.ts'
 import { registerTokenRateLimits, requireCompatibleSchema } from './token-guards.ts'
@@ -45,6 +46,7 @@ export async function registerApi(
       scope.addHook('onSend', async (_request, reply) => {
         if (!reply.hasHeader('cache-control')) reply.header('cache-control', 'private, no-cache')
       })
+      yieldDuringLongBodies(scope)
       scope.addSchema(problemSchema)
       getDocument = await registerOpenApi(scope)
 
