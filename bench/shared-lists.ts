@@ -58,10 +58,10 @@ async function comparePages(app: BenchServerProcess): Promise<void> {
   const [soleOwner, owner] = [await signUpUserWithList(app.url), await signUpUserWithList(app.url)]
   const members = []
   while (members.length < MEMBER_COUNT - 1) members.push(await addMember(owner, app.url))
+  await owner.get(FIRST_LIST_URL_PATH)
   await tickHalf([{ member: soleOwner, path: FIRST_LIST_URL_PATH }])
   await tickHalf(members)
-  // The load generator keeps no new cookies, so each of its requests would be the first since the members' changes.
-  await owner.get(FIRST_LIST_URL_PATH)
+  // The load generator keeps no new cookies, so each of its requests is the first since the members' ticks.
   const measurePageCpuMs = async ({ cookie }: SimulatedBrowser) => {
     const requestPages = () => requestListPages({ url: app.url, cookie }, PAGES, { connections: 8 })
     return (await measureCpuCost({ webPid: app.pid }, PAGES, requestPages)).webMs

@@ -48,6 +48,15 @@ forEachEngine('a list with a long history', engine => {
       return response
     }))
 
+  test('does not search for new rows if a partner has only ticked since the last visit', async () => {
+    const { ana, rui } = lists[1] as Lists
+    await ana.add('salt')
+    await ana.getPage()
+    await rui.edit('salt', { done: true })
+    const afterTick = countRoundTrips(await ana.user.get(`${ana.base}/`))
+    assert.equal(afterTick, countRoundTrips(await ana.user.get(`${ana.base}/`)))
+  })
+
   test('still names who first added an item that has left the list and returned', async () => {
     const { ana, rui } = lists[1] as Lists
     const id = await addItem({ ana, rui }, 'rice')

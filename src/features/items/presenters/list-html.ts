@@ -74,7 +74,7 @@ export function createListPageRenderer(deps: ListPageRendererDeps) {
     const rows = presentListRows(pageView, format, {
       member: { base, mayWrite },
       tickedBy,
-      addedBy: view.isShared ? await findNewRows(historyService, reply, view.list) : undefined,
+      addedBy: view.isShared ? await findNewRows(historyService, reply, view) : undefined,
       inputLanguage
     })
     return reply.page('items/list', {

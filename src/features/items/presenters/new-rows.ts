@@ -6,7 +6,7 @@ import { setCookie, trustedCookieValues } from '../../../http/request/cookies.ts
 import { getRequestTranslator } from '../../../http/request/language.ts'
 import { formatAuthorName } from '../../../lists/history/authors.ts'
 import type { HistoryService } from '../../../lists/history/service.ts'
-import type { ListInfo } from '../../../lists/items/service.ts'
+import type { Item, ListInfo } from '../../../lists/items/service.ts'
 import { DAY_MS } from '../../../shared/time.ts'
 
 const COOKIE = 'carrinho_visits'
@@ -28,7 +28,7 @@ const parseVisits = (cookie = ''): Visit[] =>
 export async function findNewRows(
   historyService: HistoryService,
   reply: FastifyReply,
-  { id, version }: ListInfo
+  { list: { id, version }, items }: { list: ListInfo; items: readonly Item[] }
 ): Promise<Map<number, string>> {
   const { request } = reply
   const { db, list } = request
@@ -39,7 +39,9 @@ export async function findNewRows(
   const openedAt = isOpened ? Date.now() : markedAt
   const range = isOpened ? { after: seen, upTo: version } : { after: markedAfter, upTo: markedUpTo }
   const hasMarks = range.upTo > (range.after ?? 0) && Date.now() - openedAt < MARKS_LAST_MS
-  const found = hasMarks ? await historyService.findOthersAdditions(db, list, id, range) : undefined
+  const mayBeNew = (item: Item) => item.doneAt === null && item.version > (range.after ?? 0)
+  const found =
+    hasMarks && items.some(mayBeNew) ? await historyService.findOthersAdditions(db, list, id, range) : undefined
   if (seen !== version && !isPrefetch(request)) {
     const marks = found?.authors.size ? [found.after, range.upTo, openedAt] : [0, 0, 0]
     const latestFirst = [[list.actorId, id, version, ...marks], ...visits.filter(visit => visit !== last)]
