@@ -170,6 +170,23 @@ forEachEngine('prices', engine => {
       assert.equal((await list.getItem('leite')).price, 0.8)
     })
 
+    for (const [label, otherName] of [
+      ['', 'sal'],
+      [' beside a name with a line break', 'sal\ngrosso']
+    ]) {
+      test(`are found under the same and another spelling${label}`, async () => {
+        const list = await createTestList(site.users.ana)
+        await list.add({ name: 'laranjas', price: 2 }, { name: 'leite', price: 0.8 })
+        await list.buy('laranjas', 'leite')
+        await site.database.query(
+          `insert into last_prices (list_id, item_key, name, unit, shop, price, version)
+           values (${list.id}, 'k', '${otherName}', '', '', 1, 1)`
+        )
+        await list.type('Laranja\nleite')
+        assert.deepEqual([(await list.getItem('Laranja')).price, (await list.getItem('leite')).price], [2, 0.8])
+      })
+    }
+
     test('are limited in number, and the oldest go first', async () => {
       const list = await createTestList(site.users.ana)
       const rows = Array.from(

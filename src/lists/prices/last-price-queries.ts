@@ -1,6 +1,6 @@
 // The prices that items had when they left a list (table `last_prices`). They change only under the list's lock.
 
-import { and, eq, getTableColumns, inArray, sql } from 'drizzle-orm'
+import { and, count, eq, getTableColumns, inArray, sql } from 'drizzle-orm'
 import type { Language } from '../../i18n/languages.ts'
 import { toNameKey } from '../../model/aisles/name-key.ts'
 import { QUANTITY_SCALE } from '../../model/amounts/quantity.ts'
@@ -12,10 +12,16 @@ import { toShopsComparisonKey } from '../../model/shops/shop-names.ts'
 import { computeSha256Digest } from '../../shared/crypto.ts'
 import { groupBy } from '../../shared/group-by.ts'
 import { chunkSqlParams, type Db, padSqlParamsToPowerOfTwo } from '../../store/db.ts'
-import { createArrayPlaceholders, definePrebuiltSqlQuery } from '../../store/prebuilt-statements.ts'
+import {
+  createArrayPlaceholders,
+  definePrebuiltSqlQuery,
+  definePrebuiltSqlUnion,
+  type UnionPart
+} from '../../store/prebuilt-statements.ts'
 import { lastPrices } from '../../store/tables.ts'
 import type { Item, LockedList } from '../changes/rows.ts'
 import type { LastPriceChange, LastPriceRow } from '../changes/side-effects.ts'
+import { buildNameLinesSql, type NameIndex, parseNameIndex } from '../name-index.ts'
 import { deleteOldestBeyondLimit } from '../product-choices.ts'
 import { getProductKey } from '../product-key.ts'
 import {
@@ -27,6 +33,8 @@ import {
 } from './last-prices.ts'
 
 const INSERT_BATCH_SIZE = 500
+/** Each number of names is another statement to cache. */
+const MAX_SELECTED_NAMES = 64
 
 const { listId, ...columns } = getTableColumns(lastPrices)
 
@@ -57,6 +65,34 @@ const selectAll = definePrebuiltSqlQuery(db =>
     .where(eq(listId, sql.placeholder('list.id')))
 )
 
+const selectNamedWithIndex = definePrebuiltSqlUnion((db, length: number) => {
+  const isOfList = eq(listId, sql.placeholder('list.id'))
+  const hasName = inArray(columns.name, createArrayPlaceholders('names', length))
+  return {
+    named: { fields: columns, query: select => select.from(lastPrices).where(and(isOfList, hasName)) },
+    index: {
+      fields: { itemCount: count(), nameLines: buildNameLinesSql(db, { id: columns.itemKey, name: columns.name }) },
+      query: select => select.from(lastPrices).where(isOfList)
+    }
+  } satisfies Record<string, UnionPart>
+})
+
+/** Reads at least the rows whose names match. That takes one statement if they are all spelled like one of `spellings`. */
+async function findCandidates(
+  tx: Db,
+  list: LockedList,
+  spellings: readonly string[],
+  isMatch: (row: { name: string }) => boolean
+): Promise<LastPriceRow[]> {
+  const names = padSqlParamsToPowerOfTwo(spellings.slice(0, MAX_SELECTED_NAMES))
+  const { named, index } = await selectNamedWithIndex(tx, { list, names }, names.length)
+  const all = parseNameIndex(index[0] as NameIndex)
+  if (!all) return selectAll(tx, { list })
+  const readKeys = new Set(named.map(({ itemKey }) => itemKey))
+  const otherKeys = all.filter(row => isMatch(row) && !readKeys.has(row.id)).map(({ id }) => id)
+  return [...named, ...(await findByKeys(tx, list, otherKeys))]
+}
+
 type StoredLastPrice = LastPrice & { row: LastPriceRow }
 
 function toStoredLastPrice(row: LastPriceRow): StoredLastPrice {
@@ -75,8 +111,9 @@ export async function readLastPrices(
   if (items.length === 0) return []
   const toKey = getProductKey(language)
   const products = new Set(items.map(({ name }) => toKey({ name })))
-  return (await selectAll(tx, { list }))
-    .filter(({ name }) => products.has(toKey({ name })))
+  const isWanted = ({ name }: { name: string }) => products.has(toKey({ name }))
+  return (await findCandidates(tx, list, [...new Set(items.map(({ name }) => name))], isWanted))
+    .filter(isWanted)
     .sort((a, b) => b.version - a.version || (a.itemKey < b.itemKey ? -1 : 1))
     .map(toStoredLastPrice)
 }

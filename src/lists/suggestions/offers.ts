@@ -34,9 +34,9 @@ export function groupOffers<U extends Use>(
 ): Offer<U>[] {
   const toShop = ({ shop }: U) => toShopsComparisonKey(shop)
   return Array.from(groupBy(uses, getProductKey(language)).values()).flatMap(group => {
-    if (group.length === 1) return { uses: group as [U], isForShop: false }
     const all = group.toSorted((a, b) => b.boughtAt - a.boughtAt)
     const latest = all[0] as U
+    if (all.every(({ shop }) => shop === latest.shop)) return { uses: all as [U], isForShop: false }
     const recent = all.filter(use => use.boughtAt > latest.boughtAt - WEEK_MS && toShop(use) !== toShop(latest))
     const others = new Set(recent.filter(use => latest.shop && use.shop && isAlongside(use, all)).map(toShop))
     const byShop = groupBy(all, use => (others.has(toShop(use)) ? toShop(use) : ''))

@@ -3,6 +3,7 @@
 import type { Language } from '../../i18n/languages.ts'
 import { foldItemName } from '../../model/names/fold.ts'
 import { listNameForms } from '../../model/names/forms.ts'
+import { extend } from '../../shared/extend.ts'
 import type { Db } from '../../store/db.ts'
 import { listProductSpellings } from '../../text/items/product-names.ts'
 import { getProductKey } from '../product-key.ts'
@@ -66,11 +67,12 @@ export function toAccountOffers(
   rows: readonly { uses: readonly NameUse[]; score: number }[],
   language: Language | undefined
 ): (NameUse & { score: number; isForShop: boolean; uses: readonly NameUse[] })[] {
-  const all = rows.flatMap(({ uses, score }) => uses.map(use => ({ ...use, score: score / uses.length })))
-  return groupOffers(all, language, isAlongside).map(({ uses, isForShop }) => ({
-    ...uses[0],
-    score: Number(uses.reduce((sum, { score }) => sum + score, 0).toPrecision(SCORE_DIGITS)),
-    isForShop,
-    uses
-  }))
+  const all = rows.flatMap(({ uses, score }) => uses.map(use => extend(use, { score: score / uses.length })))
+  return groupOffers(all, language, isAlongside).map(({ uses, isForShop }) =>
+    extend(uses[0], {
+      score: Number(uses.reduce((sum, { score }) => sum + score, 0).toPrecision(SCORE_DIGITS)),
+      isForShop,
+      uses
+    })
+  )
 }

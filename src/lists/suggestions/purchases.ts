@@ -11,6 +11,7 @@ import { isRecentPurchase } from '../../model/row/recent-purchase.ts'
 import { getQuantity } from '../../model/row/row.ts'
 import { getUsualShop } from '../../model/row/timing.ts'
 import { toShopsComparisonKey } from '../../model/shops/shop-names.ts'
+import { extend } from '../../shared/extend.ts'
 import { groupBy } from '../../shared/group-by.ts'
 import { DAY_MS } from '../../shared/time.ts'
 import type { Db } from '../../store/db-session.ts'
@@ -97,18 +98,19 @@ function isAlongside({ removedIn = Infinity }: Purchase, [latest]: readonly Purc
 
 const groupPurchases = (purchases: readonly Purchase[], language: Language | undefined) =>
   groupOffers(
-    purchases.map(purchase => ({ ...purchase, boughtAt: purchase.doneAt })),
+    purchases.map(purchase => extend(purchase, { boughtAt: purchase.doneAt })),
     language,
     isAlongside
   )
 
 /** Returns the latest purchase of each offer, with a score for how often and how recently it was bought. */
 const scoreOffers = (purchases: readonly Purchase[], language: Language | undefined): ScoredPurchase[] =>
-  groupPurchases(purchases, language).map(({ uses, isForShop }) => ({
-    ...uses[0],
-    isForShop,
-    score: Number(uses.reduce((sum, use) => sum + getScore(use), 0).toPrecision(12))
-  }))
+  groupPurchases(purchases, language).map(({ uses, isForShop }) =>
+    extend(uses[0], {
+      isForShop,
+      score: Number(uses.reduce((sum, use) => sum + getScore(use), 0).toPrecision(12))
+    })
+  )
 
 /** Purchases of one day score the same, and then follow the order of the trip. */
 const compareOffers = (a: ScoredPurchase, b: ScoredPurchase): number => b.score - a.score || a.doneAt - b.doneAt

@@ -91,10 +91,10 @@ function listAccountRegulars(
     return { uses, score: row.score - ignoredScore }
   })
   return toAccountOffers(rows, language).map(offer => ({
-    ...toSuggestion(offer),
     score: offer.score,
     isFromThisList: offer.uses.some(use => use.listId === listId),
-    isNew: offer.uses.length === 1 && isOpen(offer)
+    isNew: offer.uses.length === 1 && isOpen(offer),
+    ...toSuggestion(offer)
   }))
 }
 

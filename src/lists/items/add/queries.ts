@@ -10,9 +10,10 @@ import { isFirstListId, type ListRef, type ListRefParams, matchesListSql } from 
 import { type AisleCorrections, aisleCorrectionQueries, correctedAisleSql } from '../../aisles/corrections.ts'
 import { createListPlaceholders } from '../../changes/list-writer.ts'
 import { ITEM_SELECT_COLUMNS, type Item, type LockedList, rowToItem, toLockedList } from '../../changes/rows.ts'
+import { buildNameLinesSql } from '../../name-index.ts'
 import { listStoredKeys } from '../../product-key.ts'
 import { buildRememberedPart, type SuggestionRow } from '../../suggestions/queries.ts'
-import { buildNameLinesSql, findNamesakeIds, readNewestFirst } from '../namesakes.ts'
+import { findNamesakeIds, readNewestFirst } from '../namesakes.ts'
 import { isOnList } from '../queries.ts'
 
 export interface ListProducts {
@@ -84,7 +85,7 @@ const selectWithNames = definePrebuiltSqlUnion((db, variant: string) => {
       fields: {
         ...getTableColumns(lists),
         itemCount: aggregateItems(db, ref, count()),
-        nameLines: aggregateItems(db, ref, buildNameLinesSql(db))
+        nameLines: aggregateItems(db, ref, buildNameLinesSql(db, items))
       },
       joined: Object.fromEntries(itemKeys.map(key => [key, namesake[key]])) as unknown as typeof ITEM_SELECT_COLUMNS,
       query: select => select.from(lists).leftJoin(namesake, sql`true`).where(matchesListSql(ref))
