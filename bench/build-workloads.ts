@@ -64,14 +64,14 @@ async function createListClient({ server, db }: Deployment, size: number) {
 }
 
 /** @param send gets the number of the request, which keeps rising from round to round */
-function createWorkload({ server }: Deployment, count: number, send: (n: number) => Promise<unknown>): Workload {
+function createWorkload({ server, db }: Deployment, count: number, send: (n: number) => Promise<unknown>): Workload {
   let sent = 0
   return () => {
     const end = sent + count
     const sendUntilEnd = async () => {
       while (sent < end) await send(sent++)
     }
-    return measureCpuCost({ webPid: server.pid }, count, () =>
+    return measureCpuCost({ webPid: server.pid, databasePid: db.pid }, count, () =>
       Promise.all(Array.from({ length: CONCURRENT_USERS }, sendUntilEnd))
     )
   }
@@ -107,7 +107,7 @@ export async function createUidLookupWorkload(deployment: Deployment, size: numb
   })
 }
 
-export async function createPageWorkload({ server }: Deployment): Promise<Workload> {
+export async function createPageWorkload({ server, db }: Deployment): Promise<Workload> {
   const visitor = await new BenchHttpClient(server.url).signUp(`${randomUUID()}@example.org`)
   for (const [n, name] of ITEMS.entries()) {
     const { quantity, shop } = getQuantityAndShop(n)
@@ -115,7 +115,8 @@ export async function createPageWorkload({ server }: Deployment): Promise<Worklo
   }
   // Consumes the last addition's message, which every measured page would otherwise show.
   await visitor.open('/carrinho/')
-  return () => measureCpuCost({ webPid: server.pid }, REQUESTS, () => requestListPages(visitor, REQUESTS))
+  return () =>
+    measureCpuCost({ webPid: server.pid, databasePid: db.pid }, REQUESTS, () => requestListPages(visitor, REQUESTS))
 }
 
 export async function createWriteWorkload(deployment: Deployment, write: WriteLoad['write']): Promise<Workload> {

@@ -84,9 +84,11 @@ async function compare({ label, maxRatio }: Comparison, workloads: [Workload, Wo
   const [measured, reference] = await measureAlternately(ROUNDS, workloads, measure => measure())
   const ratio = median(getRatios('webMs', measured, reference))
   const times = [measured, reference].map(costs => formatBenchNumber(getMedian('webMs', costs)))
+  const total = formatBenchNumber(median(getRatios('totalMs', measured, reference)))
+  const withDatabase = getMedian('databaseMs', measured) > 0 ? `; with the database ${total}` : ''
   recordBenchResult(
     label,
-    `${formatBenchNumber(ratio)} (${times.join(' to ')} ms)`,
+    `${formatBenchNumber(ratio)} (${times.join(' to ')} ms)${withDatabase}`,
     `at most ${maxRatio}`,
     ratio <= maxRatio
   )
