@@ -33,7 +33,7 @@ const NORMALIZATION_CHUNK = /.{1,99}[\p{M}\u1160-\u11ff\u3131-\u318e\uff9e-\uffd
  * combining characters. The results differ only for a run of more than 300, which is normalised in parts.
  */
 export const normalizeText = (text: string, form?: 'NFC' | 'NFD' | 'NFKC' | 'NFKD'): string =>
-  text.replace(NORMALIZATION_CHUNK, chunk => chunk.normalize(form))
+  text.length <= 300 ? text.normalize(form) : text.replace(NORMALIZATION_CHUNK, chunk => chunk.normalize(form))
 
 /** Whether a text contains more than spaces, marks without a letter and invisible formatting. */
 export const hasVisibleCharacters = (text: string): boolean =>
@@ -70,10 +70,11 @@ const stripTrailingMarks = (text: string): string =>
  * and U+200F only at the edges of words, because some scripts need them inside.
  */
 export const stripInvisible = (text: string): string =>
-  PLAIN_LATIN.test(text)
-    ? text
-    : stripTrailingMarks(stripBidiControls(text).replace(ZERO_WIDTH, '').replace(LEADING_MARKS, '$1'))
-const PLAIN_LATIN = /^[\n -~\u00c0-\u017f]*$/
+  MAY_BE_INVISIBLE.test(text)
+    ? stripTrailingMarks(stripBidiControls(text).replace(ZERO_WIDTH, '').replace(LEADING_MARKS, '$1'))
+    : text
+/** Includes every character that `stripInvisible` removes. */
+const MAY_BE_INVISIBLE = /[\u00ad\u061c\u180e\u200b-\u206f\ufeff]/
 
 /**
  * Removes all bidirectional controls, which older rows may hold, unless they are only the pairs that `isolateBidi`

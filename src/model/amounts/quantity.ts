@@ -1,5 +1,6 @@
 import { getDecimalSeparator, type Language } from '../../i18n/languages.ts'
 import { createFieldErrorResult, type FieldValidationResult } from '../../shared/field-error.ts'
+import { memoize } from '../../shared/memoize.ts'
 import { foldCaseAndAccents, isTextTooLongToClean, stripInvisible } from '../../shared/text.ts'
 
 /** Quantities are integer thousandths, so they are exact on every database, in JSON and in sums. */
@@ -193,13 +194,16 @@ const indexUnitForms = () =>
 // The annotations keep the units' forms out of the script of a first visit.
 const pairsByForm = /* @__PURE__ */ indexUnitForms()
 
+/** Sums and prices compare a row's unit dozens of times, and folding is slow outside Latin-1. */
+const foldUnit = /* @__PURE__ */ memoize(foldCaseAndAccents, 1000)
+
 /** The capital letter tells the German `Dose` from the Portuguese `dose`, whose plural is `doses`. */
-const findUnitForms = (unit: string) => pairsByForm.get(unit === 'Dose' ? 'dosen' : foldCaseAndAccents(unit))
+const findUnitForms = (unit: string) => pairsByForm.get(unit === 'Dose' ? 'dosen' : foldUnit(unit))
 
 export const hasUnitForms = (unit: string): boolean => findUnitForms(unit) !== undefined
 
 /** Builds a key that is equal for all spellings of a unit, singular and plural. */
-export const toUnitComparisonKey = (unit: string): string => foldCaseAndAccents(findUnitForms(unit)?.[0] ?? unit)
+export const toUnitComparisonKey = (unit: string): string => foldUnit(findUnitForms(unit)?.[0] ?? unit)
 
 /**
  * Returns a unit in the singular or, for a quantity above 1, the plural. The prefix that both forms share keeps its
