@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Page } from 'playwright-core'
+import type { Page, Request } from 'playwright-core'
 import { BROWSER_SUITE_OPTIONS, openIsolatedPage } from '../browser/browser.ts'
 import { loadLazyScripts } from '../browser/family.ts'
 import { expectBacklogDrained } from '../browser/outbox.ts'
@@ -106,6 +106,12 @@ describe('two browsers on one list', { skip: BROWSER_SUITE_OPTIONS.skip || (skip
     const browser = await launchChromium()
     t.after(() => browser.close())
 
+    /** Returns the version under which a request is recorded. */
+    const findVersion = async (request: Request) => {
+      const key = new URLSearchParams(request.postData() ?? '').get('operation')
+      const [row] = await query(`select version from changes where change_key = '${key}'`)
+      return Number(row?.version)
+    }
     /** Opens a page. `acknowledged` collects the versions of the changes that the server acknowledged to it. */
     const open = async (client: TestClient, path: string) => {
       const page = await openIsolatedPage(t, { browser, server: proxy }, { as: client, allowsNetworkErrors: true })
@@ -115,8 +121,10 @@ describe('two browsers on one list', { skip: BROWSER_SUITE_OPTIONS.skip || (skip
       page.on('response', async response => {
         if (response.request().method() !== 'POST' || !response.ok()) return
         // An undo's response has its own version in `change`, beside the version that it reverted.
-        const { version, change = version } = await response.json()
+        const { version, change = version, isOvertaken } = await response.json()
         if (change !== undefined) acknowledged.push(change)
+        // An overtaken change without an effect is recorded, but its response has no version to undo.
+        else if (isOvertaken) acknowledged.push(await findVersion(response.request()))
       })
       return { page, acknowledged }
     }
