@@ -14,6 +14,7 @@ forEachEngine('the namesakes of an addition', engine => {
 
   async function lockAndRead(tx: Db, access: ListAccess, names: readonly string[]) {
     await listWriter.lockWithoutReading(tx, access, Date.now())
+    await tx.expectRows(names.length)
     return readListWithNamesakes(tx, access, names, { accountId: access.actorId, names: [] }, undefined)
   }
   const read = (access: ListAccess, names: readonly string[]) =>
