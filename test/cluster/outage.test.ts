@@ -193,11 +193,11 @@ forEachEngine(
         await eventually(() => {
           const requestLogs = server.logs.filter(line => line.includes(String(reply.headers['x-request-id'])))
           const messages = requestLogs.map(line => (JSON.parse(line) as { msg: string }).msg)
-          assert.deepEqual(messages, [
-            'connection discarded',
-            'retrying database operation',
-            'resolved commit with unknown outcome'
-          ])
+          assert.deepEqual(
+            messages,
+            ['connection discarded', 'retrying database operation', 'resolved commit with unknown outcome'],
+            requestLogs.join('\n')
+          )
         })
       }
       assert.equal(lost, 8, 'every response was really lost')
