@@ -200,8 +200,6 @@ export class SimulatedPageChecker {
       if (action.page !== page && !(isStorageHealthy && onItem.every(findTimeStoredInBrowser))) continue
       if (action.at <= (this.accountChangedAt.get(device) ?? 0) && action.isFulfilled) continue
       if (now - action.at < SHOWN_WITHIN_MS && action.at >= (page.startedAt ?? 0)) continue
-      // A writer who has since become a reader sees the server's amounts, because the server will reject the change.
-      if (action.expected?.quantity !== undefined && !screen.hasAddItemForm(page)) continue
       const isOvertaken = this.ledger.touches.some(
         touch => touch.name === name && touch.at >= action.at && !(touch.by && haveSameDeviceAndUser(touch.by, action))
       )
