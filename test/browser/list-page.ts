@@ -46,8 +46,11 @@ const nameWithQuantityPattern = (name: string, prefix = ''): RegExp =>
  */
 export async function clickItemAction(page: Page, type: string, labelKey: 'list.less' | 'list.more' | 'list.remove') {
   await page.waitForLoadState()
-  if ((await page.getByRole('group', { name: type, exact: true }).count()) === 0)
+  if ((await page.getByRole('group', { name: type, exact: true }).count()) === 0) {
+    // Another item's panel may cover the row.
+    if ((await page.locator('.panel').count()) > 0) await page.keyboard.press('Escape')
     await locateQuantityButton(page, type).click()
+  }
   await page
     .locator('.panel')
     .getByRole('button', { name: translateToPortuguese(labelKey), exact: true })
