@@ -9,24 +9,26 @@ import {
   signUpAndOpenListPage,
   translateToPortuguese
 } from './browser.ts'
-import { expectListRows, locateItemCheckbox, locateQuickEntryField } from './list-page.ts'
+import { clickItemAction, expectListRows, locateItemCheckbox, locateQuickEntryField } from './list-page.ts'
 import {
   clickButton,
+  expectUnsentChangeCount,
   getPageAccountId,
   locateNoticeByText,
   openListBehindTestProxy,
   submitQuickEntry,
+  waitUntilTappable,
   writeOutboxEntries
 } from './outbox.ts'
 
 describe('an open list page', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
 
-  async function openAsMember(t: TestContext) {
+  async function openAsMember(t: TestContext, options = {}) {
     const [owner, member] = [await createSignedInClient(t, site.server), await createSignedInClient(t, site.server)]
     await owner.addItem({ tipo: 'Chá' })
     const base = await shareFirstListViaForms(owner, member)
-    const page = await openIsolatedPage(t, site, { as: member })
+    const page = await openIsolatedPage(t, site, { as: member, ...options })
     await openListAndAwaitEventStream(page, `${base}/`)
     return { page, owner, member }
   }
@@ -75,6 +77,20 @@ describe('an open list page', BROWSER_SUITE_OPTIONS, () => {
     await page.getByText(translateToPortuguese('sharing.readOnly')).waitFor()
     await setFirstListRoleViaForm(owner, member, 'writer')
     await locateQuickEntryField(page).waitFor()
+  })
+
+  test('shows the waiting amounts of a writer who has become a reader', async t => {
+    const { page, owner, member } = await openAsMember(t, { allowsNetworkErrors: true })
+    await owner.addItem({ tipo: 'Sal', quantidade: 1 })
+    await locateItemCheckbox(page, 'Sal').waitFor()
+    await waitUntilTappable(page)
+    await page.route('**/quantidade', route => route.abort())
+    for (const name of ['Chá', 'Sal']) await clickItemAction(page, name, 'list.more')
+    await expectUnsentChangeCount(page, 2)
+    await setFirstListRoleViaForm(owner, member, 'reader')
+    await page.getByText(translateToPortuguese('sharing.readOnly')).waitFor()
+    await expectUnsentChangeCount(page, 2)
+    assert.deepEqual(await page.locator('.waits > .n').allTextContents(), ['2', '6'])
   })
 
   test("preserves a removed member's last entry as a notice on their own list", async t => {

@@ -125,11 +125,12 @@ export function setDisplayedQuantity(row: Element, thousandths: number, unit = r
   const amount = number + (unit && ` ${findLabels()?.inflectUnit(thousandths, unit) ?? unit}`)
   const label = amount ? `${readItemNameFromRow(row)}, ${amount}` : readItemNameFromRow(row)
   const button = findRowQuantityButton(row)
-  if (!button) return
-  button.textContent = amount
-  button.dataset.quantity = `${thousandths} ${unit}`
-  button.classList.toggle(ITEM_ROW_CSS_CLASSES.amount, amount !== '')
-  button.setAttribute('aria-label', t('list.editItem', { name: label }))
+  // A reader's row has plain text instead of the button, and only if it shows an amount.
+  const holder = button ?? row.querySelector(':scope > span') ?? row.appendChild(createElement('span'))
+  holder.textContent = amount
+  holder.setAttribute('data-quantity', `${thousandths} ${unit}`)
+  holder.classList.toggle(ITEM_ROW_CSS_CLASSES.amount, amount !== '')
+  button?.setAttribute('aria-label', t('list.editItem', { name: label }))
   findItemRowCheckbox(row)?.setAttribute('aria-label', label)
 }
 
