@@ -15,6 +15,7 @@ import {
   WEEKLY_LIST
 } from './family.ts'
 import { chooseAisle, locateItemCheckbox, locateQuantityButton, locateQuickEntryField } from './list-page.ts'
+import { expectUnsentChangeCount } from './outbox.ts'
 
 const expectUnderHeading = (page: Page, aisle: string, name: string): Promise<void> =>
   page.locator(`h3[data-aisle="${aisle}"] + ul`).getByText(name, { exact: true }).waitFor()
@@ -68,6 +69,20 @@ describe('aisles on the list page', BROWSER_SUITE_OPTIONS, () => {
     await page.keyboard.press('Enter')
     await expectUnderHeading(page, 'produce', 'peras')
     await expectText(page.locator('#left'), translateToPortuguese('list.left', { count: 41 }))
+    assert.ok(Math.abs((await readTop(row)) - top) <= 1, `the row moved from ${top} to ${await readTop(row)}`)
+  })
+
+  test('an addition that has to wait does not scroll the list', async t => {
+    const { page } = await openFamilyList(t, site, WEEKLY_LIST, { allowsNetworkErrors: true })
+    const row = locateRow(page, 'chocolate')
+    await scrollToCentre(row)
+    const top = await readTop(row)
+    await page.route('**/*', route => (route.request().method() === 'POST' ? route.abort() : route.fallback()))
+    await page.touchscreen.tap(100, (await readTop(locateQuickEntryField(page))) + 20)
+    await page.keyboard.type('peras')
+    await page.keyboard.press('Enter')
+    await locateItemCheckbox(page, 'peras').waitFor()
+    await expectUnsentChangeCount(page, 1)
     assert.ok(Math.abs((await readTop(row)) - top) <= 1, `the row moved from ${top} to ${await readTop(row)}`)
   })
 

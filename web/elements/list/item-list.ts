@@ -293,7 +293,7 @@ export class ItemListElement extends RefreshingListElement {
     const changedIds = entries.flatMap(getOptimisticRowUpdates).map(({ id, replaces }) => replaces ?? id)
     if (changedIds.includes(row.getAttribute('data-item') ?? '')) {
       for (const { key } of entries) this.earlyKeys.add(key)
-      keepRowsInPlace(this, this.showOutbox)
+      this.showOutbox()
     }
     this.panel.toggle(row)
   }
@@ -326,10 +326,16 @@ export class ItemListElement extends RefreshingListElement {
     const entries = this.findEntriesToShow(this.copy)
     const unapplied = entries.filter(({ key }) => !this.appliedKeys.has(key))
     for (const { key } of unapplied) this.appliedKeys.add(key)
-    // An addition that is shown late must not overwrite the entries after it.
-    if (unapplied[0]) applyOutboxEntriesToListDom(this, entries.slice(entries.indexOf(unapplied[0])))
-    // An addition may be for another shop.
-    if (unapplied.some(({ rows }) => rows)) this.placeRows(this)
+    const apply = () => {
+      // An addition that is shown late must not overwrite the entries after it.
+      if (unapplied[0]) applyOutboxEntriesToListDom(this, entries.slice(entries.indexOf(unapplied[0])))
+      // An addition may be for another shop.
+      if (unapplied.some(({ rows }) => rows)) this.placeRows(this)
+    }
+    // New rows are inserted at the top, and would push the visible ones down.
+    const mayInsertRows = unapplied.flatMap(getOptimisticRowUpdates).some(({ isRemoved }) => isRemoved === false)
+    if (mayInsertRows) keepRowsInPlace(this, apply)
+    else apply()
     markRowsWithUnsentChanges(this, entries)
     this.showPrices(entries)
     const pendingKeys = new Set(this.ownEntries.filter(isPendingOutboxEntry).map(({ key }) => key))
