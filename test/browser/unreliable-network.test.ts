@@ -6,12 +6,15 @@ import { BROWSER_SUITE_OPTIONS, signUpAndOpenListPage, translateToPortuguese } f
 import {
   addItemViaQuickEntry,
   clickRemoveItem,
+  expectItemsOnServer,
   expectListRows,
+  loadEntryParser,
+  locateItemCheckbox,
   locateQuickEntryButton,
   locateQuickEntryField,
   toQuickEntryLine
 } from './list-page.ts'
-import { expectAllSavedMessage, waitUntilTappable } from './outbox.ts'
+import { expectAllSavedMessage, expectUnsentChangeCount, submitQuickEntry, waitUntilTappable } from './outbox.ts'
 
 describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => {
   const site = setUpSuiteSite('sqlite', { chromium: true })
@@ -36,6 +39,22 @@ describe('the list page on an unreliable network', BROWSER_SUITE_OPTIONS, () => 
     assert.ok(lossyProxy.posts > 1)
     assert.equal(lossyProxy.keys.size, 1)
     assert.equal((await client.items()).length, 1)
+  })
+
+  test('shows an addition once while the server has it and its response is missing', async t => {
+    const lossyProxy = await startLossyProxy(t)
+    const { page, client } = await signUpAndOpenListPage(t, site, {
+      baseURL: lossyProxy.url,
+      allowsNetworkErrors: true
+    })
+    await loadEntryParser(page)
+    lossyProxy.isLosing = true
+    await submitQuickEntry(page, `${toQuickEntryLine(milk)}\nSal`)
+    await expectUnsentChangeCount(page, 1)
+    await expectItemsOnServer(client, ['6 Leite', '1 Sal'])
+    await client.addItem({ tipo: 'Pão' })
+    await locateItemCheckbox(page, 'Pão').waitFor()
+    assert.deepEqual((await page.locator('#items .i').allTextContents()).sort(), ['Leite', 'Pão', 'Sal'])
   })
 
   test('adds the item once when Chromium resubmits a form whose response was lost', async t => {

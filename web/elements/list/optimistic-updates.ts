@@ -17,6 +17,7 @@ import {
   findItemRowCheckbox,
   ITEM_ROW_CSS_CLASSES,
   pinShopAndAisle,
+  readDisplayedItem,
   readDisplayedQuantity,
   readItemNameFromRow,
   setDisplayedNeeds,
@@ -25,6 +26,8 @@ import {
   toggleRowDeletedStyle
 } from './item-rows.ts'
 import { countItemsLeft } from './items-left.ts'
+
+const COMPARED_FIELDS = ['thousandths', 'unit', 'note', 'shop', 'isTicked'] as const
 
 /** Returns the parent of the list's sections, which for a viewer is a disabled fieldset. */
 export const getSectionContainer = (list: ParentNode): ParentNode =>
@@ -48,11 +51,24 @@ function insertRow(list: ParentNode, id: string): Element {
   return row
 }
 
+/**
+ * Removes the server's copy of an addition whose response is still missing. An equal row of another user goes too,
+ * because the server will merge the two.
+ */
+function removeSavedCopies(list: ParentNode, added: OptimisticRowUpdate): void {
+  for (const row of findAllRows(list, '[data-item]:not([data-own])')) {
+    if (readItemNameFromRow(row) !== added.name) continue
+    const item = readDisplayedItem(row)
+    if (COMPARED_FIELDS.every(field => item[field] === added[field])) row.remove()
+  }
+}
+
 function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRowUpdate): void {
   const { id, name, thousandths, unit, note, shop, aisle, price, pricePer, delta, isTicked, isRemoved } = effect
   const findRows = (itemId: string) => findAllRows(list, `[data-item="${itemId}"]`)
   if (effect.replaces) for (const row of findRows(effect.replaces)) row.remove()
   const found = findRows(id)
+  if (found.length === 0 && isTemporaryItemId(id)) removeSavedCopies(list, effect)
   for (const row of found.length === 0 && isRemoved === false ? [insertRow(list, id)] : found) {
     // Only the server knows the icon of another name.
     if (name !== undefined && name !== readItemNameFromRow(row))
