@@ -172,10 +172,12 @@ forEachEngine(
       const database = await createTestDatabase(t, engine)
       assert.ok(database.url)
       let marker: string | undefined
+      let writer: object | undefined
       let lost = 0
-      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), chunk => {
-        if (!marker || !chunk.includes(marker)) return undefined
-        marker = undefined
+      const proxy = await startFaultInjectingTcpProxy(t, Number(new URL(database.url).port), (chunk, connection) => {
+        if (marker && chunk.includes(marker)) writer = connection
+        if (connection !== writer || !/\bcommit\b/i.test(chunk.toString())) return undefined
+        marker = writer = undefined
         lost += 1
         return 'lose'
       })
@@ -184,6 +186,8 @@ forEachEngine(
         ...shortTimeouts,
         DB_REQUEST_MS: scaledTimeout(8000)
       })
+      // A lone server builds its indexes during its first addition. On a slow machine, the database ends that transaction as idle.
+      await (await createSignedInClient(t, server)).addItem({ tipo: 'first-answer' })
       const client = await createSignedInClient(t, server)
       for (let round = 1; round <= 8; round++) {
         await client.get('/carrinho/')
