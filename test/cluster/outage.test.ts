@@ -189,6 +189,11 @@ forEachEngine(
       // A lone server builds its indexes during its first addition. On a slow machine, the database ends that transaction as idle.
       await (await createSignedInClient(t, server)).addItem({ tipo: 'first-answer' })
       const client = await createSignedInClient(t, server)
+      const countResolved = async () => {
+        const { text } = await sendTestRequest(`${server.url}/metrics`)
+        return Number(/unknown_commits_resolved_total\{[^}]*\} (\d+)\n/.exec(text)?.[1] ?? 0)
+      }
+      const resolvedBefore = await countResolved()
       for (let round = 1; round <= 8; round++) {
         await client.get('/carrinho/')
         marker = `lost-answer-${round}`
@@ -208,8 +213,7 @@ forEachEngine(
       const items = await client.items()
       assert.equal(items.length, 8)
       assertItemsAddedOnce(items, 5)
-      const { text } = await sendTestRequest(`${server.url}/metrics`)
-      assert.match(text, /unknown_commits_resolved_total\{[^}]*\} 8\n/)
+      assert.equal(await countResolved(), resolvedBefore + 8)
     })
 
     test('the 503 page, the server page and the metrics render without a database', async t => {
