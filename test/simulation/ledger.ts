@@ -304,9 +304,23 @@ export class SimulationActionLedger {
       const isUnsentRow = action.rows.some(({ id, name }) => id.includes('_') && name === item?.name)
       const isTargeted =
         action.items.some(target => target === item || (target && item?.relatives?.has(target))) ||
-        (isUnsentRow && (kind !== 'remove' || this.listPutOnList(parent).includes(item)))
+        (isUnsentRow && (kind !== 'remove' || this.listPutOnList(parent).includes(item))) ||
+        this.followsOwnAddition(action, item)
       if (!isTargeted) this.report('right target', `${description}: changed another item (${item?.name})`)
     }
+  }
+
+  /** A change of a row that shows a waiting addition goes to the item which that addition puts on the list. */
+  private followsOwnAddition(action: SimulatedActionWithOutcome, item: Item | undefined): boolean {
+    return this.actions.some(
+      addition =>
+        addition.kind === 'add' &&
+        addition.sequence < action.sequence &&
+        (addition.confirmedAt ?? Number.POSITIVE_INFINITY) > action.at &&
+        haveSameDeviceAndUser(addition, action) &&
+        action.names.includes(item?.name ?? '') &&
+        this.listPutOnList(addition).includes(item)
+    )
   }
 
   private checkOrder(action: SimulatedActionWithOutcome): void {
