@@ -12,6 +12,7 @@ import {
 import { clickItemAction, expectListRows, locateItemCheckbox, locateQuickEntryField } from './list-page.ts'
 import {
   clickButton,
+  dropAllRequests,
   expectUnsentChangeCount,
   getPageAccountId,
   locateNoticeByText,
@@ -65,6 +66,20 @@ describe('an open list page', BROWSER_SUITE_OPTIONS, () => {
     await page.evaluate("dispatchEvent(new Event('pageshow'))")
     await refreshed
     await expectListRows(page, ['5 Sal Lidl'])
+  })
+
+  test('does not say "All saved" while a change of another list needs a look', async t => {
+    const { page, proxy } = await openListBehindTestProxy(t, site)
+    const account = await getPageAccountId(page)
+    const outcome = { isAccepted: false, at: Date.now(), json: {} }
+    const rejected = { key: randomUUID(), list: '/listas/999', action: '', fields: {}, name: 'Chá', refusal: '' }
+    await writeOutboxEntries(page, [{ ...rejected, account, outcome }])
+    dropAllRequests(proxy)
+    await locateItemCheckbox(page, 'Sal').click()
+    await expectUnsentChangeCount(page, 1)
+    proxy.intercept()
+    const state = page.locator('outbox-state', { hasNotText: '1' })
+    assert.equal(await state.textContent(), '')
   })
 
   test("updates when the list is renamed or the member's role changes", async t => {

@@ -10,10 +10,12 @@ const SUMMARY_VISIBLE_MS = 10_000
 const COUNTDOWN_DELAY_MS = 1_000
 
 function summarize(): string {
-  const { pending, sent, saved, isPaused } = pageOutbox
+  const { entries, pending, sent, saved, isPaused } = pageOutbox
   const count = listRejectedEntries().length
   if (sent === 0) return ''
   if (count > 0) return t('list.js.needLook', { count })
+  // The notice is on another list's page.
+  if (entries.some(({ refusal }) => refusal !== undefined)) return ''
   // Storage that cannot be read may hold more changes.
   return saved === sent && pending.length === 0 && !isPaused ? t('list.js.allSaved') : ''
 }
