@@ -92,6 +92,10 @@ export class SimulatedDesktopUsers {
     return { id, name: String(list.name), isWritable: this.findRole(id, user) !== 'reader' }
   }
 
+  isListDeleted(listId: number): boolean {
+    return this.site.query('select 1 from lists where id = ? and removed_at is not null', listId).length > 0
+  }
+
   /** Returns the path at which the site links to a list for this user. */
   getListPath(listId: number, user: SimulatedUserName): string {
     const isFirst = this.site.query('select 1 from lists where id = ? and first_of = ?', listId, getAccountId(user))

@@ -95,7 +95,7 @@ function evictCachedPages(device: SimulatedDevice): void {
 
 /** Ends all faults, lets each user send their pending changes, and checks the final state. */
 async function recover(world: SimulationWorld): Promise<void> {
-  const { devices, ledger, observer } = world
+  const { desktopUsers, devices, ledger, observer } = world
   const notDone: string[] = []
   const sendEverything = async () => {
     await world.wait(RECOVERY_MS)
@@ -132,7 +132,9 @@ async function recover(world: SimulationWorld): Promise<void> {
   for (const user of new Set(ledger.actions.map(action => action.user))) {
     // Each list shows only its own notices. The overview has those of a list that the user has lost.
     const getPath = (id: number) =>
-      world.desktopUsers.findRole(id, user) === undefined ? '/listas/' : world.desktopUsers.getListPath(id, user)
+      desktopUsers.findRole(id, user) === undefined || desktopUsers.isListDeleted(id)
+        ? '/listas/'
+        : desktopUsers.getListPath(id, user)
     for (const path of new Set(['/carrinho/', ...SIMULATED_LIST_IDS.map(getPath)])) {
       for (const device of devices) {
         const hasOpenActions = ledger.actions.some(action => action.device === device && action.user === user)

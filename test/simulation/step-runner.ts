@@ -196,7 +196,7 @@ async function runServerStep(world: SimulationWorld, { kind, name }: SimulationS
     case 'owner hands over':
       return setRole('owner')
     case 'owner deletes list': {
-      const isDeleted = site.query('select 1 from lists where id = ? and removed_at is not null', listId).length > 0
+      const isDeleted = desktopUsers.isListDeleted(listId)
       return isDeleted ? post('recuperar', {}, 'restore the list') : post('apagar-lista', {}, 'delete the list')
     }
     case 'hours pass':
