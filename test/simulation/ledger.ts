@@ -92,6 +92,9 @@ export interface SimulatedActionWithOutcome extends SimulatedUserAction {
 export const haveSameDeviceAndUser = (a: SimulatedActionWithOutcome, b: SimulatedActionWithOutcome): boolean =>
   a.device === b.device && a.user === b.user
 
+const includesItemOrRelative = (items: readonly (Item | undefined)[], item: Item | undefined): boolean =>
+  items.some(other => other === item || (other && item?.relatives?.has(other)))
+
 /** Compares by item identity, or by name for additions and unsent rows, which have no item yet. */
 function isSameItem(a: SimulatedActionWithOutcome, b: SimulatedActionWithOutcome): boolean {
   const hasIds = ({ items }: SimulatedActionWithOutcome) => items.length > 0 && items.every(Boolean)
@@ -303,7 +306,7 @@ export class SimulationActionLedger {
       // if the addition put it on the list.
       const isUnsentRow = action.rows.some(({ id, name }) => id.includes('_') && name === item?.name)
       const isTargeted =
-        action.items.some(target => target === item || (target && item?.relatives?.has(target))) ||
+        includesItemOrRelative(action.items, item) ||
         (isUnsentRow && (kind !== 'remove' || this.listPutOnList(parent).includes(item))) ||
         this.followsOwnAddition(action, item)
       if (!isTargeted) this.report('right target', `${description}: changed another item (${item?.name})`)
@@ -319,7 +322,7 @@ export class SimulationActionLedger {
         (addition.confirmedAt ?? Number.POSITIVE_INFINITY) > action.at &&
         haveSameDeviceAndUser(addition, action) &&
         action.names.includes(item?.name ?? '') &&
-        this.listPutOnList(addition).includes(item)
+        includesItemOrRelative(this.listPutOnList(addition), item)
     )
   }
 
