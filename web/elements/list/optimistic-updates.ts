@@ -27,6 +27,7 @@ import {
 } from './item-rows.ts'
 import { countItemsLeft } from './items-left.ts'
 
+/** What makes a row of the same name equal to an addition. */
 const COMPARED_FIELDS = ['thousandths', 'unit', 'note', 'shop', 'isTicked'] as const
 
 /** Returns the parent of the list's sections, which for a viewer is a disabled fieldset. */
@@ -68,8 +69,9 @@ function applyEffect(list: ParentNode, entry: OutboxEntry, effect: OptimisticRow
   const findRows = (itemId: string) => findAllRows(list, `[data-item="${itemId}"]`)
   if (effect.replaces) for (const row of findRows(effect.replaces)) row.remove()
   const found = findRows(id)
-  if (found.length === 0 && isTemporaryItemId(id)) removeSavedCopies(list, effect)
-  for (const row of found.length === 0 && isRemoved === false ? [insertRow(list, id)] : found) {
+  const needsRow = found.length === 0 && isRemoved === false
+  if (needsRow && isTemporaryItemId(id)) removeSavedCopies(list, effect)
+  for (const row of needsRow ? [insertRow(list, id)] : found) {
     // Only the server knows the icon of another name.
     if (name !== undefined && name !== readItemNameFromRow(row))
       for (const icon of ['data-icon', 'data-picture']) row.removeAttribute(icon)
