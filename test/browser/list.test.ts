@@ -149,8 +149,7 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
   test('the quantity buttons and ArrowUp step the quantity within its limits', async t => {
     const { page } = await signUpAndOpenListPage(t, site)
     await openAddItemForm(page)
-    const [fewer, more] = await page.locator('.step').all()
-    assert.ok(fewer && more)
+    const [fewer, more] = [page.locator('.step').first(), page.locator('.step').nth(1)]
     await fewer.click()
     assert.equal(await locateQuantityField(page).inputValue(), '1')
     await more.click()
@@ -169,8 +168,7 @@ describe('the list page in a browser', BROWSER_SUITE_OPTIONS, () => {
   test('the quantity buttons preserve decimals and leave fractions unchanged', async t => {
     const { page } = await signUpAndOpenListPage(t, site)
     await openAddItemForm(page)
-    const [fewer, more] = await page.locator('.step').all()
-    assert.ok(fewer && more)
+    const [fewer, more] = [page.locator('.step').first(), page.locator('.step').nth(1)]
     for (const [input, button, expected] of [
       ['1,5', more, '2,5'],
       ['1.25', fewer, '0.25'],
