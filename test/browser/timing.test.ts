@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import type { Page } from 'playwright-core'
+import type { Page, Route } from 'playwright-core'
 import { createSharedTestList, eventually, setUpSuiteSite } from '../helper.ts'
 import { findAxeViolations } from './accessibility.ts'
 import { BROWSER_SUITE_OPTIONS, openIsolatedPage, openListAndAwaitEventStream } from './browser.ts'
@@ -64,7 +64,10 @@ describe('urgent rows and those for later, in a browser', BROWSER_SUITE_OPTIONS,
 
   test('a row comes back after twelve hours on an offline page, and can be ticked before', async t => {
     const { ana, page } = await open(t, 'milk\ncandles\nbread @Lidl', { hasClock: true })
-    for (const name of ['candles', 'bread']) await press(page, name, 'Not today')
+    await press(page, 'candles', 'Not today')
+    await expectGroup(page, '#later', ['candles'])
+    await press(page, 'bread', 'Not today')
+    await expectGroup(page, '#later', ['bread', 'candles'])
     await expectOutboxDrained(page)
     await page.reload()
     await page.locator('#later summary').click()
@@ -77,6 +80,21 @@ describe('urgent rows and those for later, in a browser', BROWSER_SUITE_OPTIONS,
     await expectGroup(page, 'section[data-shop="Lidl"]', ['bread'])
     await expectText(page.locator('#left'), '2 left')
   })
+
+  for (const [label, group] of [
+    ['Urgent', '#urgent'],
+    ['Not today', '#later']
+  ] as const) {
+    test(`“${label}” counts although the user starts typing before its script has loaded`, async t => {
+      const { page } = await open(t, 'milk\ncandles')
+      const loading = new Promise<Route>(resolve => void page.route('**/hints.*.js', resolve))
+      await press(page, 'candles', label)
+      await page.locator('#quick textarea').fill('tea')
+      await (await loading).continue()
+      await expectGroup(page, group, ['candles'])
+      assert.equal(await page.locator('#quick textarea:focus').count(), 1)
+    })
+  }
 
   for (const isOffline of [false, true]) {
     test(`“Not here, try Aldi” takes two taps ${isOffline ? 'offline' : 'online'}`, async t => {

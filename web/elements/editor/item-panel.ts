@@ -12,14 +12,17 @@ import {
 
 const IDLE_EDITOR_MS = 30_000
 
-export type EditorTool = 'showEditor' | 'showPriceEditor' | 'showShopPicker' | 'toggleUrgent' | 'toggleLater'
+export type EditorTool = 'showEditor' | 'showPriceEditor' | 'showShopPicker'
+export type TimingWish = 'urgent' | 'notUrgent' | 'notToday' | 'today'
 
 interface ItemActions {
   /** Changes the quantity by `delta` thousandths, which may be negative. */
   adjustQuantity(id: string, delta: number): void
   remove(id: string): void
-  /** Runs a tool of the script that loads later, such as an editor in the panel. `pageUrl` is the item's own page. */
+  /** Shows an editor in the panel. If its script cannot be loaded, opens `pageUrl`, the item's own page. */
   edit(id: string, panel: Element, tool: EditorTool, pageUrl: string): Promise<void>
+  /** Needs the same script as `edit`, but no open panel. */
+  setTiming(id: string, wish: TimingWish, pageUrl: string): Promise<void>
 }
 
 /**
@@ -91,14 +94,20 @@ export class ItemActionsPanel {
     )
     if (isTicked) return panel
     const isLater = row.matches('.later')
-    const urgentButton = createTool('set-urgent', t('list.js.urgent'), 'toggleUrgent')
-    urgentButton.setAttribute('aria-pressed', String(urgentAt !== null && !isLater))
+    const isUrgent = urgentAt !== null && !isLater
+    const createWish = (className: string, text: string, wish: TimingWish) =>
+      createNonSubmitButton(className, text, () => {
+        this.dismiss()
+        void actions.setTiming(id, wish, link.href)
+      })
+    const urgentButton = createWish('set-urgent', t('list.js.urgent'), isUrgent ? 'notUrgent' : 'urgent')
+    urgentButton.setAttribute('aria-pressed', String(isUrgent))
     const who = row.getAttribute('data-by') ?? document.querySelector('unseen-changes')?.addedBy.get(id)
     panel
       .appendChild(createElement('p', 'when'))
       .append(
         urgentButton,
-        createTool('set-later', t(isLater ? 'list.js.today' : 'list.js.notToday'), 'toggleLater'),
+        createWish('set-later', t(isLater ? 'list.js.today' : 'list.js.notToday'), isLater ? 'today' : 'notToday'),
         createElement('small', '', who ? t('list.js.from', { who }) : '')
       )
     return panel

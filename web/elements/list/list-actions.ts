@@ -15,7 +15,7 @@ import { hasMemoryOnlyOutboxEntries, pageOutbox, pageOutboxStore } from '../../o
 import type { JsonObject } from '../../shared/request.ts'
 import { t } from '../../shared/texts.ts'
 import type { ItemEditorHost } from '../editor/item-editor.ts'
-import type { EditorTool } from '../editor/item-panel.ts'
+import type { EditorTool, TimingWish } from '../editor/item-panel.ts'
 import { announce, showToast, type ToastAction } from '../messages/toast-region.ts'
 import {
   type DisplayedItem,
@@ -80,11 +80,14 @@ type EntryDraft = Omit<OutboxEntryContent, 'account' | 'list'> & Partial<Pick<Ou
 export const isAmidBacklog = ({ hasWaited }: OutboxEntry): boolean =>
   hasWaited === true && pageOutbox.pending.some(entry => entry.hasWaited)
 
+interface EditorScript extends Record<EditorTool, (panel: Element, host: ItemEditorHost) => void> {
+  setTiming(id: string, wish: TimingWish): void
+}
+
 /** The user's actions on a list. Each is shown at once, goes through the outbox, and is confirmed. */
 export class ListUserActionHandler {
   /** Loads the editor; app.ts sets this. */
-  static loadEditor: () => Promise<Partial<Record<EditorTool, (panel: Element, host: ItemEditorHost) => void>>> =
-    async () => ({})
+  static loadEditor: () => Promise<Partial<EditorScript>> = async () => ({})
 
   /** Each returns buttons for an entry that has to wait. Scripts that load later add them. */
   readonly waitingActionSources: ((entry: OutboxEntry) => ToastAction[])[] = []
@@ -164,6 +167,12 @@ export class ListUserActionHandler {
     dismissRemainderNotice(id)
     this.list.dismissPanel()
     if (row) (findAdjacentRowCheckbox(row) ?? findRowQuantityButton(row))?.focus({ preventScroll: true })
+  }
+
+  async setTiming(id: string, wish: TimingWish, pageUrl: string): Promise<void> {
+    const { setTiming } = await ListUserActionHandler.loadEditor()
+    if (setTiming) setTiming(id, wish)
+    else location.assign(pageUrl)
   }
 
   async edit(id: string, panel: Element, tool: EditorTool, pageUrl: string): Promise<void> {

@@ -12,6 +12,7 @@ import {
 import { splitShopNames } from '../../../src/model/shops/shop-names.ts'
 import type { OutboxEntry } from '../../outbox/entry.ts'
 import { t } from '../../shared/texts.ts'
+import type { TimingWish } from '../editor/item-panel.ts'
 import { listKnownShops } from '../editor/shop-editor.ts'
 import type { ToastAction } from '../messages/toast-region.ts'
 import {
@@ -50,20 +51,18 @@ function sendWish(id: string, wish: string, getEffect: (item: DisplayedItem) => 
   const next = isFolded && findNextOpenCheckbox(row)
   list.withStableScroll(() => placeRows(list))
   list.showOutbox()
-  ;(isFolded ? next || list.querySelector<HTMLElement>('#later summary') : findRowQuantityButton(row))?.focus({
-    preventScroll: true
-  })
+  // The user may have started typing while this script was loading.
+  if (document.activeElement?.closest('#quick')) return
+  const target = isFolded ? next || list.querySelector<HTMLElement>('#later summary') : findRowQuantityButton(row)
+  target?.focus({ preventScroll: true })
 }
 
-export function toggleUrgent(panel: Element, { item: { id } }: { item: DisplayedItem }): void {
-  const isOn = panel.querySelector('.set-urgent[aria-pressed="true"]') !== null
-  sendWish(id, isOn ? 'notUrgent' : 'urgent', item => setUrgency(item, !isOn, 1))
-}
-
-export function toggleLater(panel: Element, { item: { id } }: { item: DisplayedItem }): void {
+export function setTiming(id: string, wish: TimingWish): void {
   const now = Date.now()
-  if (panel.closest('.later')) putOffUntil(id, undefined)
-  else sendWish(id, `notToday:${now}`, item => addSnooze(item, now + SNOOZE_MS, now, readViewedShop()))
+  if (wish === 'today') putOffUntil(id, undefined)
+  else if (wish === 'notToday')
+    sendWish(id, `${wish}:${now}`, item => addSnooze(item, now + SNOOZE_MS, now, readViewedShop()))
+  else sendWish(id, wish, item => setUrgency(item, wish === 'urgent', 1))
 }
 
 /** Without a time, brings the item back. */
